@@ -26,7 +26,7 @@ from twisted.internet import reactor as _reactor
 
 from playground.asgi import application
 from playground.monitoring import metrics
-from playground.monitoring.readiness import Readiness
+from playground.monitoring.health import Readiness
 from playground.rooms.live.process_hub import the_hub
 from playground.rooms.model import room_limits
 from playground.rooms.storage.database_threads import the_database

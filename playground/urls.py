@@ -7,6 +7,7 @@ from typing import Any, cast
 from django.urls import path, re_path
 
 from playground.lab.consumer import LabSocket
+from playground.monitoring import health
 from playground.monitoring.metrics import metrics
 from playground.pages import compare, errors, views
 from playground.rooms import views as room_views
@@ -16,8 +17,8 @@ from playground.wire.consumer import refuse
 
 urlpatterns = [
     path("", views.catalogue, name="catalogue"),
-    path("healthz", views.healthz, name="healthz"),
-    path("readyz", views.readyz, name="readyz"),
+    path("healthz", health.healthz, name="healthz"),
+    path("readyz", health.readyz, name="readyz"),
     path("metrics", metrics, name="metrics"),
     path("favicon.ico", views.favicon, name="favicon"),
     path("challenges/", views.challenges, name="challenges"),

@@ -22,7 +22,7 @@ from playground.lab import lab_limits
 from playground.lab.process_pool import ProcessPool, too_many_waiting
 from playground.lab.redis_results import ANSWER_S, RedisResults
 from playground.lab.run_job import run_job
-from playground.monitoring.readiness import Readiness
+from playground.monitoring.health import Readiness
 from protocols import errors
 
 NOBODY: Final = errors.Refused("Nobody is there who does long work.", "Try again in a minute.")

@@ -13,7 +13,7 @@ from playground.lab.last_line import COMPLETE, refusal_line
 from playground.lab.process_pool import ProcessPool
 from playground.lab.results import Results
 from playground.monitoring.bug_log import log_bug
-from playground.monitoring.readiness import Readiness
+from playground.monitoring.health import Readiness
 from protocols import errors
 
 logger = logging.getLogger("parley.lab")

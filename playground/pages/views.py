@@ -1,4 +1,4 @@
-"""The pages of the catalogue, of a run, of the challenges and the glossary, and the health checks.
+"""The pages of the catalogue, of a run, of the challenges and the glossary.
 
 No page simulates a visitor's run: the socket does.
 """
@@ -7,13 +7,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect, JsonResponse
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import render
 from django.templatetags.static import static
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
-from playground.monitoring.readiness import Readiness
 from playground.pages.catalogue_cards import (
     cards,
     challenges_by_level,
@@ -31,7 +30,6 @@ from playground.pages.forms import ScenarioForm, form_of
 from playground.pages.glossary import glossary_entries, terms_of_presets
 from playground.pages.link_repair import Problem, nearest_scenario
 from playground.pages.protocol_list import protocols_by_family
-from playground.wire.frames import WIRE_VERSION
 from protocols import Scenario, __version__, header, mistakes, parse
 from protocols import catalogue as slugs
 
@@ -124,21 +122,6 @@ def parameters(request: HttpRequest, slug: str) -> HttpResponse:
         "problem": problem and problem._asdict(),
     }
     return render(request, "_partials/parameters.html", context)
-
-
-@require_safe
-def healthz(request: HttpRequest) -> JsonResponse:
-    """For a supervisor: the process answers. Also tells the version of the wire."""
-    return JsonResponse({"status": "ok", "wire": WIRE_VERSION})
-
-
-@require_safe
-def readyz(request: HttpRequest) -> JsonResponse:
-    """For a proxy: whether this process takes new visitors; not while it is stopping."""
-    stopping = Readiness.stopping
-    return JsonResponse(
-        {"status": "stopping" if stopping else "ready"}, status=503 if stopping else 200
-    )
 
 
 @require_safe

@@ -9,7 +9,7 @@ from typing import Any, ClassVar
 
 from channels.exceptions import StopConsumer
 
-from playground.monitoring.readiness import Readiness
+from playground.monitoring.health import Readiness
 from playground.rooms.live.process_hub import the_hub
 from playground.rooms.model import room_limits
 from playground.rooms.model.frames import (

@@ -7,6 +7,7 @@ import time
 from random import uniform
 
 from django.conf import settings
+from django.db.models import Q
 
 from playground.rooms.model.refusals import Busy
 from playground.rooms.storage import store
@@ -27,8 +28,12 @@ async def delete_expired(database: Database, now: int) -> int:
     """Delete them once; how many there were."""
     deleted = 0
     try:
-        while some := await database.run(store.expire, now - settings.ROOM_HOURS * 3_600):
+        while some := await database.run(_delete_unused_since, now - settings.ROOM_HOURS * 3_600):
             deleted += some
     except Busy:
         pass
     return deleted
+
+
+def _delete_unused_since(before: int) -> int:
+    return store.delete_rooms(Q(touched__lt=before))

@@ -302,15 +302,11 @@ def touch(rooms: Iterable[int], now: int) -> None:
 
 def delete(room: int) -> None:
     """Delete the room with everything that belongs to it."""
-    _wipe(Q(id=room))
+    delete_rooms(Q(id=room))
 
 
-def expire(before: int) -> int:
-    """Delete every room that was not used since `before`; how many there were."""
-    return _wipe(Q(touched__lt=before))
-
-
-def _wipe(which: Q) -> int:
+def delete_rooms(which: Q) -> int:
+    """Delete at most 500 of these rooms with all that belongs to them; how many there were."""
     with transaction.atomic():
         rooms = list(Room.objects.filter(which).values_list("id", flat=True)[:500])
         for table in (Change, Seat, Crowd, Poll, Vote):
