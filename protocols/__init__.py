@@ -31,7 +31,7 @@ from protocols.kernel.common import errors, limits
 from protocols.kernel.common.author_lines import mistake_in, shown
 from protocols.kernel.common.errors import Malformed, ProtocolMistake, Refused
 from protocols.kernel.measure import Measure, measure
-from protocols.kernel.reporting.causality import clocks, happened_before, lamport
+from protocols.kernel.reporting.clocks import clocks, happened_before, lamport
 from protocols.kernel.reporting.description import describe as _describe
 from protocols.kernel.reporting.description import header
 from protocols.kernel.reporting.indistinguishability import SameView, same_view

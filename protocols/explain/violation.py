@@ -15,7 +15,7 @@ from protocols.explain.faults import ShownFault, enough, random_losses, sentence
 from protocols.kernel.authoring.property import Nature, Property
 from protocols.kernel.common.errors import NotEnabled
 from protocols.kernel.reporting.annotations import contradicting
-from protocols.kernel.reporting.causality import Clock, clocks, happened_before
+from protocols.kernel.reporting.clocks import Clock, clocks, happened_before
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Intervention, Request, Traitor
 from protocols.kernel.simulation.event import Event

@@ -1,4 +1,4 @@
-"""Runs the nodes' handlers and performs the effects that they request: sends and timers."""
+"""Runs the nodes' handlers and performs the effects that they request."""
 
 from __future__ import annotations
 
@@ -7,14 +7,16 @@ from typing import Final
 
 from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.handler import Received, Requested, Rounded, Started, TimedOut
-from protocols.kernel.authoring.node import CancelTimer, Send, SetTimer
+from protocols.kernel.authoring.node import Send, SetTimer
 from protocols.kernel.common.values import new_tuple
 from protocols.kernel.execution.state_machine import Step
 from protocols.kernel.scenario.intervention import Request
+from protocols.kernel.simulation.crash import appeared, crash
 from protocols.kernel.simulation.event import Event, record
 from protocols.kernel.simulation.live_run import ROUND, START, TIMER, LiveRun
-from protocols.kernel.simulation.network import dropped_by, resume, send_message, timer_name, wait
-from protocols.kernel.simulation.snapshot import Flight, Letter, Pair
+from protocols.kernel.simulation.network import dropped_by, send_message, wait
+from protocols.kernel.simulation.snapshot import Flight, Letter
+from protocols.kernel.simulation.timers import cancel_timer, set_timer, timer_name
 
 NOTHING: Final = Step(0, (), (), "", "", "")
 
@@ -27,17 +29,11 @@ def start(live: LiveRun, node: str) -> None:
     if node in world.paused or node in world.crashed:
         return
     step = live.step(node, Started())
-    event = _appeared(live, node)
+    event = appeared(live, node)
     if step is not None:
         event = event._replace(why=step.why, rule=step.rule, text=step.text)
     live.events.append(event)
     perform(live, node, step, f"started {node}")
-
-
-def _appeared(live: LiveRun, node: str) -> Event:
-    live.world.appeared.add(node)
-    state = live.machine.fields(node, live.world.states[node])
-    return Event(live.world.now, "node-started", node, state=state)
 
 
 def deliver(live: LiveRun, name: str) -> None:
@@ -166,75 +162,6 @@ def perform(live: LiveRun, node: str, step: Step | None, cause: str) -> None:
                 crash(live, node)
                 return
         elif isinstance(effect, SetTimer):
-            _set(live, node, effect, cause)
+            set_timer(live, node, effect, cause)
         else:
-            _cancel(live, node, effect, cause)
-
-
-def _set(live: LiveRun, node: str, timer: SetTimer, cause: str) -> None:
-    world = live.world
-    key = (node, timer.name)
-    if world.moved:
-        _undo_move(live, key)
-    k = world.settings[key] = world.settings.get(key, 0) + 1
-    name = timer_name(node, timer.name, k)
-    rest, dice = f"{node}\x1f{timer.name}\x1f{k}", live.timeouts
-    wait = dice.until(timer.odds, rest) if timer.odds else dice.between(timer.lo, timer.hi, rest)
-    due = world.now + wait
-    if name in live.schedule.fires:
-        live.world.effective.add(f"fire:{name}@{live.schedule.fires[name]}")
-        live.count_fault(Fault.TIMER)
-        world.moved[key] = due
-        due = max(live.schedule.fires[name], world.now + 1)
-    world.timers[key] = (k, due)
-    heappush(world.heap, (due, TIMER, live.places[node].number, timer.name, k, node))
-    more = (("timer", name), ("due", due))
-    record(
-        live.events,
-        (
-            world.now, "timer-set", node, None, None, None, None, None, None,
-            cause, (), timer.why, "", more, "",
-        ),
-    )  # fmt: skip
-
-
-def _cancel(live: LiveRun, node: str, timer: CancelTimer, cause: str) -> None:
-    _undo_move(live, (node, timer.name))
-    held = live.world.timers.pop((node, timer.name), None)
-    if held is None:
-        return
-    name = timer_name(node, timer.name, held[0])
-    more = (("timer", name),)
-    event = Event(live.world.now, "timer-cancelled", node, cause=cause, why=timer.why, more=more)
-    live.events.append(event)
-
-
-def _undo_move(live: LiveRun, key: Pair) -> None:
-    """A timer that ends before its original tick was moved without effect."""
-    world = live.world
-    natural = world.moved.pop(key, None)
-    if natural is not None and world.now <= natural:
-        name = timer_name(*key, world.timers[key][0])
-        world.effective.discard(f"fire:{name}@{live.schedule.fires[name]}")
-        world.used[Fault.TIMER] -= 1
-
-
-def crash(live: LiveRun, node: str) -> None:
-    """The node crashes: its volatile fields, its timers and its inbox are lost."""
-    world = live.world
-    if node not in world.appeared:
-        live.events.append(_appeared(live, node))
-    old = world.states[node]
-    new = world.states[node] = live.machine.after_crash(node, old)
-    live.changed = True
-    world.down.add(node)
-    world.crashed.add(node)
-    if node in world.paused:
-        resume(live, node)
-    world.inboxes.pop(node, None)
-    for key in [key for key in world.moved if key[0] == node]:
-        _undo_move(live, key)
-    world.timers = {key: held for key, held in world.timers.items() if key[0] != node}
-    live.count_fault(Fault.CRASH)
-    changed = live.machine.changes(node, old, new)
-    live.events.append(Event(world.now, "node-crashed", node, state=changed))
+            cancel_timer(live, node, effect, cause)

@@ -7,7 +7,8 @@ from itertools import combinations
 from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.handler import Recovered
 from protocols.kernel.scenario.intervention import Crash, Cut, Heal, Hold, Pause, Recover, Traitor
-from protocols.kernel.simulation.effects import crash, perform
+from protocols.kernel.simulation.crash import crash
+from protocols.kernel.simulation.effects import perform
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.live_run import LiveRun
 from protocols.kernel.simulation.network import heal, hold, partition, resume

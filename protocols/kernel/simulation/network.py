@@ -20,7 +20,7 @@ from protocols.kernel.common.values import new_tuple
 from protocols.kernel.scenario.intervention import NOTHING, print_args
 from protocols.kernel.scenario.validation import lie_value
 from protocols.kernel.simulation.event import Event, record
-from protocols.kernel.simulation.live_run import DELIVERY, LiveRun, numbered
+from protocols.kernel.simulation.live_run import DELIVERY, LiveRun
 from protocols.kernel.simulation.snapshot import Flight, Pair
 
 
@@ -238,8 +238,3 @@ def move(live: LiveRun, flight: Flight, due: int) -> None:
     """Changes the arrival of a message in transit."""
     live.world.flights[flight.name] = flight._replace(due=due)
     heappush(live.world.heap, (due, DELIVERY, flight.key, flight.name))
-
-
-def timer_name(node: str, name: str, k: int) -> str:
-    """The stable name of the k-th setting of a node's timer."""
-    return numbered(f"{node}.{name}", k)
