@@ -1,7 +1,6 @@
 """The stage as a person meets it: by what stands on it, and by what came over its socket."""
 
 import json
-import re
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -68,7 +67,7 @@ class Stage:
         """All that was asked for has come, and is on the page."""
         self.until(lambda: self.traces() and self.last()["done"])
         count = len(promised(self.text()).events)
-        expect(self.page.locator("#place")).to_have_text(_of(count))
+        expect(self.scrubber).to_have_attribute("max", str(count))
         return self
 
     def until(self, true: Callable[[], Any]) -> None:
@@ -127,7 +126,7 @@ class Stage:
 
     @property
     def menu(self) -> Locator:
-        return self.page.locator("#menu")
+        return self.page.locator("#actions")
 
     def head(self, node: str) -> Locator:
         return self.page.locator(f'.dg-node[data-id="{node}"]')
@@ -180,7 +179,3 @@ class Stage:
         """The address: the scenario and the fragment."""
         parts = urlsplit(self.page.url)
         return f"{parts.path.lstrip('/')}?{parts.query}", parts.fragment
-
-
-def _of(count: int) -> Any:
-    return re.compile(rf"^event \d+ of {count}$")
