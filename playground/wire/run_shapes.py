@@ -69,6 +69,7 @@ WireEvent = TypedDict(
         "outcome": NotRequired[str],
         "status": NotRequired[Status | None],
         "waits": NotRequired[Waiting | None],
+        "recalls": NotRequired[str],
         "between": NotRequired[list[str]],
         "text": str,
     },
@@ -76,8 +77,9 @@ WireEvent = TypedDict(
 WireEvent.__doc__ = """One event. Its seq is its place in the list, from 0.
 
 `status`: what the node is from now on; `waits`: what it waits for, null: for nothing more;
+`recalls`: the name of the earlier event that `why` refers to;
 `between`: the names of the events that a violation sets against each other; `text` says it in plain
-words. These four and `why`, `rule` and `reason` are no part of the digest.
+words. These five and `why`, `rule` and `reason` are no part of the digest.
 """
 
 

@@ -6,7 +6,7 @@ from protocols.kernel.authoring.formula import Formula, formula
 from protocols.kernel.authoring.handler import on_round, recovered, request, started, timeout, upon
 from protocols.kernel.authoring.message import Message, among, signed, whole
 from protocols.kernel.authoring.mutation import Mutation
-from protocols.kernel.authoring.node import Lasting, Node, Status, Waits, durable, ghost
+from protocols.kernel.authoring.node import Lasting, Node, Reason, Status, Waits, durable, ghost
 from protocols.kernel.authoring.parameter import choice, decimal, param, switch
 from protocols.kernel.authoring.property import View, Violation, liveness, safety, witness
 from protocols.kernel.authoring.protocol import Accident, Action, Network, Preset, Protocol
@@ -30,6 +30,7 @@ __all__ = [
     "Node",
     "Preset",
     "Protocol",
+    "Reason",
     "Seat",
     "Status",
     "Strategy",

@@ -106,7 +106,8 @@ class Run:
 
     def beside(self, number: int) -> dict[str, Any]:
         """What the page shows beside an event: `status`, what its node is, `waits`, what it waits
-        for, and `between`, the events that contradict each other in a violation.
+        for, `recalls`, the event that its reason refers to, and `between`, the events that
+        contradict each other in a violation.
 
         Raises ProtocolBug where the protocol fails to say what a node is or waits for.
         """

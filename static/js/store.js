@@ -26,8 +26,7 @@
  * @property {import("./run/clocks.js").ClockKind} clocks shown at the ends of arrows
  * @property {import("./run/causal-steps.js").Axis} axis what the time axis goes by
  * @property {"connecting" | "open" | "lost"} link
- * @property {boolean} fresh nothing was done yet: the preset's hint is shown
- * @property {string | null} preset the preset this run began from
+ * @property {boolean} fresh the person has not changed this run yet
  * @property {boolean} canUndo
  * @property {boolean} canRedo
  * @property {import("./branches/branch-list.js").Branches} branches the runs made from this starting point

@@ -156,8 +156,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * One event. Its seq is its place in the list, from 0.
  *
  * `status`: what the node is from now on; `waits`: what it waits for, null: for nothing more;
+ * `recalls`: the name of the earlier event that `why` refers to;
  * `between`: the names of the events that a violation sets against each other; `text` says it in plain
- * words. These four and `why`, `rule` and `reason` are no part of the digest.
+ * words. These five and `why`, `rule` and `reason` are no part of the digest.
  *
  * @typedef {object} WireEvent
  * @property {number} at
@@ -189,6 +190,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} [outcome]
  * @property {Status|null} [status]
  * @property {Waiting|null} [waits]
+ * @property {string} [recalls]
  * @property {string[]} [between]
  * @property {string} text
  */

@@ -10,7 +10,7 @@ const LEAST_APART = { first: 0.1, any: 0.05 };
 
 /** @param {string} name @param {number} theme 0 light, 1 dark */
 function colour(name, theme) {
-  const written = new RegExp(`--${name}: light-dark\\((#\\w{6}), (#\\w{6})\\)`);
+  const written = new RegExp(`--${name}: var\\(--light, (#\\w{6})\\) var\\(--dark, (#\\w{6})\\)`);
   const [, ...both] = written.exec(sheet) ?? [];
   return [1, 3, 5].map((at) => linear(parseInt(both[theme].slice(at, at + 2), 16) / 255));
 }

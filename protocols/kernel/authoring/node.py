@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Iterable
 from enum import StrEnum
-from typing import Any, ClassVar, Generic, NamedTuple, TypeVar, cast
+from typing import Any, ClassVar, Generic, NamedTuple, Self, TypeVar, cast
 
 from protocols.kernel.authoring.handler import Handlers, collect
 from protocols.kernel.authoring.message import Message
@@ -85,6 +85,22 @@ class Status(NamedTuple):
     detail: str = ""
     lasts: Lasting | None = None
     reason: str = ""
+
+
+class Reason(str):
+    """A reason that refers to what the node did earlier, and the field in which it remembers that.
+
+    The page shows the event that last changed the field as the cause.
+    """
+
+    __slots__ = ("field",)
+    field: str
+
+    def __new__(cls, sentence: str, field: str = "") -> Self:
+        """`Reason("S4 has already voted for S2", "voted_for")`."""
+        made = super().__new__(cls, sentence)
+        made.field = field
+        return made
 
 
 class Send(NamedTuple):

@@ -1,7 +1,8 @@
 """What the page shows beside an event, and what can be derived from the events before it.
 
-That is the node's status and what it waits for, if they have changed, and for a violation the
-events that contradict each other. It is computed on demand and is no part of the event.
+That is the node's status and what it waits for, if they have changed, the earlier event that a
+reason refers to, and for a violation the events that contradict each other.
+It is computed on demand and is no part of the event.
 """
 
 from __future__ import annotations
@@ -10,7 +11,7 @@ import re
 from collections.abc import Sequence
 from typing import Any, Final
 
-from protocols.kernel.authoring.node import Node, State, Status, Waits
+from protocols.kernel.authoring.node import Node, Reason, State, Status, Waits
 from protocols.kernel.authoring.property import Violation
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event
@@ -38,7 +39,13 @@ class Annotations:
         event = self._events[number]
         if event.kind == "property-violated":
             return {"between": contradicting(self._machine, self._events, number)}
-        if event.node not in self._states:
+        if isinstance(event.why, Reason) and event.node is not None:
+            cause = _last_change(self._events, number, event.node, event.why.field)
+            return self._news_of(number) | ({"recalls": cause} if cause else {})
+        return self._news_of(number)
+
+    def _news_of(self, number: int) -> Shown:
+        if self._events[number].node not in self._states:
             return {}
         while self._read <= number:
             self._follow(self._read, self._events[self._read])

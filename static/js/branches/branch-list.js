@@ -9,21 +9,11 @@
  * @property {string | null} previous where a flip leads
  */
 
-import { interventionsOf } from "../text/run-names.js";
-
 /** So many runs are listed; of more the oldest go. */
 export const MOST_BRANCHES = 8;
 
 /** @param {string} root @returns {Branches} */
 export const startAt = (root) => ({ root, texts: [root], current: root, previous: null });
-
-/** Two runs side by side; the one with fewer interventions is the root.
- * @param {string} text @param {string | null} other @returns {Branches} */
-export function startWith(text, other) {
-  if (other === null || other === text) return startAt(text);
-  const root = interventionsOf(other).length <= interventionsOf(text).length ? other : text;
-  return visit(visit(startAt(root), other).branches, text).branches;
-}
 
 /** Another run is shown; a new one takes its place at the end.
  * @param {Branches} branches @param {string} text
@@ -39,13 +29,12 @@ export function visit(branches, text) {
   return { branches: { root, texts: kept, current: text, previous: from }, dropped };
 }
 
-/** The list without a run that is not shown.
+/** The list without a run, unless that is the original or is shown.
  * @param {Branches} branches @param {string} text @returns {Branches} */
 export function removed(branches, text) {
-  if (text === branches.current) return branches;
+  if (text === branches.current || text === branches.root) return branches;
   const texts = branches.texts.filter((one) => one !== text);
-  const root = branches.root === text ? texts[0] : branches.root;
-  return { ...branches, root, texts, previous: previousOf(branches, texts) };
+  return { ...branches, texts, previous: previousOf(branches, texts) };
 }
 
 /** @param {Branches} branches @param {string[]} left */
@@ -57,7 +46,7 @@ function previousOf({ previous, current }, left) {
 /** One of the runs beside the one that is shown is listed too.
  * @param {Branches} branches @param {string} text @returns {Branches} */
 export function included(branches, text) {
-  if (branches.texts.includes(text)) return { ...branches, previous: text };
+  if (branches.texts.includes(text)) return branches;
   const { current } = branches;
   return { ...visit(visit(branches, text).branches, current).branches, previous: text };
 }

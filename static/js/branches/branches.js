@@ -1,8 +1,8 @@
-// Puts together what compares runs on the stage: the comparison with the run before, the list of
+// Puts together what compares runs on the stage: the comparison with the original, the list of
 // runs, and the panel that says what changed.
-import { createComparison } from "./before-and-after.js";
+import { createComparison } from "./compare-with-original.js";
 import { loadRun } from "./load-run.js";
-import { createRunList } from "./run-list.js";
+import { createRunList, NO_BRANCHES } from "./run-list.js";
 import { createWhatChangedPanel } from "./what-changed-panel.js";
 import { readOther } from "../player/playhead.js";
 
@@ -18,40 +18,49 @@ import { readOther } from "../player/playhead.js";
 
 /** The run that a preset wants to be seen beside.
  * @param {{name: string, query: string, beside?: string}[]} presets
- * @param {string | null} name @returns {string | null} */
-export function presetToCompare(presets, name) {
-  const sibling = presets.find((one) => one.name === name)?.beside;
+ * @param {string} text @returns {string | null} */
+export function presetToCompare(presets, text) {
+  const sibling = presets.find((one) => one.query === text)?.beside;
   return presets.find((one) => one.name === sibling)?.query ?? null;
 }
 
 /** @param {Parts} parts @param {string} origin @param {string} fragment */
 export function createBranches({ store, memory, toast, session, showGhosts }, origin, fragment) {
-  const { description, preset, scenario } = store.get();
+  const { description, scenario } = store.get();
+  const sibling = (/** @type {string} */ text) => presetToCompare(description.presets, text);
   const comparing = createComparison({
-    store, memory, showGhosts,
+    store, memory, showGhosts, sibling,
     noted: session.noted,
-    turned: (text, other, along) => runs.turned(text, other, along),
+    turned: (text, original, other) => runs.turned(text, original, other),
     bring: (text) => loadRun(origin, text),
-    sorry: (sentence) => toast("The run to compare with cannot be had.",
+    sorry: (sentence) => toast("The run to compare with could not be loaded.",
       { hint: sentence, bad: true }),
   });
   const runs = createRunList(store, {
     go: session.flip, toast,
     parted: (text) => store.get().whatif.other === text && comparing.dismiss(),
   });
-  comparing.next(readOther(fragment, scenario) ?? presetToCompare(description.presets, preset));
+  const linked = readOther(fragment, scenario);
+  comparing.announce(scenario, linked === sibling(scenario) ? null : linked);
   createWhatChangedPanel(store, { ...comparing, seek: session.seek });
   return {
     flip: runs.flip,
     toggle: comparing.toggle,
-    /** The next run is compared with the one that is shown, also if its parameters differ. */
-    changing: () => comparing.next(store.get().scenario),
+    changing: comparing.changing,
+    /** @param {string} text a run that Undo or Redo returns to */
+    returning: (text) => {
+      store.set({ compared: false });
+      comparing.returning(text);
+    },
     /** Stops comparing; the run that is shown stays. */
     dismiss: () => {
       comparing.dismiss();
       store.set({ compared: false });
     },
-    /** Another starting point. @param {string | null} name of the preset, if it is one */
-    afresh: (name) => comparing.next(presetToCompare(description.presets, name)),
+    /** @param {string} text a run that is opened, and so becomes the original */
+    opening: (text) => {
+      store.set({ branches: NO_BRANCHES, compared: false });
+      comparing.announce(text, null);
+    },
   };
 }

@@ -1,6 +1,6 @@
 // The runs that were made from one starting point, in the menu “Compare”, and the key that switches
 // between the last two.
-import { included, removed, startAt, startWith, validBranches, visit } from "./branch-list.js";
+import { included, removed, startAt, validBranches, visit } from "./branch-list.js";
 import { branchName, differences } from "../text/run-names.js";
 import { button, byId, el, fill, icon, recallInTab, rememberInTab, show } from "../ui/dom.js";
 
@@ -22,18 +22,21 @@ export function createRunList(store, { go, parted, toast }) {
   const { presets } = store.get().description;
   let restored = reloaded() ? validBranches(JSON.parse(recallInTab(KEY, "null"))) : null;
 
-  /** @param {Branches} branches @param {boolean} [compared] */
-  function put(branches, compared = branches.texts.length > 1) {
-    store.set({ branches, compared });
+  /** @param {Branches} branches */
+  function put(branches) {
+    const { root, current, texts } = branches;
+    const { compared, branches: before } = store.get();
+    const goesOn = compared && root === before.root && texts.length > 1;
+    store.set({ branches, compared: current !== root || goesOn });
     rememberInTab(KEY, JSON.stringify(branches));
   }
 
-  /** The page shows another run. @param {string} text @param {string | null} other compared with
-   * @param {boolean} along whether it was made from the one before */
-  function turned(text, other, along) {
-    const known = along ? store.get().branches : restored?.texts.includes(text) ? restored : null;
+  /** The page shows another run. @param {string} text @param {string} original
+   * @param {string | null} other the run that it is compared with */
+  function turned(text, original, other) {
+    const known = [store.get().branches, restored].find((one) => one?.root === original);
     restored = null;
-    const { branches, dropped } = visit(known ?? startWith(text, other), text);
+    const { branches, dropped } = visit(known ?? startAt(original), text);
     put(other === null ? branches : included(branches, other));
     for (const old of dropped) {
       toast(`“${branchName(old, branches.root, presets)}” was removed from the list of runs, which is full.`);
@@ -71,7 +74,7 @@ function draw({ branches, description }, go, remove) {
     return el("li", { class: "branch" },
       button({ class: "drop-item", "data-key": `go ${text}`, "aria-current": here ? "true" : null,
         title: differences(text, root).join("\n") || null }, () => here || go(text), name),
-      !here && text !== root && button({ class: "button button-small button-icon button-quiet", "data-key": `off ${text}`,
+      !here && text !== root && button({ class: "button button-small button-icon button-quiet", "data-key": `off ${text}`, "data-stays": true,
         "aria-label": `Remove from the list: ${name}` }, () => remove(text), icon("close")));
   }));
 }

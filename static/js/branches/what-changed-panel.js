@@ -3,7 +3,7 @@ import { arrowText } from "./diff/divergence.js";
 import { viewSentence } from "./diff/indistinguishability.js";
 import { fateOf } from "../interventions/actions.js";
 import { nodeTitle, plural } from "../text/format.js";
-import { button, byId, el, fill, icon, set, show } from "../ui/dom.js";
+import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").Store} Store */
 /** @typedef {import("../store.js").State} State */
@@ -29,12 +29,14 @@ function draw(state, hands) {
   const { result, ghosts } = state.whatif;
   show(byId("whatif"), result !== null);
   set(byId("ghosts"), { "aria-pressed": String(ghosts) });
-  if (!result) return fill(byId("whatif-body"));
-  fill(byId("whatif-body"),
-    ...parting(result, hands),
-    ...outcomes(result),
-    arrows(result),
-    ...views(state, result, hands));
+  show(byId("differences"), result !== null);
+  if (!result) return;
+  const { branches, description, whatif: { other } } = state;
+  const sibling = other === branches.root ? undefined : description.presets.find(({ query }) => query === other);
+  setText(byId("whatif-title"), `Compared with ${sibling ? `“${sibling.title}”` : "the original run"}`);
+  const [main, more] = outcomes(result).map((rows) => rows.length > 0 && table(rows, sibling ? "There" : "Original"));
+  fill(byId("whatif-outcome"), main || el("p", { class: "muted" }, "The outcome is the same."));
+  fill(byId("whatif-body"), ...parting(result, hands), ...views(state, result, hands), more, arrows(result));
 }
 
 /** @param {WhatIf} result @param {Hands} hands */
@@ -48,7 +50,7 @@ function parting({ divergence }, { seek }) {
   ];
 }
 
-/** @param {WhatIf} result */
+/** The rows of two tables: properties and statuses, then fields and counts. @param {WhatIf} result */
 function outcomes({ changes }) {
   const { nodes, properties, counts } = changes;
   const rows = [
@@ -60,18 +62,12 @@ function outcomes({ changes }) {
       row(`${title} ${field}`, value, was))),
     ...counts.map(({ word, value, was }) => row(word, String(value), String(was))),
   ];
-  if (rows.length + details.length === 0) return [el("p", { class: "small muted" }, "The outcome is the same.")];
-  return [
-    rows.length > 0 && table(rows),
-    details.length > 0 && el("details", {}, el("summary", { class: "small", "data-key": "details" },
-      plural(details.length, rows.length ? "more difference" : "difference", rows.length ? "more differences" : "differences")),
-    table(details)),
-  ];
+  return [rows, details];
 }
 
-/** @param {HTMLElement[]} rows */
-const table = (rows) => el("table", { class: "state versus" },
-  el("thead", {}, el("tr", {}, el("td", {}), head("Original"), head("Now"))), el("tbody", {}, ...rows));
+/** @param {HTMLElement[]} rows @param {string} other what the other run is called */
+const table = (rows, other) => el("table", { class: "state versus" },
+  el("thead", {}, el("tr", {}, el("td", {}), head(other), head("Now"))), el("tbody", {}, ...rows));
 
 /** @param {string} word */
 const head = (word) => el("th", { scope: "col" }, word);
@@ -88,7 +84,7 @@ function arrows({ ghosts }) {
   const rest = ghosts.length - lines.length;
   return el("details", {},
     el("summary", { class: "small", "data-key": "ghosts" },
-      `${plural(ghosts.length, "message")} gone or different`),
+      `${plural(ghosts.length, "message")} missing or different now`),
     el("ul", { class: "small muted plain-list" }, ...lines,
       rest > 0 && el("li", {}, `and ${rest} more`)));
 }
@@ -98,7 +94,7 @@ function arrows({ ghosts }) {
 function views({ trace, whatif }, { views: all }, { look }) {
   const chosen = all.find(({ node }) => node === whatif.node);
   return [
-    el("h3", { class: "over" }, "Which nodes see a difference?"),
+    el("h3", {}, "Which nodes see a difference?"),
     el("ul", { class: "views" }, ...all.map((view) => el("li", {},
       button({ class: "button button-small", "data-key": `view ${view.node}`,
         "aria-pressed": String(view === chosen) }, () => look(view.node),
@@ -111,6 +107,6 @@ function views({ trace, whatif }, { views: all }, { look }) {
 
 /** @param {import("./diff/indistinguishability.js").SameView} view */
 function reach({ whole, events, at }) {
-  if (whole) return "same view to the end";
-  return events === 0 ? "differs from the start" : `same view to tick ${at}`;
+  if (whole) return "no difference";
+  return events === 0 ? "from the start" : `none up to tick ${at}`;
 }

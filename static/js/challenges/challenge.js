@@ -33,8 +33,9 @@ const SECONDS = 10;
  * @param {{noted: () => void}} stage.session
  * @param {string} stage.origin
  * @param {(text: string) => void} stage.open shows another run
+ * @param {(tab: string) => void} stage.openTab of the side panel
  */
-export function createChallenge({ store, session, origin, open }) {
+export function createChallenge({ store, session, origin, open, openTab }) {
   const { description } = store.get();
   const body = byId("stage").ownerDocument.body;
   /** @type {Held | null} */
@@ -57,11 +58,12 @@ export function createChallenge({ store, session, origin, open }) {
     set(body, { "data-locked": null });
     markCurrent(byId("challenges"), `${scenario}#${aim}`);
     if (!aim) return panel.end();
+    openTab("tab-why");
     const found = readChallenge(aim, description);
     const link = `${withoutFaults(scenario)}#${aim}`;
     const known = description.challenges.find((one) => challengeKey(one.link) === challengeKey(link));
     if ("wrong" in found) {
-      panel.begin({ head: "Challenge", title: "This link sets no challenge", text: "", asks: false, locked: true });
+      panel.begin({ head: "Challenge", title: "This link contains no valid challenge", text: "", asks: false, locked: true });
       return panel.say(found.wrong, true);
     }
     const { challenge } = found;
@@ -88,7 +90,7 @@ export function createChallenge({ store, session, origin, open }) {
     if (!held || !done || !header || !report) return undefined;
     if (away()) {
       panel.changed(true);
-      panel.say("This is another run than the challenge is about.", true);
+      panel.say("The challenge needs its own parameters. Press “Start again”.", true);
       return store.set({ aim: "" });
     }
     if (aim !== held.aim) return store.set({ aim: held.aim });
@@ -98,6 +100,7 @@ export function createChallenge({ store, session, origin, open }) {
     panel.changed(header.text !== start, header.text === shown);
     if (header.text !== shown) held.shown = ""; // what is done from here on is one's own
     const rather = whyUnsolved(now, { shown: header.text === shown, fresh });
+    if (now.wrong.length > 0) openTab("tab-why");
     if (rather !== null) return panel.say(rather, now.wrong.length > 0);
     win();
     panel.say(solvedText(now.faults, answer));
@@ -109,6 +112,7 @@ export function createChallenge({ store, session, origin, open }) {
   function win() {
     if (!held || held.done) return;
     held.done = true;
+    openTab("tab-why");
     rememberSolved(held.link);
     markSolved(byId("challenges"));
     panel.solved(description.challenges.find(({ link }) => !isSolved(link)) ?? null);
@@ -155,7 +159,7 @@ export function createChallenge({ store, session, origin, open }) {
   function impossible() {
     ask(({ verdict, said }) => {
       if (verdict === "found") return panel.say("It can be done. Look again, or take a hint.");
-      if (verdict === "gave up") return panel.say(`The search has not settled it. ${said}`);
+      if (verdict === "gave up") return panel.say(`The search could not decide this. ${said}`);
       panel.say("You are right: the search has tried every run within these bounds, and none does it.");
       return win();
     });

@@ -1,4 +1,4 @@
-// The banner of a challenge: the task, how many faults are allowed and used, hints, and the result.
+// The panel of a challenge: the task, how many faults are allowed and used, hints, and the result.
 import { faultsWord } from "../text/format.js";
 import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
@@ -29,10 +29,10 @@ export function createChallengePanel(acts) {
       [act, button({ class: "button button-small" }, acts[/** @type {Act} */ (act)], label)])));
   const leave = button({ class: "button button-small button-icon button-quiet", "aria-label": "Leave the challenge" },
     acts.leave, icon("close"));
-  fill(root, icon("flag", "challenge-flag"),
-    el("div", { class: "challenge-say" }, parts.head, parts.title, parts.text,
-      el("div", { class: "challenge-now" }, parts.budget, parts.status), parts.steps),
-    el("div", { class: "challenge-hands" }, parts.next, ...Object.values(hands)), leave);
+  fill(root, icon("flag", "challenge-flag"), parts.head, leave,
+    el("div", { class: "challenge-say" }, parts.title, parts.text, parts.budget),
+    el("div", { class: "challenge-hands" }, ...Object.values(hands)),
+    el("div", { class: "challenge-say" }, parts.status, parts.steps, parts.next));
 
   /** @param {Challenge} challenge @param {Standing} standing @param {string[]} free */
   function count({ allowed }, { used }, free) {

@@ -1,12 +1,12 @@
 // The table of differences between the two runs at the playhead: figures, properties, and the state
 // of the nodes that both runs have.
-import { verdictOf } from "../panels/explanation/verdict.js";
+import { verdictOf } from "../text/verdict.js";
 import { formatValue, plural } from "../text/format.js";
 import { byId, el, fill, icon } from "../ui/dom.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
 /** @typedef {import("../types.js").Story} Story */
-/** @typedef {import("../panels/explanation/verdict.js").Verdict} Verdict */
+/** @typedef {import("../text/verdict.js").Verdict} Verdict */
 
 /** @typedef {{trace: Trace, story: Story, description: import("../store.js").Description,
  *   count: number, now: import("../run/state.js").State}} Side */

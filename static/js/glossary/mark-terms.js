@@ -12,14 +12,14 @@ import { lexiconOf, piecesOf } from "./find-terms.js";
 
 /** In each of these a term is marked once. */
 const BLOCKS = [
-  ...["#about > .lead", "#about > .facts", "#about > section", "#mutation > p", "#hint", ".preset-terms"],
-  ...["#why", "#properties .property-more", "#budget-title", "#budget", "#whatif-body", "#challenge"],
+  ...["#about > .lead", "#about > .facts", "#about > section", "#scenario-text", ".broken-card"],
+  ...["#why", "#selected-title", "#selected-what", "#selected-why", "#budget", "#whatif-outcome", "#challenge"],
   ...["#look", "#differs .more"],
 ].join();
 /** What is pressed for another reason, names and titles, and what is laid out piece by piece. */
 const LEFT_ALONE = [
   ...["a, button, label, select, summary, code, kbd, .term, .definition"],
-  ...[".sources, #challenge h2, #differs span, .budget-word"],
+  ...[".sources, cite, #scenario-text h3, #challenge h2, #differs span, .budget-word"],
 ].join();
 const TEXTS = 4; // NodeFilter.SHOW_TEXT
 

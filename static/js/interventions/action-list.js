@@ -2,6 +2,7 @@
 // them what cannot be done now, with the reason.
 import { createFields } from "./menu-fields.js";
 import { button, el, fill, focused } from "../ui/dom.js";
+import { keyName } from "../ui/keyboard-layouts.js";
 
 /** @typedef {import("./intervention.js").Action} Action */
 /** @typedef {import("./intervention.js").Values} Values */
@@ -21,11 +22,16 @@ export function drawActions(root, actions, ways, opened = "") {
     el("div", { class: "menu-items" }, ...possible.map((action) => item(action, () =>
       (action.fields ? expand(root, action, ways) : ways.choose(action, {}))))),
     el("div", { class: "menu-form" }),
-    ...actions.filter(({ reason }) => reason).map(({ id, label, reason }) =>
-      el("p", { class: "impossible", "data-action": id }, `${label}: not possible, ${reason}.`)));
+    ...[...new Set(actions.map(({ reason }) => reason))].map((reason) =>
+      reason && impossible(actions.filter((one) => one.reason === reason))));
   const chosen = possible.find(({ id }) => id === opened);
   if (chosen?.fields) expand(root, chosen, ways);
 }
+
+/** @param {Action[]} actions that are impossible for the same reason */
+const impossible = (actions) => el("p",
+  { class: "impossible", "data-action": actions.map(({ id }) => id).join(" ") },
+  `${actions.map(({ label }) => label).join(", ")}: not possible, ${actions[0].reason}.`);
 
 /** @param {Action} action @param {() => void} act */
 function item({ id, label, key, fields, help }, act) {
@@ -48,6 +54,7 @@ function expand(root, action, { choose, settle }) {
     other.toggleAttribute("data-open", other.getAttribute("data-action") === action.id);
   }
   /** @type {HTMLElement | null} */ (form.querySelector("select, input"))?.focus();
+  form.scrollIntoView({ block: "nearest" });
 }
 
 /** Arrow keys go from button to button; an action's own key performs it.
@@ -56,10 +63,11 @@ export function keyInActions(root, event) {
   const target = /** @type {HTMLElement} */ (event.target);
   if (target.closest(".menu-form") || event.ctrlKey || event.metaKey) return false;
   const items = /** @type {HTMLElement[]} */ ([...root.querySelectorAll(".menu-item")]);
-  const by = ARROWS.get(event.key);
-  const own = items.find((one) => one.dataset.shortcut === event.key.toUpperCase());
+  const sideways = /Left|Right/.test(event.key); // elsewhere these keys step through the run
+  const by = sideways && !items.includes(target) ? undefined : ARROWS.get(event.key);
+  const own = items.find((one) => one.dataset.shortcut === keyName(event).toUpperCase());
   if (by !== undefined) step(items, by);
-  else if (own && (event.key !== "Enter" || target.tagName !== "BUTTON")) own.click();
+  else if (own && (event.key !== "Enter" || target.tagName === "H2")) own.click();
   else return false;
   event.preventDefault();
   return true;

@@ -54,7 +54,9 @@ export function createAttack(stage) {
   function keep(found, minimal) {
     if (found) cards = [{ found, minimal }, ...cards];
     draw((best = null));
-    if (found) parts.results.firstElementChild?.scrollIntoView({ block: "nearest" });
+    if (!found) return;
+    open(found.scenario);
+    parts.results.firstElementChild?.scrollIntoView({ block: "start" });
   }
 
   /** @param {{[command: string]: any}} work */

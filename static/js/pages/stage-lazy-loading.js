@@ -16,6 +16,7 @@ import { byId } from "../ui/dom.js";
  * @property {ReturnType<typeof import("../connection/status.js").createStatus>["broke"]} broke
  * @property {(count: number) => void} seek
  * @property {(text: string) => void} open another run
+ * @property {(tab: string) => void} openTab of the side panel
  */
 
 /** @type {{[tab: string]: (stage: Stage) => Promise<void>}} */

@@ -1,5 +1,5 @@
 // The stage: creates the state of the page, the run, the diagram and the panels around it.
-import { NO_COMPARISON } from "../branches/before-and-after.js";
+import { NO_COMPARISON } from "../branches/compare-with-original.js";
 import { createBranches } from "../branches/branches.js";
 import { NO_BRANCHES } from "../branches/run-list.js";
 import { createStageSocket } from "../connection/stage-socket.js";
@@ -11,6 +11,7 @@ import { loadLazily } from "./stage-lazy-loading.js";
 import { createDiagramAndMap } from "../panels/diagram-or-map.js";
 import { createDrawer } from "../panels/drawer.js";
 import { createOverview } from "../panels/explanation/overview.js";
+import { selectionOf } from "../panels/explanation/reasons.js";
 import { createSelectedPanel } from "../panels/explanation/selected.js";
 import { createFullScreen } from "../panels/full-screen.js";
 import { createHelp } from "../panels/help.js";
@@ -18,7 +19,7 @@ import { createNarration } from "../panels/narration.js";
 import { createNextStep } from "../panels/next-step.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createSelectionActions, isInDiagram } from "../panels/selection-actions.js";
-import { createSetup, showChosen } from "../panels/setup.js";
+import { createSetup } from "../panels/setup.js";
 import { listenToKeys, stageShortcuts } from "../panels/shortcuts.js";
 import { createSidePanel } from "../panels/side-panel.js";
 import { createTranscript } from "../panels/transcript.js";
@@ -34,7 +35,6 @@ import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 import { emptyTrace } from "../run/trace.js";
 import { createStore } from "../store.js";
-import { presetOf } from "../text/run-names.js";
 import { byId } from "../ui/dom.js";
 import { createDropDowns } from "../ui/drop-down.js";
 import { absoluteLink, createShare } from "../ui/share.js";
@@ -51,7 +51,7 @@ const store = createStore({
   description, scenario, trace, story: readStory(trace), count: 0, now: stateAt(trace, 0),
   playing: false, speed: 1, selection: null, spoilers: true, causality: false, clocks: "none", axis: "ticks",
   link: "connecting", fresh: true,
-  preset: presetOf(description.presets, scenario), canUndo: false, canRedo: false,
+  canUndo: false, canRedo: false,
   whatif: NO_COMPARISON, unfolded: new Set(), branches: NO_BRANCHES, compared: false, rows: "ticks",
   aim: readAim(inRoom.fragment),
 });
@@ -81,7 +81,7 @@ const diagram = createDiagramAndMap({
   onScrub: (count) => session.seek(count),
   onFold: (from) => fold(from),
   onGap: (left) => hands.part(left),
-  onBand: (seq) => hands.select({ type: "band", seq }),
+  onBand: (seq) => hands.take({ type: "band", seq }),
   onAim: (grip, want) => dragAction(grip, want, viewOf(store)),
   onDrop: (aim) => hands.drop(aim),
   onDrag: () => playback.pause(),
@@ -100,64 +100,55 @@ const browser = createHistory(inRoom.browser, scenario, inRoom.address);
 const memory = createRunCache();
 const led = createSession({
   store, socket, playback, diagram, memory, history: browser,
+  returning: (text) => beside.returning(text),
   changed: () => toast(CHANGED, { hint: "You see the run as it is now.", bad: true }),
 }, inRoom.fragment);
 const session = inRoom.guard(led);
 
 const panel = createSelectedPanel(store, {
   select: (selection) => hands.select(selection),
-  act: session.act, desk,
-  back: (held) => isInDiagram(held) && diagram.focus(held),
+  act: (change) => hands.perform(change), desk, visit,
+  mark: (cause) => diagram.update({ cause }),
+  back: (held) => (isInDiagram(held) ? diagram.focus(held) : byId("diagram").focus()),
 });
 const hands = createSelectionActions({ store, panel, toast, act: session.act, desk });
 
 const beside = createBranches({
   store, memory, toast, session, showGhosts: (previousRun) => diagram.update({ previousRun }),
 }, location.origin, inRoom.fragment);
-const presenting = createFullScreen(store, diagram.update);
+const presenting = createFullScreen(store, diagram.update, () => side.close());
 const reach = {
   toggle: session.toggle, seek: session.seek, step: session.step, speed: inRoom.hands(setSpeed),
   byKey: hands.byKey,
   undo: browser.undo, redo: browser.redo, full: presenting.toggle, future: presenting.future,
-  byLandmark: presenting.byLandmark, help: () => help.open(), release,
+  byKeyEvent: presenting.byKeyEvent, help: () => help.open(), release,
   ghosts: beside.toggle, flip: beside.flip, map: diagram.turn,
   axis: createAxisOption(store, { diagram, playback }),
 };
 const table = stageShortcuts(store, reach);
 const help = createHelp(table);
 listenToKeys(document, table, {
-  single: help.single, busy: () => document.querySelector("dialog[open]") !== null,
+  single: help.single, busy: (key) => presenting.ignores(key) || document.querySelector("dialog[open]") !== null,
 });
 
 const fold = createFoldOption(store, { diagram, playback });
 const player = { toggle: session.toggle, seek: session.seek, step: session.step, speed: inRoom.hands(setSpeed) };
 const redraw = createTranscript(store, session.seek, (from) => fold(from));
-const late = loadLazily({
-  store, session: led, playback, diagram, setSpeed, toast, origin: location.origin,
-  own: socket, broke: states.broke, seek: session.seek,
-  open: (text) => (side.close(), openAfresh(text, null)),
-}, inRoom);
 const side = createSidePanel({
   drawn: (tab) => (tab === "tab-log" ? redraw() : late(tab)),
-  closed: () => hands.select(null),
+  closed: panel.close,
 });
-const drawer = createDrawer(showChosen);
+const late = loadLazily({
+  store, session: led, playback, diagram, setSpeed, toast, origin: location.origin,
+  own: socket, broke: states.broke, seek: session.seek, open: openRun, openTab: side.open,
+}, inRoom);
+const drawer = createDrawer(side.close);
 createDropDowns(document.body);
 createPlaybackControls(store, player);
 createNarration(store);
-const openAfresh = (/** @type {string} */ text, /** @type {string | null} */ preset) => {
-  beside.afresh(preset);
-  session.open(text, preset);
-  if (preset !== null) drawer.close();
-};
-/** A change of this run, to be compared with it. @param {string} text */
-const openChanged = (text) => {
-  beside.changing();
-  session.open(text, null);
-};
-createSetup(store, openAfresh);
+createSetup(store, { open: openRun, change: (text) => openChanged(text, false) });
 createOverview(store, {
-  select: hands.select, open: openChanged,
+  select: hands.take, visit, open: openChanged,
   remove: (text) => session.act({ add: null, remove: [text] }),
 });
 createNextStep(store, { perform: openChanged, show: session.flip, dismiss: beside.dismiss });
@@ -173,17 +164,33 @@ if (forerun) led.hear(JSON.parse(forerun));
 states.follow(store);
 store.watch(["selection"], ({ selection }) => {
   diagram.update({ selection });
-  if (selection) {
-    side.open("tab-why");
-    side.uncover(diagram.anchor(selection));
-  }
-  else if (side.isSheet()) side.close();
+  side.explain(selection !== null);
+  if (selection) side.uncover(byId("diagram").querySelector('.dg-arrow[data-chosen="true"] .dg-line, .dg-node[data-chosen="true"]'));
 });
 store.watch(["trace"], ({ trace: { header } }) => header && loadGlossary([header.slug]));
 window.addEventListener("popstate", ({ state }) => session.back(state, location.hash));
 window.addEventListener("online", socket.retry);
 
-/** The traitor's desk comes when it is asked for. @param {string} id */
+/** Opens a run, which becomes the original. @param {string} text */
+function openRun(text) {
+  drawer.close(true);
+  if (!inRoom.reins.held) beside.opening(text);
+  session.open(text, true);
+}
+
+/** Shows a change of the original. @param {string} text */
+function openChanged(text, atResult = true) {
+  if (!inRoom.reins.held) beside.changing(text);
+  session.open(text, atResult);
+}
+
+/** Goes to an event and selects it. @param {number} seq */
+function visit(seq) {
+  session.seek(seq + 1);
+  hands.take(selectionOf(store.get().trace.events[seq], seq));
+}
+
+/** Loads and opens the editor of what a traitor sends. @param {string} id */
 async function desk(id) {
   const { openTraitorPanel } = await import("../interventions/traitor/panel.js");
   openTraitorPanel(id, store, { act: session.act, undo: browser.undo, view: () => viewOf(store) });
@@ -197,8 +204,8 @@ function setSpeed(speed) {
 
 function release() {
   presenting.leave();
+  drawer.close();
   side.close();
-  hands.select(null);
 }
 
 /** The canonical link to this run at this event. */

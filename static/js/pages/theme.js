@@ -1,67 +1,39 @@
-// The switch between light and dark on every page. The page loads it with `blocking="render"`, so
-// the choice applies before anything is drawn. The choice is in localStorage, never in a cookie.
+// The switch between light and dark on every page. This is a classic script, not a module: every
+// browser runs it before it draws anything, so the wrong theme never shows. The choice is in
+// localStorage, never in a cookie.
+{
+  const KEY = "parley.theme";
+  const THEMES = ["system", "light", "dark"];
+  let theme = "system";
 
-const KEY = "parley.theme";
-const ORDER = ["system", "light", "dark"];
-const WORDS = new Map([["system", "as the system"], ["light", "light"], ["dark", "dark"]]);
+  /** Private windows may refuse storage; the choice then lasts as long as the page.
+   * @template T @param {(storage: Storage) => T} use */
+  const withStorage = (use) => {
+    try {
+      return use(localStorage);
+    } catch {
+      return null;
+    }
+  };
 
-/** @param {string | null} stored @returns {string} */
-export function themeOf(stored) {
-  return stored !== null && ORDER.includes(stored) ? stored : "system";
-}
+  const apply = () => {
+    document.documentElement.dataset.theme = theme;
+    const button = document.getElementById("theme");
+    if (!button) return;
+    const words = `Theme: ${theme === "system" ? "automatic" : theme}`;
+    if (button.hasAttribute("aria-label")) button.setAttribute("aria-label", (button.title = words));
+    else button.textContent = words;
+  };
 
-/** @param {string} theme @returns {string} */
-export function nextTheme(theme) {
-  return ORDER[(ORDER.indexOf(theme) + 1) % ORDER.length] ?? "system";
-}
-
-/** Private windows may refuse storage; the switch then lasts as long as the page. */
-function stored() {
-  try {
-    return localStorage.getItem(KEY);
-  } catch {
-    return null;
-  }
-}
-
-/** @param {string} theme */
-function remember(theme) {
-  try {
-    localStorage.setItem(KEY, theme);
-  } catch {
-    // Nothing is lost but the memory of a preference.
-  }
-}
-
-/** @param {string} theme */
-function wear(theme) {
-  const root = document.documentElement;
-  if (theme === "system") root.removeAttribute("data-theme");
-  else root.dataset.theme = theme;
-}
-
-/** @param {HTMLElement} button @param {string} theme */
-function label(button, theme) {
-  const words = `Theme: ${WORDS.get(theme)}`;
-  button.setAttribute("aria-label", words);
-  button.title = words;
-}
-
-function listen() {
-  const button = document.getElementById("theme");
-  if (!button) return;
-  let theme = themeOf(stored());
-  label(button, theme);
-  button.addEventListener("click", () => {
-    theme = nextTheme(theme);
-    remember(theme);
-    wear(theme);
-    label(button, theme);
+  const stored = withStorage((storage) => storage.getItem(KEY));
+  if (stored && THEMES.includes(stored)) theme = stored;
+  apply();
+  document.addEventListener("DOMContentLoaded", () => {
+    apply();
+    document.getElementById("theme")?.addEventListener("click", () => {
+      theme = THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length];
+      withStorage((storage) => storage.setItem(KEY, theme));
+      apply();
+    });
   });
-}
-
-if (typeof document !== "undefined") {
-  wear(themeOf(stored()));
-  if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", listen);
-  else listen();
 }

@@ -4,7 +4,7 @@ import { byId, set, show } from "../ui/dom.js";
 const PARTS = ["scenarios", "parameters"];
 
 /** Every button with `data-drawer` opens that part; the one that is open closes it.
- * @param {() => void} opened told when the scenarios come into sight */
+ * @param {() => void} opened told when the drawer opens */
 export function createDrawer(opened) {
   const root = byId("setup");
   const { body } = root.ownerDocument;
@@ -20,7 +20,12 @@ export function createDrawer(opened) {
       const on = String(button.dataset.drawer === part);
       set(button, root.contains(button) ? { "aria-pressed": on } : { "aria-expanded": on });
     }
-    if (part === "scenarios") opened();
+    if (part === null) return;
+    opened();
+    // The drawer does not follow its button in the order of the Tab key.
+    const current = part === "scenarios" && root.querySelector("#presets [aria-current]");
+    /** @type {HTMLElement} */ (current || root.querySelector(`[data-drawer="${part}"]`)).focus();
+    if (current) current.scrollIntoView({ block: "nearest" });
   }
 
   /** @param {boolean} [back] whether the focus returns to the button */

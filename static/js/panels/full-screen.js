@@ -4,14 +4,18 @@ import { byId, inputById, recall, recallInTab, remember, rememberInTab, set } fr
 
 const FUTURE = "parley.future";
 const REMOTE = "parley.remote";
+/** What the button of a presenter's remote sends to blank the screen. */
+const BLANK_KEYS = [".", "b"];
 
 /** @typedef {import("../store.js").Store} Store */
 
-/** @param {Store} store @param {(told: {spoilers: boolean}) => void} tell the picture */
-export function createFullScreen(store, tell) {
+/** @param {Store} store @param {(told: {spoilers: boolean}) => void} tell the picture
+ * @param {() => void} entered told when full screen begins */
+export function createFullScreen(store, tell, entered) {
   const page = byId("stage").ownerDocument;
   const root = page.documentElement;
   const { body } = page;
+  const buttons = body.querySelectorAll('[data-act="full"]');
   const remote = inputById("remote");
   remote.checked = recall(REMOTE, "events") === "landmarks";
   remote.addEventListener("change", () =>
@@ -20,7 +24,7 @@ export function createFullScreen(store, tell) {
   /** @param {boolean} on */
   function present(on) {
     set(body, { "data-presenting": on });
-    set(byId("full"), { "aria-pressed": String(on) });
+    for (const button of buttons) set(button, { "aria-pressed": String(on) });
   }
 
   /** A browser without full screens still hides the panels. */
@@ -28,7 +32,9 @@ export function createFullScreen(store, tell) {
     const on = !presenting();
     if (!on && page.fullscreenElement) return void page.exitFullscreen();
     present(on);
-    if (on) root.requestFullscreen?.().catch(() => undefined);
+    if (!on) return;
+    entered();
+    root.requestFullscreen?.().catch(() => undefined);
   }
 
   const presenting = () => body.hasAttribute("data-presenting");
@@ -40,7 +46,7 @@ export function createFullScreen(store, tell) {
   }
 
   page.addEventListener("fullscreenchange", follow);
-  byId("full").addEventListener("click", toggle);
+  for (const button of buttons) button.addEventListener("click", toggle);
 
   const future = () => store.set({ spoilers: !store.get().spoilers });
   byId("future").addEventListener("click", future);
@@ -54,6 +60,7 @@ export function createFullScreen(store, tell) {
   return {
     toggle, future,
     leave: () => presenting() && toggle(),
-    byLandmark: () => remote.checked,
+    byKeyEvent: () => remote.checked,
+    ignores: (/** @type {string} */ key) => presenting() && BLANK_KEYS.includes(key),
   };
 }

@@ -1,4 +1,5 @@
 // The narration: one large sentence about the event at the playhead, with a word for its kind.
+import { isAtEnd } from "../player/session.js";
 import { byId, el, fill, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
@@ -12,7 +13,7 @@ const TONES = new Map([
   ["property-pending", ["warn", "Not satisfied yet"]],
   ["message-dropped", ["warn", "Dropped"]],
   ["message-duplicated", ["warn", "Duplicated"]],
-  ["message-withheld", ["traitor", "Silence"]],
+  ["message-withheld", ["traitor", "Not sent"]],
   ["node-turned", ["traitor", "Traitor"]],
   ["node-crashed", ["bad", "Crash"]],
   ["node-recovered", ["good", "Restart"]],
@@ -63,10 +64,9 @@ export function narratedEvent(events, count) {
 }
 
 /** What the run has led to, once the playhead stands at its end. @param {State} state */
-export function resultAt({ trace, count }) {
-  const { events, report, done } = trace;
-  const end = events.at(-1)?.kind === "run-ended" ? events.length - 1 : events.length;
-  return done && count >= end && report?.result?.text ? report.result : null;
+function resultAt(state) {
+  const result = state.trace.report?.result;
+  return isAtEnd(state) && result?.text ? result : null;
 }
 
 /** @param {State} state */
@@ -78,7 +78,7 @@ function draw(state) {
     return narrate(root, narratedEvent(trace.events, count), trace.events.length ? START : "\u00a0");
   }
   const original = whatif.past?.trace.report?.result?.text;
-  const differs = whatif.result !== null && original && original !== result.text;
+  const differs = whatif.other === state.branches.root && original && original !== result.text;
   const before = differs ? `Original: ${original}` : "";
   if (root.textContent === `${result.broken ? "Broken:" : ""}${result.text}${before}`) return undefined;
   root.toggleAttribute("data-long", result.text.length + before.length > LONG);
@@ -116,6 +116,6 @@ function drawCut({ trace }) {
   show(byId("cut"), limit !== undefined);
   if (!limit) return;
   const length = trace.events.length.toLocaleString("en");
-  setText(byId("cut"), `The run was cut at ${length} events: ${LIMITS.get(limit) ?? `the limit ${limit}`}. You see `
-    + "its beginning, all of it true. For its end choose fewer nodes or an earlier “until”.");
+  setText(byId("cut"), `The run was stopped after ${length} events: ${LIMITS.get(limit) ?? `the limit ${limit}`}. You see `
+    + "its beginning. For a complete run, choose fewer nodes or a smaller “Stop at tick” under Parameters.");
 }

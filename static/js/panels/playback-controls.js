@@ -1,4 +1,5 @@
 // The playback controls: buttons, speed, and the slider with marks at key events.
+import { isAtEnd } from "../player/session.js";
 import { markPaths } from "../run/key-events.js";
 import { positionText } from "../text/format.js";
 import { byId, fill, inputById, set, setText } from "../ui/dom.js";
@@ -46,9 +47,9 @@ function drawMarks({ trace }) {
 function drawPlace({ trace, count }) {
   const scrubber = inputById("scrubber");
   const length = trace.events.length;
-  scrubber.max = String(length);
+  set(scrubber, { max: length });
   scrubber.value = String(count);
-  byId("transport").style.setProperty("--done", String(length ? count / length : 0));
+  scrubber.parentElement?.style.setProperty("--done", String(length ? count / length : 0));
   scrubber.setAttribute("aria-valuetext", positionText(trace, count));
   const last = trace.events.at(-1)?.at ?? 0;
   setText(byId("place"), `Tick ${trace.events[count - 1]?.at ?? 0} of ${last}${trace.done ? "" : "…"}`);
@@ -60,10 +61,9 @@ function drawPlace({ trace, count }) {
 
 /** @param {State} state */
 function drawPlay({ playing, trace, count }) {
-  const over = trace.done && count >= trace.events.length - 1;
   const play = byId("play");
-  const word = playing ? "Pause" : over ? "Replay" : "Play";
+  const word = playing ? "Pause" : isAtEnd({ trace, count }) ? "Replay" : "Play";
   setText(/** @type {Element} */ (play.querySelector("span")), word);
   set(play, { "aria-label": word, title: `${word} (Space)` });
-  play.querySelector("use")?.setAttribute("href", playing ? "#i-pause" : "#i-play");
+  set(/** @type {Element} */ (play.querySelector("use")), { href: playing ? "#i-pause" : "#i-play" });
 }

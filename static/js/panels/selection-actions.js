@@ -2,13 +2,15 @@
 import { actionsFor } from "../interventions/actions.js";
 import { nodesUpTo } from "../interventions/partition-actions.js";
 import { viewOf } from "../player/session.js";
+import { focused } from "../ui/dom.js";
 
 /** @typedef {import("../interventions/intervention.js").Held} Held */
 /** @typedef {import("../types.js").Selection} Selection */
 /**
  * @typedef {object} Reach
  * @property {import("../store.js").Store} store
- * @property {{open: (id: string) => void, focus: () => void}} panel that explains the selected thing
+ * @property {{open: (id: string) => void, focus: () => void, close: () => void}} panel that explains
+ *   the selected thing
  * @property {import("../ui/toast.js").Toast} toast
  * @property {(change: import("../interventions/intervention.js").Change) => void} act
  * @property {(id: string) => void} desk
@@ -21,37 +23,50 @@ export const isInDiagram = ({ type }) => type === "message" || type === "node" |
 export function createSelectionActions({ store, panel, toast, act, desk }) {
   const select = (/** @type {Selection | null} */ selection) => store.set({ selection });
 
-  /** Selects by keyboard or a long press: the panel gets the focus, so that its keys act.
+  /** Selects, and gives the panel the focus, so that its keys act.
    * @param {Held} held */
   function take(held) {
     select(held);
     panel.focus();
   }
 
+  /** The panel then shows what the change has led to. @type {Reach["act"]} */
+  function perform(change) {
+    panel.close();
+    act(change);
+  }
+
   /** A drag has ended. @param {import("../interventions/drag-actions.js").DragAction} aim */
   function drop({ reason, change }) {
     if (reason) toast(`Not possible: ${reason}.`);
-    else if (change) act(change);
+    else if (change) perform(change);
   }
 
   /** A key acts on the selected thing: at once, or by asking what it needs to know.
    * @param {string} key */
   function byKey(key) {
-    const { selection } = store.get();
-    const held = selection && selection.type !== "event" ? selection : key === "P" ? middle(store) : null;
+    const selection = store.get().selection ?? inFocus();
+    const hasSide = selection?.type === "node" || selection?.type === "gap";
+    const held = key === "P" && !hasSide ? middle(store) : selection;
     if (!held) return toast("Select a message or a node first: click it, or move to it with Tab.");
     const action = actionsFor(held, viewOf(store)).find((one) => one.key === key);
     if (!action) return toast(`${key} does nothing here.`);
     if (action.reason) return toast(`${action.label}: not possible, ${action.reason}.`);
     if (action.opens && held.type === "node") return desk(held.id);
-    if (!action.fields) return act(action.change({}));
+    if (!action.fields) return perform(action.change({}));
     select(held);
     return panel.open(action.id);
   }
 
   const part = (/** @type {string} */ left) =>
-    select({ type: "gap", side: nodesUpTo(store.get().trace, left) });
-  return { select, take, part, drop, byKey };
+    take({ type: "gap", side: nodesUpTo(store.get().trace, left) });
+  return { select, take, part, drop, byKey, perform };
+}
+
+/** The arrow or head that has the keyboard's focus. @returns {Held | null} */
+function inFocus() {
+  const { name, id } = focused()?.dataset ?? {};
+  return name ? { type: "message", name } : id ? { type: "node", id } : null;
 }
 
 /** The gap in the middle of the network. @param {Reach["store"]} store @returns {Held} */

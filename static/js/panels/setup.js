@@ -1,20 +1,20 @@
 // The drawer's contents: the list of scenarios and the parameter form. The top bar names the scenario.
 import { formatValue } from "../text/format.js";
-import { presetOf } from "../text/run-names.js";
 import { byId, el, fill, set, setText } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").Store} Store */
 /** @typedef {import("../store.js").State} State */
 /** @typedef {import("../store.js").Preset} Preset */
 
-/** @typedef {(text: string, preset: string | null) => void} Open */
+/** @typedef {(text: string) => void} Open */
 
-/** @param {Store} store @param {Open} open */
-export function createSetup(store, open) {
+/** @param {Store} store @param {{open: Open, change: Open}} hands for a scenario, and for other
+ * parameters */
+export function createSetup(store, { open, change }) {
   const { presets } = store.get().description;
   byId("presets").addEventListener("click", (event) => choose(event, presets, open));
-  byId("setup").addEventListener("htmx:after:swap", () => answered(store, open));
-  store.watch(["preset", "trace"], drawPresets);
+  byId("setup").addEventListener("htmx:after:swap", () => answered(store, change));
+  store.watch(["branches"], drawPresets);
   store.watch(["trace"], drawChips);
   store.watch(["trace"], drawForm);
   store.watch(["trace"], bringHtmx);
@@ -27,45 +27,27 @@ function choose(event, presets, open) {
   const preset = presets.find((one) => one.name === link?.getAttribute("data-preset"));
   if (!preset || event.ctrlKey || event.metaKey || event.shiftKey || event.button !== 0) return;
   event.preventDefault();
-  open(preset.query, preset.name);
+  open(preset.query);
 }
 
 /** The server has read the form: where all of it is legal it says which run that is.
  * @param {Store} store @param {Open} open */
 function answered(store, open) {
   const text = byId("parameters").dataset.scenario ?? "";
-  if (text && text !== store.get().scenario) open(text, null);
+  if (text && text !== store.get().scenario) open(text);
 }
 
 /** @param {State} state */
-function drawPresets({ preset, trace, description }) {
-  const exact = presetOf(description.presets, trace.header?.text ?? "");
-  const title = description.presets.find(({ name }) => name === preset)?.title;
-  if (trace.header) nameRun(title ? title + (exact === preset ? "" : ", changed") : "Your own run", description.title);
-  let moved = false;
-  for (const link of byId("presets").querySelectorAll("a")) {
-    const mine = link.dataset.preset === preset;
-    moved ||= mine && !link.hasAttribute("aria-current");
-    set(link, { "aria-current": mine ? "true" : null, "data-changed": mine && exact !== preset });
-  }
-  if (moved) showChosen();
-}
-
-/** In the top bar and in the title of the page. @param {string} name @param {string} protocol */
-function nameRun(name, protocol) {
+function drawPresets({ branches: { root, current }, description }) {
+  if (!root) return;
+  const preset = description.presets.find(({ query }) => query === root);
+  const name = preset ? preset.title + (current === root ? "" : ", changed") : "Custom scenario";
   setText(byId("scenario-name"), name);
-  document.title = `${name} · ${protocol} · Parley`;
-}
-
-/** Brings the chosen scenario wholly into sight, once the page has laid itself out by itself: to
- * ask where it stands would have it done at once, and again later. */
-export function showChosen() {
-  const chosen = byId("presets").querySelector("li:has([aria-current])");
-  if (!chosen) return;
-  new IntersectionObserver(([seen], observer) => {
-    observer.disconnect();
-    if (seen.intersectionRatio < 1) chosen.scrollIntoView({ block: "nearest" });
-  }).observe(chosen);
+  byId("stage").ownerDocument.title = `${name} · ${description.title} · Parley`;
+  for (const link of byId("presets").querySelectorAll("a")) {
+    const mine = link.dataset.preset === preset?.name;
+    set(link, { "aria-current": mine ? "true" : null, "data-changed": mine && current !== root });
+  }
 }
 
 /** What lets the form answer by itself comes after the first picture, which it would only delay.
@@ -78,15 +60,14 @@ function bringHtmx({ trace }) {
 /** So many parameters are all written out. */
 const FEW = 4;
 
-/** The parameters as the printed page names them: where there are many, whatever is not as usual. One letter
- * is what books write; a longer name is said in words.
+/** The parameters as the printed page names them: where there are many, whatever is not as usual.
  * @param {{[name: string]: any}} values @param {{name: string, label: string, default: any}[]} known */
 export function parameterTexts(values, known) {
   const usual = new Map(known.map((one) => [one.name, one.default]));
-  const words = new Map(known.map(({ name, label }) => [name, name.length > 1 ? label : name]));
+  const words = new Map(known.map(({ name, label }) => [name, label]));
   const all = Object.entries(values).filter(([name]) => name !== "mutation"); // has its plate
   const shown = all.length <= FEW ? all : all.filter(([name, value]) => usual.get(name) !== value);
-  const texts = shown.map(([name, value]) => `${words.get(name) ?? name} = ${formatValue(value)}`);
+  const texts = shown.map(([name, value]) => `${words.get(name) ?? name}: ${formatValue(value)}`);
   return shown.length === 0 && all.length > 0 ? ["usual parameters"] : texts;
 }
 

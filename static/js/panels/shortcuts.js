@@ -2,6 +2,7 @@
 import { nextClock } from "../diagram/draw/clock-labels.js";
 import { SPEEDS } from "../player/playback.js";
 import { keyEvents } from "../run/key-events.js";
+import { keyName } from "../ui/keyboard-layouts.js";
 
 /** @typedef {import("../store.js").Store} Store */
 
@@ -11,12 +12,12 @@ import { keyEvents } from "../run/key-events.js";
  * @property {(count: number) => void} seek
  * @property {(by: number) => void} step
  * @property {(speed: number) => void} speed
- * @property {(key: string) => void} byKey acts on what is in hand
+ * @property {(key: string) => void} byKey acts on what is selected
  * @property {() => void} undo
  * @property {() => void} redo
  * @property {() => void} full
  * @property {() => void} future shows or hides what is still to come
- * @property {() => boolean} byLandmark how a presenter's remote steps
+ * @property {() => boolean} byKeyEvent how a presenter's remote steps
  * @property {() => void} help
  * @property {() => void} release
  * @property {() => void} ghosts
@@ -43,36 +44,36 @@ function travel(store, { toggle, seek, step, speed }) {
   return [
     bind("Space k", "Space K", "play or pause", toggle),
     bind("ArrowLeft ,", "← ,", "one event back", () => step(-1)),
-    bind("ArrowRight .", "→ .", "one event on", () => step(1)),
+    bind("ArrowRight .", "→ .", "one event forward", () => step(1)),
     bind("Shift+ArrowLeft", "Shift+←", "ten events back", () => step(-10)),
-    bind("Shift+ArrowRight", "Shift+→", "ten events on", () => step(10)),
-    bind("[", "[", "to the round, fault, decision or violation before", () => leap(-1)),
-    bind("]", "]", "to the next one", () => leap(1)),
+    bind("Shift+ArrowRight", "Shift+→", "ten events forward", () => step(10)),
+    bind("[", "[", "to the previous key event: a round, fault, decision or violation", () => leap(-1)),
+    bind("]", "]", "to the next key event", () => leap(1)),
     bind("Home", "Home", "to the start", () => seek(0)),
     bind("End", "End", "to the end", () => seek(length())),
-    bind("0 1 2 3 4 5 6 7 8 9", "0 … 9", "to so many tenths", ({ key }) => seek(part(key))),
+    bind("0 1 2 3 4 5 6 7 8 9", "0 … 9", "jump to 0–90 % of the run", ({ key }) => seek(part(key))),
     bind("<", "<", "slower", () => speed(speedAfter(store.get().speed, -1))),
     bind(">", ">", "faster", () => speed(speedAfter(store.get().speed, 1))),
   ];
 }
 
 /** What the buttons of a presenter's remote send. @param {Store} store @param {Reach} reach */
-function remote(store, { seek, step, byLandmark }) {
+function remote(store, { seek, step, byKeyEvent }) {
   const go = (/** @type {number} */ by) => () =>
-    (byLandmark() ? seek(keyEventFrom(store, by)) : step(by));
+    (byKeyEvent() ? seek(keyEventFrom(store, by)) : step(by));
   return [
     bind("PageUp", "PgUp", "a presenter's remote: back", go(-1)),
-    bind("PageDown", "PgDn", "a presenter's remote: on", go(1)),
+    bind("PageDown", "PgDn", "a presenter's remote: forward", go(1)),
   ];
 }
 
 /** @param {Store} store @param {Reach} reach */
 const looks = (store, { full, future, map, axis }) => [
-  bind("m", "M", "turn to the map, or back to the diagram", map),
-  bind("a", "A", "time axis by causal steps, or by ticks", axis),
-  bind("f", "F", "full screen: the picture and the sentence alone", full),
-  bind("s", "S", "hide or show what is still to come", future),
-  bind("v", "V", "show what led to what, or not",
+  bind("m", "M", "switch between diagram and map", map),
+  bind("a", "A", "causal order (hides waiting), or ticks", axis),
+  bind("f", "F", "full screen: only the diagram and the sentence", full),
+  bind("s", "S", "hide or show the future", future),
+  bind("v", "V", "show or hide causes and effects",
     () => store.set({ causality: !store.get().causality })),
   bind("n", "N", "Lamport clocks, vector clocks, or none",
     () => store.set({ clocks: nextClock(store.get().clocks) })),
@@ -82,19 +83,19 @@ const looks = (store, { full, future, map, axis }) => [
 function deeds({ byKey, undo, redo, help, release, ghosts, flip }) {
   const hand = (/** @type {string} */ key) => () => byKey(key);
   return [
-    bind("d", "D", "drop the message in hand", hand("D")),
+    bind("d", "D", "drop the selected message", hand("D")),
     bind("l", "L", "delay it", hand("L")),
-    bind("c", "C", "copy it", hand("C")),
+    bind("c", "C", "duplicate it", hand("C")),
     bind("Enter", "Enter", "deliver it now", hand("Enter")),
-    bind("x", "X", "crash the node in hand, or let it recover", hand("X")),
-    bind("t", "T", "make it a traitor", hand("T")),
-    bind("p", "P", "cut the network", hand("P")),
+    bind("x", "X", "crash or restart the selected node", hand("X")),
+    bind("t", "T", "make it lie", hand("T")),
+    bind("p", "P", "partition the network", hand("P")),
     bind("Ctrl+z", "Ctrl+Z", "undo", undo),
     bind("Ctrl+Shift+z Ctrl+y", "Ctrl+Shift+Z", "redo", redo),
-    bind("b", "B", "flip between this run and the one before", flip),
-    bind("g", "G", "show or hide the ghosts of the run before", ghosts),
+    bind("b", "B", "switch between the last two runs, such as Original and Changed", flip),
+    bind("g", "G", "show or hide the original’s arrows", ghosts),
     bind("?", "?", "this help", help),
-    bind("Escape", "Esc", "let go", release),
+    bind("Escape", "Esc", "deselect, or leave full screen", release),
   ];
 }
 
@@ -117,18 +118,8 @@ export function speedAfter(speed, by) {
  * @property {string[]} keys
  * @property {string} shown
  * @property {string} words
- * @property {(event: Pressed) => void} run
+ * @property {(event: {key: string}) => void} run
  */
-/** @typedef {Pick<KeyboardEvent, "key" | "shiftKey" | "ctrlKey" | "metaKey" | "altKey">} Pressed */
-
-/** A pressed key as one word: `Ctrl+Shift+z`, `Shift+ArrowLeft`, `<`.
- * @param {Pressed} event */
-export function keyName({ key, shiftKey, ctrlKey, metaKey, altKey }) {
-  if (altKey) return `Alt+${key}`;
-  const name = key.length === 1 ? key.toLowerCase() : key;
-  const shift = shiftKey && (key.length > 1 || /[a-z]/i.test(key)) ? "Shift+" : "";
-  return (ctrlKey || metaKey ? "Ctrl+" : "") + shift + name;
-}
 
 /** Single characters are what a person using speech or a tremor may want to switch off.
  * @param {string} word */
@@ -154,7 +145,7 @@ export function isForElement(target, word) {
 
 /**
  * @param {EventTarget} target @param {Binding[]} bindings
- * @param {{single: () => boolean, busy: () => boolean}} when
+ * @param {{single: () => boolean, busy: (key: string) => boolean}} when
  */
 export function listenToKeys(target, bindings, { single, busy }) {
   const table = new Map(bindings.flatMap((one) => one.keys.map((key) => [key, one])));
@@ -163,7 +154,7 @@ export function listenToKeys(target, bindings, { single, busy }) {
     const word = keyName(event);
     const binding = table.get(word);
     const at = /** @type {HTMLElement} */ (event.target);
-    if (!binding || event.defaultPrevented || busy() || isForElement(at, word)) return;
+    if (!binding || event.defaultPrevented || busy(word) || isForElement(at, word)) return;
     if (isSingleCharacter(word) && !single()) return;
     event.preventDefault();
     binding.run(event);

@@ -1,79 +1,93 @@
-// The panel beside the diagram, with its tabs. Where the window is narrow it is a sheet that comes up
-// from below, with a handle to close it.
+// The panel beside the diagram, with its tabs. In a narrow window and in full screen it is a sheet
+// over the diagram, which opens when it is needed.
 import { byId, set, show } from "../ui/dom.js";
 
-const NARROW = "(max-width: 52rem)";
 /** Pixels that a finger draws the handle down to close the sheet. */
 const PULL = 40;
 /** Pixels between the sheet and what it explains. */
 const SPACE = 16;
-const ALWAYS = new Set(["tab-why", "tab-log", "tab-counterexample"]);
+const WHY = "tab-why";
 
 /** @param {{drawn: (tab: string) => void, closed: () => void}} told which tab came to the front; that
  * the sheet was closed by hand */
 export function createSidePanel({ drawn, closed }) {
-  const { body } = byId("stage").ownerDocument;
-  const tabs = [...body.querySelectorAll("#inspector [role=tab]")].map(({ id }) => id);
-  const narrow = matchMedia(NARROW);
+  const root = byId("side-panel");
+  const { body } = root.ownerDocument;
+  const tabs = [...root.querySelectorAll("[role=tab]")].map(({ id }) => id);
+  /** The tab and the sheet as the person left them. A selection lies over both until it is closed. */
+  let chosen = WHY;
+  let opened = false;
+  let explaining = false;
 
-  /** @param {string} chosen */
-  function front(chosen) {
+  function draw() {
+    const front = explaining ? WHY : chosen;
+    // There is room for three tabs: “Statistics” takes the place of the third while it is chosen.
+    const spare = chosen === "tab-statistics" ? "tab-counterexample" : "tab-statistics";
     for (const id of tabs) {
       const tab = byId(id);
-      set(tab, { "aria-selected": String(id === chosen), tabindex: id === chosen ? null : -1 });
-      show(tab, id === chosen || ALWAYS.has(id));
-      show(byId(tab.getAttribute("aria-controls") ?? ""), id === chosen);
+      set(tab, { "aria-selected": String(id === front), tabindex: id === front ? null : -1 });
+      show(tab, id !== spare);
+      show(byId(tab.getAttribute("aria-controls") ?? ""), id === front);
     }
-    drawn(chosen);
+    set(body, { "data-sheet": opened || explaining });
+    drawn(front);
   }
 
-  /** Brings a tab to the front, and the sheet up. @param {string} tab */
+  /** Brings a tab to the front, and opens the sheet. @param {string} tab */
   function open(tab) {
-    front(tab);
-    set(body, { "data-sheet": tab });
+    [chosen, opened, explaining] = [tab, true, false];
+    draw();
   }
 
   function close() {
-    set(body, { "data-sheet": null });
-  }
-
-  function dismiss() {
-    close();
+    opened = explaining = false;
+    draw();
     closed();
   }
 
-  for (const id of tabs) {
-    byId(id).addEventListener("click", () => front(id));
-    byId(id).addEventListener("keydown", (event) => step(event, id));
+  /** Shows the selection, or again what was there before it. @param {boolean} on */
+  function explain(on) {
+    explaining = on;
+    draw();
   }
-  for (const button of body.querySelectorAll("[data-tab]")) {
-    button.addEventListener("click", () => open(button.getAttribute("data-tab") ?? ""));
-  }
-  const handle = /** @type {HTMLElement} */ (body.querySelector("[data-sheet-close]"));
-  handle.addEventListener("click", dismiss);
-  pullDown(handle, dismiss);
 
   /** @param {KeyboardEvent} event @param {string} id */
   function step(event, id) {
     if (event.key !== "ArrowRight" && event.key !== "ArrowLeft") return;
     event.preventDefault();
-    event.stopPropagation();
-    const shown = tabs.filter((one) => !byId(one).hidden);
+    const shown = tabs.filter((one) => byId(one).offsetParent !== null);
     const by = event.key === "ArrowRight" ? 1 : shown.length - 1;
     const next = shown[(shown.indexOf(id) + by) % shown.length];
-    front(next);
+    open(next);
     byId(next).focus();
   }
 
-  /** Scrolls the diagram if the sheet would cover the selected thing. @param {DOMRect | null} place */
-  function uncover(place) {
-    if (!narrow.matches || !place) return;
-    const over = place.bottom + SPACE - byId("inspector").getBoundingClientRect().top;
-    const scroller = body.querySelector("#diagram:not([data-behind]) .dg-scroll");
-    if (over > 0) scroller?.scrollBy({ top: over });
+  /** Keeps the sheet off the selected thing: a sheet at the side goes to the other side, and the
+   * diagram scrolls above a sheet at the bottom.
+   * @param {Element | null} selected */
+  function uncover(selected) {
+    if (!selected) return;
+    const place = selected.getBoundingClientRect();
+    set(root, { "data-left": place.left > body.clientWidth - place.right });
+    const sheet = root.getBoundingClientRect();
+    const covered = place.bottom + SPACE - sheet.top;
+    if (sheet.width < body.clientWidth || covered <= 0) return;
+    selected.closest(".dg-scroll")?.scrollBy({ top: covered, behavior: "instant" });
   }
 
-  return { front, open, close, uncover, isSheet: () => narrow.matches };
+  for (const id of tabs) {
+    byId(id).addEventListener("click", () => open(id));
+    byId(id).addEventListener("keydown", (event) => step(event, id));
+  }
+  for (const button of body.querySelectorAll("[data-tab]")) {
+    button.addEventListener("click", () => {
+      open(button.getAttribute("data-tab") ?? "");
+      byId(chosen).focus();
+    });
+  }
+  byId("sheet-close").addEventListener("click", close);
+  pullDown(byId("sheet-handle"), close);
+  return { open, close, explain, uncover };
 }
 
 /** @param {HTMLElement} handle @param {() => void} act */

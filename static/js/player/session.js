@@ -4,7 +4,7 @@ import { nextTick } from "../interventions/intervention.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import { withChanges } from "./history.js";
 import {
-  bestCount, countAfterChange, countToShow, countWhenUntouched, presetTick, readAim, readFragment,
+  countAfterChange, countToShow, countWhenUntouched, presetTick, readAim, readFragment,
   sameMomentIn,
 } from "./playhead.js";
 import { readStory } from "../run/messages-and-faults.js";
@@ -25,6 +25,7 @@ import { stateAt } from "../run/state.js";
  * @property {{update: (view: Partial<import("../diagram/layout/view.js").View>) => void,
  *   times: () => number[]}} diagram
  * @property {import("./run-cache.js").RunCache} memory
+ * @property {(text: string) => void} [returning] told before Undo or Redo shows this run
  * @property {() => void} changed told once, when the link's digest is not this run's
  */
 
@@ -58,8 +59,7 @@ export function createSession(parts, fragment) {
     step: (/** @type {number} */ by) => seek(session, parts.store.get().count + by),
     toggle: () => toggle(session),
     act: (/** @type {Change} */ change) => act(session, change),
-    open: (/** @type {string} */ text, /** @type {string | null} */ preset) =>
-      open(session, text, preset),
+    open: (/** @type {string} */ text, atResult = false) => open(session, text, atResult),
     back: (/** @type {any} */ state, /** @type {string} */ hash) => back(session, state, hash),
     led: (/** @type {string} */ text, /** @type {number} */ count) => followHost(session, text, count),
     expect: (/** @type {number} */ count) => expect(session, count),
@@ -165,6 +165,10 @@ function playheadMoved(session, count) {
   writeAddressSoon(session);
 }
 
+/** Whether nothing but the end of the run follows the playhead.
+ * @param {{trace: Trace, count: number}} state */
+export const isAtEnd = ({ trace, count }) => trace.done && count >= trace.events.length - 1;
+
 /** What the actions are judged by. @param {Store} store @returns {import("../interventions/intervention.js").View} */
 export function viewOf(store) {
   const { trace, story, description, count, now } = store.get();
@@ -181,13 +185,11 @@ function seek(session, count) {
   writeAddressSoon(session);
 }
 
-/** The first play of an untouched run tells it from its beginning.
+/** Plays from the playhead; at the end of the run, from its start.
  * @param {Session} session */
 function toggle(session) {
   const { playback, store } = session.parts;
-  const { trace, description, count } = store.get();
-  const best = bestCount(trace.events, presetTick(description, trace.header?.text));
-  if (session.untouched && best === count) playback.seek(0);
+  if (!playback.playing && isAtEnd(store.get())) playback.seek(0);
   session.untouched = false;
   session.wanted = null;
   playback.toggle();
@@ -206,12 +208,13 @@ function act(session, { add, remove, also = [] }) {
 }
 
 /** Another run altogether: a preset, or other parameters.
- * @param {Session} session @param {string} text @param {string | null} preset */
-function open(session, text, preset) {
+ * @param {Session} session @param {string} text
+ * @param {boolean} atResult whether the playhead goes to where most is to be seen */
+function open(session, text, atResult) {
   const { socket, store, playback } = session.parts;
   playback.pause();
-  if (preset !== null) Object.assign(session, { wanted: "best", untouched: true });
-  if (preset !== null) store.set({ preset, fresh: true, selection: null });
+  if (atResult) Object.assign(session, { wanted: "best", untouched: true });
+  if (atResult) store.set({ fresh: true, selection: null });
   socket.open(opening(session, text));
 }
 
@@ -242,6 +245,7 @@ function back(session, state, hash) {
     return;
   }
   Object.assign(session, { wanted, untouched: wanted === "best" });
+  session.parts.returning?.(text);
   showRun(session, text);
 }
 
@@ -267,7 +271,7 @@ function showRun(session, text) {
   session.ignoresUntil = past ? id : "";
 }
 
-/** Goes to another run of the strip, at the same tick. @param {Session} session
+/** Goes to another run of the list, at the same tick. @param {Session} session
  * @param {string} text */
 export function flip(session, text) {
   const { store, history, memory, playback } = session.parts;

@@ -119,7 +119,7 @@ export function createHostPanel(parts) {
   function project(text) {
     dialog.close();
     socket.command({ gather: true });
-    stage.session.open(text, null);
+    stage.session.open(text);
   }
 
   /** @param {Person} person @param {boolean} host */

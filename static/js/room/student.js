@@ -46,7 +46,7 @@ export function createStudent({ stage, place, put, socket, follower, reins }) {
   /** The copy as it was before the host called everybody back. */
   function resume() {
     explore();
-    stage.session.open(place.mine, null);
+    stage.session.open(place.mine);
   }
 
   /** From here on the stage is its own person's: it has a run and a socket of its own. */

@@ -21,7 +21,7 @@
  * @property {"connecting" | "open" | "lost"} link
  */
 /** @typedef {import("./lead-and-follow.js").Stage & {diagram: {update: (patch: any) => void},
- *   toast: import("../ui/toast.js").Toast, origin: string,
+ *   toast: import("../ui/toast.js").Toast, origin: string, openTab: (tab: string) => void,
  *   own: Pick<ReturnType<typeof import("../connection/stage-socket.js").createStageSocket>, "retry" | "rest">,
  *   broke: (fault: import("../connection/stage-socket.js").ServerFault) => void}} Stage */
 

@@ -26,8 +26,10 @@ export function dialogById(id) {
 /** @param {Element} node @param {Attributes} attributes */
 export function set(node, attributes) {
   for (const [name, value] of Object.entries(attributes)) {
+    const text = value === true ? "" : String(value);
     if (value === null || value === undefined || value === false) node.removeAttribute(name);
-    else node.setAttribute(name, value === true ? "" : String(value));
+    // Writing the same value again would make the browser compute styles again.
+    else if (node.getAttribute(name) !== text) node.setAttribute(name, text);
   }
 }
 

@@ -5,7 +5,7 @@ import { focused, set, show } from "./dom.js";
 const STEPS = new Map([["ArrowDown", 1], ["ArrowUp", -1]]);
 
 /** Every button with `data-menu` opens the element of that id; so does one with `data-opens`, which
- * stands in another list.
+ * stands in another list. An item with `data-stays` leaves its list open.
  * @param {HTMLElement} body */
 export function createDropDowns(body) {
   /** @type {HTMLElement | null} */
@@ -32,13 +32,15 @@ export function createDropDowns(body) {
     open = menu;
     show(menu, true);
     set(buttonOf(menu), { "aria-expanded": "true" });
+    if (buttonOf(menu).offsetParent === null) step(menu, 1);
   }
 
   /** @param {Element | null} target */
   function chosen(target) {
     const button = target?.closest("[data-menu], [data-opens]");
     if (button) return toggle(button.getAttribute("data-menu") ?? button.getAttribute("data-opens") ?? "");
-    if (!open?.contains(target) || target?.closest("a, button")) close();
+    if (!open?.contains(target)) close();
+    else if (target?.closest("a, button:not([data-stays])")) close(true);
     return undefined;
   }
 
@@ -53,15 +55,18 @@ export function createDropDowns(body) {
     event.stopPropagation();
   }
 
-  body.addEventListener("click", ({ target }) => chosen(/** @type {Element} */ (target)));
+  // Before the item's own listener: a dialog that it opens then gives the focus back to the button.
+  body.addEventListener("click", ({ target }) => chosen(/** @type {Element} */ (target)), true);
+  body.addEventListener("focusin", ({ target }) =>
+    open?.parentElement?.contains(/** @type {Node} */ (target)) || close());
   body.addEventListener("keydown", key, true);
   return { close };
 }
 
 /** @param {HTMLElement} menu @param {number} by */
 function step(menu, by) {
-  const items = /** @type {HTMLElement[]} */ ([...menu.querySelectorAll("a, button")])
+  const items = /** @type {HTMLElement[]} */ ([...menu.querySelectorAll("a, button:enabled, select")])
     .filter((one) => one.offsetParent !== null);
   const here = items.findIndex((one) => one === focused());
-  items[(here + by + items.length) % items.length]?.focus();
+  items[(Math.max(here, by < 0 ? 0 : -1) + by + items.length) % items.length]?.focus();
 }

@@ -32,9 +32,9 @@ import { divergenceOf } from "./divergence.js";
 import { sameViews } from "./indistinguishability.js";
 import { chipFields } from "../../node-state/chips.js";
 import { stateAt } from "../../run/state.js";
-import { verdictOf } from "../../panels/explanation/verdict.js";
 import { formatValue } from "../../text/format.js";
 import { statusText } from "../../text/titles.js";
+import { verdictOf } from "../../text/verdict.js";
 
 /** @param {Past} now @param {Past} before @param {Description | null} description
  * @returns {WhatIf} */
@@ -111,7 +111,7 @@ function propertiesOf(now, before) {
 
 /** @param {string} type @param {string} status */
 const wordOf = (type, status) =>
-  verdictOf({ type }, { status: status === "witnessed" ? "holds" : status, seq: null }, true).word;
+  verdictOf({ type }, { status, seq: null }, true).word;
 
 /** @param {Past} now @param {Past} before */
 function countsOf(now, before) {

@@ -1,66 +1,81 @@
 // The side panel while nothing is selected: what is broken and why, what the scenario shows, and
 // folded below it the other properties and the faults.
 import { chainOf, reasonOf } from "./reasons.js";
-import { verdictOf } from "./verdict.js";
 import { everybodysKnowledge } from "../node-state.js";
+import { isAtEnd } from "../../player/session.js";
+import { conflictingEvents } from "../../run/causal-cone.js";
 import { faultsWord, plural } from "../../text/format.js";
-import { presetOf } from "../../text/run-names.js";
-import { button, byId, el, fill, icon } from "../../ui/dom.js";
+import { verdictOf } from "../../text/verdict.js";
+import { button, byId, el, fill, icon, setText } from "../../ui/dom.js";
 
 /** @typedef {import("../../store.js").Store} Store */
 /** @typedef {import("../../store.js").State} State */
 /** @typedef {import("../../types.js").Selection} Selection */
 /** @typedef {import("../../wire.js").PropertyDescription} Property */
-/** @typedef {import("./verdict.js").Verdict} Verdict */
+/** @typedef {import("../../text/verdict.js").Verdict} Verdict */
 /** @typedef {{property: Property, verdict: Verdict, reason: string}} Judged */
 /**
  * @typedef {object} Hands
  * @property {(selection: Selection) => void} select
+ * @property {(seq: number) => void} visit goes to an event and selects it
  * @property {(text: string) => void} remove an intervention
  * @property {(text: string) => void} open another run
  */
 
-/** What a person has unfolded stays so while the panel is redrawn. @type {Set<string>} */
-const unfolded = new Set();
-
 /** @param {Store} store @param {Hands} hands */
 export function createOverview(store, hands) {
-  /** @param {State} state */
-  function draw(state) {
-    if (state.selection !== null) return;
+  let drawnVerdicts = "";
+
+  /** Most steps change no verdict, and then nothing is drawn. @param {State} state */
+  function drawProperties(state) {
     const judged = judgedProperties(state);
+    const verdicts = JSON.stringify(judged.map(({ verdict, reason }) => [verdict, reason]));
+    if (verdicts === drawnVerdicts) return;
+    drawnVerdicts = verdicts;
     const broken = judged.filter(({ verdict }) => verdict.sort === "broken");
-    fill(byId("overview-body"),
-      bugNotice(state, hands),
-      ...brokenCards(broken, hands),
-      scenarioText(state),
-      why(state, broken),
-      ...everybodysKnowledge(state));
-    fill(byId("overview-foot"),
-      otherProperties(judged.filter((one) => !broken.includes(one)), broken.length, hands),
-      faults(state, hands));
+    fill(byId("broken"), ...brokenCards(broken, hands));
+    drawOthers(judged.filter((one) => !broken.includes(one)), broken.length > 0, hands);
   }
 
-  /** @param {State} state @param {Judged[]} broken */
-  function why(state, broken) {
-    const seq = broken[0]?.verdict.at ?? state.count - 1;
-    const event = state.trace.events[seq];
-    if (!event) return el("p", { class: "muted small" }, "Nothing has happened yet. Press Play, or step forward.");
-    const chain = chainOf(state, seq, {
-      select: hands.select, redraw: () => draw(store.get()),
+  /** @param {State} state */
+  function drawWhy(state) {
+    if (state.selection !== null) return;
+    const { trace: { events }, story, count, playing } = state;
+    const violation = story.violations.find(({ seq }) => seq < count);
+    const seq = violation && isAtEnd(state) ? violation.seq : count - 1;
+    const event = [seq, ...events[seq] ? conflictingEvents(story, seq) : []]
+      .map((one) => events[one]).find((one) => one?.why);
+    // Nobody can read a list of causes that changes with every event.
+    const chain = !playing && chainOf(state, seq, {
+      visit: hands.visit, redraw: () => drawWhy(store.get()),
       showPast: () => store.set({ causality: true }),
     });
-    const told = Boolean(event.why);
-    return (told || chain) && el("section", { id: "why" },
-      told && el("h3", {}, "Why"), ...(told ? reasonOf(event) : []), chain);
+    fill(byId("why"), ...event ? [el("h3", {}, `Why, at tick ${event.at}`),
+      el("p", { class: "what" }, event.text), ...reasonOf(event)] : [], chain);
+    fill(byId("knowledge"), ...everybodysKnowledge(state));
   }
 
-  store.watch(["trace", "count", "selection", "preset"], draw);
+  store.watch(["trace", "count"], drawProperties);
+  store.watch(["trace", "count", "selection", "playing"], drawWhy);
+  store.watch(["trace", "branches", "aim"], (state) => {
+    fill(byId("scenario-text"), ...scenarioText(state), bugNotice(state, hands));
+    drawFaults(state, hands);
+  });
+  openOneAtATime([...byId("overview-foot").querySelectorAll(":scope > details")]);
+}
+
+/** @param {Element[]} folds */
+function openOneAtATime(folds) {
+  for (const fold of folds) {
+    fold.querySelector("summary")?.addEventListener("click", () => {
+      for (const other of folds) if (other !== fold) other.removeAttribute("open");
+    });
+  }
 }
 
 /** @param {State} state @returns {Judged[]} */
 function judgedProperties({ description, trace, count, now }) {
-  const over = trace.done && count >= trace.events.length - 1;
+  const over = isAtEnd({ trace, count });
   return description.properties.map((property) => {
     const seen = now.properties[property.name];
     return { property, verdict: verdictOf(property, seen, over), reason: seen?.reason ?? "" };
@@ -80,50 +95,58 @@ function brokenCards(broken, { select }) {
   if (broken.length === 0) return [];
   const head = broken.length === 1 ? "1 property is broken" : `${broken.length} properties are broken`;
   return [el("h2", { class: "over" }, head),
-    el("ul", { class: "broken-list" }, ...broken.map(({ property, reason }) => el("li", {},
-      button({ class: "broken-card", "data-key": `broken ${property.name}` },
+    el("ul", { class: "broken-list" }, ...broken.map(({ property, reason }) => el("li", { class: "broken-card" },
+      el("h3", {}, icon("broken"), el("span", { class: "property-name" }, property.title),
+        button({ class: "button button-small button-icon button-quiet", "data-key": `broken ${property.name}`,
+          "aria-label": `Explain: ${property.title}` }, () => select({ type: "property", name: property.name }), icon("next"))),
+      el("p", {}, `${property.sentence}.`),
+      reason && el("p", { class: "reason" }, reason))))];
+}
+
+/** What the scenario shows and suggests; after the suggested change, what that change was meant to
+ * show. The text describes no other run. @param {State} state */
+function scenarioText({ description, branches: { root, current }, aim }) {
+  const preset = description.presets.find(({ query }) => query === root);
+  if (!preset || aim) return [];
+  if (current === preset.action?.query) return [el("h3", {}, "What you tried"), el("p", {}, preset.hint)];
+  if (current !== root) return [];
+  return [el("h3", {}, preset.title), el("p", {}, preset.text),
+    preset.hint && el("p", { class: "try" }, el("strong", {}, "Try this: "), preset.hint)];
+}
+
+/** @param {Judged[]} others @param {boolean} anyBroken @param {Hands} hands */
+function drawOthers(others, anyBroken, { select }) {
+  const situations = others.filter(({ property }) => property.type === "witness");
+  const required = others.filter((one) => !situations.includes(one));
+  const holding = required.filter(({ verdict }) => verdict.sort === "holds").length;
+  const other = anyBroken ? "other " : "";
+  const pending = required.length > holding ? `, ${required.length - holding} not yet` : "";
+  setText(byId("properties-title"), plural(holding, `${other}property holds`, `${other}properties hold`) + pending);
+  const list = (/** @type {string} */ title, /** @type {Judged[]} */ some) => some.length > 0 && el("section", {},
+    el("h3", {}, title), el("ul", {}, ...some.map(({ property, verdict }) => el("li", {},
+      button({ class: `property ${verdict.sort}`, "data-key": `property ${property.name}` },
         () => select({ type: "property", name: property.name }),
-        el("span", { class: "broken-name" }, icon("broken"), property.title),
-        el("span", {}, `${property.sentence}.`),
-        reason && el("strong", {}, reason)))))];
+        icon(verdict.sort), el("span", { class: "property-name" }, property.title),
+        el("span", { class: "verdict" }, verdict.word), el("small", {}, `${property.sentence}.`))))));
+  fill(byId("properties"), list("Properties", required), list("Possible situations", situations));
 }
 
-/** What the scenario shows, and what happens if one follows its suggestion. @param {State} state */
-function scenarioText({ description, preset, trace }) {
-  const one = description.presets.find(({ name }) => name === preset);
-  if (!one) return null;
-  const exact = presetOf(description.presets, trace.header?.text ?? "") === preset;
-  return el("section", { id: "scenario-text" },
-    el("h3", {}, one.title), el("p", {}, one.text),
-    exact && one.hint && el("p", { class: "try" }, el("strong", {}, "Try this: "), one.hint));
-}
-
-/** @param {Judged[]} others @param {number} broken @param {Hands} hands */
-function otherProperties(others, broken, { select }) {
-  if (others.length === 0) return null;
-  const holding = others.every(({ verdict }) => verdict.sort === "holds");
-  const count = plural(others.length, `${broken ? "other " : ""}property`, `${broken ? "other " : ""}properties`);
-  const verb = others.length === 1 ? "holds" : "hold";
-  return fold("properties", [icon(holding ? "holds" : "waiting"), holding ? `${count} ${verb}` : count],
-    el("ul", { id: "properties", class: "properties" }, ...others.map(({ property, verdict }) => el("li", {},
-      button({ class: `property ${verdict.sort}`, "data-key": `property ${property.name}`, title: property.sentence },
-        () => select({ type: "property", name: property.name }),
-        icon(verdict.sort), el("span", {}, property.title), el("span", { class: "verdict" }, verdict.word))))));
-}
-
-/** The changes that people made, and how many faults the protocol tolerates.
+/** The interventions of the run, and how many faults the protocol tolerates.
  * @param {State} state @param {Hands} hands */
-function faults({ trace }, { remove }) {
+function drawFaults({ trace }, { remove }) {
   const changes = trace.header?.do ?? [];
   const idle = new Set((trace.report?.ineffective ?? []).map((/** @type {{text: string}} */ one) => one.text));
-  const head = changes.length === 1 ? `1 change: ${changes[0].sentence}`
-    : plural(changes.length, "change");
-  return fold("faults", [icon("fault"), changes.length ? head : "No faults"],
+  const takeBack = (/** @type {string} */ text) => {
+    byId("changes-title").parentElement?.focus(); // the pressed button will be gone
+    remove(text);
+  };
+  setText(byId("changes-title"), `Faults and changes: ${changes.length || "none"}`);
+  fill(byId("changes"),
     changes.length > 0 && el("ul", { id: "changes-list", class: "changes" }, ...changes.map(({ text, sentence }) =>
       el("li", { class: idle.has(text) ? "idle" : "", title: text },
         el("p", {}, sentence, idle.has(text) && el("span", { class: "idle-word" }, "This has no effect in this run.")),
         button({ class: "button button-small button-icon button-quiet", "data-key": `remove ${text}`,
-          "aria-label": `Remove: ${sentence}` }, () => remove(text), icon("close"))))),
+          "aria-label": `Remove: ${sentence}` }, () => takeBack(text), icon("close"))))),
     budget(trace));
 }
 
@@ -136,6 +159,7 @@ function budget({ report, header }) {
     : inside ? "The protocol tolerates these faults" : "The protocol does not tolerate these faults";
   return el("div", { id: "budget" },
     el("h3", {}, "Faults used / tolerated"),
+    el("p", { class: "muted" }, "The protocol guarantees its properties only within this fault budget."),
     el("dl", { class: "meters" }, ...kinds.map((kind) => budgetRow(kind, used[kind] ?? 0, tolerated[kind] ?? 0))),
     el("p", { class: `budget-word ${inside ? "inside" : "beyond"}` }, `${promise}.`),
     ...broken.map((/** @type {string} */ text) => el("p", { class: "reason small" }, text)));
@@ -148,14 +172,4 @@ function budgetRow(kind, used, tolerated) {
   const count = tolerated === "any" ? `${used} / any number` : `${used} / ${tolerated}`;
   return el("div", { class: over ? "over-budget" : "" },
     el("dt", {}, kind === "nodes" ? "faulty nodes" : faultsWord(kind)), el("dd", {}, count));
-}
-
-/** @param {string} name @param {(Node | string)[]} head
- * @param {(HTMLElement | null | false)[]} body */
-function fold(name, head, ...body) {
-  const details = /** @type {HTMLDetailsElement} */ (el("details", { class: "foot-fold", open: unfolded.has(name) },
-    el("summary", { "data-key": `fold ${name}` }, ...head, icon("next")), ...body));
-  details.addEventListener("toggle", () =>
-    (details.open ? unfolded.add(name) : unfolded.delete(name)));
-  return details;
 }

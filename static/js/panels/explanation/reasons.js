@@ -10,12 +10,12 @@ import { withoutTag } from "../narration.js";
 /** @typedef {import("../../types.js").WireEvent} WireEvent */
 /** @typedef {import("../../types.js").Selection} Selection */
 
+const PLANNED = "This is one of the scenario’s faults and changes.";
 const CHOSEN = /^(network-|node-(crashed|recovered|paused|turned)|message-duplicated)/;
 
-/** The reason and its source. @param {WireEvent | undefined} event @returns {(HTMLElement | false)[]} */
+/** The reason and its source. @param {WireEvent} event @returns {(HTMLElement | false)[]} */
 export function reasonOf(event) {
-  if (!event) return [el("p", { class: "muted small" }, "Nothing has happened yet.")];
-  const { why, rule } = event;
+  const { rule, why = event.property && event.reason } = event;
   return [
     why ? el("p", { class: "because" }, sentence(why)) : el("p", { class: "muted small" }, plainReason(event)),
     Boolean(rule) && ruleText(rule ?? ""),
@@ -30,20 +30,28 @@ function ruleText(rule) {
 }
 
 /** A clause as a sentence. @param {string} text */
-export const sentence = (text) => {
+const sentence = (text) => {
   const whole = text.charAt(0).toUpperCase() + text.slice(1);
   return /[.?!”]$/.test(whole) ? whole : `${whole}.`;
 };
 
 /** What to say where no node decided anything. @param {WireEvent} event */
 function plainReason({ kind, by }) {
-  if (by === "you") return "You chose this.";
+  if (by === "you") return PLANNED;
   if (by === "loss") return "The network drops messages at random, and this seed drops this one.";
   if (by === "partition") return "A partition lies between sender and receiver.";
   if (by === "crash") return "The receiver was down when the message arrived.";
   if (by === "late") return "The message arrived after its round, so the receiver ignores it.";
   if (kind.startsWith("property")) return "Parley checks all nodes at the end of each tick.";
-  return CHOSEN.test(kind) ? "You chose this." : "This follows from the event before it.";
+  return CHOSEN.test(kind) ? PLANNED : "This follows from the event before it.";
+}
+
+/** The one earlier event that explains an event best: the one that wrote the field which its reason
+ * refers to, otherwise the one that its node reacted to.
+ * @param {State["story"]} story @param {number} seq @returns {number | undefined} */
+export function mainCause({ events, causes }, seq) {
+  const cause = causes.get(events[seq]?.recalls ?? events[seq]?.cause ?? "");
+  return cause !== undefined && events[cause].kind !== "node-started" ? cause : undefined;
 }
 
 /** Chains whose middle a person has unfolded, by their first event. @type {Set<number>} */
@@ -51,15 +59,15 @@ const unfolded = new Set();
 
 /** What led to an event, newest first; null where nothing did.
  * @param {State} state @param {number} seq
- * @param {{select: (selection: Selection) => void, redraw: () => void,
+ * @param {{visit: (seq: number) => void, redraw: () => void,
  *   showPast: () => void}} hands */
-export function chainOf({ trace, story }, seq, { select, redraw, showPast }) {
+export function chainOf({ trace, story }, seq, { visit, redraw, showPast }) {
   const chain = causalChain(story, seq).slice(1);
   if (chain.length === 0) return null;
   const clash = chain[0].edge === "clash";
   const line = (/** @type {Step} */ step) => el("li", {}, button(
     { class: "step", "data-key": `step ${step.seq}`, "data-edge": step.edge },
-    () => select(selectionOf(trace.events[step.seq], step.seq)),
+    () => visit(step.seq),
     el("span", { class: "at" }, trace.events[step.seq].at), " ",
     el("span", {}, withoutTag(trace.events[step.seq]))));
   const [near, folded, far] = unfolded.has(seq) ? [chain, [], []] : foldChain(chain);
@@ -68,7 +76,7 @@ export function chainOf({ trace, story }, seq, { select, redraw, showPast }) {
     redraw();
   };
   return el("section", { class: "chain" },
-    el("h3", {}, clash ? "These events contradict each other" : "What led to this"),
+    el("h3", {}, clash ? "The events behind this violation" : "What led to this, by tick"),
     el("ol", { class: "steps", "aria-label": "Steps" }, ...near.map(line),
       folded.length > 0 && el("li", {}, button({ class: "step fold", "data-key": "unfold" },
         unfold, `… ${folded.length} more steps …`)),

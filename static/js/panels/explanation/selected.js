@@ -1,12 +1,15 @@
 // The selected thing in the side panel: what it is, why it happened, what the node knew, and what the
 // person can do.
 import { subjectOf, stateOfSubject } from "./subject.js";
-import { chainOf, reasonOf } from "./reasons.js";
+import { chainOf, mainCause, reasonOf, selectionOf } from "./reasons.js";
+import { clockText } from "../../diagram/draw/clock-labels.js";
 import { drawActions, keyInActions } from "../../interventions/action-list.js";
 import { actionsFor } from "../../interventions/actions.js";
+import { tickOfChange } from "../../interventions/intervention.js";
 import { viewOf } from "../../player/session.js";
+import { clocksOf } from "../../run/clocks.js";
 import { labelValue, nodeTitle } from "../../text/format.js";
-import { button, byId, el, fill, focused, icon, show } from "../../ui/dom.js";
+import { button, byId, el, fill, focused, setText, show } from "../../ui/dom.js";
 import { nodeDetails } from "../node-state.js";
 
 /** @typedef {import("../../store.js").Store} Store */
@@ -17,6 +20,8 @@ import { nodeDetails } from "../node-state.js";
  * @typedef {object} Hands
  * @property {(selection: Selection | null) => void} select
  * @property {(change: import("../../interventions/intervention.js").Change) => void} act
+ * @property {(seq: number) => void} visit goes to an event and selects it
+ * @property {(cause: Selection | null) => void} mark gives the cause its number in the diagram
  * @property {(id: string) => void} desk opens the editor of what a traitor sends
  * @property {(selection: Selection) => void} back gives the focus back to the diagram
  */
@@ -24,75 +29,101 @@ import { nodeDetails } from "../node-state.js";
 /** @param {Store} store @param {Hands} hands */
 export function createSelectedPanel(store, hands) {
   const root = byId("selected");
-  const list = el("div", { class: "menu" });
-  let opened = "";
+  const list = byId("action-list");
+  /** @type {Selection | null} */
+  let drawn = null;
+  /** @type {number | undefined} */
+  let marked;
 
-  /** @param {Action} action @param {import("../../interventions/intervention.js").Values} values */
-  function choose(action, values) {
+  function actions() {
     const { selection } = store.get();
+    return selection ? actionsFor(selection, viewOf(store)) : [];
+  }
+
+  /** The playhead may have moved while the fields were filled in, so the action is made anew.
+   * @param {Action} chosen @param {import("../../interventions/intervention.js").Values} values */
+  function choose(chosen, values) {
+    const { selection } = store.get();
+    const action = actions().find(({ id, reason }) => id === chosen.id && !reason);
+    if (!action) return listActions();
     if (action.opens && selection?.type === "node") return hands.desk(selection.id);
     const change = action.change(values);
-    opened = "";
     if (change.add !== null || change.remove.length > 0) hands.act(change);
     return undefined;
   }
 
+  /** @param {string} [opened] the action whose fields are shown */
+  function listActions(opened) {
+    const all = actions();
+    show(byId("actions"), all.length > 0);
+    drawActions(list, all, { choose }, opened);
+  }
+
   /** @param {State} state */
   function draw(state) {
+    const { selection, trace, story } = state;
     const subject = subjectOf(state);
+    const another = selection !== drawn;
+    drawn = selection;
     show(root, subject !== null);
     show(byId("overview"), subject === null);
-    if (!subject || !state.selection) return fill(root);
-    const { selection, trace } = state;
+    const cause = subject && selection?.type !== "node" ? mainCause(story, subject.seq) : undefined;
+    if (cause !== marked) hands.mark(cause === undefined ? null : selectionOf(trace.events[cause], cause));
+    marked = cause;
+    if (!subject || !selection) return;
+    if (another) root.scrollTop = 0;
+    setText(byId("selected-kind"), subject.kind);
+    setText(byId("selected-title"), subject.title);
+    fill(byId("selected-what"), subject.text && el("p", { class: "muted" }, subject.text),
+      selection.type === "message" && bodyOf(state, selection.name), clockOf(state, subject.seq));
+    fill(byId("selected-why"), ...whyOf(state, subject.seq), cause !== undefined && button(
+      { class: "cause", "data-key": "cause" }, () => hands.visit(cause),
+      el("b", {}, "1"), `Tick ${trace.events[cause].at}: ${trace.events[cause].text}`));
+    const timed = selection.type === "node" || selection.type === "gap";
+    setText(byId("actions-when"), timed ? tickOfChange(viewOf(store)) : "");
+    if (another || !list.querySelector("form")) listActions();
     const then = stateOfSubject(state, subject);
-    const event = trace.events[subject.seq];
-    const showPast = () => store.set({ causality: true });
-    fill(root,
-      el("div", { class: "selected-head" },
-        el("p", { class: "over" }, subject.kind),
-        button({ class: "button button-icon", "data-key": "deselect", "aria-label": "Close", title: "Close (Esc)" },
-          close, icon("close"))),
-      el("h2", { id: "selected-title", tabindex: -1 }, subject.title),
-      selection.type === "message" && bodyOf(state, selection.name),
-      selection.type === "property" && ruleOfProperty(state, selection.name),
-      event && el("section", {}, el("h3", {}, selection.type === "node" ? `Last: ${event.text ?? ""}` : "Why"), ...reasonOf(event)),
-      el("section", { id: "actions", "aria-labelledby": "actions-title" },
-        el("h3", { id: "actions-title" }, "What you can do"), list),
-      subject.node !== null && el("section", { id: "node" },
-        el("h3", {}, `${nodeTitle(trace, subject.node)} at tick ${then.now.at}`),
-        ...nodeDetails(then, subject.node)),
-      event && chainOf(state, subject.seq, { select: hands.select, redraw: () => draw(store.get()), showPast }));
-    drawActions(list, actionsFor(selection, viewOf(store)), { choose }, opened);
-    show(byId("actions"), list.querySelector("[data-action]") !== null);
-    return undefined;
+    fill(byId("node"), ...subject.node === null ? [] : [
+      el("h3", {}, `${nodeTitle(trace, subject.node)} at tick ${then.now.at}`), ...nodeDetails(then, subject.node)]);
+    fill(byId("selected-chain"), chainOf(state, subject.seq, {
+      visit: hands.visit, redraw: () => draw(store.get()), showPast: () => store.set({ causality: true }),
+    }));
   }
 
+  /** The focus goes back first, because focusing something in the diagram selects it. */
   function close() {
     const { selection } = store.get();
-    const within = root.contains(focused());
-    opened = "";
+    if (selection && root.contains(focused())) hands.back(selection);
     hands.select(null);
-    if (within && selection) hands.back(selection);
   }
 
+  byId("deselect").addEventListener("click", close);
   root.addEventListener("keydown", (event) => {
     if (event.key === "Escape") close();
     else if (!keyInActions(list, event)) return;
     event.stopPropagation();
   });
-  store.watch(["trace", "count", "selection"], draw);
-  return {
-    close,
-    focus: () => root.querySelector("h2")?.focus(),
-    /** Shows the fields of an action. @param {string} id */
-    open: (id) => {
-      opened = id;
-      draw(store.get());
-    },
-  };
+  store.watch(["trace", "count", "selection", "clocks"], draw);
+  return { close, open: listActions, focus: () => byId("selected-title").focus() };
 }
 
-/** The fields of a message, and of a lie what an honest node would have sent.
+/** @param {State} state @param {number} seq */
+function whyOf({ trace, selection }, seq) {
+  const event = trace.events[seq];
+  if (!event) return [];
+  if (selection?.type !== "node") return [el("h3", {}, "Why"), ...reasonOf(event)];
+  return [el("h3", {}, `Last step, at tick ${event.at}`), el("p", {}, event.text), ...event.why ? reasonOf(event) : []];
+}
+
+/** The logical time of an event, while the diagram shows clocks. @param {State} state @param {number} seq */
+function clockOf({ trace: { events, header }, clocks: kind }, seq) {
+  if (kind === "none") return null;
+  const clocks = clocksOf(events, (header?.nodes ?? []).map(({ id }) => id));
+  return clocks.lane[seq] >= 0 && el("p", {}, kind === "vector" ? "Vector clock: " : "Lamport clock: ",
+    el("span", { class: "clock-now" }, clockText(clocks, kind, [seq])));
+}
+
+/** Why a message was dropped, and of a lie what an honest node would have sent.
  * @param {State} state @param {string} name */
 function bodyOf({ story, trace }, name) {
   const message = story.byName.get(name);
@@ -105,12 +136,4 @@ function bodyOf({ story, trace }, name) {
     lost && el("p", { class: "bad" }, lost),
     ...lied.map(([field]) => el("p", { class: "traitor" },
       `This is a lie. An honest node would send ${field.replaceAll("_", " ")}: ${labelValue(message.honest?.[field])}.`)));
-}
-
-/** @param {State} state @param {string} name */
-function ruleOfProperty({ description, now }, name) {
-  const property = description.properties.find((one) => one.name === name);
-  const reason = now.properties[name]?.reason;
-  return el("div", {}, el("p", {}, `${property?.sentence ?? ""}.`),
-    reason && el("p", { class: "reason" }, el("strong", {}, reason)));
 }

@@ -1,8 +1,10 @@
-// What the side panel explains: the selected thing, or the event at the playhead.
-import { partitionTitle } from "../../interventions/partition-actions.js";
+// What the side panel explains: the selected thing.
+import { partitionSpan, partitionTitle } from "../../interventions/partition-actions.js";
+import { isAtEnd } from "../../player/session.js";
 import { stateAt } from "../../run/state.js";
-import { labelOf, nodeTitle } from "../../text/format.js";
-import { propertyTitle } from "../../text/titles.js";
+import { nodeTitle } from "../../text/format.js";
+import { statusText } from "../../text/titles.js";
+import { verdictOf } from "../../text/verdict.js";
 import { withoutTag } from "../narration.js";
 
 /** @typedef {import("../../store.js").State} State */
@@ -12,13 +14,14 @@ import { withoutTag } from "../narration.js";
  * @typedef {object} Subject
  * @property {string} kind such as “Message, tick 15 to 16”
  * @property {string} title what happened
+ * @property {string} [text] more about what it is
  * @property {number} seq the event whose reason is given; -1: none
  * @property {string | null} node whose state matters
  */
 
 /** @param {State} state @returns {Subject | null} null where nothing is selected */
 export function subjectOf(state) {
-  const { selection, trace, story, description, count } = state;
+  const { selection, trace, story, count } = state;
   if (selection === null) return null;
   switch (selection.type) {
     case "message": {
@@ -27,29 +30,49 @@ export function subjectOf(state) {
     }
     case "node": return {
       kind: `Node, tick ${state.now.at}`, title: nodeTitle(trace, selection.id),
+      text: statusSentence(state, selection.id),
       seq: trace.events.slice(0, count).findLastIndex((event) => event.node === selection.id && reasoned(event)),
       node: selection.id,
     };
     case "event": return eventSubject(state, selection.seq);
     case "band": {
       const band = story.partitions.find(({ fromSeq }) => fromSeq === selection.seq);
-      return band ? { kind: "Partition", title: partitionTitle(band, trace), seq: selection.seq, node: null } : null;
+      return band ? { kind: "Network", title: partitionTitle(band, trace), text: `It lasts ${partitionSpan(band)}.`,
+        seq: selection.seq, node: null } : null;
     }
-    case "property": return {
-      kind: "Property", title: propertyTitle(description, selection.name),
-      seq: state.now.properties[selection.name]?.seq ?? -1, node: null,
-    };
-    default: return { kind: `Network, tick ${state.now.at}`, title: "Partition the network", seq: -1, node: null };
+    case "property": return propertySubject(state, selection.name);
+    default: return { kind: `Network, tick ${state.now.at}`, title: "Partition the network",
+      text: "A partition divides the nodes into two groups that cannot reach each other.", seq: -1, node: null };
   }
+}
+
+/** @param {State} state @param {string} id */
+function statusSentence({ now }, id) {
+  const node = now.nodes[id];
+  const status = node?.up && !node.paused && node.traitor === null ? node.status : null;
+  const since = status?.lasts ? `, since tick ${status.since}${status.reason && `: ${status.reason}`}` : "";
+  return `Status: ${statusText(node)}${since}.`;
+}
+
+/** @param {State} state @param {string} name @returns {Subject | null} */
+function propertySubject(state, name) {
+  const property = state.description.properties.find((one) => one.name === name);
+  if (!property) return null;
+  const { word, at } = verdictOf(property, state.now.properties[name], isAtEnd(state));
+  return {
+    kind: `${property.type === "witness" ? "Situation" : "Property"}: ${word}`,
+    title: property.title, text: `${property.sentence}.`, seq: at ?? -1, node: null,
+  };
 }
 
 /** @param {StoryMessage} message @param {State} state @returns {Subject} */
 function messageSubject(message, { trace, description }) {
-  const { sentAt, endAt, sent, from } = message;
-  const text = trace.events[sent]?.text;
+  const { sentAt, endAt, sent, from, to, kind } = message;
+  const doc = description.messages.find((one) => one.kind === kind)?.doc ?? "";
   return {
     kind: `Message, tick ${sentAt}${endAt === null || endAt === sentAt ? "" : ` to ${endAt}`}`,
-    title: text ?? labelOf(message, description), seq: sent, node: from,
+    title: trace.events[sent].text, seq: sent, node: from,
+    text: `${kind}, ${nodeTitle(trace, from)} → ${nodeTitle(trace, to)}. ${doc}`,
   };
 }
 
@@ -61,7 +84,7 @@ function eventSubject({ trace }, seq) {
 }
 
 /** @param {WireEvent} event */
-const reasoned = ({ why, kind }) => Boolean(why) || kind.startsWith("node-");
+const reasoned = ({ why, kind }) => (Boolean(why) && !/^timer-(set|cancelled)/.test(kind)) || kind.startsWith("node-");
 
 /** The run as it was when the subject happened; a node is shown at the playhead.
  * @param {State} state @param {Subject} subject @returns {State} */

@@ -61,9 +61,13 @@ export function createGame({ stage, place, socket, reins }) {
       set(page.body, { "data-playing": null });
       return root.remove();
     }
-    if (!root.isConnected) home(page, place.mode).append(root);
+    if (!root.isConnected) {
+      home(page, place.mode).append(root);
+      stage.openTab("tab-class");
+    }
     const mine = game.you && place.mode === "viewer" ? game.you : null;
     set(page.body, { "data-playing": mine !== null && !game.unmasked });
+    if (mine && !game.unmasked) stage.openTab("tab-class");
     if (mine) card.draw(game, mine);
     if (!mine || game.unmasked) board.draw(game, stage.store.get().trace);
     const shown = [mine && card.root, (!mine || game.unmasked) && board.root, clock].filter(Boolean);
@@ -77,8 +81,7 @@ export function createGame({ stage, place, socket, reins }) {
   return { draw, refused: () => { card.again(); draw(); } };
 }
 
-/** On a screen it stands beside the code, elsewhere under the strip of the room.
+/** On a screen it stands beside the code, elsewhere in the tab “Class”.
  * @param {Document} page @param {string} mode */
 const home = (page, mode) =>
-  /** @type {HTMLElement} */ (page.getElementById(mode === "screen" ? "room-card" : "notices"));
-
+  /** @type {HTMLElement} */ (page.getElementById(mode === "screen" ? "room-card" : "class-panel"));

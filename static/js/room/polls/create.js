@@ -174,4 +174,4 @@ function createOwnQuestion(ask) {
 
 /** @param {import("../../ui/dom.js").Attributes} attributes */
 const field = (attributes) => /** @type {HTMLInputElement} */ (el("input",
-  { type: "text", autocomplete: "off", ...attributes }));
+  { dir: "auto", type: "text", autocomplete: "off", ...attributes }));

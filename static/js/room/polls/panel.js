@@ -1,7 +1,7 @@
 // The panel of a question in a room: the text, the options, and at the end the answer and the
 // votes.
 import { heldVotes, letter, openVote, phaseTitle, stanceText, votedWords, votesWords } from "./text.js";
-import { button, el, fill, set, setText } from "../../ui/dom.js";
+import { el, fill, set, setText } from "../../ui/dom.js";
 
 /** @typedef {import("./text.js").Question} Question */
 
@@ -20,35 +20,26 @@ import { button, el, fill, set, setText } from "../../ui/dom.js";
 const SHORT = 12;
 const LONG = 260;
 
-/** @param {Document} page @param {(option: number) => void} choose */
-export function createPollPanel(page, choose) {
-  const fold = button({ class: "button button-small question-fold", "aria-controls": "question-body" },
-    () => folded(!root.hasAttribute("data-folded")));
+/** @param {Document} page @param {(option: number) => void} choose
+ * @param {() => void} reveal brings the panel into sight */
+export function createPollPanel(page, choose, reveal) {
   const parts = {
     head: el("p", { class: "over" }),
-    text: el("h2", { id: "question-text", tabindex: -1, "aria-live": "polite" }),
+    text: el("h2", { id: "question-text", dir: "auto", tabindex: -1, "aria-live": "polite" }),
     stance: el("p", { class: "question-say", role: "status" }),
     count: el("p", { class: "question-count" }),
     body: el("div", { id: "question-body", class: "question-body" }),
     foot: el("div", { class: "question-foot" }),
   };
   const root = el("section", { id: "question", class: "question", "aria-labelledby": "question-text" },
-    el("div", { class: "question-head" }, parts.head, fold), parts.text, parts.stance, parts.count, parts.body, parts.foot);
+    parts.head, parts.text, parts.stance, parts.count, parts.body, parts.foot);
   let drawn = "";
   let phase = "";
-
-  /** A small screen has no room for the options and the picture at once. @param {boolean} on */
-  function folded(on) {
-    set(root, { "data-folded": on });
-    set(fold, { "aria-expanded": String(!on) });
-    setText(fold, on ? "Show the options" : "Show the picture");
-  }
 
   /** @param {Question} question */
   function begin({ phase: now, text, options }) {
     phase = now;
-    folded(false);
-    root.scrollTop = 0;
+    reveal();
     set(root, { "data-long": [text, ...options].join("").length > LONG });
   }
 
@@ -78,10 +69,10 @@ export function createPollPanel(page, choose) {
   return { draw };
 }
 
-/** On a screen it stands beside the code, elsewhere under the strip of the room.
+/** On a screen it stands beside the code, elsewhere in the tab “Class”.
  * @param {Document} page @param {string} mode */
 function home(page, mode) {
-  const id = mode === "screen" ? "room-card" : "notices";
+  const id = mode === "screen" ? "room-card" : "class-panel";
   return /** @type {HTMLElement} */ (page.getElementById(id));
 }
 
@@ -97,7 +88,7 @@ function bodyOf({ question, mode, chosen }, choose) {
 /** @param {Question} question @param {(number | null)[]} chosen */
 const answer = (question, chosen) => [
   histogram(question, chosen),
-  ...(question.because ? [el("p", { class: "because" }, el("b", {}, "Why: "), question.because)] : []),
+  ...(question.because ? [el("p", { class: "because" }, el("b", {}, "Why: "), el("bdi", {}, question.because))] : []),
 ];
 
 /** @param {Question} question @param {(number | null)[]} chosen @param {number} now
@@ -124,7 +115,7 @@ function radio(place, checked) {
 
 /** @param {string} option @param {number} place @param {string} mark */
 const saying = (option, place, mark) => [
-  el("b", { class: "letter" }, letter(place)), el("span", {}, option),
+  el("b", { class: "letter" }, letter(place)), el("span", { dir: "auto" }, option),
   mark && el("span", { class: "mine" }, mark),
 ];
 
@@ -147,7 +138,7 @@ export function histogram({ options, answer, rounds }, chosen) {
         el("th", { scope: "col" }, title, el("small", {}, ` ${votesWords(total)}`))))),
     el("tbody", {}, ...options.map((option, place) =>
       el("tr", { class: place === answer ? "is-right" : null },
-        el("th", { scope: "row" }, el("b", { class: "letter" }, letter(place)), ` ${option}`,
+        el("th", { scope: "row" }, el("b", { class: "letter" }, letter(place)), " ", el("bdi", {}, option),
           place === answer && el("span", { class: "right-mark" }, "✓ right")),
         ...shown.map((round) => cell(round, place, chosen[round.place] === place))))));
 }

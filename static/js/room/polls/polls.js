@@ -42,7 +42,7 @@ const ENDS = {
 /** @param {Parts} parts */
 export function createPolls({ stage, place, socket, reins, put }) {
   const page = byId("stage").ownerDocument;
-  const panel = createPollPanel(page, choose);
+  const panel = createPollPanel(page, choose, () => stage.openTab("tab-class"));
   const counts = createCounts(() => socket.command({ tally: true }));
   /** @type {{number: number, chosen: (number | null)[], at: number} | null} */
   let sent = null;

@@ -12,7 +12,8 @@
  * @property {Memory} memory
  * @property {(previous: import("../diagram/layout/ghosts.js").PreviousRun | null) => void} showGhosts
  * @property {() => void} noted the address has something else to say
- * @property {(text: string, other: string | null, along: boolean) => void} turned
+ * @property {(text: string, original: string, other: string | null) => void} turned
+ * @property {(text: string) => string | null} sibling the run that a preset is shown beside
  * @property {(text: string) => Promise<Past>} bring a run that is not in memory
  * @property {(sentence: string) => void} sorry it cannot be had
  */
@@ -33,8 +34,11 @@ export function createComparison(parts) {
   let sought = "";
   let drawn = store.get().whatif;
   let judged = store.get().trace.events;
-  /** @type {string | null | undefined} undefined: the original */
-  let wanted;
+  /** The original of the next run. Null: that run itself; undefined: nobody has said.
+   * @type {string | null | undefined} */
+  let announced;
+  /** The original of each run that was shown, for Undo and Redo. @type {Map<string, string>} */
+  const originals = new Map();
 
   const put = (/** @type {Partial<Comparison>} */ patch) =>
     store.set({ whatif: { ...store.get().whatif, ...patch } });
@@ -52,15 +56,23 @@ export function createComparison(parts) {
 
   /** The stage shows another run. @param {string} text */
   function turned(text) {
-    const known = store.get().branches.texts.includes(text);
-    const along = wanted === undefined && (known || comparableStart(text) === comparableStart(shown));
-    if (!along) original = wanted ?? text;
-    const before = wanted ?? original;
-    const other = before === text ? null : before;
-    wanted = undefined;
+    const related = store.get().branches.texts.includes(text)
+      || comparableStart(text) === comparableStart(shown);
+    if (announced !== undefined || !related) original = announced ?? text;
+    announced = undefined;
     shown = text;
+    originals.set(text, original);
+    const other = text === original ? parts.sibling(text) : original;
     put({ ...NO_COMPARISON, ghosts: store.get().whatif.ghosts, other });
-    parts.turned(text, other, along);
+    parts.turned(text, original, other);
+  }
+
+  /** @param {string} text the run that comes @param {string | null} its original */
+  function announce(text, its) {
+    announced = its;
+    if (text !== shown) return;
+    turned(text);
+    settle();
   }
 
   function settle() {
@@ -91,9 +103,9 @@ export function createComparison(parts) {
     const real = past?.trace.header?.text ?? null;
     if (past && real !== null) memory.keep(real, past);
     if (store.get().whatif.other !== text) return;
-    put({ other: real === shown ? null : real });
-    if (real !== text) parts.turned(shown, store.get().whatif.other, false);
-    settle();
+    if (real === text) settle();
+    else if (text === original) announce(shown, real);
+    else change({ other: null });
   }
 
   function draw() {
@@ -111,15 +123,11 @@ export function createComparison(parts) {
 
   store.watch(["trace"], heard);
   return {
-    /** What the next run is to be compared with, instead of the original.
-     * @param {string | null} text */
-    next: (text) => { wanted = text; },
-    /** @param {string | null} other */
-    with: (other) => {
-      put({ other, past: null, result: null, node: null });
-      settle();
-    },
-    settle,
+    announce,
+    /** @param {string} text a change of the original */
+    changing: (text) => announce(text, original),
+    /** @param {string} text a run that Undo or Redo returns to */
+    returning: (text) => announce(text, originals.get(text) ?? null),
     dismiss: () => change({ ...NO_COMPARISON, ghosts: store.get().whatif.ghosts }),
     toggle: () => change({ ghosts: !store.get().whatif.ghosts }),
     /** @param {string} node */

@@ -1,6 +1,6 @@
 // Whether a property holds at the playhead, in one word.
 
-/** @typedef {{sort: "holds" | "broken" | "waiting", word: string, at: number | null}} Verdict */
+/** @typedef {{sort: "holds" | "broken" | "waiting" | "occurred", word: string, at: number | null}} Verdict */
 
 /**
  * What is seen so far, and from the report what is still to come.
@@ -10,10 +10,11 @@
  */
 export function verdictOf({ type }, seen, over) {
   const at = seen?.seq ?? null;
-  if (seen?.status === "violated") return { sort: "broken", word: "violated", at };
+  if (seen?.status === "violated") return { sort: "broken", word: "broken", at };
   if (type === "safety") return { sort: "holds", word: over ? "holds" : "holds so far", at: null };
   const reached = seen?.status === "holds" || seen?.status === "witnessed";
-  const [yes, no] = type === "witness" ? ["occurred", "did not occur"] : ["reached", "not reached"];
-  if (reached) return { sort: "holds", word: yes, at };
-  return { sort: "waiting", word: over ? no : "not yet", at: null };
+  // A possible situation, such as blocking, is neither good nor bad: it gets no check mark.
+  if (reached) return type === "witness" ? { sort: "occurred", word: "occurred", at } : { sort: "holds", word: "holds", at };
+  const never = type === "witness" ? "did not occur" : "not reached";
+  return { sort: "waiting", word: over ? never : "not yet", at: null };
 }
