@@ -25,7 +25,9 @@ from playground.lab.run_job import run_job
 from playground.monitoring.health import Readiness
 from protocols import errors
 
-NOBODY: Final = errors.Refused("Nobody is there who does long work.", "Try again in a minute.")
+NOBODY: Final = errors.Refused(
+    "No worker for searches and statistics is running.", "Try again in a minute."
+)
 
 
 def broker(url: str) -> str:

@@ -97,7 +97,7 @@ class Jobs:
     async def _begin(self, key: str, words: Sequence[str], times: int) -> None:
         if times > lab_limits.begun_max:
             await self.results.abandon(key)
-            raise errors.Refused("Nobody had time for it, or whoever had went away.", "Try again.")
+            raise errors.Refused("No worker finished this job.", "Try again.")
         try:
             await self.executor.send(key, words)
         except BaseException:

@@ -66,7 +66,7 @@ class RedisResults:
                 yield RedisReader(self, key, bell)
         except (RedisError, OSError) as error:
             metrics.REDIS_FAILED.inc()
-            said = "The connection to who does long work was lost."
+            said = "The server lost its connection to the workers for searches and statistics."
             raise errors.Refused(said, "Try again in a moment.") from error
 
     async def begin(self, key: str) -> bool:

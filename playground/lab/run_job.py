@@ -17,7 +17,7 @@ from playground.monitoring.health import Readiness
 from protocols import errors
 
 logger = logging.getLogger("parley.lab")
-FAILED = errors.Refused("It could not be done. It has been noted.")
+FAILED = errors.Refused("The job failed because of a bug in Parley. The server has logged it.")
 
 
 async def run_job(results: Results, pool: ProcessPool, key: str, words: Sequence[str]) -> None:

@@ -164,12 +164,20 @@ def _world() -> dict[str, forms.Field]:
     fifo = forms.BooleanField(required=False, label="First in, first out", widget=Switch())
     until = Whole(min_value=1, required=False, label="Stop at tick")
     return {
-        "seed": _told(seed, "seed", whole, help_text="Every delay and every loss follows from it"),
+        "seed": _told(
+            seed, "seed", whole, help_text="The same seed gives the same random delays and losses."
+        ),
         "net": _told(
-            net, "net", "ticks such as 2 or 1-3", help_text="Least and greatest, such as 1-3"
+            net,
+            "net",
+            "ticks such as 2 or 1-3",
+            help_text="The shortest and the longest time that a message takes, such as 1-3.",
         ),
         "loss": _told(
-            loss, "loss", "a number from 0 to 1", help_text="How likely a message is lost"
+            loss,
+            "loss",
+            "a number from 0 to 1",
+            help_text="The probability that the network loses a message, from 0 to 1.",
         ),
         "fifo": fifo,
         "until": _told(until, "until", "a whole number from 1 up"),

@@ -15,7 +15,7 @@ from playground.monitoring.bug_log import log_bug
 from protocols import Run, Scenario, errors
 from protocols.stage import StartedRun
 
-BROKEN: Final = "This run broke a rule of ours, not of yours. It has been noted."
+BROKEN: Final = "The simulation of this run failed. The server has logged the error."
 _runs: WeakValueDictionary[str, Run] = WeakValueDictionary()
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from playwright.sync_api import BrowserContext, Locator, Page, WebSocket, expect
 
-from tests.browser.stage import Stage
+from tests.browser.stage import Stage, choose
 
 RUN = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 PHONE = {"width": 390, "height": 844}
@@ -65,7 +65,7 @@ def begin(profile: Profile, run: str = RUN, count: int = 9, **options: object) -
     """A room opened from a run at this event."""
     size = {"width": 1280, "height": 800}
     host = Stage(profile(viewport=size, **options).new_page()).open(f"/{run}#e={count}")
-    host.page.get_by_role("button", name="Present").click()
+    choose(host.page, "#present")
     expect(host.page).to_have_url(re.compile(r"/room/[0-9A-Z]{8}/host$"))  # its secret is put away
     expect(words(host)).to_have_text("nobody has joined yet")
     code = host.page.url.split("/")[-2]

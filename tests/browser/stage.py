@@ -37,6 +37,27 @@ def frame_of(text: str) -> dict[str, Any]:
     return frames[0] | {"events": events, "done": True}
 
 
+def choose(page: Page, item: str) -> None:
+    """Opens the menu that contains this item, and clicks the item."""
+    found = page.locator(f".drop-menu {item}")
+    if not found.is_visible():
+        menu = found.evaluate("item => item.closest('.drop-menu').id")
+        button = page.locator(f"[data-menu={menu}]")
+        if button.is_visible():
+            button.click()
+        else:
+            choose(page, f"[data-opens={menu}]")
+    found.click()
+
+
+def unfold(page: Page, fold: str) -> None:
+    """Opens one of the rows at the foot of the side panel."""
+    if not page.locator("#side-panel").is_visible():
+        page.locator("#sheet-open").click()
+    if page.locator(fold).get_attribute("open") is None:
+        page.locator(f"{fold} > summary").click()
+
+
 @dataclass
 class Stage:
     page: Page
@@ -114,9 +135,11 @@ class Stage:
         return int(self.scrubber.input_value())
 
     def verdicts(self) -> dict[str, str]:
-        """Each property's name on its card, and the word beside it."""
-        cards = self.page.locator("#properties > li").all()
-        return {c.locator("strong").inner_text(): c.locator(".verdict").inner_text() for c in cards}
+        """Each property's name, and whether it holds."""
+        names = self.page.locator(".property .property-name").all_text_contents()
+        words = self.page.locator(".property .verdict").all_text_contents()
+        broken = self.page.locator(".broken-card .property-name").all_text_contents()
+        return dict(zip(names, words, strict=True)) | dict.fromkeys(broken, "broken")
 
     # --- What can be taken hold of
 
@@ -138,17 +161,16 @@ class Stage:
         return self.page.locator(".dg-ghost")
 
     def action(self, name: str) -> Locator:
-        return self.menu.locator(f'[data-action="{name}"]')
+        return self.menu.locator(f'[data-action~="{name}"]')
 
     def card(self, name: str) -> Locator:
-        return self.page.locator("#properties > li").filter(
-            has=self.page.get_by_text(name, exact=True)
-        )
+        return self.page.locator(".broken-card").filter(has_text=name)
 
     def rows(self) -> Locator:
         return self.page.locator("#changes-list > li")
 
     def row(self, intervention: str) -> Locator:
+        unfold(self.page, "#changes-fold")
         return self.page.locator(f'#changes-list > li[title="{intervention}"]')
 
     def grasp(self, name: str, share: float = 0.5) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.stage import Stage, promised
+from tests.browser.stage import Stage, choose, promised
 
 GENERALS = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 TRAITOR = f"{GENERALS}&do=traitor:2:person"
@@ -47,11 +47,11 @@ def test_partition_by_the_gap_and_heal(opened: Callable[[str], Stage]):
     stage.seek(len(promised(stage.text()).events) // 2)
     stage.seize("4")
     heal = stage.action("heal")
-    expect(heal).not_to_have_attribute("aria-disabled", "true")
+    expect(heal).to_have_role("button")
     stage.after(heal.click)
     healed = next(one for one in stage.changes() if one.startswith("heal@"))
     made(stage, healed)
-    page.locator("#to-start").click()
+    choose(page, "#to-start")
     stage.seize("4")
     expect(stage.action("heal")).to_contain_text("the network is not partitioned")
 
@@ -60,10 +60,10 @@ def test_a_partition_may_wait_or_go_one_way(opened: Callable[[str], Stage]):
     stage = opened(GENERALS)
     stage.page.keyboard.press("Home")
     stage.page.keyboard.press("p")  # nothing in hand: the middle of the network
-    expect(stage.menu.get_by_label("What crosses")).to_be_visible()
+    expect(stage.menu.get_by_label("Messages across it are")).to_be_visible()
     stage.menu.get_by_label("Commander").uncheck()
-    stage.menu.get_by_label("What crosses").select_option("hold")
-    stage.menu.get_by_label("Broken").select_option("~")
+    stage.menu.get_by_label("Messages across it are").select_option("hold")
+    stage.menu.get_by_label("Direction").select_option("~")
     stage.after(
         stage.menu.get_by_role("button", name="Partition the network here", exact=True).click
     )
@@ -84,7 +84,9 @@ def test_crash_and_recover(opened: Callable[[str], Stage]):
     down = [event["kind"] for event in events(stage)].index("node-crashed")
     stage.seek(down + 1)
     stage.seize("5")
-    expect(stage.action("crash")).to_contain_text(re.compile(r"Node 5 has been down since \d+"))
+    expect(stage.action("crash")).to_contain_text(
+        re.compile(r"Node 5 has been down since tick \d+")
+    )
     stage.after(stage.action("recover").click)
     made(stage, next(one for one in stage.changes() if one.startswith("recover:5@")))
     stage.page.keyboard.press("End")
@@ -147,7 +149,7 @@ def test_delay_with_ticks(opened: Callable[[str], Stage]):
     stage = opened(GENERALS)
     stage.grasp("0~2.Order")
     stage.action("delay").click()
-    ticks = stage.menu.get_by_label("Ticks longer on the way")
+    ticks = stage.menu.get_by_label("Extra delay in ticks")
     expect(ticks).to_be_focused()
     ticks.fill("0")
     stage.page.keyboard.press("Enter")
@@ -158,8 +160,8 @@ def test_delay_with_ticks(opened: Callable[[str], Stage]):
     expect(stage.arrow("0~2.Order")).to_have_accessible_name(re.compile("too late for its round"))
     stage.grasp("0~2.Order", 0.8)
     stage.action("delay").click()
-    expect(stage.menu.get_by_label("Ticks longer on the way")).to_have_value("9")
-    stage.menu.get_by_label("Ticks longer on the way").fill("1")
+    expect(stage.menu.get_by_label("Extra delay in ticks")).to_have_value("9")
+    stage.menu.get_by_label("Extra delay in ticks").fill("1")
     stage.after(stage.menu.get_by_role("button", name="Delay", exact=True).click)
     assert stage.changes() == ["delay:0~2.Order:1"]
 

@@ -1,20 +1,19 @@
 """A stranger turns a general, loses a message, sees agreement fall, and hands the break on."""
 
-import re
 from collections.abc import Callable
 
 import pytest
 from playwright.sync_api import BrowserContext, Locator, Page, expect
 
 import protocols
-from tests.browser.stage import Stage, promised
+from tests.browser.stage import Stage, choose, promised, unfold
 
 LOYAL = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 TURNED = "traitor:2:always_retreat"
 LOST = "drop:3~1.Order"
 BROKEN = f"{LOYAL}&do={LOST}&do={TURNED}"
 AGREEMENT, VALIDITY = (one.title for one in protocols.get("byzantine-generals").properties[:2])
-SENTENCE = "Lieutenant 1 decides to retreat, but Lieutenant 3 decides to attack."
+SENTENCE = promised(BROKEN).report()["result"]["text"]
 WIDE = {"viewport": {"width": 1440, "height": 900}}
 
 
@@ -23,12 +22,10 @@ def falls(stage: Stage) -> None:
     assert stage.text() == BROKEN
     assert stage.digest() == promised(BROKEN).digest()
     card = stage.card(AGREEMENT)
-    expect(card).to_have_class(re.compile("broken"))
-    expect(card.locator(".verdict")).to_have_text("violated")
     expect(card.locator(".reason")).to_have_text(SENTENCE)
-    red, plain = (colour(card.locator(part)) for part in (".verdict", ".muted"))
+    red, plain = (colour(card.locator(part)) for part in ("h3", ".reason"))
     assert red != plain
-    expect(stage.page.locator("#budget .budget-word")).to_contain_text("Beyond")
+    expect(stage.page.locator("#budget .budget-word")).to_contain_text("does not tolerate")
 
 
 def colour(part: Locator) -> str:
@@ -59,19 +56,19 @@ def person(profile: Callable[..., BrowserContext]) -> Page:
 
 def test_by_mouse(person: Page, profile: Callable[..., BrowserContext]):
     stage = Stage(person).open(f"/{LOYAL}")
-    assert set(stage.verdicts().values()) == {"holds so far", "reached"}
+    assert set(stage.verdicts().values()) == {"holds"}
     stage.seize("2")
     stage.action("traitor").click()
     stage.menu.get_by_label("Strategy").select_option("always_retreat")
     stage.after(stage.menu.get_by_role("button", name="Make it lie", exact=True).click)
     assert stage.changes() == [TURNED]
     expect(stage.head("2")).to_have_attribute("data-status", "traitor")
-    expect(stage.head("2")).to_contain_text("TRAITOR")
+    expect(stage.head("2")).to_contain_text("traitor")
     stage.grasp("3~1.Order")
-    expect(stage.menu).to_contain_text("Lieutenant 3 → Lieutenant 1")
+    expect(person.locator("#selected")).to_contain_text("Lieutenant 3 → Lieutenant 1")
     stage.after(stage.action("drop").click)
     falls(stage)
-    link = shared(stage, person.locator("#share").click)
+    link = shared(stage, lambda: choose(person, "#share"))
     opens_alike(link, stage, profile(**WIDE))
 
 
@@ -102,7 +99,9 @@ def test_by_keyboard_alone(person: Page, profile: Callable[..., BrowserContext])
     stage.after(lambda: keys.press("d"))
     expect(stage.arrow("3~1.Order")).to_be_focused()
     falls(stage)
-    tab_to(person, person.locator("#share"), "Shift+Tab")
+    tab_to(person, person.locator("#share-open"), "Shift+Tab")
+    keys.press("Enter")
+    keys.press("ArrowDown")
     link = shared(stage, lambda: keys.press("Enter"))
     opens_alike(link, stage, profile(**WIDE))
 
@@ -133,10 +132,10 @@ def test_why_is_in_sight_where_it_breaks(person: Page):
     stage = Stage(person).open(f"/{BROKEN}")
     kinds = [event.kind for event in promised(stage.text()).events]
     stage.seek(kinds.index("property-violated") + 1)
-    expect(stage.page.locator("#why")).to_be_in_viewport(ratio=1)
-    fold = stage.card(VALIDITY).locator("summary")
-    expect(stage.card(VALIDITY).locator(".muted")).to_be_hidden()
-    fold.click()
-    expect(stage.card(VALIDITY).locator(".muted")).to_be_visible()
-    stage.seek(len(kinds))
-    expect(stage.card(VALIDITY).locator(".muted")).to_be_visible()
+    expect(stage.page.locator("#why .because")).to_be_in_viewport(ratio=1)
+    validity = person.locator(".property", has_text=VALIDITY)
+    expect(validity).to_be_hidden()
+    unfold(person, "#properties-fold")
+    validity.click()
+    expect(person.locator("#selected-title")).to_have_text(VALIDITY)
+    expect(person.locator("#selected-kind")).to_have_text("Property: holds so far")

@@ -30,7 +30,7 @@ def test_undo_and_redo_by_button_key_and_browser(stage: Stage):
     assert stage.changes() == [ONE, TWO]
     assert stage.place()[0] == stage.text()
     expect(stage.rows()).to_have_count(2)
-    expect(page.locator("#changes-count")).to_have_text("2")
+    expect(page.locator("#changes-title")).to_have_text("Faults and changes: 2")
 
     stage.after(undo.click)
     assert stage.changes() == [ONE]
@@ -73,7 +73,7 @@ def test_a_change_is_taken_back_in_the_list(stage: Stage):
     stage.after(stage.row(TWO).get_by_role("button").click)
     assert stage.changes() == [ONE]
     expect(stage.rows()).to_have_count(1)
-    expect(stage.page.locator("#changes-title")).to_be_focused()
+    expect(stage.page.locator("#changes-fold > summary")).to_be_focused()
     stage.after(stage.page.locator("#undo").click)
     assert stage.changes() == [ONE, TWO]
 
@@ -88,7 +88,7 @@ def test_the_menu_takes_a_change_back_too(stage: Stage):
 
 def test_what_had_no_effect_says_so(stage: Stage):
     stage.open(f"/{LOYAL}&do=drop:2~1.Order.7&do={ONE}")
-    expect(stage.rows().filter(has_text="had no effect in this run")).to_have_count(1)
+    expect(stage.rows().filter(has_text="has no effect in this run")).to_have_count(1)
     expect(stage.rows()).to_have_count(2)
 
 
@@ -118,7 +118,7 @@ def lost_in_translation(page_side: WebSocketRoute) -> None:
 def test_what_cannot_be_done_stands_there_with_its_reason(stage: Stage):
     stage.grasp("1~2.Order")
     lie = stage.action("say")
-    expect(lie).to_have_attribute("aria-disabled", "true")
+    expect(lie).to_have_role("paragraph")
     expect(lie).to_contain_text("only a traitor lies, and Lieutenant 1 is honest")
     lie.click(force=True)
     expect(stage.menu).to_be_visible()
@@ -127,7 +127,3 @@ def test_what_cannot_be_done_stands_there_with_its_reason(stage: Stage):
     expect(stage.menu).to_be_hidden()
     stage.seize("3")
     expect(stage.action("recover")).to_contain_text("Lieutenant 3 is up")
-    expect(stage.action("recover")).to_have_attribute("aria-disabled", "true")
-    reasons = stage.menu.locator("[aria-disabled]").all()
-    assert reasons
-    assert all(one.locator("small").inner_text() for one in reasons)

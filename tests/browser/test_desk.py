@@ -93,11 +93,10 @@ def test_what_others_signed_is_impossible_and_says_why(page: Page):
     assert any(re.match(r"say:2~\d\.Signed:nothing", one) for one in stage.changes())
 
 
-def test_the_inspector_leads_there_and_a_protocol_without_traitors_does_not(page: Page):
+def test_the_side_panel_leads_there_and_a_protocol_without_traitors_does_not(page: Page):
     stage = Stage(page).open(f"/{TRAITOR}")
     stage.seize("0")
-    page.keyboard.press("Escape")
-    page.locator("#node").get_by_role("button", name="Edit what it sends").click()
+    stage.menu.get_by_role("button", name="Edit what it sends").click()
     expect(page.locator("#desk")).to_be_visible()
     page.keyboard.press("Escape")
     stage.open("/bully/?n=3")

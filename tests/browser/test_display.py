@@ -32,14 +32,9 @@ def test_who_knows_what_is_a_grid_of_everybody_and_of_each(
 ):
     stage.open("/gossip/?n=4&mode=telephone&schedule=optimal&bound=1")
     stage.seek(last_change(stage, "3", "known"))
-    whole = stage.page.locator('#node [data-knowledge="known"]')
+    whole = stage.page.locator('#knowledge [data-knowledge="known"]')
     expect(whole.get_by_role("img")).to_have_attribute(
         "aria-label", "known: 12 of 16 cells filled, 2 just now"
-    )
-    expect(shape(stage, "known")).to_contain_text("4 of 4")
-    expect(shape(stage, "known").locator(".was")).to_have_text("was 2")
-    expect(shape(stage, "known").locator(".cell.fresh")).to_have_text(
-        ["0 known, just now", "1 known, just now"]
     )
     whole.get_by_text("In words").click()
     expect(whole.locator("li").nth(3)).to_have_text(
@@ -47,7 +42,12 @@ def test_who_knows_what_is_a_grid_of_everybody_and_of_each(
     )
     accessible(stage.page)
     stage.seize("3")
-    expect(whole).to_have_count(0)
+    expect(whole).to_be_hidden()
+    expect(shape(stage, "known")).to_contain_text("4 of 4")
+    expect(shape(stage, "known").locator(".was")).to_have_text("was 2")
+    expect(shape(stage, "known").locator(".cell.fresh")).to_have_text(
+        ["0 known, just now", "1 known, just now"]
+    )
 
 
 def test_a_ledger_has_numbered_rows_and_marks_the_newest(
@@ -55,6 +55,7 @@ def test_a_ledger_has_numbered_rows_and_marks_the_newest(
 ):
     stage.open("/token-ring/?n=5&cs=2&do=request:1:want@0&do=request:3:want@0")
     stage.seek(last_change(stage, "resource", "ledger"))
+    stage.seize("resource")
     rows = shape(stage, "ledger").locator("tbody tr")
     expect(rows).to_have_count(2)
     expect(rows.nth(1).locator("td")).to_have_text(["2", "1.0.3", "3", "accepted", "new"])
@@ -85,10 +86,8 @@ def test_a_list_marks_what_came_last_on_a_phone_too(
 ):
     stage.page.set_viewport_size({"width": 390, "height": 844})
     stage.open("/durable-execution/")
-    stage.seize("payment")
-    stage.page.keyboard.press("Escape")
     stage.seek(last_change(stage, "payment", "known") + 1)
-    stage.page.locator('.sheet-button[data-tab="tab-why"]').click()
+    stage.seize("payment")
     expect(shape(stage, "known").locator("li")).to_have_text("order-1/ProcessPaymentnewest")
     wide = stage.page.evaluate("document.documentElement.scrollWidth - window.innerWidth")
     assert wide <= 0, f"the page is {wide} px wider than the screen"

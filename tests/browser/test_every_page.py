@@ -6,6 +6,8 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.browser.stage import choose
+
 STAGE = "/byzantine-generals/"  # each of the others: test_every_protocol.py
 PAGES = ["/", STAGE, "/compare/choreography/durable-execution/"]
 # Without motion: a colour on its way from light to dark is neither.
@@ -45,10 +47,10 @@ def test_what_opens_on_a_page_is_accessible_in_light_and_dark(
     page.goto(STAGE)
     expect(page.locator("#diagram svg").first).to_be_visible()
     page.locator(".dg-node").first.click()
-    expect(page.locator("#menu")).to_be_visible()
+    expect(page.locator("#actions")).to_be_visible()
     _in_both(page, accessible)
     page.keyboard.press("Escape")
-    page.locator("#about-open").click()
+    choose(page, "#about-open")
     expect(page.locator("dialog[open]")).to_be_visible()
     _in_both(page, accessible)
 
@@ -61,7 +63,7 @@ def test_help_and_transcript_are_accessible_in_light_and_dark(
     expect(page.locator("#diagram svg").first).to_be_visible()
     page.locator("#tab-log").click()
     _in_both(page, accessible)
-    page.locator("#help-open").click()
+    choose(page, "#help-open")
     expect(page.locator("dialog[open]")).to_be_visible()
     _in_both(page, accessible)
 

@@ -60,7 +60,7 @@ def test_the_transcript_is_searched_and_the_playhead_goes_from_hit_to_hit(stage:
     page.get_by_role("button", name="Hit before").click()
     expect(stage.scrubber).to_have_value(str(asked[-1]))
     field.fill("no such thing")
-    expect(page.locator("#transcript-range")).to_have_text("No event is like this")
+    expect(page.locator("#transcript-range")).to_have_text("No event matches")
     field.press("Escape")
     expect(field).to_have_value("")
     expect(page.locator("#transcript-range")).to_contain_text("Events 1 to")

@@ -12,11 +12,12 @@ from typing import Any
 
 from playwright.sync_api import BrowserContext, Page, WebSocketRoute, expect
 
-from tests.browser.stage import Stage, promised
+from tests.browser.stage import Stage, choose, promised
 
 EVIL = '"><img class=evil src=x onerror=alert(1)><script class=evil>alert(1)</script>{{7*7}}'
 SHOWN = re.compile(
-    r"events\.(text|why|rule|waits\.what)$|(events|report\.nodes)\..*\b(state|body|honest)\.(?!path).*$"
+    r"events\.(text|why|rule|waits\.what|status\.(name|detail|reason))$|result\.text$"
+    r"|(events|report\.nodes)\..*\b(state|body|honest)\.(?!path).*$"
     r"|\.(title|sentence|hint|because|options|label)$|nodes\.[^.]*\.?role$"
     r"|^(welcome|people\.people|ideas\.ideas|results)\.(name|text|table)$|question\.text$"
 )
@@ -55,11 +56,11 @@ def test_hostile_text_in_every_field_stays_text(profile: Callable[..., BrowserCo
     for one in (stage, phone):
         poison(one.page)
     stage.page.goto(f"/{RUN}")
-    stage.page.get_by_role("button", name="Present").click()
+    choose(stage.page, "#present")
     expect(stage.page).to_have_url(re.compile(r"/room/[0-9A-Z]{8}/host$"))
     phone.page.goto(f"/j/{stage.page.url.split('/')[-2]}")
     expect(stage.page.locator("#room-say")).to_contain_text("1 ")  # the phone has joined
-    expect(stage.page.locator("#place")).to_contain_text(f"of {len(promised(RUN).events)}")
+    expect(stage.scrubber).to_have_attribute("max", str(len(promised(RUN).events)))
     stage.page.keyboard.press("End")
     for one in (stage, phone):
         expect(one.page.locator("#narration")).to_contain_text("onerror=alert(1)")

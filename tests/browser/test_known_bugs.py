@@ -23,7 +23,9 @@ def test_every_known_bug_is_red_on_the_stage(person: Callable[..., Page]) -> Non
         assert told, bug.name
         last = told["told"][-1]
         stage.open(f"/{told['scenario']}")
-        red = stage.page.locator(".property.broken", has_text=f"event {last['seq'] + 1}")
-        expect(red.first, bug.name).to_be_visible()
-        reasons = " ".join(stage.page.locator(".property.broken .reason").all_inner_texts())
+        stage.seek(last["seq"])
+        before = stage.page.locator(".broken-card").count()
+        stage.seek(last["seq"] + 1)
+        expect(stage.page.locator(".broken-card"), bug.name).to_have_count(before + 1)
+        reasons = " ".join(stage.page.locator(".broken-card .reason").all_inner_texts())
         assert last["text"].partition(" This violates")[0] in reasons, bug.name

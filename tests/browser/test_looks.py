@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.stage import Stage
+from tests.browser.stage import Stage, choose
 
 RUN = (
     "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=drop:2~1.Order&do=traitor:3:always_retreat"
@@ -28,14 +28,17 @@ def test_axe_finds_nothing_in_whatever_is_open(
         lambda: (stage.seize("2"), stage.action("traitor").click()),
         lambda: (stage.grasp("1~2.Order"), stage.action("delay").click()),
         lambda: page.locator('.dg-part[data-left="1"]').click(),
-        page.locator("#help-open").click,
-        page.locator("#about-open").click,
+        lambda: choose(page, "#help-open"),
+        lambda: choose(page, "#about-open"),
+        page.locator("#scenario-open").click,
+        page.locator("#parameters-open").click,
+        page.locator("[data-menu=protocol-menu]").click,
     ]
     for open_it in opened:
         open_it()
         accessible(page)
         page.keyboard.press("Escape")
-        expect(page.locator("dialog[open], #menu:popover-open")).to_have_count(0)
+        expect(page.locator("dialog[open], #selected:visible, #setup:visible")).to_have_count(0)
     page.locator("#tab-log").click()
     expect(page.locator("#transcript li")).to_have_count(39)
     accessible(page)
@@ -48,7 +51,7 @@ def test_the_theme_switch_is_remembered(person: Callable[..., Page]):
     page.goto("/bully/")
     switch = page.locator("#theme")
     system = page.evaluate(GROUND)
-    switch.click()
+    choose(page, "#theme")
     expect(switch).to_have_accessible_name("Theme: light")
     assert page.evaluate(GROUND) == system
     switch.click()
@@ -84,7 +87,7 @@ def test_paper_has_the_whole_run_on_white_and_all_there_is_to_know_of_it(
     page.keyboard.press("3")
     page.emulate_media(media="print", color_scheme="dark")
     page.evaluate("window.dispatchEvent(new Event('beforeprint'))")
-    for hidden in ("#setup", "#inspector", "#transport", "#diagram"):
+    for hidden in ("#setup", "#side-panel", "#transport", "#diagram"):
         expect(page.locator(hidden)).to_be_hidden()
     assert page.evaluate(GROUND) == "rgb(255, 255, 255)"
     expect(page.locator("#print-sheet thead text")).to_have_count(3 * 4)
@@ -108,8 +111,9 @@ def test_paper_has_the_whole_run_on_white_and_all_there_is_to_know_of_it(
 
 def test_help_and_escape_keep_the_focus(page: Page):
     stage = Stage(page).open(f"/{RUN}")
-    opener = page.locator("#help-open")
-    opener.focus()
+    opener = page.locator("[data-menu=more-menu]")
+    opener.press("Enter")
+    page.locator("#help-open").focus()
     page.keyboard.press("Enter")
     expect(page.locator("#help")).to_be_visible()
     page.keyboard.press("Escape")
@@ -134,7 +138,7 @@ def test_nothing_is_stored_and_nobody_else_is_asked(page: Page):
     stage = Stage(page).open(f"/{RUN}")
     stage.grasp("1~2.Order")
     stage.after(stage.action("drop").click)
-    page.locator("#help-open").click()
+    choose(page, "#help-open")
     page.keyboard.press("Escape")
     origin = page.evaluate("location.origin")
     assert heard

@@ -1,8 +1,10 @@
-"""The Measure tab: it measures beside the live stage, shows theory, and stops when told to."""
+"""The tab “Statistics”: it measures beside the live stage, shows theory, and stops when told to."""
 
 from collections.abc import Callable
 
 from playwright.sync_api import BrowserContext, Page, expect
+
+from tests.browser.stage import choose
 
 
 def test_a_sweep_beside_its_theory(
@@ -13,7 +15,7 @@ def test_a_sweep_beside_its_theory(
     page.on("console", lambda said: complaints.append(said.text) if said.type == "error" else None)
     page.goto("/byzantine-generals/?n=4&m=1&do=traitor:3:flip")
     expect(page.locator("#diagram svg").first).to_be_visible()
-    page.locator("#tab-statistics").click()
+    choose(page, "[data-tab=tab-statistics]")
     page.locator("#measure-values").fill("3..6")
     page.locator("#measure-seeds").fill("10")
     page.get_by_role("button", name="Measure", exact=True).click()
@@ -30,8 +32,8 @@ def test_a_sweep_beside_its_theory(
         page.get_by_role("link", name="CSV").click()
     assert download.value.suggested_filename == "measured.csv"
 
-    page.get_by_label("What happens").select_option(label="The run on the stage")
-    expect(page.get_by_label("through")).to_have_value("4..10")
+    page.get_by_label("Base scenario").select_option(label="The current run")
+    expect(page.get_by_label("Values")).to_have_value("4..10")
     page.locator("#measure-values").fill("8,9,10")
     page.locator("#measure-seeds").fill("2000")
     page.get_by_role("button", name="Measure", exact=True).click()

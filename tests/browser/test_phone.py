@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.stage import Stage
+from tests.browser.stage import Stage, choose, promised
 
 RUN = "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=traitor:3:always_retreat"
 TARGETS = "button, a[href], select, input:not([type=hidden]), [role=button]:not(g), summary"
@@ -47,15 +47,12 @@ def whole(part: Locator, page: Page) -> bool:
 
 def test_controls_are_at_hand(stage: Stage):
     page = stage.page
-    for name in ("to-start", "step-back", "play", "step-on", "to-end", "speed", "scrubber"):
+    for name in ("undo", "share-open", "step-back", "play", "step-on", "speed", "scrubber"):
         assert whole(page.locator(f"#{name}"), page), name
-    for button in page.locator(".sheet-button").all():
-        assert whole(button, page)
-    assert whole(page.locator("#share"), page)
-    assert whole(page.locator("#theme"), page)
     assert wide(page) <= 0
     assert small(page) == []
-    page.locator("#step-back").tap()
+    choose(page, "#to-start")
+    page.locator("#step-on").tap()
     page.locator("#play").tap()
     expect(page.locator("#play")).to_have_accessible_name("Pause")
     page.locator("#play").tap()
@@ -64,21 +61,33 @@ def test_controls_are_at_hand(stage: Stage):
 
 def test_panels_come_and_go_as_sheets(stage: Stage, accessible: Callable[[Page], None]):
     page = stage.page
-    panels = {"Scenario": "#setup", "Inspect": "#inspect", "Transcript": "#transcript"}
-    for name, panel in panels.items():
-        button = page.locator(".sheet-button", has_text=name)
-        expect(page.locator(panel)).to_be_hidden()
-        button.tap()
-        expect(button).to_have_attribute("aria-expanded", "true")
-        expect(page.locator(panel)).to_be_visible()
+    sheets = page.locator("#setup:visible, #side-panel:visible, .drop-menu:visible")
+    for item in ("drawer=scenarios", "tab=tab-why", "drawer=parameters", "tab=tab-log"):
+        page.locator("[data-menu=more-menu]").tap()
+        expect(sheets).to_have_count(1)
+        page.locator(f"#more-menu [data-{item}]").tap()
+        expect(sheets).to_have_count(1)
         assert wide(page) <= 0
-        assert small(page) == [], name
+        assert small(page) == [], item
         accessible(page)
-        button.tap()
-        expect(page.locator(panel)).to_be_hidden()
-    page.locator(".sheet-button", has_text="Inspect").tap()
-    page.keyboard.press("Escape")
-    expect(page.locator("#inspect")).to_be_hidden()
+    page.locator("#sheet-close").tap()
+    expect(sheets).to_have_count(0)
+
+    page.locator("#sheet-open").tap()
+    touch, handle = page.context.new_cdp_session(page), middle(page.locator("#sheet-handle"))
+    press(touch, handle)
+    lower = handle | {"y": handle["y"] + 80}
+    touch.send("Input.dispatchTouchEvent", {"type": "touchMove", "touchPoints": [lower]})
+    lift(touch)
+    expect(sheets).to_have_count(0)
+
+
+def test_the_sheet_covers_no_selected_message(stage: Stage):
+    for name in [event.message for event in promised(RUN).events if event.kind == "message-sent"]:
+        stage.arrow(name).press("Enter")
+        line = stage.arrow(name).locator(".dg-line").bounding_box()
+        assert line["y"] + line["height"] <= stage.page.locator("#side-panel").bounding_box()["y"]
+        stage.page.locator("#sheet-close").tap()
 
 
 def test_a_long_press_takes_hold(stage: Stage):
@@ -87,10 +96,9 @@ def test_a_long_press_takes_hold(stage: Stage):
     point = middle(stage.head("2"))
     press(touch, point)
     expect(stage.menu).to_be_visible()
-    expect(stage.menu).to_contain_text("Lieutenant 2")
+    expect(stage.page.locator("#selected")).to_contain_text("Lieutenant 2")
     lift(touch)
     expect(stage.menu).to_be_visible()  # lifting the finger does not close it
-    stage.until(lambda: whole(stage.menu, page))  # it rises into its place
     assert small(page) == []
     stage.action("traitor").tap()
     submit = stage.menu.get_by_role("button", name="Make it lie", exact=True)
@@ -111,7 +119,7 @@ def test_a_tap_on_a_message_opens_its_menu(stage: Stage):
     )  # fmt: skip
     stage.page.touchscreen.tap(*spot)
     expect(stage.menu).to_be_visible()
-    expect(stage.menu).to_contain_text("Lieutenant 1 → Lieutenant 2")
+    expect(stage.page.locator("#selected")).to_contain_text("Lieutenant 1 → Lieutenant 2")
 
 
 def test_many_lanes_scroll_sideways_under_their_heads(stage: Stage):
@@ -165,7 +173,7 @@ def test_the_chosen_scenario_is_wholly_in_sight(stage: Stage):
     page = stage.page
     link = page.locator("#presets a").last.get_attribute("href")
     stage.open(link or "")
-    page.locator('.sheet-button[data-sheet="setup"]').tap()
+    choose(page, "[data-drawer=scenarios]:not(.narrow-only)")
     expect(page.locator("#presets a[aria-current]")).to_be_in_viewport(ratio=1)
 
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.stage import Stage, promised
+from tests.browser.stage import Stage, choose, promised
 
 RUN = (
     "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=drop:2~1.Order&do=traitor:3:always_retreat"
@@ -21,14 +21,15 @@ def stage(page: Page) -> Stage:
 
 
 def test_it_opens_paused_where_most_is_to_be_seen(stage: Stage):
-    expect(stage.page.locator("#play")).to_have_accessible_name("Play")
-    expect(stage.page.locator("#narration")).to_contain_text("Validity (IC2) violated")
+    expect(stage.page.locator("#play")).to_have_accessible_name("Replay")
+    result = promised(RUN).report()["result"]["text"]
+    expect(stage.page.locator("#narration")).to_have_text(f"Broken:{result}")
     assert stage.page.evaluate(RUNNING) == 0
 
 
 def test_by_mouse(stage: Stage):
     page = stage.page
-    page.locator("#to-start").click()
+    choose(page, "#to-start")
     expect(stage.scrubber).to_have_value("0")
     expect(page.locator("#step-back")).to_be_disabled()
     expect(page.locator("#narration")).to_contain_text("Nothing has happened yet")
@@ -37,7 +38,7 @@ def test_by_mouse(stage: Stage):
     expect(stage.scrubber).to_have_value("2")
     page.locator("#step-back").click()
     expect(stage.scrubber).to_have_value("1")
-    page.locator("#to-end").click()
+    choose(page, "#to-end")
     expect(stage.scrubber).to_have_value(str(END))
     expect(page.locator("#step-on")).to_be_disabled()
 
@@ -47,11 +48,11 @@ def test_by_mouse(stage: Stage):
     assert abs(stage.at() - END / 2) <= 2
 
     page.locator("#speed").select_option("8")
-    page.locator("#to-start").click()
+    choose(page, "#to-start")
     page.locator("#play").click()
     expect(page.locator("#play")).to_have_accessible_name("Pause")
     expect(stage.scrubber).to_have_value(str(END))  # it has played, and pauses at the end
-    expect(page.locator("#play")).to_have_accessible_name("Play")
+    expect(page.locator("#play")).to_have_accessible_name("Replay")
 
 
 def test_by_keyboard(stage: Stage):
@@ -112,12 +113,12 @@ def test_the_playhead_is_in_the_address_and_comes_back(stage: Stage):
     assert stage.at() == 17
 
 
-def test_narration_and_node_follow_the_playhead(stage: Stage):
+def test_narration_and_reason_follow_the_playhead(stage: Stage):
     run = promised(RUN)
     for count in (6, 20, 30):
         stage.seek(count)
         expect(stage.page.locator("#narration")).to_contain_text(run.texts[count - 1])
-        expect(stage.page.locator("#why .what")).to_have_text(run.texts[count - 1])
+        expect(stage.page.locator("#why")).to_contain_text(run.events[count - 1].why[1:])
 
 
 def test_nothing_moves_while_paused(stage: Stage):
@@ -158,29 +159,28 @@ def test_a_click_counts_though_the_run_goes_on_meanwhile(stage: Stage, by: str):
         "mouse": (page.mouse.down, page.mouse.up),
         "key": (lambda: page.keyboard.down("Space"), lambda: page.keyboard.up("Space")),
     }[by]
-    page.locator("#to-start").click()
-    page.keyboard.press("ArrowRight")
+    stage.seek(20)
     why = page.locator("#why")
-    causality = why.get_by_role("button", name="Causality")
-    causality.hover()
-    causality.focus()
+    step = why.locator(".step").first
+    step.hover()
+    step.focus()
     press()
     before = why.inner_text()
     page.keyboard.press("ArrowRight")
-    expect(page.locator("#place")).to_contain_text("event 2 of")
+    expect(stage.scrubber).to_have_value("21")
     assert why.inner_text() == before
     let_go()
-    expect(causality).to_have_attribute("aria-pressed", "true")
-    expect(why).not_to_have_text(before)
+    expect(page.locator("#selected")).to_be_visible()
 
 
 def test_what_a_tap_does_is_drawn_at_once(person: Callable[..., Page]):
     """What acts on it then, as a focus does, finds what is new."""
-    page = Stage(person(has_touch=True)).open(f"/{RUN}").page
+    stage = Stage(person(has_touch=True)).open("/two-phase-commit/")
+    page = stage.after(stage.page.locator("#next-step button").tap).page
     page.evaluate("""addEventListener("click", () => {
-      window.drawn = document.querySelector('[data-key="causality"]').ariaPressed;
+      window.drawn = document.querySelector('[data-key="Original"]').ariaPressed;
     })""")
-    page.locator("#why").get_by_role("button", name="Causality").tap()
+    page.locator("#next-step").get_by_role("button", name="Original").tap()
     page.wait_for_function("window.drawn === 'true'", timeout=2_000)
 
 

@@ -101,10 +101,12 @@ def own_question(lesson: Class, phone: Stage) -> None:
     desk.get_by_label("Option A", exact=True).fill("=1+1")
     desk.get_by_role("button", name="Ask this").last.click()
     expect(desk.get_by_role("alert")).to_contain_text("two different options")
-    desk.get_by_label("Option B", exact=True).fill("no")
+    desk.get_by_label("Option B", exact=True).fill("לא!")
+    expect(desk.get_by_label("Option B", exact=True)).to_have_css("direction", "rtl")
     desk.get_by_role("button", name="Ask this").last.click()
     expect(asked(phone).get_by_role("heading", name=HOSTILE)).to_be_visible()
     assert asked(phone).locator("img").count() == 0
+    expect(asked(phone).get_by_text("לא!")).to_have_css("direction", "rtl")
     press(lesson, "Withdraw")
     confirm(lesson.host.page, "Withdraw the question")
     expect(asked(phone)).to_have_count(0)

@@ -60,8 +60,6 @@ def test_a_server_killed_while_it_streams(stage: Stage, site: Site):
     part = stage.last()
     assert not part["done"], "the whole run came before the server could be killed"
     site.start()
-    expect(stage.page.locator("#place")).to_have_text(
-        re.compile(rf"^event \d+ of {len(promised(DENSE).events)}$")
-    )
+    expect(stage.scrubber).to_have_attribute("max", str(len(promised(DENSE).events)))
     assert stage.digest() == promised(DENSE).digest()
     expect(stage.page.locator("#connection")).to_be_hidden()

@@ -13,6 +13,7 @@ GENERALS = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 
 def test_a_changed_parameter_opens_the_new_run(page: Page):
     stage = Stage(page).open(f"/{GENERALS}&do=drop:0~1.Order")
+    page.locator("#parameters-open").click()
     n = page.locator("#p-n")
 
     def six() -> None:
@@ -22,7 +23,7 @@ def test_a_changed_parameter_opens_the_new_run(page: Page):
     stage.after(six)
     assert stage.text() == GENERALS.replace("n=4", "n=6") + "&do=drop:0~1.Order"
     expect(page.locator(".dg-node")).to_have_count(6)
-    expect(page.locator("#chips")).to_contain_text("n = 6")
+    expect(page.locator("#chips")).to_contain_text("Generals: 6")
     expect(page.locator("#p-n")).to_have_value("6")
     stage.after(page.locator("#undo").click)
     expect(page.locator(".dg-node")).to_have_count(4)
@@ -31,6 +32,7 @@ def test_a_changed_parameter_opens_the_new_run(page: Page):
 
 def test_a_change_that_no_longer_fits_is_left_out_and_named(page: Page):
     stage = Stage(page).open(f"/{GENERALS}&do=drop:0~3.Order")
+    page.locator("#parameters-open").click()
     stage.after(lambda: (page.locator("#p-n").fill("3"), page.locator("#p-n").press("Enter")))
     assert stage.changes() == []
     expect(page.locator("#parameters")).to_contain_text("drop:0~3.Order")
@@ -38,6 +40,7 @@ def test_a_change_that_no_longer_fits_is_left_out_and_named(page: Page):
 
 def test_a_value_out_of_range_names_its_field(page: Page):
     stage = Stage(page).open(f"/{GENERALS}")
+    page.locator("#parameters-open").click()
     heard = len(stage.traces())
     page.locator("#p-n").fill("99")
     page.locator("#p-n").press("Enter")
@@ -56,6 +59,7 @@ def test_a_value_out_of_range_names_its_field(page: Page):
 
 def test_seed_and_network(page: Page):
     stage = Stage(page).open("/bully/?n=5&seed=3&do=request:2:elect@0")
+    page.locator("#parameters-open").click()
     stage.after(lambda: (page.locator("#p-seed").fill("8"), page.locator("#p-seed").press("Enter")))
     assert "&seed=8" in stage.text()
     stage.after(lambda: (page.locator("#p-net").fill("2-4"), page.locator("#p-net").press("Enter")))
@@ -133,8 +137,8 @@ def test_a_run_with_a_deliberate_bug_says_so_and_the_bug_can_be_fixed(page: Page
     stage = Stage(page).open(f"/{scenario.text}")
     plate = page.locator("#mutation")
     expect(plate).to_contain_text("Deliberate bug: A server does not save its vote to disk.")
-    expect(page.locator("#budget")).to_contain_text("Deliberate bug")
-    stage.after(page.get_by_role("button", name="Fix the bug").click)
+    expect(page.locator("#budget")).to_contain_text("deliberate bug")
+    stage.after(plate.get_by_role("button", name="Fix the bug").click)
     assert stage.text() == scenario.mended().text
     expect(plate).to_be_hidden()
     expect(page.locator("#p-mutation")).to_have_value("none")

@@ -6,7 +6,7 @@ from typing import Any
 from playwright.sync_api import Locator, Page, expect
 
 from protocols import glossary
-from tests.browser.stage import Stage
+from tests.browser.stage import Stage, choose
 
 DUEL = "/paxos/"
 DESK: dict[str, Any] = {"viewport": {"width": 1366, "height": 768}, "reduced_motion": "reduce"}
@@ -53,13 +53,13 @@ def beside(page: Page, word: Locator) -> None:
 
 def test_a_mouse_over_a_term_shows_its_definition(person: Callable[..., Page]):
     page = desk(person).page
-    word = term(page, ".preset-terms")
+    word = term(page, "#scenario-text")
     expect(word).to_be_visible()
-    height = page.evaluate("document.querySelector('#setup').scrollHeight")
+    height = page.evaluate("document.querySelector('#scenario-text').scrollHeight")
     word.hover()
     expect(note(page)).to_contain_text(BALLOT)
     beside(page, word)
-    assert page.evaluate("document.querySelector('#setup').scrollHeight") == height
+    assert page.evaluate("document.querySelector('#scenario-text').scrollHeight") == height
     note(page).hover()  # the way to its link
     page.wait_for_timeout(500)
     expect(note(page)).to_be_visible()
@@ -71,7 +71,7 @@ def test_a_mouse_over_a_term_shows_its_definition(person: Callable[..., Page]):
     expect(note(page)).to_have_count(0)
     word.hover()
     note_link = note(page).get_by_role("link")
-    term(page, ".preset-terms", "chosen").hover()
+    term(page, "#scenario-text", "chosen").hover()
     expect(note_link).to_have_attribute("href", "/glossary/#chosen")
     with page.expect_popup() as opened:  # whoever is in a room stays there
         note_link.click()
@@ -83,11 +83,11 @@ def test_the_keyboard_reaches_terms_and_the_link_to_the_glossary(
 ):
     stage = desk(person)
     page = stage.page
-    expect(term(page, ".preset-terms")).to_be_visible()
-    page.locator("#presets a[aria-current]").focus()
-    at = stage.at()
+    expect(term(page, "#scenario-text")).to_be_visible()
+    word, at = term(page, "#scenario-text"), stage.at()
+    word.press("Shift+Tab")
+    page.keyboard.press("Escape")
     page.keyboard.press("Tab")
-    word = term(page, ".preset-terms")
     expect(word).to_be_focused()
     expect(word).to_have_accessible_description(BALLOT)
     beside(page, word)
@@ -103,12 +103,9 @@ def test_the_keyboard_reaches_terms_and_the_link_to_the_glossary(
     expect(note(page)).to_have_count(0)
     assert stage.at() == at
     page.keyboard.press("Tab")
-    terms = page.locator(".preset-terms .term:visible")
-    expect(terms.nth(1)).to_be_focused()
+    expect(page.locator(".term:focus")).not_to_have_text("ballot")
     expect(note(page)).to_be_visible()
-    terms.last.focus()
-    page.keyboard.press("Tab")
-    page.keyboard.press("Tab")
+    page.locator("#tab-why").focus()
     expect(note(page)).to_have_count(0)
 
 
@@ -116,8 +113,8 @@ def test_escape_closes_the_definition_before_the_dialog(
     person: Callable[..., Page], accessible: Callable[..., None]
 ):
     page = desk(person).page
-    expect(term(page, ".preset-terms")).to_be_visible()
-    page.locator("#about-open").click()
+    expect(term(page, "#scenario-text")).to_be_visible()
+    choose(page, "#about-open")
     word = term(page, "#about")
     word.click()
     expect(note(page)).to_be_visible()
@@ -132,21 +129,21 @@ def test_escape_closes_the_definition_before_the_dialog(
 def test_a_tap_shows_it_on_a_phone(person: Callable[..., Page], accessible: Callable[..., None]):
     stage = Stage(person(**PHONE)).open(DUEL)
     page, shown = stage.page, stage.text()
-    page.locator('.sheet-button[data-sheet="setup"]').tap()
+    page.locator("#sheet-open").tap()
     for word in ("ballot", "chosen"):
-        one = term(page, ".preset-terms", word)
+        one = term(page, "#scenario-text", word)
         one.tap()
         beside(page, one)
     accessible(page)
     expect(note(page)).to_have_count(1)
-    note(page).tap(position={"x": 8, "y": 8})  # above another scenario
+    note(page).tap(position={"x": 8, "y": 8})
     expect(note(page)).to_be_visible()
     assert stage.text() == shown
     one.tap()
     expect(note(page)).to_have_count(0)
     one.tap()
     expect(note(page)).to_be_visible()
-    page.locator("#scenarios-title").tap()
+    page.locator("#tab-why").tap()
     expect(note(page)).to_have_count(0)
 
 
@@ -159,16 +156,15 @@ def test_a_word_stays_while_its_definition_is_read_though_the_run_plays(
     expect(word).to_be_visible()
     word.hover()
     expect(note(page)).to_be_visible()
-    why = page.locator("#why .what")
+    why = page.locator("#why .because")
     read = why.text_content()
     page.keyboard.press("ArrowRight")
     page.keyboard.press("ArrowRight")
-    expect(page.locator("#place")).to_have_text(f"event {stage.at()} of 268")
     assert why.text_content() == read
     expect(note(page)).to_be_visible()
     page.mouse.move(600, 300)
     expect(note(page)).to_have_count(0)
-    expect(why).not_to_have_text(read or "")
+    expect(page.locator("#why")).not_to_contain_text(read)
 
 
 def test_definitions_come_when_somebody_is_there_and_are_kept_for_good(

@@ -1,16 +1,15 @@
 """What if: the run before a change as ghosts, where the two part, and who could not tell."""
 
-import re
 from collections.abc import Callable
 
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.stage import Stage, promised
+from tests.browser.stage import Stage, choose, promised, unfold
 
 LOYAL = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 LOST = LOYAL.replace("&seed", "&do=drop:0~1.Order&seed")
-SENTENCE = "Lost Order 0→1 at tick 3: from here on things differ."
+SENTENCE = "Order 0→1 is dropped at tick 3. That is the first difference."
 DRESSES = {
     "light": {"color_scheme": "light"},
     "dark": {"color_scheme": "dark"},
@@ -36,13 +35,14 @@ def ghosts(stage: Stage) -> list[str]:
 
 
 def test_a_change_leaves_ghosts_and_says_what_it_did(stage: Stage):
-    page, panel = stage.page, stage.page.locator("#whatif")
+    page, panel = stage.page, stage.page.locator("#differences")
     expect(panel).to_be_hidden()
     lose(stage)
+    unfold(page, "#differences")
     expect(panel).to_contain_text(SENTENCE)
     assert ghosts(stage) == ["0~1.Order", "1~2.Order", "1~3.Order"]
-    expect(page.locator(".dg-split")).to_have_text("From here on: lost Order 0→1")
-    expect(panel.locator("tr", has_text="delivered")).to_contain_text("89")
+    expect(page.locator(".dg-split")).to_have_text("First difference: Order 0→1 is dropped")
+    expect(panel.locator("tr", has_text="delivered")).to_contain_text("98")
     assert page.locator(".dg-ghosts [tabindex]").count() == 0
 
     panel.get_by_role("button", name="Go to tick 3").click()
@@ -56,19 +56,19 @@ def test_a_change_leaves_ghosts_and_says_what_it_did(stage: Stage):
     page.keyboard.press("g")
     expect(stage.ghosts()).to_have_count(3)
 
-    stage.after(lambda: page.keyboard.press("Control+z"))
-    expect(panel).to_contain_text("Order 0→1 is no longer lost at tick 3")
-    panel.get_by_role("button", name="Stop comparing").click()
+    page.get_by_role("button", name="Stop comparing").click()
+    assert stage.changes() == ["drop:0~1.Order"]
     expect(panel).to_be_hidden()
     expect(stage.ghosts()).to_have_count(0)
 
 
 def test_who_sees_the_same(stage: Stage):
     lose(stage)
+    unfold(stage.page, "#differences")
     views = stage.page.locator(".views")
-    expect(views.locator("li", has_text="Commander")).to_contain_text("same view to the end")
+    expect(views.locator("li", has_text="Commander")).to_contain_text("no difference")
     views.get_by_role("button", name="Lieutenant 2").click()
-    expect(stage.page.locator("#whatif")).to_contain_text(
+    expect(stage.page.locator("#differences")).to_contain_text(
         "Lieutenant 2 sees exactly the same in both runs, up to tick 10."
     )
     expect(stage.page.locator(".dg-alike")).to_have_count(1)
@@ -84,19 +84,18 @@ def test_what_changed_is_accessible(
     stage = Stage(page).open(f"/{LOYAL}")
     lose(stage)
     expect(stage.ghosts()).to_have_count(3)
-    if dress == "phone":
-        page.get_by_role("button", name="Inspect").click()
+    unfold(page, "#differences")
     page.locator(".views").get_by_role("button", name="Lieutenant 2").click()
-    expect(page.locator("#whatif")).to_be_visible()
+    expect(page.locator("#differences")).to_be_visible()
     accessible(page)
 
 
 def names(page: Page) -> list[str]:
-    return [one.inner_text() for one in page.locator(".branch-go > span:first-child").all()]
+    return page.locator(".branch .drop-item").all_text_contents()
 
 
 def shown(page: Page) -> str:
-    return page.locator(".branch-go[aria-current] > span").first.inner_text()
+    return page.locator(".branch [aria-current]").text_content()
 
 
 def test_one_key_flips_between_two_runs(stage: Stage):
@@ -106,12 +105,12 @@ def test_one_key_flips_between_two_runs(stage: Stage):
     lose(stage)
     lost = stage.digest()
     assert lost == promised(LOST).digest()
-    assert names(page) == ["base", "drop Order 0→1"]
+    assert names(page) == ["Original", "drop Order 0→1"]
     stage.seek(14)
     drawn = page.locator(".dg-paper").inner_html()
     page.keyboard.press("b")
     # From memory, with the key itself: no server is asked first.
-    assert (shown(page), stage.at()) == ("base", 14)
+    assert (shown(page), stage.at()) == ("Original", 14)
     stage.until(lambda: stage.text() == LOYAL and stage.last()["done"])
     assert stage.digest() == promised(LOYAL).digest()
     assert stage.last()["events"] == []
@@ -122,16 +121,17 @@ def test_one_key_flips_between_two_runs(stage: Stage):
     stage.after(page.go_back)  # Back still undoes the last change of the stage
     assert stage.text() == LOYAL
     lose(stage, "1~2.Order")
-    assert names(page) == ["base", "drop Order 0→1", "drop Order 1→2"]
-    stage.after(page.locator(".branch-go", has_text="drop Order 0→1").click)
+    assert names(page) == ["Original", "drop Order 0→1", "drop Order 1→2"]
+    stage.after(lambda: choose(page, ":text-is('drop Order 0→1')"))
     assert stage.digest() == lost
-    page.get_by_role("button", name="Remove from the strip: drop Order 1→2").click()
-    assert names(page) == ["base", "drop Order 0→1"]
-    expect(page.locator(".branch-go[aria-current]")).to_be_focused()
-    expect(page).not_to_have_url(re.compile("vs="))  # the address is written a moment later
+    page.locator("#compare-open").click()
+    page.get_by_role("button", name="Remove from the list: drop Order 1→2").click()
+    assert names(page) == ["Original", "drop Order 0→1"]
+    expect(page.locator(".branch [aria-current]")).to_be_focused()
+    stage.until(lambda: "vs=" in stage.place()[1])  # the address is written a moment later
     page.reload()
-    expect(page.locator("#place")).to_contain_text("of 36")
-    assert names(page) == ["base", "drop Order 0→1"]
+    expect(page.locator("#scrubber")).to_have_attribute("max", "36")
+    assert names(page) == ["Original", "drop Order 0→1"]
 
 
 @pytest.mark.parametrize("dress", DRESSES)
@@ -148,39 +148,40 @@ def test_a_link_carries_two_runs(
     other.on("websocket", lambda socket: socket.on("close", lambda _: sockets.append(True)))
     other.goto(stage.page.url)
     expect(other.locator(".dg-ghost")).to_have_count(3)
-    assert sorted(names(other)) == ["base", "drop Order 0→1"]
+    assert sorted(names(other)) == ["Original", "drop Order 0→1"]
     assert shown(other) == "drop Order 0→1"
     other.wait_for_timeout(100)
     assert sockets == [True], "the second socket closed after its run"
-    if dress == "phone":
-        other.get_by_role("button", name="Inspect").click()
-    expect(other.locator("#whatif")).to_contain_text(SENTENCE)
+    unfold(other, "#differences")
+    expect(other.locator("#differences")).to_contain_text(SENTENCE)
     accessible(other)
     other.keyboard.press("b")
-    assert shown(other) == "base"
-    expect(other.locator("#whatif")).to_contain_text("Order 0→1 is no longer lost")
+    assert shown(other) == "Original"
+    expect(other.locator(".dg-ghost")).to_have_count(0)
 
 
 def test_a_second_run_that_is_none_is_refused(page: Page):
     page.goto(f"/{LOYAL}#vs=n=4%26do=drop:9~9.Nothing")
-    expect(page.locator("#toasts")).to_contain_text("The run to compare with cannot be had.")
-    expect(page.locator("#whatif")).to_be_hidden()
-    expect(page.locator("#place")).to_contain_text("of 36")
+    expect(page.locator("#toasts")).to_contain_text("The run to compare with could not be loaded.")
+    expect(page.locator("#differences")).to_be_hidden()
+    expect(page.locator("#scrubber")).to_have_attribute("max", "36")
 
 
 def test_a_preset_opens_beside_its_sibling(page: Page):
     page.goto("/two-generals/")
+    page.locator("#scenario-open").click()
     page.locator('#presets [data-preset="five-last-lost"]').click()
     expect(page.locator(".dg-ghost")).to_have_count(1)
+    unfold(page, "#differences")
     rows = page.locator(".views li")
-    expect(rows.filter(has_text="General A")).to_contain_text("same view to the end")
-    expect(rows.filter(has_text="General B")).to_contain_text("same view to tick")
+    expect(rows.filter(has_text="General A")).to_contain_text("no difference")
+    expect(rows.filter(has_text="General B")).to_contain_text("none up to tick")
     rows.get_by_role("button", name="General A").press("Enter")
-    expect(page.locator("#whatif")).to_contain_text(
-        "General A sees exactly the same in both runs, to the end. "
-        "Whatever it does here, it must do there."
+    expect(page.locator("#differences")).to_contain_text(
+        "General A sees exactly the same in both runs, to the end. So it must act the same in both."
     )
-    assert names(page) == ["base", "drop Ack 2 a→b"]
+    assert names(page) == ["Original", "no drop Ack 2 a→b"]
+    page.locator("#scenario-open").click()
     page.locator('#presets [data-preset="nothing-lost"]').click()
-    expect(page.locator("#branches")).to_be_hidden()
-    expect(page.locator("#whatif")).to_be_hidden()
+    expect(page.locator(".branch")).to_have_count(0)
+    expect(page.locator("#differences")).to_be_hidden()

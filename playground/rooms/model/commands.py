@@ -64,7 +64,7 @@ ALLOWED: Final[dict[str, frozenset[Power]]] = {
 """`join` and `create` are not here: who asks for them has no role yet."""
 
 
-HOST_MAY: Final = "The host of the room may."
+HOST_MAY: Final = "Only the host of the room can do this."
 
 
 class Decision(NamedTuple):
@@ -98,7 +98,9 @@ def check_powers(powers: AbstractSet[Power], name: str) -> None:
     allowed = ALLOWED.get(name, frozenset())
     if allowed.isdisjoint(powers):
         who = f"A {min(powers - CREATOR)}" if powers else "Somebody who has not joined"
-        may = "The person who created the room may." if allowed == CREATOR else HOST_MAY
+        may = (
+            "Only the person who created the room can do this." if allowed == CREATOR else HOST_MAY
+        )
         raise NotAllowed(f"{who} may not do this: {name}.", may)
 
 

@@ -84,4 +84,4 @@ def check_vote(state: RoomState, vote: RoomVote) -> None:
 
 def vote_closed() -> errors.NotEnabled:
     """The refusal of a vote that came too late."""
-    return errors.NotEnabled("This vote is closed.", "Your choice before counts.")
+    return errors.NotEnabled("This vote is closed.", "Your earlier choice counts.")

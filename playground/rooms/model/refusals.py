@@ -44,7 +44,7 @@ REMOVED: Final = NotAllowed("This seat was removed from the room.")
 
 def busy() -> Busy:
     """The refusal with its text."""
-    return Busy("The server cannot write this down just now.", "It will be tried again.")
+    return Busy("The server cannot save this right now.", "It will be tried again.")
 
 
 def no_room() -> NoRoom:

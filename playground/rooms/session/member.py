@@ -200,7 +200,9 @@ class Member:
         if command.explore is UNSET:
             self.own = ""
         elif self.room.state.mode == "follow":
-            raise errors.NotEnabled("The host has called everybody.", "Wait until you may again.")
+            raise errors.NotEnabled(
+                "The host has called everybody.", "You can explore again when the host allows it."
+            )
         elif self.room.state.curtain is not None:
             raise CURTAINED
         else:

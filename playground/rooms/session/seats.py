@@ -64,7 +64,7 @@ async def _power(
     if place and place.seat.creator and not kept.get("creator"):
         await database.run(store.record_creator, room.row.id, secret)
         return "creator"
-    raise NotAllowed("This link gives no power over the room any more.", "Ask for a new one.")
+    raise NotAllowed("This host link is no longer valid.", "Ask for a new one.")
 
 
 async def _back(database: Database, room: LiveRoom, token: str) -> StoredSeat | None:

@@ -7,7 +7,7 @@ import { absoluteLink, copyText } from "../ui/share.js";
 
 /** @typedef {import("../types.js").PropertyLine} PropertyLine */
 
-const NOTHING = "This run breaks nothing. Break it first: what you have broken is what you can ask for.";
+const NOTHING = "This run breaks no property. Break one first: the challenge then asks others to do the same.";
 
 /** @typedef {{store: import("../store.js").Store, origin: string,
  *   toast: import("../ui/toast.js").Toast}} Stage */
@@ -22,12 +22,12 @@ export function openCreateDialog({ store, origin, toast }) {
   const most = kinds.map((kind) => el("label", {}, faultsWord(kind), el("input", {
     type: "number", class: "field", name: kind, min: 0, max: MOST_FAULTS, value: Math.min(used[kind] ?? 0, MOST_FAULTS),
   })));
-  const goal = el("select", { class: "field", name: "goal", "aria-label": "What is to be done" }, ...goals.map((one) =>
+  const goal = el("select", { class: "field", name: "goal", "aria-label": "Goal" }, ...goals.map((one) =>
     el("option", { value: one.name }, taskText(one))));
   const locked = el("input", { type: "checkbox", name: "locked" });
   const link = el("input", { class: "field link", readonly: true, "aria-label": "Link to the challenge" });
   const form = el("form", { class: "challenge-form" }, goal,
-    el("fieldset", {}, el("legend", { class: "over" }, "What may go wrong, at most"), ...most),
+    el("fieldset", {}, el("legend", { class: "over" }, "Allowed faults"), ...most),
     el("label", { class: "challenge-lock" }, locked, "Locked: no parameters, no scenarios, no help from the search"),
     link);
   const dialog = /** @type {HTMLDialogElement} */ (el("dialog", { class: "dialog", "aria-labelledby": "challenge-set-title" }));
@@ -44,7 +44,7 @@ export function openCreateDialog({ store, origin, toast }) {
   form.addEventListener("input", write);
   form.addEventListener("submit", (event) => event.preventDefault());
   dialog.addEventListener("close", () => dialog.remove());
-  fill(dialog, el("h2", { id: "challenge-set-title" }, "Set a challenge"),
+  fill(dialog, el("h2", { id: "challenge-set-title" }, "Create a challenge"),
     el("p", { class: "muted small" }, "A person who opens the link sees the run without your faults, and has to cause the same violation."),
     form, el("div", { class: "measure-hands" },
       button({ class: "button button-main" }, async () => {

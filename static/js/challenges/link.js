@@ -27,10 +27,10 @@ export function readChallenge(aim, { properties, menu }) {
   const parts = (fields.get("with") ?? "").split(",").filter(Boolean);
   const bad = parts.find((part) => !menu.includes(part.replace(/\.[0-9]$/, "")));
   if (!names.includes(goal)) {
-    return { wrong: `There is no property “${goal.slice(0, 40)}” to aim at. Known: ${names.join(", ")}.` };
+    return { wrong: `There is no property “${goal.slice(0, 40)}”. Known: ${names.join(", ")}.` };
   }
   if (bad !== undefined) {
-    const said = `“${bad.slice(0, 40)}” is nothing that may go wrong here.`;
+    const said = `“${bad.slice(0, 40)}” is not a fault of this protocol.`;
     return { wrong: `${said} Write with=${menu[0]}.1 (0 to ${MOST_FAULTS}); known: ${menu.join(", ")}.` };
   }
   const allowed = Object.fromEntries(parts.map((part) => part.split("."))
@@ -82,7 +82,7 @@ export function challengeResult({ goal, allowed }, start, text, { properties, bu
     .map(([kind, count]) => `${countFaults(kind, count)}, where ${limit(allowed[kind])} allowed`);
   const [before, now] = [asked(start), asked(text)];
   if (String(before) !== String(now)) {
-    wrong.push("the nodes are asked for other things than at the beginning, or in another order");
+    wrong.push("the requests to the nodes were changed");
   }
   const status = properties.find(({ name }) => name === goal)?.status;
   return {
@@ -96,16 +96,16 @@ export function challengeResult({ goal, allowed }, start, text, { properties, bu
  * @param {Standing} standing @param {{shown: boolean, fresh: boolean}} run the search's own, or one
  *   that was opened and not touched */
 export function whyUnsolved({ reached, wrong }, { shown, fresh }) {
-  if (wrong.length > 0) return `Not allowed here: ${wrong.join("; ")}. Take it back under “Your changes”.`;
+  if (wrong.length > 0) return `Not allowed here: ${wrong.join("; ")}. Press Undo, or remove it under “Faults and changes”.`;
   if (!reached) return "";
-  if (shown) return "That is how the search does it. Begin again, and do it with your own hands.";
-  return fresh ? "This run does it already. Begin again, and do it with your own hands." : null;
+  if (shown) return "That is how the search does it. Press “Start again” and try it yourself.";
+  return fresh ? "This run does it already. Press “Start again” and try it yourself." : null;
 }
 
 /** What is to be done, where nobody has put it into words.
  * @param {import("../wire.js").PropertyDescription} property */
 export const taskText = ({ type, sentence }) =>
-  (type === "witness" ? `Bring it about: “${sentence}”` : `Break “${sentence}”`);
+  (type === "witness" ? `Make this happen: “${sentence}”` : `Break “${sentence}”`);
 
 /** What is said when it is done, and what the search knows of it.
  * @param {number} faults @param {{found: {faults: number} | null, clean: number} | null} answer */
@@ -113,6 +113,6 @@ export function solvedText(faults, answer) {
   if (faults === 0) return "Solved, and nothing had to go wrong.";
   const how = `Solved with ${plural(faults, "fault")}`;
   if (!answer) return `${how}.`;
-  if (answer.found && answer.found.faults < faults) return `${how}. There is a way with fewer.`;
-  return answer.clean >= faults ? `${how}: nobody needs fewer.` : `${how}. Nobody has found a way with fewer.`;
+  if (answer.found && answer.found.faults < faults) return `${how}. There is a solution with fewer.`;
+  return answer.clean >= faults ? `${how}: no solution needs fewer.` : `${how}. The search found no solution with fewer.`;
 }

@@ -9,7 +9,7 @@ import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 /** @typedef {"hint" | "solution" | "impossible" | "again" | "leave"} Act */
 
 const LABELS = /** @type {const} */ ({
-  hint: "Hint", solution: "Show the solution", impossible: "It cannot be done", again: "Begin again",
+  hint: "Hint", solution: "Show the solution", impossible: "It cannot be done", again: "Start again",
 });
 
 /** @param {{[act in Act]: () => void}} acts */
@@ -19,7 +19,7 @@ export function createChallengePanel(acts) {
     head: el("p", { class: "over" }),
     title: el("h2", { id: "challenge-title" }),
     text: el("p", { class: "small" }),
-    budget: el("ul", { class: "challenge-budget", "aria-label": "What may go wrong" }),
+    budget: el("ul", { class: "challenge-budget", "aria-label": "Allowed faults" }),
     status: el("p", { class: "challenge-status", role: "status" }),
     steps: el("ol", { class: "attack-told challenge-steps", "aria-label": "Hints" }),
     next: el("div", { class: "challenge-next" }),
@@ -43,7 +43,7 @@ export function createChallengePanel(acts) {
     });
     fill(parts.budget, ...(lines.length ? lines : [el("li", { class: "chip" }, "no faults")]),
       free.includes("delay") && el("li", { class: "chip" },
-        free.includes("timer") ? "free: delays, timers" : "free: delays"));
+        free.includes("timer") ? "any delays and timeouts" : "any delays"));
   }
 
   return {

@@ -49,7 +49,7 @@ export function createLabSocket(origin, name, ears) {
   function hear(frame) {
     if (frame.begun) {
       line.settle(frame.begun.id);
-      ears.said(frame.begun.waiting ? `${frame.begun.waiting} wait before you.` : "Running…");
+      ears.said(frame.begun.waiting ? `${frame.begun.waiting} other searches or measurements are ahead in the queue.` : "Running…");
     } else if (frame.refusal) {
       line.settle(frame.refusal.id);
       end(`${frame.refusal.sentence} ${frame.refusal.hint}`.trim(), true);

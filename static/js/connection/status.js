@@ -8,13 +8,13 @@ import { CLOSE_CODES } from "../wire.js";
 
 /** @typedef {{wait: number, code: number}} Loss how long until the next try, and how it was closed */
 
-const WORKS = "You can still play, step, look and read; what you change is sent once it is back.";
+const WORKS = "You can still play and read this run. Your changes are sent when the connection is back.";
 const LOST = ["The connection is lost.", WORKS];
 /** @type {Map<number, string[]>} */
 const REASONS = new Map([
-  [CLOSE_CODES.flood, ["Too much was asked for at once, so the server hung up.", WORKS]],
+  [CLOSE_CODES.flood, ["The server closed the connection because this page sent too many requests.", WORKS]],
   [CLOSE_CODES.full, ["The server is full: as many people are here as it can serve.",
-    "It lets you in as soon as somebody leaves; ./dev run starts a server of your own."]],
+    "This page connects as soon as somebody leaves."]],
 ]);
 
 /** Why, and what to do. @param {number} code of the close @returns {string[]} */
@@ -77,12 +77,12 @@ export function createConnectionBanner(banner, retry, patience = 1_200) {
 /** @param {HTMLElement} notice @param {Toast} toast */
 function createFault(notice, toast) {
   return (/** @type {Fault} */ { sentence, scenario }) => {
-    const line = `python -m protocols run '${scenario}'`;
+    const line = `parley run '${scenario}'`;
     fill(notice,
-      el("div", {}, el("p", {}, el("strong", {}, "The fault is ours. "), sentence),
-        el("p", {}, "This line shows it again: ", el("code", {}, line)),
-        el("p", {}, "Take back your last change, or choose another scenario; the page still works.")),
-      button({ class: "button button-small" }, () => taken(line, toast), "Copy the line"),
+      el("div", {}, el("p", {}, el("strong", {}, "This is a bug in Parley. "), sentence),
+        el("p", {}, "This command reproduces it: ", el("code", {}, line)),
+        el("p", {}, "Undo your last change, or choose another scenario; the page still works.")),
+      button({ class: "button button-small" }, () => taken(line, toast), "Copy the command"),
       button({ class: "button button-small button-icon button-quiet", "aria-label": "Dismiss" },
         () => show(notice, false), icon("close")));
     show(notice, true);

@@ -35,10 +35,10 @@ export function describeSelected(held, view) {
 }
 
 /** @param {StoryMessage} message */
-export function fateOf({ fate, by, sentAt, endAt }) {
-  if (fate === "withheld") return `kept back by the traitor at ${sentAt}`;
-  const sent = `sent at ${sentAt}`;
+export function fateOf({ fate, sentAt, endAt }) {
+  if (fate === "withheld") return `withheld by the traitor at tick ${sentAt}`;
+  const sent = `sent at tick ${sentAt}`;
   if (fate === "flying") return `${sent}, still on its way at the end`;
-  if (fate === "delivered") return `${sent}, arrives at ${endAt}`;
-  return `${sent}, lost at ${endAt} (${by})`;
+  if (fate === "delivered") return `${sent}, delivered at tick ${endAt}`;
+  return `${sent}, dropped at tick ${endAt}`;
 }

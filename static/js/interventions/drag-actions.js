@@ -72,7 +72,7 @@ function healing(seq, want, view) {
  * @param {number} from @param {number|null} tick @returns {DragAction} */
 const aim = (kind, text, done, from, tick) => ({ kind, text, ...done, from, tick });
 
-const ALREADY = new Map([["drop", "you drop it already"], ["copy", "you copy it already"]]);
+const ALREADY = new Map([["drop", "it is already dropped"], ["copy", "it is already duplicated"]]);
 
 /** What the menu's action would do, or why it would not.
  * @param {Held} held @param {string} id @param {Values} values @param {View} view

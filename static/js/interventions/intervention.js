@@ -65,7 +65,7 @@ export function whyNoSuchFault(description, fault) {
 export function whyRunIsOver({ trace, next }) {
   const until = trace.header?.until;
   const ended = until !== undefined && next > until;
-  return ended ? `the run stops at tick ${until}; move the playhead back` : undefined;
+  return ended ? `the run stops at tick ${until}; step back first` : undefined;
 }
 
 /** Whether all that happens has happened before a change at the playhead would take effect.
@@ -78,20 +78,20 @@ function isLate({ trace, next }) {
 /** When a change at the playhead takes effect. @param {View} view */
 export function tickOfChange(view) {
   const when = `Takes effect at tick ${view.next}`;
-  return isLate(view) ? `${when}, after all that happens: move the playhead back.` : `${when}.`;
+  return isLate(view) ? `${when}, after the last event. Step back to act earlier.` : `${when}.`;
 }
 
 /** Why a fault that only disturbs what happens does nothing at the playhead: all is over, and no
  * request can make more happen. @param {View} view @returns {string | undefined} */
 export function tooLate(view) {
   const asks = view.description.roles.some(({ requests }) => requests.length > 0);
-  return isLate(view) && !asks ? "nothing happens after this; move the playhead back" : undefined;
+  return isLate(view) && !asks ? "nothing happens after this; step back first" : undefined;
 }
 
 /** What stands on its button where a request could still make it matter.
  * @param {View} view @returns {string | undefined} */
 export function lateHelp(view) {
-  return isLate(view) ? `at ${view.next}, after all that happens` : undefined;
+  return isLate(view) ? `at tick ${view.next}` : undefined;
 }
 
 /** The first tick that lies wholly after the playhead. @param {number} count @param {Now} now */

@@ -15,10 +15,10 @@ import { formatValue, linkValue, nodeTitle } from "../text/format.js";
 
 const NEVER = "the traitor never sent it";
 const LOST = new Map([
-  ["partition", "a partition has already lost it"],
-  ["crash", "it is already lost: its receiver is down"],
+  ["partition", "a partition already drops it"],
+  ["crash", "its receiver is down, so it never arrives"],
   ["loss", "the network has already lost it"],
-  ["late", "it is already lost: it comes after its round"],
+  ["late", "it already arrives too late for its round"],
 ]);
 /** @param {StoryMessage} message @param {View} view @returns {Action[]} */
 export function messageActions(message, view) {
@@ -51,7 +51,7 @@ function delay(message, { trace, description }) {
   const action = {
     id: "delay", label: "Delay", key: "L",
     reason: whyNoSuchFault(description, "delay") ?? (held.length ? undefined : gone(message)),
-    fields: [{ name: "ticks", label: "Ticks longer on the way", type: "ticks", value }],
+    fields: [{ name: "ticks", label: "Extra delay in ticks", type: "ticks", value }],
     change: ({ ticks }) => ({ add: `${start}${ticks}`, remove: held }),
   };
   return withUndo(action, "Undo delay", held);
@@ -86,10 +86,10 @@ const movable = (message, view) => arrive(message, view, gone(message));
 function landed({ name, fate, sentAt, endAt }, now, next) {
   if (fate === "withheld") return NEVER;
   const over = endAt !== null && endAt <= next;
-  if (now.inFlight.has(name)) return over ? `it arrives at ${endAt} anyway` : undefined;
+  if (now.inFlight.has(name)) return over ? `it arrives at tick ${endAt} anyway` : undefined;
   return endAt !== null && endAt <= now.at
-    ? `it was ${fate} at ${endAt}; move the playhead before that`
-    : `it is sent at ${sentAt}; move the playhead after that`;
+    ? `it was ${fate} at tick ${endAt}; step back to an earlier tick`
+    : `it is sent at tick ${sentAt}; step forward to that tick`;
 }
 
 /** Whether the sender is a traitor at the moment of the send.
@@ -112,7 +112,7 @@ function lie(message, { trace, story, description }) {
     fields: [...words, silence(words)],
     change: (values) => ({ add: start + lieText(words, values), remove: held }),
   };
-  return withUndo(action, "Say the truth again", held);
+  return withUndo(action, "Undo this lie", held);
 }
 
 /** A select for each field a traitor may choose.
@@ -129,11 +129,11 @@ function wordFields(message, description) {
 
 /** @param {Field[]} words @returns {Field} */
 function silence(words) {
-  const nothing = { value: "nothing", label: "or nothing at all" };
+  const nothing = { value: "nothing", label: "nothing" };
   if (words.length === 0) {
     return { name: "or", label: "Says", type: "choice", value: "nothing", choices: [nothing] };
   }
-  const choices = [{ value: "", label: "these words" }, nothing];
+  const choices = [{ value: "", label: "these values" }, nothing];
   return { name: "or", label: "Says", type: "choice", value: "", choices };
 }
 

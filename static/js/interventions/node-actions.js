@@ -27,7 +27,7 @@ export function nodeActions(id, view) {
 function since(id, { trace, story, count }, type) {
   const spans = story.spans.filter((span) => span.type === type && span.node === id);
   const span = spans.find((one) => isDuring(one, count));
-  return span && `${nodeTitle(trace, id)} has been ${type} since ${span.fromAt}`;
+  return span && `${nodeTitle(trace, id)} has been ${type} since tick ${span.fromAt}`;
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */
@@ -87,7 +87,7 @@ function desk(id, { trace, description }) {
   if (whyNoSuchFault(description, "traitor")) return [];
   const key = inForce(trace, `traitor:${id}:`).length ? "T" : undefined;
   return [{
-    id: "desk", label: "Edit what it sends", key, help: "word by word, to each receiver",
+    id: "desk", label: "Edit what it sends", key, help: "each message to each receiver",
     opens: "desk", change: () => ({ add: null, remove: [] }),
   }];
 }

@@ -38,9 +38,9 @@ function partition(side, label, view) {
     help: lateHelp(view),
     fields: [
       { name: "side", label: "On one side", type: "nodes", value: side.join(","), choices },
-      { name: "kind", label: "What crosses", type: "choice", value: "cut", choices: KINDS },
-      { name: "way", label: "Broken", type: "choice", value: "/", choices: WAYS },
-      { name: "until", label: "Heals at tick (may stay empty)", type: "ticks", value: "",
+      { name: "kind", label: "Messages across it are", type: "choice", value: "cut", choices: KINDS },
+      { name: "way", label: "Direction", type: "choice", value: "/", choices: WAYS },
+      { name: "until", label: "Heals at tick (optional)", type: "ticks", value: "",
         least: view.next + 1, optional: true },
     ],
     change: (values) => parting(values, ids, view.next),
@@ -48,7 +48,7 @@ function partition(side, label, view) {
 }
 
 const KINDS = [
-  { value: "cut", label: "is lost" }, { value: "hold", label: "waits until it heals" }];
+  { value: "cut", label: "dropped" }, { value: "hold", label: "delayed until healed" }];
 const WAYS = [
   { value: "/", label: "both ways" }, { value: "~", label: "only out of this side" }];
 
@@ -66,7 +66,7 @@ function parting({ side, kind, way, until }, ids, at) {
 function heal(view) {
   if (whyNoSuchFault(view.description, "partition")) return [];
   const open = view.story.partitions.some((one) => isDuring(one, view.count));
-  const reason = open ? whyRunIsOver(view) : "the network is not partitioned at the playhead";
+  const reason = open ? whyRunIsOver(view) : "the network is not partitioned at this tick";
   const change = additionOf(`heal@${view.next}`);
   const action = { id: "heal", label: "Heal the network", reason, change };
   return withUndo(action, "Undo heal", inForce(view.trace, "heal@"));
@@ -85,7 +85,7 @@ export function partitionTitle({ kind, groups, oneway }, trace) {
 
 /** @param {Partition} one */
 export const partitionSpan = ({ fromAt, toAt }) =>
-  (toAt === null ? `from ${fromAt} on` : `from ${fromAt}, healed at ${toAt}`);
+  (toAt === null ? `from tick ${fromAt} on` : `from tick ${fromAt} to tick ${toAt}`);
 
 /** What can be done to a partition: the tick of its healing, and that it never was.
  * @param {Partition} band @param {View} view @returns {Action[]} */

@@ -21,21 +21,21 @@ export function createAttackForm(properties, offers, mutated) {
     el("input", { type: "number", class: "field", name: kind, min: 0, max: MOST, value })));
   const faults = el("fieldset", { class: "attack-faults", hidden: mutated },
     el("legend", { class: "visually-hidden" }, "At most"), ...bounds);
-  const find = el("button", { type: "submit", class: "button button-small button-main" }, "Find an attack");
+  const find = el("button", { type: "submit", class: "button button-small button-main" }, "Start the search");
   const stop = button({ class: "button button-small", hidden: true }, () => undefined, "Stop");
   const progress = el("progress", { hidden: true, "aria-label": "Searching" });
   const status = el("p", { class: "small", role: "status" });
-  const shrink = button({ class: "button button-small" }, () => undefined, "Leave out what does not matter");
+  const shrink = button({ class: "button button-small" }, () => undefined, "Remove unneeded changes");
   const own = el("section", { class: "attack-own", hidden: true },
-    el("h3", { class: "over" }, "The run on the stage"),
-    el("p", { class: "small muted" }, "It breaks a property. Which of your changes does that take?"), shrink);
+    el("h3", { class: "over" }, "The current run"),
+    el("p", { class: "small muted" }, "This run breaks a property, and perhaps not all of its changes are needed for that."), shrink);
   const form = el("form", { class: "measure-form attack-form" },
-    select("attack-goal", "Break", [{ value: "", words: "anything" }, ...goals]),
-    select("attack-bounds", "with", [
-      { value: "own", words: "at most" },
-      { value: "", words: mutated ? "what shows this mistake" : "what it should survive" },
+    select("attack-goal", "Property to break", [{ value: "", words: "any" }, ...goals]),
+    select("attack-bounds", "Faults", [
+      { value: "own", words: "at most these:" },
+      { value: "", words: mutated ? "as this bug needs" : "all it tolerates" },
     ], mutated ? "" : "own"), faults,
-    select("attack-seconds", "within", times, "10"),
+    select("attack-seconds", "Time limit", times, "10"),
     el("div", { class: "measure-hands" }, find, stop), progress, status);
   const results = el("div", { class: "attack-results" });
   fill(byId("attack-body"), form, results, own);
@@ -63,7 +63,7 @@ export function readForm({ form, kinds }) {
 /** What is left of a run. @param {Shrunk} shrunk */
 export const shrunkText = ({ before, after }) => (after < before
   ? `${plural(after, "change")} of ${before} suffice. Undo brings the others back.`
-  : "It takes every one of them.");
+  : "All of the changes are needed.");
 
 /** @typedef {import("../connection/lab-socket.js").Progress} Progress */
 /** @typedef {import("../connection/lab-socket.js").Shrunk} Shrunk */
@@ -89,6 +89,6 @@ export function progressText({ method, walks, states, rate, clean, best }) {
   const way = method === "exhaustive" ? `${counted(states)} states` : `${counted(walks)} random walks`;
   const parts = [`${way}, ${counted(rate)} steps a second`];
   if (clean > 0) parts.push(`nothing with fewer than ${clean === 1 ? "1 fault" : `${clean} faults`}`);
-  if (best) parts.push("one is found, a smaller one is looked for");
+  if (best) parts.push("found a counterexample, now looking for a smaller one");
   return `${parts.join("; ")}.`;
 }

@@ -11,7 +11,7 @@ import { button, el, fill, icon, set, setText, show } from "../ui/dom.js";
 /** @typedef {{progress?: Progress, finding?: Finding, shrunk?: Shrunk}} Line */
 /** @typedef {{found: Attack, minimal: boolean}} Card */
 
-const MINIMAL = "There is no smaller one: the search left nothing out.";
+const MINIMAL = "No counterexample has fewer faults: the search has tried all such runs.";
 
 /**
  * @param {import("../challenges/create-dialog.js").Stage & {open: (text: string) => void,
@@ -94,8 +94,8 @@ export function createAttack(stage) {
     const ask = (/** @type {string} */ words, /** @type {object} */ wish) =>
       button({ class: "button button-small", "data-key": words }, () => again(wish), words);
     return [
-      !minimal && found.faults > 0 && ask("A smaller one?", { fewer: found.faults }),
-      ask("Another one", { unlike: cards.map((one) => one.found.scenario) }),
+      !minimal && found.faults > 0 && ask("Find a smaller one", { fewer: found.faults }),
+      ask("Find another", { unlike: cards.map((one) => one.found.scenario) }),
     ];
   }
 
@@ -112,8 +112,8 @@ export function createAttack(stage) {
       el("h3", {}, icon("broken"), first.text),
       minimal && el("p", { class: "small muted" }, MINIMAL),
       el("div", { class: "measure-hands" }, !here && button(
-        { class: "button button-small button-main" }, () => open(found.scenario), "Show it"),
-      here && button({ class: "button button-small" }, dare, "Set as a challenge"), ...hands),
+        { class: "button button-small button-main" }, () => open(found.scenario), "Open this run"),
+      here && button({ class: "button button-small" }, dare, "Create a challenge"), ...hands),
       el("ol", { class: "attack-told" }, ...rest.map(line)));
   }
 

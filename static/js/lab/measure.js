@@ -21,7 +21,7 @@ export function createMeasure({ store, origin }) {
   const lab = createLabSocket(origin, "m", {
     line: take,
     said: (sentence) => setText(parts.status, sentence),
-    over: (sentence, bad) => end(sentence || `${sweep?.seeds ?? 0} runs at each value.`, bad),
+    over: (sentence, bad) => end(sentence || `${sweep?.seeds ?? 0} runs per value.`, bad),
   });
 
   /** @param {import("./sweep.js").Line} came */
@@ -153,11 +153,11 @@ function partsOf() {
   const start = el("button", { type: "submit", class: "button button-small button-main" }, "Measure");
   const stop = button({ class: "button button-small", hidden: true }, () => undefined, "Stop");
   const status = el("p", { class: "small", role: "status" });
-  const progress = el("progress", { hidden: true, "aria-label": "How far it is" });
+  const progress = el("progress", { hidden: true, "aria-label": "Progress" });
   const form = el("form", { class: "measure-form" },
-    select("measure-subject", "What happens"), select("measure-walk", "Change"),
-    field("measure-values", "through the values", { autocomplete: "off", spellcheck: "false", required: true }),
-    field("measure-seeds", "runs at each", { type: "number", min: 1, max: 2000, value: 100 }),
+    select("measure-subject", "Base scenario"), select("measure-walk", "Parameter to vary"),
+    field("measure-values", "Values", { autocomplete: "off", spellcheck: "false", required: true }),
+    field("measure-seeds", "Runs per value", { type: "number", min: 1, max: 2000, value: 100 }),
     el("div", { class: "measure-hands" }, start, stop), progress, status);
   const chart = el("div", { class: "measure-chart" });
   const table = el("div", { class: "measure-table", tabindex: 0, role: "region", "aria-label": "Figures" });

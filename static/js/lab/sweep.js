@@ -44,7 +44,7 @@ export function subjects({ formulas }) {
   const first = formulas.filter(({ about }, index) =>
     formulas.findIndex((other) => other.about === about) === index);
   return [...first.map(({ about, ...one }) => ({ ...one, label: about })),
-    { number: null, over: "", measure: "", label: "The run on the stage" }];
+    { number: null, over: "", measure: "", label: "The current run" }];
 }
 
 /** The name by which a chart or a row's measure is known. @param {Measured} one */

@@ -42,7 +42,7 @@ export function waitingAt(view, id) {
     ...(coming.length > SHOWN ? [`And ${plural(coming.length - SHOWN, "more message")}.`] : []),
     ...(rounds ? [rounds] : []),
   ];
-  const nothing = "Nothing will wake it: no timer is set, and no message is on its way.";
+  const nothing = "It will not act again by itself: no timer is set, and no message is on its way.";
   return [waitsWord(trace.header?.nodes ?? [], node.waits), ...(wakes.length > 0 ? wakes : [nothing])].filter(Boolean);
 }
 

@@ -68,7 +68,7 @@ function stateOf(state, id, before) {
 
 /** @param {{up: boolean}} node */
 function nothing({ up }) {
-  const word = up ? "It has not started yet." : "It is down: nothing is left.";
+  const word = up ? "It has not started yet." : "It is down and has lost its state.";
   return el("p", { class: "muted small" }, word);
 }
 
@@ -79,12 +79,12 @@ function condition({ up, paused, traitor }) {
   return el("span", { class: "muted small" }, paused ? "paused" : "up");
 }
 
-const ON_RECORD = "On record for the properties alone: the protocol does not know it";
+const ON_RECORD = "History variable: only the property checks read it";
 
 /** @param {{field: string, value: string, was: string | null}} row @param {boolean} past */
 function fieldRow({ field, value, was }, past) {
   return el("tr", { class: was === null ? "" : "changed", title: past ? ON_RECORD : null },
-    el("th", { scope: "row" }, field.replaceAll("_", " "), past && " (on record)"),
+    el("th", { scope: "row" }, field.replaceAll("_", " "), past && " (history)"),
     el("td", {}, value, was !== null && el("span", { class: "was" }, `was ${was}`)));
 }
 
@@ -214,7 +214,7 @@ function drawKnowledge(knowledge) {
   const news = fresh ? `, ${fresh} just now` : "";
   const said = `${words(field)}: ${filled} of ${all} cells filled${news}`;
   return el("section", { class: "shown", "data-knowledge": field },
-    el("h3", {}, el("span", {}, `${words(field)}, everybody`),
+    el("h3", {}, el("span", {}, `${words(field)}, all nodes`),
       el("span", { class: "shown-count" }, `${filled} of ${all}`)),
     picture(knowledge, said),
     inWords(knowledge));

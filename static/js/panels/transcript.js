@@ -59,7 +59,7 @@ export function createTranscript(store, seek, fold) {
     Object.assign(shown, { page, trace });
     fill(root, ...shown.rows);
     const next = listed?.[first + size] ?? trace.events.length;
-    const span = hits ? { what: "Hits", from: first + 1, to: first + size, of: length() }
+    const span = hits ? { what: "Matches", from: first + 1, to: first + size, of: length() }
       : { what: "Events", from: (shown.seqs[0] ?? 0) + 1, to: next, of: trace.events.length };
     ends(page, length(), span);
     mark(shown, count);
@@ -117,7 +117,7 @@ function line(event, seq, seek, band) {
  * @param {{what: string, from: number, to: number, of: number}} span */
 function ends(page, length, { what, from, to, of }) {
   const last = Math.min((page + 1) * PAGE, length);
-  const none = what === "Hits" ? "No event is like this" : "No events";
+  const none = what === "Matches" ? "No event matches" : "No events";
   setText(byId("transcript-range"), length ? `${what} ${from} to ${to} of ${of}` : none);
   show(byId("transcript-earlier"), length > PAGE);
   show(byId("transcript-later"), length > PAGE);

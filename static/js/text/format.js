@@ -47,7 +47,7 @@ export function positionText(trace, count) {
 /** @type {{[kind: string]: [one: string, many: string]}} */
 const WORDS = {
   traitor: ["traitor", "traitors"],
-  drop: ["lost message", "lost messages"],
+  drop: ["dropped message", "dropped messages"],
   crash: ["crash", "crashes"],
   recover: ["recovery", "recoveries"],
   duplicate: ["extra copy", "extra copies"],
@@ -55,7 +55,7 @@ const WORDS = {
   delay: ["late message", "late messages"],
   overtake: ["message out of order", "messages out of order"],
   pause: ["pause", "pauses"],
-  partition: ["cut of the network", "cuts of the network"],
+  partition: ["network partition", "network partitions"],
 };
 
 /** What a search can let happen, in the order of its form. */

@@ -1,6 +1,6 @@
 /**
  * Names a run by its differences from the run that it was made from: "drop Order 1→3", "crash 2
- * at 5". Reads the grammar of links; the server decides what it means.
+ * at tick 5". Reads the grammar of links; the server decides what it means.
  */
 
 import { plural } from "./format.js";
@@ -31,19 +31,19 @@ const sides = (groups) => groups.replace("~", "→").replaceAll("/", "|");
 const SHORT = {
   drop: (rest) => `drop ${message(rest)}`,
   delay: (rest) => `delay ${message(rest.split(":")[0])} by ${rest.split(":")[1]}`,
-  deliver: (rest, at) => `deliver ${message(rest)} at ${at}`,
-  copy: (rest) => `copy ${message(rest.split(":")[0])}`,
+  deliver: (rest, at) => `deliver ${message(rest)} at tick ${at}`,
+  copy: (rest) => `duplicate ${message(rest.split(":")[0])}`,
   say: (rest) => `${message(rest.split(":")[0])} says ${saying(rest.split(":")[1] ?? "")}`,
-  crash: (rest, at) => `crash ${rest} at ${at.includes("~") ? message(at) : at}`,
-  recover: (rest, at) => `recover ${rest} at ${at}`,
-  pause: (rest, at) => `pause ${rest} at ${at}`,
-  traitor: (rest, at) => `traitor ${rest.replace(":", " ")}${at && ` at ${at}`}`,
-  cut: (rest, at) => `cut ${sides(rest)} at ${at}`,
-  hold: (rest, at) => `hold ${sides(rest)} at ${at}`,
-  heal: (_, at) => `heal at ${at}`,
-  fire: (rest, at) => `fire ${rest} at ${at}`,
+  crash: (rest, at) => `crash ${rest} ${at.includes("~") ? `after ${message(at)}` : `at tick ${at}`}`,
+  recover: (rest, at) => `restart ${rest} at tick ${at}`,
+  pause: (rest, at) => `pause ${rest} at tick ${at}`,
+  traitor: (rest, at) => `traitor ${rest.replace(":", " ")}${at && ` at tick ${at}`}`,
+  cut: (rest, at) => `partition ${sides(rest)} at tick ${at}`,
+  hold: (rest, at) => `delay across ${sides(rest)} at tick ${at}`,
+  heal: (_, at) => `heal at tick ${at}`,
+  fire: (rest, at) => `fire ${rest} at tick ${at}`,
   choose: (rest) => `choose ${rest.replace(":", " ")}`,
-  request: (rest, at) => `ask ${rest.split(":").slice(0, 2).join(" ")} at ${at}`,
+  request: (rest, at) => `ask ${rest.split(":").slice(0, 2).join(" ")} at tick ${at}`,
 };
 
 /** @param {string} args */
@@ -71,7 +71,7 @@ export function branchName(text, root, presets = []) {
   const all = differences(text, root);
   const preset = presets.find(({ query }) => query === text);
   if (preset && all.length > 2) return preset.title;
-  if (all.length <= 2) return all.join(" + ") || "other settings";
+  if (all.length <= 2) return all.join(" + ") || "other parameters";
   return `${all.slice(0, 2).join(" + ")} + ${plural(all.length - 2, "change")}`;
 }
 

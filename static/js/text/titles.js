@@ -22,7 +22,8 @@ export function timerTitle(description, nodes, timer) {
 }
 
 /** What a node is at a moment: “leader, term 2”, “down”.
- * @param {import("../run/state.js").NodeState | undefined} node */
+ * @param {{up: boolean, paused: boolean, traitor: string | null,
+ *   status: import("../wire.js").Status | null} | undefined} node */
 export function statusText(node) {
   if (!node) return "not started";
   if (!node.up) return "down";

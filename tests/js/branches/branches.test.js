@@ -2,8 +2,7 @@ import assert from "node:assert/strict";
 import { afterEach, beforeEach, mock, test } from "node:test";
 
 import {
-  included, MOST_BRANCHES, remembered, rememberedFor, removed, startAt, startWith, validBranches,
-  visit,
+  included, MOST_BRANCHES, removed, startAt, validBranches, visit,
 } from "../../../static/js/branches/branch-list.js";
 import { presetToCompare } from "../../../static/js/branches/branches.js";
 import { loadRun } from "../../../static/js/branches/load-run.js";
@@ -22,13 +21,13 @@ const B = `${ROOT}&do=crash:2@5&do=drop:1~3.Order`;
 const walk = (...texts) => texts.reduce((all, text) => visit(all, text).branches, startAt(ROOT));
 
 test("a run is named by what it has otherwise", () => {
-  assert.equal(branchName(ROOT, ROOT), "base");
+  assert.equal(branchName(ROOT, ROOT), "Original");
   assert.equal(branchName(A, ROOT), "drop Order 1→3");
-  assert.equal(branchName(B, A), "crash 2 at 5");
+  assert.equal(branchName(B, A), "crash 2 at tick 5");
   assert.equal(branchName(ROOT, A), "no drop Order 1→3");
-  assert.deepEqual(differences(B, ROOT), ["crash 2 at 5", "drop Order 1→3"]);
+  assert.deepEqual(differences(B, ROOT), ["crash 2 at tick 5", "drop Order 1→3"]);
   const many = `${B}&do=heal@9&do=recover:2@9`;
-  assert.equal(branchName(many, ROOT), "crash 2 at 5 + drop Order 1→3 + 2 changes");
+  assert.equal(branchName(many, ROOT), "crash 2 at tick 5 + drop Order 1→3 + 2 changes");
   assert.equal(branchName(many, ROOT, [{ title: "All at once", query: many }]), "All at once");
 });
 
@@ -36,26 +35,26 @@ test("every intervention of the grammar has a few words", () => {
   const words = {
     "drop:1~3.Order.2*2": "drop Order 2 1→3",
     "delay:1~3.Order:5": "delay Order 1→3 by 5",
-    "deliver:1~3.Order@9": "deliver Order 1→3 at 9",
-    "copy:1~3.Order:2": "copy Order 1→3",
+    "deliver:1~3.Order@9": "deliver Order 1→3 at tick 9",
+    "copy:1~3.Order:2": "duplicate Order 1→3",
     "say:1~3.Order:value=retreat": "Order 1→3 says retreat",
     "say:1~3.Order:nothing": "Order 1→3 says nothing",
-    "crash:5@5~2.Coordinator": "crash 5 at Coordinator 5→2",
-    "pause:2@5-9": "pause 2 at 5-9",
+    "crash:5@5~2.Coordinator": "crash 5 after Coordinator 5→2",
+    "pause:2@5-9": "pause 2 at tick 5-9",
     "traitor:2:flip": "traitor 2 flip",
-    "traitor:2:flip@4": "traitor 2 flip at 4",
-    "cut:1,2/3@4": "cut 1,2|3 at 4",
-    "hold:1~2@4": "hold 1→2 at 4",
-    "heal@9": "heal at 9",
-    "fire:2.answer.3@7": "fire 2.answer.3 at 7",
+    "traitor:2:flip@4": "traitor 2 flip at tick 4",
+    "cut:1,2/3@4": "partition 1,2|3 at tick 4",
+    "hold:1~2@4": "delay across 1→2 at tick 4",
+    "heal@9": "heal at tick 9",
+    "fire:2.answer.3@7": "fire 2.answer.3 at tick 7",
     "choose:a.key:2": "choose a.key 2",
-    "request:2:want@3": "ask 2 want at 3",
+    "request:2:want@3": "ask 2 want at tick 3",
     "unheard:of": "unheard:of",
   };
   for (const [text, short] of Object.entries(words)) assert.equal(shortIntervention(text), short);
 });
 
-test("the strip knows what is shown and what was before it", () => {
+test("the list knows what is shown and what was before it", () => {
   const three = walk(A, B);
   assert.deepEqual(three, { root: ROOT, texts: [ROOT, A, B], current: B, previous: A });
   const back = visit(three, ROOT).branches;
@@ -63,12 +62,12 @@ test("the strip knows what is shown and what was before it", () => {
   assert.equal(visit(back, ROOT).branches, back);
 });
 
-test("a run goes out of the strip, never the one that is shown", () => {
+test("a run goes out of the list, never the one that is shown", () => {
   const three = walk(A, B);
   assert.equal(removed(three, B), three);
   assert.deepEqual(removed(three, A), { root: ROOT, texts: [ROOT, B], current: B, previous: ROOT });
-  assert.equal(removed(three, ROOT).root, A);
-  assert.equal(removed(removed(three, ROOT), A).previous, null);
+  assert.equal(removed(three, ROOT), three);
+  assert.equal(removed(walk(A, ROOT), A).previous, null);
 });
 
 test("the oldest goes first, and that is told; root, shown and before stay", () => {
@@ -80,23 +79,15 @@ test("the oldest goes first, and that is told; root, shown and before stay", () 
   assert.equal(branches.previous, texts.at(-2));
 });
 
-test("two runs from a link: the plainer one is the root", () => {
-  assert.deepEqual(startWith(A, ROOT), walk(A));
-  assert.deepEqual(startWith(ROOT, A).root, ROOT);
-  assert.deepEqual(startWith(ROOT, null), startAt(ROOT));
+test("the run to compare with is listed too", () => {
   assert.deepEqual(included(startAt(ROOT), A),
     { root: ROOT, texts: [ROOT, A], current: ROOT, previous: A });
-  assert.equal(included(walk(A, B), ROOT).previous, ROOT);
+  assert.equal(included(walk(A, B), ROOT).previous, A);
 });
 
-test("a tab remembers its strips, and no nonsense", () => {
-  const all = remembered(remembered([], walk(A)), startAt("y/?"));
-  assert.equal(rememberedFor(all, A)?.root, ROOT);
-  assert.equal(rememberedFor(all, "y/?")?.root, "y/?");
-  assert.equal(rememberedFor(all, "z/?"), undefined);
-  assert.deepEqual(validBranches(JSON.parse(JSON.stringify(all))), all);
-  assert.deepEqual(validBranches([null, 3, { root: "a", texts: ["b"] }, { root: 1, texts: [1] }]), []);
-  assert.deepEqual(validBranches({}), []);
+test("a stored list is used only if it is valid", () => {
+  assert.deepEqual(validBranches(JSON.parse(JSON.stringify(walk(A)))), walk(A));
+  for (const wrong of [null, 3, [], { root: "a", texts: ["b"] }]) assert.equal(validBranches(wrong), null);
 });
 
 test("a link carries two runs", () => {
@@ -112,9 +103,9 @@ test("a link carries two runs", () => {
 
 test("a preset names the one it wants to be seen beside", () => {
   const presets = [{ name: "a", query: "x/?a" }, { name: "b", query: "x/?b", beside: "a" }];
-  assert.equal(presetToCompare(presets, "b"), "x/?a");
-  assert.equal(presetToCompare(presets, "a"), null);
-  assert.equal(presetToCompare(presets, null), null);
+  assert.equal(presetToCompare(presets, "x/?b"), "x/?a");
+  assert.equal(presetToCompare(presets, "x/?a"), null);
+  assert.equal(presetToCompare(presets, "x/?c"), null);
 });
 
 test("the same moment of another run is as far into the same tick", () => {

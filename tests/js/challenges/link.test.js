@@ -49,7 +49,7 @@ test("it counts what went wrong, and not what is only late", () => {
 
 test("what is not allowed is told", () => {
   const more = challengeResult(challenge, START, START, report("violated", { drop: 2, crash: 1 }));
-  assert.deepEqual(more.wrong, ["2 lost messages, where 1 is allowed", "1 crash, where none is allowed"]);
+  assert.deepEqual(more.wrong, ["2 dropped messages, where 1 is allowed", "1 crash, where none is allowed"]);
 });
 
 test("each node is asked for the same in the same order, whenever that is", () => {
@@ -57,7 +57,7 @@ test("each node is asked for the same in the same order, whenever that is", () =
   const wrong = (text) => challengeResult(challenge, start, text, report("violated", {})).wrong.join();
   assert.equal(wrong("x/?do=request:1:get@12&do=request:1:put@9&do=request:2:get@30"), "");
   for (const other of ["x/", start.replace("put@2", "put@11"), `${start}&do=request:2:put@3`]) {
-    assert.match(wrong(other), /asked for other things/);
+    assert.match(wrong(other), /requests to the nodes were changed/);
   }
 });
 
@@ -65,7 +65,7 @@ test("only what one has done oneself is a feat", () => {
   const [done, own] = [{ reached: true, wrong: [] }, { shown: false, fresh: false }];
   assert.equal(whyUnsolved(done, own), null);
   assert.equal(whyUnsolved({ ...done, reached: false }, own), "");
-  assert.match(whyUnsolved({ ...done, wrong: ["1 crash"] }, own), /^Not allowed here: 1 crash\. Take it back/);
+  assert.match(whyUnsolved({ ...done, wrong: ["1 crash"] }, own), /^Not allowed here: 1 crash\. Press Undo/);
   assert.match(whyUnsolved(done, { ...own, shown: true }), /the search/);
   assert.match(whyUnsolved(done, { ...own, fresh: true }), /already/);
 });
@@ -74,7 +74,7 @@ test("praise claims no more than the search has proven", () => {
   const answer = (faults, clean) => ({ found: { faults }, clean });
   assert.equal(solvedText(0, null), "Solved, and nothing had to go wrong.");
   assert.equal(solvedText(1, null), "Solved with 1 fault.");
-  assert.equal(solvedText(1, answer(1, 1)), "Solved with 1 fault: nobody needs fewer.");
-  assert.equal(solvedText(2, answer(1, 1)), "Solved with 2 faults. There is a way with fewer.");
-  assert.equal(solvedText(2, answer(2, 0)), "Solved with 2 faults. Nobody has found a way with fewer.");
+  assert.equal(solvedText(1, answer(1, 1)), "Solved with 1 fault: no solution needs fewer.");
+  assert.equal(solvedText(2, answer(1, 1)), "Solved with 2 faults. There is a solution with fewer.");
+  assert.equal(solvedText(2, answer(2, 0)), "Solved with 2 faults. The search found no solution with fewer.");
 });

@@ -28,7 +28,7 @@ test("deliver now is for what is in flight at the playhead, one tick on", () => 
   const deliver = find(message("1~2.Order"), flying, "deliver");
   assert.equal(deliver.reason, undefined);
   assert.equal(deliver.change({}).add, "deliver:1~2.Order@1");
-  assert.match(find(message("1~2.Order"), viewAt(END), "deliver").reason ?? "", /delivered at 3/);
+  assert.match(find(message("1~2.Order"), viewAt(END), "deliver").reason ?? "", /delivered at tick 3/);
   assert.match(find(message("2~1.Order"), flying, "deliver").reason ?? "", /is sent at 3/);
   assert.match(find(message("1~2.Order"), viewAt(8), "deliver").reason ?? "", /at 3 anyway/);
 });
@@ -78,7 +78,7 @@ test("a copy is undone without touching copies of a later message", () => {
 
 test("a node that is down can only recover, and says since when", () => {
   const view = viewAt(9);
-  assert.match(find(node("3"), view, "crash").reason ?? "", /Node 3 has been down since 2/);
+  assert.match(find(node("3"), view, "crash").reason ?? "", /Node 3 has been down since tick 2/);
   assert.equal(find(node("3"), view, "recover").change({}).add, "recover:3@4");
   assert.equal(find(node("3"), view, "recover").key, "X");
   assert.match(find(node("1"), view, "recover").reason ?? "", /Node 1 is up/);
@@ -88,8 +88,8 @@ test("a node that is down can only recover, and says since when", () => {
 test("nothing that has been seen changes: a change begins at the next tick", () => {
   assert.equal(find(node("1"), viewAt(0), "crash").change({}).add, "crash:1@0");
   assert.equal(find(node("1"), viewAt(1), "crash").change({}).add, "crash:1@1");
-  assert.match(describeSelected(node("1"), viewAt(END)).text, /after all that happens/);
-  assert.match(find(node("1"), viewAt(END), "crash").help ?? "", /after all that happens/);
+  assert.match(describeSelected(node("1"), viewAt(END)).text, /after the last event/);
+  assert.match(find(node("1"), viewAt(END), "crash").help ?? "", /after the last event/);
   assert.equal(find(node("1"), viewAt(8), "crash").help, undefined);
   assert.equal(describeSelected(node("1"), viewAt(8)).text, "Takes effect at tick 3.");
   assert.match(find(node("1"), viewAt(END, [], {}, 7), "crash").reason ?? "", /stops at tick 7/);
@@ -99,7 +99,7 @@ test("where nothing can follow, a fault that only disturbs says to go back", () 
   const roles = [{ name: "Node", requests: [] }];
   for (const id of ["crash", "cut"]) {
     const late = find(node("1"), viewAt(END, [], { roles }), id);
-    assert.match(late.reason ?? "", /nothing happens after this; move the playhead back/);
+    assert.match(late.reason ?? "", /nothing happens after this; step back first/);
     assert.equal(find(node("1"), viewAt(END), id).reason, undefined, "a request may follow");
     assert.equal(find(node("1"), viewAt(8, [], { roles }), id).reason, undefined);
   }
@@ -134,7 +134,7 @@ test("a partition needs two sides", () => {
 test("the menu says what is in hand and what became of it", () => {
   const told = describeSelected(message("2~1.Order"), viewAt(END));
   assert.equal(told.title, "1.2: retreat (lie)");
-  assert.equal(told.text, "Node 2 → Node 1, sent at 3, arrives at 7");
+  assert.equal(told.text, "Node 2 → Node 1, sent at tick 3, delivered at tick 7");
   assert.match(describeSelected(message("1~3.Order"), viewAt(END)).text, /lost at 4 \(crash\)/);
 });
 

@@ -16,5 +16,5 @@ test("how far a search is, is said in what it has seen and what it has proven", 
   assert.equal(progressText(progress), "40 random walks, 1,350 steps a second.");
   const later = { ...progress, method: "exhaustive", states: 12345, clean: 1, best: {} };
   assert.equal(progressText(later), "12,345 states, 1,350 steps a second; nothing with fewer than 1 fault; "
-    + "one is found, a smaller one is looked for.");
+    + "found a counterexample, now looking for a smaller one.");
 });

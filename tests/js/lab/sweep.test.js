@@ -29,7 +29,7 @@ test("what formulas are about can be measured, each once, and the run on the sta
     ({ number, measure: "messages sent (messages)", text: "n", over: "n", about: words });
   const found = subjects(/** @type {any} */ ({ formulas: [about("One asks", 1), about("One asks", 2), about("All", 3)] }));
   assert.deepEqual(found.map(({ number, label }) => [number, label]),
-    [[1, "One asks"], [3, "All"], [null, "The run on the stage"]]);
+    [[1, "One asks"], [3, "All"], [null, "The current run"]]);
 });
 
 test("a measure's rows are those of the values that have it", () => {

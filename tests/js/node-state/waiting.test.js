@@ -21,7 +21,7 @@ function waits(/** @type {any[]} */ events, header = {}) {
 }
 
 const STARTED = { kind: "node-started", node: "1", at: 0 };
-const NOTHING = "Nothing will wake it: no timer is set, and no message is on its way.";
+const NOTHING = "It will not act again by itself: no timer is set, and no message is on its way.";
 
 test("what it says itself, from whom and since when", () => {
   const said = { what: "1 more of 3 votes", of: ["2", "3"], since: 4 };

@@ -12,7 +12,7 @@ test("a timer that is set or cancelled is not what is told, but the deed it belo
 });
 
 test("narration has a word for what an event is", () => {
-  assert.deepEqual(toneOf(EVENTS[13]), ["bad", "Violated"]);
+  assert.deepEqual(toneOf(EVENTS[13]), ["bad", "Broken"]);
   assert.deepEqual(toneOf(EVENTS[9]), ["traitor", "Lie"]);
   assert.equal(toneOf(EVENTS[4]), null);
   assert.equal(toneOf(undefined), null);

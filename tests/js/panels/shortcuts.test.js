@@ -2,19 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import {
-  isForElement, isSingleCharacter, keyEventFrom, keyName, speedAfter,
+  isForElement, isSingleCharacter, keyEventFrom, speedAfter,
 } from "../../../static/js/panels/shortcuts.js";
 import { traceOf } from "../stage.js";
 
-test("keys are read with their modifiers, and left to those who type", () => {
-  const key = (/** @type {string} */ name, more = {}) =>
-    keyName({ key: name, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...more });
-  assert.equal(key("D"), "d");
-  assert.equal(key("Z", { ctrlKey: true, shiftKey: true }), "Ctrl+Shift+z");
-  assert.equal(key("z", { metaKey: true }), "Ctrl+z");
-  assert.equal(key("<", { shiftKey: true }), "<");
-  assert.equal(key("ArrowLeft", { shiftKey: true }), "Shift+ArrowLeft");
-  assert.equal(key("ArrowLeft", { altKey: true }), "Alt+ArrowLeft");
+test("a field keeps the keys that it needs", () => {
   assert.ok(isSingleCharacter("d") && isSingleCharacter("?") && !isSingleCharacter(" ") && !isSingleCharacter("Home"));
   assert.ok(isForElement({ tagName: "INPUT", type: "text" }, "d"));
   assert.ok(isForElement({ tagName: "INPUT", type: "range" }, "ArrowLeft"));

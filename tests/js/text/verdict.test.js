@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { verdictOf } from "../../../static/js/panels/inspector.js";
+import { verdictOf } from "../../../static/js/text/verdict.js";
 
 test("a property is judged at the playhead", () => {
   const safety = { type: "safety" };
@@ -11,7 +11,7 @@ test("a property is judged at the playhead", () => {
   assert.equal(verdictOf(safety, undefined, false).word, "holds so far");
   assert.equal(verdictOf(safety, undefined, true).word, "holds");
   assert.equal(verdictOf(liveness, at("pending"), false).word, "not yet");
-  assert.equal(verdictOf(liveness, undefined, true).word, "never reached");
-  assert.deepEqual(verdictOf(liveness, at("holds"), true), { sort: "holds", word: "reached", at: 4 });
-  assert.equal(verdictOf({ type: "witness" }, at("witnessed"), true).word, "seen");
+  assert.equal(verdictOf(liveness, undefined, true).word, "not reached");
+  assert.deepEqual(verdictOf(liveness, at("holds"), true), { sort: "holds", word: "holds", at: 4 });
+  assert.equal(verdictOf({ type: "witness" }, at("witnessed"), true).sort, "occurred");
 });

@@ -22,7 +22,7 @@ export function divergenceOf(now, before) {
   const at = Math.min(mine?.at ?? Infinity, theirs?.at ?? Infinity);
   const what = wordsFor(now, before, { mine, theirs, at });
   const upper = what.charAt(0).toUpperCase() + what.slice(1);
-  return { seq: place.now, at, what, sentence: `${upper} at tick ${at}: from here on things differ.` };
+  return { seq: place.now, at, what, sentence: `${upper} at tick ${at}. That is the first difference.` };
 }
 
 /** @typedef {{mine: WireEvent | undefined, theirs: WireEvent | undefined, at: number}} Parting */
@@ -59,8 +59,8 @@ function ofMessage(name, now, before) {
 /** @param {StoryMessage} mine @param {StoryMessage} theirs */
 function turned(mine, theirs) {
   const name = arrowText(mine);
-  if (mine.fate === "withheld") return `${name} is kept back`;
-  if (theirs.fate === "withheld") return `${name} is not kept back`;
+  if (mine.fate === "withheld") return `${name} is withheld`;
+  if (theirs.fate === "withheld") return `${name} is not withheld`;
   if (mine.sentAt !== theirs.sentAt) return `${name} is sent ${sooner(mine.sentAt, theirs.sentAt)}`;
   const field = Object.keys(mine.body).find((key) => !sameValue(mine.body[key], theirs.body[key]));
   if (field) return `${name} says ${labelValue(mine.body[field])} instead of ${labelValue(theirs.body[field])}`;
@@ -69,8 +69,8 @@ function turned(mine, theirs) {
 
 /** @param {string} name @param {StoryMessage} mine @param {StoryMessage} theirs */
 function ended(name, mine, theirs) {
-  if (mine.fate === "dropped" && theirs.fate !== "dropped") return `lost ${name}`;
-  if (theirs.fate === "dropped" && mine.fate !== "dropped") return `${name} is no longer lost`;
+  if (mine.fate === "dropped" && theirs.fate !== "dropped") return `${name} is dropped`;
+  if (theirs.fate === "dropped" && mine.fate !== "dropped") return `${name} is no longer dropped`;
   if (mine.endAt === null) return `${name} is still on its way`;
   if (theirs.endAt === null || mine.endAt === theirs.endAt) return `${name} ends otherwise`;
   return `${name} arrives ${sooner(mine.endAt, theirs.endAt)}`;
@@ -82,12 +82,12 @@ const sooner = (now, before) => (now < before ? "sooner" : "later");
 /** What happens to a node, and what no longer does. @type {{[kind: string]: [string, string]}} */
 const DEEDS = {
   "node-crashed": ["crashes", "does not crash"],
-  "node-recovered": ["recovers", "does not recover"],
+  "node-recovered": ["restarts", "does not restart"],
   "node-paused": ["pauses", "does not pause"],
-  "node-resumed": ["goes on", "does not go on"],
+  "node-resumed": ["resumes", "does not resume"],
   "node-turned": ["is a traitor", "is loyal"],
-  "network-cut": ["the network is cut", "the network is not cut"],
-  "network-held": ["messages are held", "messages are not held"],
+  "network-cut": ["the network is partitioned", "the network is not partitioned"],
+  "network-held": ["a partition delays messages", "no partition delays messages"],
   "network-healed": ["the network heals", "the network does not heal"],
 };
 

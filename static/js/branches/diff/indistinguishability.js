@@ -91,5 +91,5 @@ export function viewSentence({ events, at, whole }, title) {
   if (events === 0) return `${title} can tell the two runs apart from the start.`;
   const upto = whole ? "to the end" : `up to tick ${at}`;
   return `${title} sees exactly the same in both runs, ${upto}. `
-    + "Whatever it does here, it must do there.";
+    + "So it must act the same in both.";
 }

@@ -55,17 +55,17 @@ function draw(store, { act, undo, view: look }) {
     strategies(desk, view.description.strategies ?? [], go));
 }
 
-const SENDER = "Its own name it cannot change: the channel knows who sends.";
+const SENDER = "A traitor cannot pretend to be another node: the receiver always knows the sender.";
 
 /** @param {Desk} desk @param {{name: string, doc: string}[]} known */
 function stateOf({ turned, strategy, rows, more, choosable, title }, known) {
   const doc = known.find(({ name }) => name === strategy)?.doc ?? "";
   const now = turned.length
-    ? `${title} is a traitor, “${plain(strategy ?? "")}”: ${doc} Words chosen here go first.`
-    : `${title} is loyal. The first lie makes it a traitor, honest but for what you write.`;
+    ? `${title} is a traitor, “${plain(strategy ?? "")}”: ${doc} Values that you choose here override this strategy.`
+    : `${title} is loyal. Your first edit makes it a traitor that lies only where you choose.`;
   const none = rows.length === 0 ? " It sends nothing in this run." : "";
   const left = more > 0 ? ` ${more} later rows are not shown.` : "";
-  const words = choosable ? "" : " No message of this protocol has words to choose from: a traitor"
+  const words = choosable ? "" : " No message of this protocol has values to choose from: a traitor"
     + " here keeps silent or follows a strategy.";
   return now + none + left + words;
 }

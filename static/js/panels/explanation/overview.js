@@ -50,8 +50,7 @@ export function createOverview(store, hands) {
       visit: hands.visit, redraw: () => drawWhy(store.get()),
       showPast: () => store.set({ causality: true }),
     });
-    fill(byId("why"), ...event ? [el("h3", {}, `Why, at tick ${event.at}`),
-      el("p", { class: "what" }, event.text), ...reasonOf(event)] : [], chain);
+    fill(byId("why"), ...event ? [el("h3", {}, `Why, at tick ${event.at}`), ...reasonOf(event)] : [], chain);
     fill(byId("knowledge"), ...everybodysKnowledge(state));
   }
 

@@ -49,9 +49,13 @@ function plainReason({ kind, by }) {
 /** The one earlier event that explains an event best: the one that wrote the field which its reason
  * refers to, otherwise the one that its node reacted to.
  * @param {State["story"]} story @param {number} seq @returns {number | undefined} */
-export function mainCause({ events, causes }, seq) {
-  const cause = causes.get(events[seq]?.recalls ?? events[seq]?.cause ?? "");
-  return cause !== undefined && events[cause].kind !== "node-started" ? cause : undefined;
+export function mainCause({ events, causes, byName }, seq) {
+  const { recalls, cause } = events[seq] ?? {};
+  if (recalls) return causes.get(recalls);
+  const trigger = causes.get(cause ?? "");
+  if (trigger === undefined || /^(node|round)-started/.test(events[trigger].kind)) return undefined;
+  // The sentence of a delivery tells the reaction again; that of the sending tells the message.
+  return byName.get(events[trigger].message ?? "")?.sent ?? trigger;
 }
 
 /** Chains whose middle a person has unfolded, by their first event. @type {Set<number>} */

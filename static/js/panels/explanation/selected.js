@@ -72,6 +72,7 @@ export function createSelectedPanel(store, hands) {
     marked = cause;
     if (!subject || !selection) return;
     if (another) root.scrollTop = 0;
+    root.dataset.type = selection.type;
     setText(byId("selected-kind"), subject.kind);
     setText(byId("selected-title"), subject.title);
     fill(byId("selected-what"), subject.text && el("p", { class: "muted" }, subject.text),
@@ -112,7 +113,7 @@ function whyOf({ trace, selection }, seq) {
   const event = trace.events[seq];
   if (!event) return [];
   if (selection?.type !== "node") return [el("h3", {}, "Why"), ...reasonOf(event)];
-  return [el("h3", {}, `Last step, at tick ${event.at}`), el("p", {}, event.text), ...event.why ? reasonOf(event) : []];
+  return [el("h3", {}, `Last step, at tick ${event.at}`), ...event.why ? reasonOf(event) : [el("p", {}, event.text)]];
 }
 
 /** The logical time of an event, while the diagram shows clocks. @param {State} state @param {number} seq */

@@ -125,7 +125,7 @@ function createOwnQuestion(ask) {
   const root = el("form", { class: "own" },
     el("label", { for: "own-text" }, "Question"), text,
     el("p", { class: "small muted" }, "Options. Mark the right one, or none."), rows,
-    el("label", { for: "own-because" }, "Why it is right, shown with the answer (may stay empty)"), because,
+    el("label", { for: "own-because" }, "Why it is right, shown with the answer (optional)"), because,
     wrong,
     el("p", { class: "room-buttons" }, more, el("button", { class: "button button-small button-main" }, "Ask this")));
   /** @type {{said: HTMLInputElement, right: HTMLInputElement}[]} */
@@ -137,7 +137,7 @@ function createOwnQuestion(ask) {
       text: text.value, because: because.value, options: options.map(({ said }) => said.value),
       right: options.findIndex(({ right }) => right.checked),
     });
-    fill(wrong, question ? "" : "A question needs words and at least two different options.");
+    fill(wrong, question ? "" : "A question needs a text and at least two different options.");
     if (!question) return;
     ask(question);
     clear();

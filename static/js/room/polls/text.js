@@ -61,7 +61,7 @@ const LED = {
 function verdictOn({ answer, options, rounds }, chosen) {
   const last = chosen[1] ?? chosen[0];
   const voted = rounds.flat().reduce((sum, votes) => sum + votes, 0);
-  if (answer === null) return `This is how ${votesWords(voted)} fell.`;
+  if (answer === null) return `The result of ${votesWords(voted)}.`;
   const right = `${letter(answer)}, ${options[answer]}`;
   if (typeof last !== "number") return `The right answer is ${right}.`;
   return last === answer ? `You were right: ${right}.` : `You said ${letter(last)}. It is ${right}.`;

@@ -44,19 +44,19 @@ test("other words under the same name are a ghost", () => {
   const truth = past([sent("1~2.Ask", 0, { body: { value: "b" } }), delivered("1~2.Ask", 2)]);
   assert.equal(changedMessages(lie.story, truth.story).length, 1);
   assert.equal(divergenceOf(lie, truth)?.sentence,
-    "Ask 1→2 says a instead of b at tick 0: from here on things differ.");
+    "Ask 1→2 says a instead of b at tick 0. That is the first difference.");
 });
 
 test("the first divergence is named from either side", () => {
   const said = (now, before) => divergenceOf(now, before)?.sentence;
-  assert.equal(said(LOST, BASE), "Lost Ask 1→2 at tick 2: from here on things differ.");
-  assert.equal(said(BASE, LOST), "Ask 1→2 is no longer lost at tick 2: from here on things differ.");
+  assert.equal(said(LOST, BASE), "Ask 1→2 is dropped at tick 2. That is the first difference.");
+  assert.equal(said(BASE, LOST), "Ask 1→2 is no longer dropped at tick 2. That is the first difference.");
   const late = past([...ASK, delivered("1~3.Ask", 3), delivered("1~2.Ask", 9)]);
-  assert.equal(said(late, BASE), "Ask 1→2 arrives later at tick 2: from here on things differ.");
+  assert.equal(said(late, BASE), "Ask 1→2 arrives later at tick 2. That is the first difference.");
   const down = past([...ASK, { kind: "node-crashed", node: "3", at: 1, text: "" },
     delivered("1~2.Ask", 2), dropped("1~3.Ask", 3, "crash")]);
-  assert.equal(said(down, BASE), "Node 3 crashes at tick 1: from here on things differ.");
-  assert.equal(said(BASE, down), "Node 3 does not crash at tick 1: from here on things differ.");
+  assert.equal(said(down, BASE), "Node 3 crashes at tick 1. That is the first difference.");
+  assert.equal(said(BASE, down), "Node 3 does not crash at tick 1. That is the first difference.");
 });
 
 test("a verdict that stands elsewhere is no divergence", () => {
@@ -67,16 +67,16 @@ test("a verdict that stands elsewhere is no divergence", () => {
 
 test("what changed at the end: nodes, properties, counts", () => {
   const report = (leader, status, sent) => ({
-    properties: [{ name: "p", sentence: "P", status }],
+    properties: [{ name: "p", title: "T", type: "safety", sentence: "P", status }],
     nodes: { 1: { title: "One", up: true, faulty: false, state: { leader, seen: { a: 1, b: sent } } } },
     counts: { sent, delivered: 2, dropped: 0 }, end: { at: 9 },
   });
   const now = past([], 1, { report: report("3", "violated", 4) });
   const before = past([], 1, { report: report("2", "holds", 5) });
   assert.deepEqual(compareRuns(now, before, null).changes, {
-    nodes: [{ id: "1", title: "One", fields: [{ field: "leader", value: "3", was: "2" },
+    nodes: [{ id: "1", title: "One", status: null, fields: [{ field: "leader", value: "3", was: "2" },
       { field: "seen", value: "b: 4", was: "b: 5" }] }],
-    properties: [{ name: "p", sentence: "P", value: "violated", was: "holds" }],
+    properties: [{ title: "T", sentence: "P", value: "broken", was: "holds" }],
     counts: [{ word: "messages sent", value: 4, was: 5 }],
   });
 });
@@ -107,7 +107,7 @@ test("heights keep the order of the ticks, and a line's words stay on the page",
     assert.ok(y >= low, `tick ${at}`);
     low = y;
   }
-  const { x, w } = layoutDifference(marks, 5, "From here on: lost Ping 1→2");
+  const { x, w } = layoutDifference(marks, 5, "First difference: lost Ping 1→2");
   assert.ok(x > 0 && x + w < 600);
 });
 

@@ -123,7 +123,7 @@ test("what the menu refuses a drag refuses with the same words", () => {
   assert.match(dragAction({ type: "gap", left: "1", right: "2" }, want(), view)?.reason ?? "",
     /no partitions/);
   const dropped = viewAt(7, ["drop:1~2.Order"]);
-  assert.equal(dragAction(grip, want({ lost: true }), dropped)?.reason, "you drop it already");
+  assert.equal(dragAction(grip, want({ lost: true }), dropped)?.reason, "it is already dropped");
 });
 
 test("a gap pulled apart parts the network, as long as it was pulled", () => {

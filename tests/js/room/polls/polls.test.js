@@ -34,7 +34,7 @@ test("in the end it is said who was right, where anybody can be", () => {
   assert.equal(stanceText(end, seat({ chosen: [1, 0] })), "You said A. It is B, Node 5.");
   assert.equal(stanceText(end, seat({ chosen: [1, null] })), "You were right: B, Node 5.");
   assert.equal(stanceText(end, seat()), "The right answer is B, Node 5.");
-  assert.equal(stanceText({ ...end, answer: null }, seat()), "This is how 6 votes fell.");
+  assert.equal(stanceText({ ...end, answer: null }, seat()), "The result of 6 votes.");
 });
 
 test("a vote that nobody took part in is not shown, the first in any case", () => {

@@ -1,14 +1,13 @@
-"""For a room, and for whoever is here for the first time: full screen, no spoilers, the hint."""
+"""Presenting a run: full screen, a presenter's remote, and a hidden future."""
 
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import BrowserContext, Page, expect
+from playwright.sync_api import Page, expect
 
-from tests.browser.stage import Stage, promised
+from tests.browser.stage import Stage, choose, promised
 
 RUN = "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=drop:2~1.Order"
-SIZE = {"width": 1440, "height": 900}
 SAY = "parseFloat(getComputedStyle(document.querySelector('#narration')).fontSize)"
 
 
@@ -18,22 +17,25 @@ def test_full_screen_is_the_picture_and_the_sentence_and_escape_leaves_it(
     stage = Stage(page).open(f"/{RUN}")
     small = page.evaluate(SAY)
     page.keyboard.press("f")
-    expect(page.locator("#setup")).to_be_hidden()
-    expect(page.locator("#inspector")).to_be_hidden()
+    expect(page.locator("#side-panel")).to_be_hidden()
     assert page.evaluate(SAY) > 1.4 * small
     page.wait_for_function("document.fullscreenElement !== null")
     stage.seek(3)
-    page.keyboard.press("PageDown")
+    for key in ("PageDown", ".", "b"):  # a remote sends the last two to blank the screen
+        page.keyboard.press(key)
     expect(stage.scrubber).to_have_value("4")
+    expect(page.locator("#toasts > *")).to_have_count(0)
+    stage.seize("1")
+    page.locator("#sheet-close").click()
     accessible(page)
     page.keyboard.press("Escape")
-    expect(page.locator("#setup")).to_be_visible()
-    page.locator("#help-open").click()
+    expect(page.locator("#side-panel")).to_be_visible()
+    choose(page, "#help-open")
     page.locator("#remote").check()
     page.keyboard.press("Escape")
     page.keyboard.press("Home")
     page.keyboard.press("PageDown")
-    assert stage.at() > 1, "from landmark to landmark"
+    assert stage.at() > 1, "from key event to key event"
 
 
 IN_AND_OUT = """() => new Promise((done) => {
@@ -50,7 +52,7 @@ IN_AND_OUT = """() => new Promise((done) => {
 def test_who_leaves_before_the_screen_is_full_gets_it_back(page: Page):
     Stage(page).open(f"/{RUN}")
     assert page.evaluate(IN_AND_OUT)
-    expect(page.locator("#setup")).to_be_visible()
+    expect(page.locator("#side-panel")).to_be_visible()
     expect(page.locator("#full")).to_have_attribute("aria-pressed", "false")
 
 
@@ -67,32 +69,9 @@ def test_the_future_is_hidden_for_as_long_as_the_tab_lives(page: Page):
     page.reload()
     stage.settle()
     expect(switch).to_have_attribute("aria-pressed", "true")
-    switch.click()
+    choose(page, "#future")
     page.keyboard.press("Home")
     expect(page.locator(".dg-arrow").first).to_be_attached()
-
-
-def test_the_first_gesture_is_taught_once(profile: Callable[..., BrowserContext]):
-    person = profile(viewport=SIZE)
-    page = person.new_page()
-    stage = Stage(page).open(f"/{RUN}")
-    hint = page.locator("#first-hint")
-    expect(hint).to_have_text("Take hold of an arrow: click it.")
-    look = """hint => {
-            const { left, width, bottom } = hint.getBoundingClientRect();
-            const tail = parseFloat(getComputedStyle(hint).getPropertyValue("--tail")) || 0;
-            const under = document.elementsFromPoint(left + width / 2 + tail, bottom + 22);
-            return [under.some(one => one.closest(".dg-label, .dg-arrow")),
-                document.activeElement === document.body];
-        }"""
-    stage.until(lambda: hint.evaluate(look)[0])  # it points at an arrow
-    assert hint.evaluate(look)[1], "it takes no focus"
-    stage.grasp("1~2.Order")
-    expect(hint).to_be_hidden()
-    again = person.new_page()
-    Stage(again).open(f"/{RUN}")
-    again.wait_for_timeout(1_200)
-    expect(again.locator("#first-hint")).to_be_hidden()
 
 
 @pytest.mark.parametrize("motion", ["no-preference", "reduce"])

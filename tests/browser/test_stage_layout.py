@@ -1,0 +1,73 @@
+"""The diagram has most of the window, and nothing that opens moves what is on the screen."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.stage import Stage, choose, unfold
+
+BLOCKED = "/two-phase-commit/"
+CHALLENGE = "/two-generals/?r=3#goal=agreement&with=drop.1"
+FRAME = "#diagram, .dg-node, #undo, #share-open, #transport, #play, #scrubber"
+PLACES = """parts => [...document.querySelectorAll(parts)].map((part) => {
+    const { x, y, width, height } = part.getBoundingClientRect();
+    return [part.id, x, y, width, height];
+})"""
+
+
+def window(person, width, height, link=BLOCKED):
+    page = person(viewport={"width": width, "height": height}, reduced_motion="reduce")
+    return Stage(page).open(link)
+
+
+@pytest.mark.parametrize("link", [BLOCKED, CHALLENGE])
+def test_the_diagram_has_most_of_every_window(person, link):
+    page = window(person, 1366, 768, link).page
+
+    def diagram(width, height):
+        page.set_viewport_size({"width": width, "height": height})
+        for control in ("#play", "#undo", "#scrubber", "[data-menu=more-menu]"):
+            expect(page.locator(control)).to_be_in_viewport(ratio=0.99)
+        return page.locator("#diagram").bounding_box()
+
+    for width, height in ((1366, 768), (1920, 1080), (3840, 2160), (1024, 768), (768, 1024)):
+        box = diagram(width, height)
+        assert box["width"] * box["height"] >= 0.55 * width * height
+    for width, height in ((390, 844), (360, 640)):
+        assert diagram(width, height)["height"] >= 0.6 * height
+    for width, height in ((683, 325), (844, 340), (932, 380)):
+        assert diagram(width, height)["height"] >= 200
+        expect(page.get_by_role("button", name="Full screen")).to_be_in_viewport()
+
+
+@pytest.mark.parametrize("size", [(1366, 768), (390, 844), (683, 325)])
+def test_nothing_moves_when_something_opens(person, size):
+    stage = window(person, *size)
+    page, at = stage.page, stage.at()
+    parts = f"{FRAME}, #narration, .dg-arrow .dg-line"
+    frame, everything = page.evaluate(PLACES, FRAME), page.evaluate(PLACES, parts)
+    buttons = page.locator(":is([data-menu], [data-drawer], [role=tab], #sheet-open):visible")
+    assert buttons.count() >= 4
+    for open_it in (
+        *(button.click for button in buttons.element_handles()),
+        lambda: choose(page, "[data-tab=tab-statistics]"),
+        lambda: choose(page, "#about-open"),
+        lambda: choose(page, "#help-open"),
+        lambda: stage.seize("p1"),
+    ):
+        open_it()
+        assert page.evaluate(PLACES, parts) == everything
+        page.keyboard.press("Escape")
+        assert (page.evaluate(PLACES, parts), stage.at()) == (everything, at)
+
+    stage.after(page.locator("#next-step button").click)
+    expect(page.get_by_role("button", name="Stop comparing")).to_be_visible()
+    assert page.evaluate(PLACES, FRAME) == frame
+
+
+def test_the_rows_at_the_foot_of_the_panel_stay_under_the_pointer(person):
+    page = window(person, 1366, 768).page
+    before = page.evaluate(PLACES, ".foot-fold > summary, .broken-card")
+    for fold in ("#properties-fold", "#changes-fold"):
+        unfold(page, fold)
+        expect(page.locator(".foot-fold[open] > div")).to_be_in_viewport(ratio=1)
+        assert page.evaluate(PLACES, ".foot-fold > summary, .broken-card") == before
