@@ -79,12 +79,15 @@ from collections.abc import Callable
 from typing import ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Preset,
     Protocol,
     Seat,
+    Status,
     Timing,
     View,
     Waits,
@@ -101,6 +104,7 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import paxos_ballots, paxos_log, quorums
+from protocols.services.headlines import all_or_named, listed_or_counted
 from protocols.services.paxos_acceptors import (
     ABANDON,
     CHOSEN,
@@ -133,6 +137,12 @@ LATE = f"{A_FIRST}&do=request:r1:submit:command=b@3&do=drop:r1~r2.Accept&do=drop
 SLOW = (
     f"{A_FIRST}&do=request:r1:submit:command=b@6&do=delay:r1~r2.Accept.2:6"
     "&do=delay:r1~r3.Accept.2:6&do=request:r2:take_over@7&do=request:r2:submit:command=c@10"
+)
+
+# What a preset and its suggested change have in common.
+UNANNOUNCED = (
+    "do=request:r1:submit:command=a@0&do=drop:r1~r3.Commit&do=drop:r1~r2.Commit&do=crash:r1@5"
+    "&do=request:r2:take_over@6&do=request:r2:submit:command=b@9"
 )
 
 
@@ -342,6 +352,21 @@ class Replica(SlotReplica["MultiPaxos"]):
             self._send_accept(silent, slot, why, CHOSEN)
             self._set_retry()
 
+    def shown_as(self) -> Status:
+        """The role with its ballot; a follower with a hole in its log cannot execute."""
+        own = f"ballot {self.ballot}"
+        if self.phase == LEADING:
+            return Status("leader", own, Lasting.HOLDING, f"elected with {own}")
+        if self.phase == ASKING:
+            promises = f"has {len(self.promises)} of {self.protocol.majority} required promises"
+            return Status("candidate", own, Lasting.WAITING, promises)
+        promised = f"ballot {self.promised}" if self.promised else ""
+        if len(self.executed) < len(self.chosen):
+            return Status(
+                "blocked", promised, Lasting.WAITING, f"waits for slot {self.known() + 1}"
+            )
+        return Status("follower", promised)
+
     def waits_for(self) -> Waits | None:
         """A replica waits for promises, for votes, or for the value of a missing slot."""
         needed, have = self.protocol.majority, list(self.promises)
@@ -425,6 +450,12 @@ class Replica(SlotReplica["MultiPaxos"]):
         self.promises, self.asking_for, self.accepts = {}, {}, {}
 
 
+def _newest_leader(replicas: list[Replica]) -> Replica | None:
+    """The leader with the highest ballot; an older one may not know yet that it is replaced."""
+    leading = (one for one in replicas if one.phase == LEADING)
+    return max(leading, key=lambda one: one.ballot, default=None)
+
+
 class MultiPaxos(Protocol):
     """Each replica is proposer, acceptor and learner; a replica sends no messages to itself."""
 
@@ -469,6 +500,17 @@ class MultiPaxos(Protocol):
         free = self.faults - {Fault.CRASH}
         return Budget(quorums.crashes_tolerated(self.n), faults(Fault.CRASH), free)
 
+    def result_of(self, view: View) -> str:
+        """Who leads, and which live replicas have executed the most commands."""
+        up = view.up(Replica)
+        leader = _newest_leader(up)
+        leads = f"{leader.title if leader else 'No live replica'} leads."
+        most = max((one.executed for one in up), key=len, default=[])
+        if not most:
+            return f"{leads} No live replica has executed a command."
+        who = all_or_named([one for one in up if one.executed == most], self.n, "replica")
+        return f"{leads} {who} executed {listed_or_counted(most, 'command')}."
+
     @safety(
         "At most one command is chosen in each slot, and no replica learns another command",
         title="Agreement",
@@ -500,10 +542,9 @@ class MultiPaxos(Protocol):
     @liveness("The leader eventually executes every command that it proposes", title="Termination")
     def done(self, view: View) -> str | None:
         """The other replicas learn about chosen commands from a Commit or the next Accept."""
-        leading = [one for one in view.up(Replica) if one.phase == LEADING]
-        if not leading:
+        leader = _newest_leader(view.up(Replica))
+        if leader is None:
             return "No live replica is the leader."
-        leader = max(leading, key=lambda one: one.ballot)
         missing = [slot for slot in leader.asking_for if slot > len(leader.executed)]
         if not missing:
             return None
@@ -522,6 +563,8 @@ class MultiPaxos(Protocol):
             "Drop the Accept message with command c from R1 to R2 too: slot 2 is then the first "
             "free slot, and R2 uses it for command d.",
             at=14,
+            action=Action("Drop command c too", "&do=drop:r1~r2.Accept.3",
+                ('r2.executed=["a", "d"]',)),
         ),
         Preset(
             "three-commands", "Three commands, one phase 1", "commits=0" + A_FIRST
@@ -530,6 +573,10 @@ class MultiPaxos(Protocol):
             "first command and four for each later command.",
             "Turn on “Commit messages”: each command takes two more messages, and R2 and R3 also "
             "execute command c.",
+            action=Action("Turn on Commit messages",
+                "do=request:r1:submit:command=a@0&do=request:r1:submit:command=b@6"
+                "&do=request:r1:submit:command=c@10",
+                ("sent=22", "r2.executed~c", "r3.executed~c")),
         ),
         Preset(
             "untold", "Chosen, but nobody knows",
@@ -539,6 +586,9 @@ class MultiPaxos(Protocol):
             "the command, so it is chosen, but no replica knows this. R3 takes over and finds "
             "command a at R2.",
             "Crash R1 at tick 2, before R1 proposes command a: R3 then finds no command to finish.",
+            action=Action("Crash R1 earlier",
+                "n=3&do=request:r1:submit:command=a@0&do=crash:r1@2&do=request:r3:take_over@6",
+                ("r3.phase=leading", "r3.executed=[]")),
         ),
         Preset(
             "deposed", "A leader without followers",
@@ -550,6 +600,8 @@ class MultiPaxos(Protocol):
             "partition heals.",
             "Submit command e to R1 at tick 16: R1 still believes that it leads, proposes command"
             " e in vain, and command e is lost.",
+            action=Action("Submit command e to R1", "&do=request:r1:submit:command=e@16",
+                ('r1.asked~"e"', 'r1.executed=["a", "c", "d"]')),
         ),
         Preset(
             "comes-back", "Missed a slot",
@@ -558,6 +610,7 @@ class MultiPaxos(Protocol):
             "R3 is down while command b is chosen in slot 2. After its restart, R3 tells the "
             "leader R1 that slot 2 is missing, and R1 sends command b to R3.",
             "Crash R2 at tick 14: R1 and R3 are still a majority and choose command c.",
+            action=Action("Crash R2", "&do=crash:r2@14", ("r3.executed~c", "r2.executed=[]")),
         ),
         Preset(
             "out-of-order", "Chosen out of order", "n=3" + LATE,
@@ -565,21 +618,27 @@ class MultiPaxos(Protocol):
             "chosen first. Every replica still executes command a before command b.",
             "Crash R1 at tick 6 and let R2 take over: R2 has never received command a, so command"
             " a is lost.",
+            action=Action("Crash R1 and let R2 take over",
+                "&do=crash:r1@6&do=request:r2:take_over@7", ('r2.executed=["no-op", "b"]',)),
         ),
         Preset(
             "ignores-accepted", "A leader that does not listen",
-            "n=3&mutation=ignores-accepted&do=request:r1:submit:command=a@0"
-            "&do=drop:r1~r3.Commit&do=drop:r1~r2.Commit&do=crash:r1@5"
-            "&do=request:r2:take_over@6&do=request:r2:submit:command=b@9",
+            f"n=3&mutation=ignores-accepted&{UNANNOUNCED}",
             "Here, a new leader ignores the commands that other replicas report. Command a is "
             "already chosen in slot 1, but R2 proposes command b in slot 1, and b is chosen too.",
             "Fix the bug: R2 proposes command a again, and command b goes into slot 2.",
+            action=Action("Fix the bug", f"n=3&{UNANNOUNCED}",
+                ("agreement", 'r2.executed=["a", "b"]')),
         ),
         Preset(
             "skips-promise", "A promise that does not bind", "mutation=skips-promise" + SLOW,
             "Here, replicas break their promises. R2 and R3 have promised to ignore ballot 1, but"
             " still accept command b from ballot 1 in slot 2, where command c is already chosen.",
             "Fix the bug: R2 and R3 then keep their promises and refuse command b.",
+            action=Action("Fix the bug",
+                "do=request:r1:submit:command=a@0&do=request:r1:submit:command=b@6"
+                "&do=delay:r1~r2.Accept.2:6&do=delay:r1~r3.Accept.2:6&do=request:r2:take_over@7"
+                "&do=request:r2:submit:command=c@10", ("agreement", 'r3.executed=["a", "c"]')),
         ),
         Preset(
             "forgets-promise", "A forgotten promise",
@@ -587,6 +646,11 @@ class MultiPaxos(Protocol):
             "R3 has promised to ignore ballot 1, but forgets its promise in a crash. R3 then "
             "accepts command b from ballot 1 in slot 2, where command c is already chosen.",
             "Fix the bug: R3 then remembers its promise and refuses command b.",
+            action=Action("Fix the bug",
+                "do=request:r1:submit:command=a@0&do=request:r1:submit:command=b@6"
+                "&do=delay:r1~r2.Accept.2:6&do=delay:r1~r3.Accept.2:6&do=request:r2:take_over@7"
+                "&do=request:r2:submit:command=c@10&do=crash:r3@13&do=recover:r3@13",
+                ("agreement", "r3.promised=2")),
         ),
         Preset(
             "skips-holes", "Executed too early", "n=3&mutation=skips-holes" + LATE
@@ -594,5 +658,7 @@ class MultiPaxos(Protocol):
             "Here, replicas do not wait for earlier slots. R1 and R2 execute command b of slot 2 "
             "before command a of slot 1, but R3 executes command a first.",
             "Fix the bug: R1 and R2 then wait for slot 1 and execute command a first too.",
+            action=Action("Fix the bug", f"n=3{LATE}&do=drop:r1~r3.Commit",
+                ("same_order", 'r1.executed=["a", "b"]')),
         ),
     )  # fmt: skip

@@ -71,12 +71,15 @@ from __future__ import annotations
 from typing import ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Network,
     Node,
     Preset,
     Seat,
+    Status,
     Timing,
     View,
     Violation,
@@ -124,6 +127,29 @@ ADOPT = f"{PAPER}, §2.2, phase 2a: a proposer adopts the value accepted in the 
 FREE = f"{PAPER}, §2.2, phase 2a: a proposer may propose any value if no promise reports one"
 IDLE, ASKING, ASKED, PROPOSING = "idle", "asking", "asked", "proposing"
 REFUSED, DONE = "refused", "done"
+
+# What a preset and its suggested change have in common.
+ACCEPTED_ONCE = (
+    "do=request:p1:propose:value=x@0&do=drop:p1~a2.Accept&do=drop:p1~a3.Accept&do=crash:p1@4"
+    "&do=request:p2:propose:value=y@6"
+)
+TWO_REPORTED_VALUES = (
+    "do=request:p1:propose:value=x@0&do=drop:p1~a2.Accept&do=drop:p1~a3.Accept&do=crash:p1@4"
+    "&do=request:p2:propose:value=y@6&do=drop:p2~a1.Prepare&do=drop:p2~a1.Accept"
+    "&do=request:p3:propose:value=z@14&do=drop:p3~a3.Prepare"
+)
+ACCEPTOR_RESTARTS = (
+    "do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@1&do=drop:p2~a3.Prepare"
+    "&do=crash:a1@3&do=recover:a1@3"
+)
+TWO_HALVES = (
+    "do=cut:p1,a1,a2/p2,a3,a4@0&do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@1"
+)
+PROPOSER_RESTARTS = (
+    "do=request:p1:propose:value=x@0&do=drop:p1~a3.Accept&do=crash:p1@3&do=recover:p1@4"
+    "&do=request:p1:propose:value=y@5&do=copy:a2~p1.Promise:1&do=delay:a2~p1.Promise*2:8"
+    "&do=copy:a3~p1.Promise:1&do=delay:a3~p1.Promise*2:8"
+)
 
 
 class Proposer(Node["Paxos"]):
@@ -235,6 +261,24 @@ class Proposer(Node["Paxos"]):
             self.cancel_timer("think", why=f"{self.title} has given up ballot {self.ballot}")
             why = f"{self.title} waits for a random time before it starts its next ballot"
             self.set_timer("retry", 1, self.protocol.backoff, why)
+
+    def shown_as(self) -> Status:
+        """One bar covers both phases of a ballot."""
+        ballot = f"ballot {self.ballot}"
+        if self.phase == IDLE:
+            return Status("idle")
+        if self.phase == DONE:
+            return Status(f"learned {self.decision}", ballot)
+        if self.phase == REFUSED:
+            return Status("pre-empted", ballot)
+        if self.phase == PROPOSING and self.protocol.learners:
+            return Status(f"proposed {self.value}", ballot)
+        awaited = {
+            ASKING: "promises",
+            ASKED: "its phase 2 timer",
+            PROPOSING: f"votes for {self.value}",
+        }
+        return Status("proposing", ballot, Lasting.WAITING, f"waits for {awaited[self.phase]}")
 
     def waits_for(self) -> Waits | None:
         """A proposer waits for promises in phase 1, and for votes in phase 2."""
@@ -379,6 +423,17 @@ class Paxos(AcceptorProtocol):
         """Two requests and two replies for each acceptor."""
         return None if self.learners else 4 * self.acceptors
 
+    def result_of(self, view: View) -> str:
+        """The first ballot that has chosen a value, and which live nodes know the value."""
+        chosen = self._chosen(view)
+        if not chosen:
+            latest = max(one.ballot for one in view.each(Proposer))
+            return f"No value is chosen up to ballot {latest}." if latest else "No value is chosen."
+        ballot, value = chosen[0]
+        knowing = [one.title for one in (*view.up(Proposer), *view.up(Learner)) if one.decision]
+        who = with_verb(knowing or ["No live node"])
+        return f"Value {value} is chosen in ballot {ballot}. {who} learned it."
+
     def due_within(self) -> int:
         """Random waiting times have ended a duel by then, if they can end it at all."""
         return 10 * (self.wait + self.backoff)
@@ -450,6 +505,9 @@ class Paxos(AcceptorProtocol):
             "Set “Longest wait after a refusal” to 20: P1 then waits long enough for P2 to get "
             "its value y chosen.",
             at=7,
+            action=Action("Wait longer after a refusal",
+                "think=3&backoff=20&until=37&do=request:p1:propose:value=x@0"
+                "&do=request:p2:propose:value=y@4", ("p2.decision=y",)),
         ),
         Preset(
             "one-proposer", "No rival",
@@ -457,6 +515,7 @@ class Paxos(AcceptorProtocol):
             "P1 is the only proposer. Value x is chosen at tick 3, and P1 learns the result at "
             "tick 4, after 12 messages in all.",
             "Crash A3 at tick 0: A1 and A2 are still a majority and choose value x.",
+            action=Action("Crash A3", "&do=crash:a3@0", ("p1.decision=x", "a3.accepted=null")),
         ),
         Preset(
             "late", "Too late for value y",
@@ -465,6 +524,9 @@ class Paxos(AcceptorProtocol):
             "report value x to P2, so P2 has to propose value x.",
             "Let P2 propose value y at tick 1, not at tick 8: the acceptors then ignore ballot 1 "
             "of P1, and y is chosen.",
+            action=Action("Let P2 propose earlier",
+                "do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@1",
+                ("p1.decision=y", "p2.decision=y")),
         ),
         Preset(
             "duel-ends", "Random waits end a duel",
@@ -472,36 +534,40 @@ class Paxos(AcceptorProtocol):
             "P1 and P2 interrupt each other, but each refused proposer waits for a random time. "
             "P2 waits long enough for P1 to get value x chosen in ballot 3.",
             "Set “Seed” to 2: the random waits are different, and P2 gets value y chosen first.",
+            action=Action("Try other random waits",
+                "think=3&seed=2&do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@4",
+                ("p2.decision=y",)),
         ),
         Preset(
             "must-adopt", "Accepted once, and reported",
-            "do=request:p1:propose:value=x@0&do=drop:p1~a2.Accept&do=drop:p1~a3.Accept"
-            "&do=crash:p1@4&do=request:p2:propose:value=y@6&do=drop:p2~a3.Prepare",
+            f"{ACCEPTED_ONCE}&do=drop:p2~a3.Prepare",
             "P1 crashes after only A1 has accepted value x. P2 wants to propose value y, but A1 "
             "reports value x to P2, so P2 has to propose value x.",
-            "Open the scenario “Accepted once, and not reported”: there, A1 does not answer P2, "
-            "and P2 may propose value y.",
+            "Drop the Prepare from P2 to A1 instead of the one to A3: no promise then reports "
+            "value x, and value y is chosen.",
+            action=Action("Drop the Prepare to A1 instead",
+                f"{ACCEPTED_ONCE}&do=drop:p2~a1.Prepare", ("p2.decision=y",)),
         ),
         Preset(
             "may-choose", "Accepted once, and not reported",
-            "do=request:p1:propose:value=x@0&do=drop:p1~a2.Accept&do=drop:p1~a3.Accept"
-            "&do=crash:p1@4&do=request:p2:propose:value=y@6&do=drop:p2~a1.Prepare"
-            "&do=drop:p2~a1.Accept",
+            f"{ACCEPTED_ONCE}&do=drop:p2~a1.Prepare&do=drop:p2~a1.Accept",
             "Only A1 has accepted value x, but P2 gets its promises from A2 and A3. Both report "
             "no accepted value, so P2 may propose value y, and y is chosen.",
             "Restart P1 and let P1 propose value z: the acceptors report value y to P1, so P1 has"
             " to propose y.",
             beside="must-adopt",
+            action=Action("Restart P1 and let it propose z",
+                "&do=recover:p1@12&do=request:p1:propose:value=z@13",
+                ("p1.wish=z", "p1.decision=y")),
         ),
         Preset(
             "three-ballots", "The highest ballot counts",
-            "proposers=3&do=request:p1:propose:value=x@0&do=drop:p1~a2.Accept"
-            "&do=drop:p1~a3.Accept&do=crash:p1@4&do=request:p2:propose:value=y@6"
-            "&do=drop:p2~a1.Prepare&do=drop:p2~a1.Accept&do=drop:p2~a3.Accept"
-            "&do=request:p3:propose:value=z@12&do=drop:p3~a3.Prepare",
+            f"proposers=3&{ACCEPTED_ONCE}&do=drop:p2~a1.Prepare&do=drop:p2~a1.Accept"
+            "&do=drop:p2~a3.Accept&do=request:p3:propose:value=z@12&do=drop:p3~a3.Prepare",
             "A1 has accepted value x in ballot 1, and A2 has accepted value y in ballot 2. P3 "
             "wants to propose value z, but has to propose y, because ballot 2 is higher.",
             "Crash A2 at tick 13: no live acceptor has accepted value y, and value x is chosen.",
+            action=Action("Crash A2", "&do=crash:a2@13", ("p3.decision=x",)),
         ),
         Preset(
             "not-chosen", "A majority stores x, and y is chosen",
@@ -514,6 +580,7 @@ class Paxos(AcceptorProtocol):
             "ballot 3. Value x is not chosen, because no majority accepted x in the same ballot.",
             "Crash A3 at tick 15: only A1 and A2 then answer, both report value x, and x is "
             "chosen.",
+            action=Action("Crash A3", "&do=crash:a3@15", ("p1.decision=x",)),
         ),
         Preset(
             "ignores-accepted", "Its own value at any price",
@@ -523,16 +590,18 @@ class Paxos(AcceptorProtocol):
             "but P2 proposes value y, so a second value is chosen.",
             "Fix the bug: P2 then proposes the reported value x, and x stays the only chosen "
             "value.",
+            action=Action("Fix the bug",
+                "do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@8",
+                ("agreement", "p2.decision=x")),
         ),
         Preset(
             "adopts-lowest", "The lowest instead of the highest",
-            "proposers=3&mutation=adopts-lowest&do=request:p1:propose:value=x@0"
-            "&do=drop:p1~a2.Accept&do=drop:p1~a3.Accept&do=crash:p1@4"
-            "&do=request:p2:propose:value=y@6&do=drop:p2~a1.Prepare&do=drop:p2~a1.Accept"
-            "&do=request:p3:propose:value=z@14&do=drop:p3~a3.Prepare",
+            f"proposers=3&mutation=adopts-lowest&{TWO_REPORTED_VALUES}",
             "Here, proposers adopt the reported value of the lowest ballot. Value y is chosen in "
             "ballot 2, but P3 adopts value x from ballot 1, so a second value is chosen.",
             "Fix the bug: P3 then adopts value y, because ballot 2 is higher than ballot 1.",
+            action=Action("Fix the bug", f"proposers=3&{TWO_REPORTED_VALUES}",
+                ("agreement", "p3.decision=y")),
         ),
         Preset(
             "skips-promise", "A promise that does not bind",
@@ -541,34 +610,36 @@ class Paxos(AcceptorProtocol):
             "Here, acceptors break their promises. All acceptors have promised to ignore ballot "
             "1, but still accept value x in ballot 1. P2 then gets value y chosen too.",
             "Fix the bug: the acceptors refuse ballot 1, and only value y is chosen.",
+            action=Action("Fix the bug",
+                "do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@1",
+                ("agreement", "p1.decision=y")),
         ),
         Preset(
             "forgets-promise", "A forgotten promise",
-            "mutation=forgets-promise&do=request:p1:propose:value=x@0"
-            "&do=request:p2:propose:value=y@1&do=drop:p2~a3.Prepare&do=crash:a1@3"
-            "&do=recover:a1@3",
+            f"mutation=forgets-promise&{ACCEPTOR_RESTARTS}",
             "A1 promises to ignore ballot 1, but does not save its promise to disk and crashes. "
             "A1 then accepts value x in ballot 1, so both x and y are chosen.",
             "Fix the bug: A1 remembers its promise and refuses ballot 1, so only value y is "
             "chosen.",
+            action=Action("Fix the bug", ACCEPTOR_RESTARTS, ("agreement", "p1.decision=y")),
         ),
         Preset(
             "half-is-enough", "Two halves, two values",
-            "acceptors=4&mutation=half-is-enough&do=cut:p1,a1,a2/p2,a3,a4@0"
-            "&do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@1",
+            f"acceptors=4&mutation=half-is-enough&{TWO_HALVES}",
             "A network partition leaves two acceptors on each side. Here, two of four acceptors "
             "count as a majority, so value x is chosen on one side and value y on the other.",
             "Fix the bug: two of four acceptors are not a majority, so no value is chosen.",
+            action=Action("Fix the bug", f"acceptors=4&{TWO_HALVES}",
+                ("agreement", "p1.decision=null", "p2.decision=null")),
         ),
         Preset(
             "reuses-ballots", "One ballot, two values",
-            "proposers=1&mutation=reuses-ballots&do=request:p1:propose:value=x@0"
-            "&do=drop:p1~a3.Accept&do=crash:p1@3&do=recover:p1@4"
-            "&do=request:p1:propose:value=y@5&do=copy:a2~p1.Promise:1"
-            "&do=delay:a2~p1.Promise*2:8&do=copy:a3~p1.Promise:1&do=delay:a3~p1.Promise*2:8",
+            f"proposers=1&mutation=reuses-ballots&{PROPOSER_RESTARTS}",
             "P1 proposes value x in ballot 1, crashes and forgets its ballot number. After its "
             "restart, P1 uses ballot 1 again and proposes value y.",
             "Fix the bug: P1 starts ballot 2 after its restart, learns of value x and has to "
             "propose x.",
+            action=Action("Fix the bug", f"proposers=1&{PROPOSER_RESTARTS}",
+                ("one_value_a_ballot", "p1.ballot=2", "p1.decision=x")),
         ),
     )  # fmt: skip

@@ -96,6 +96,7 @@ from collections.abc import Callable, Sequence
 from typing import ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
     Message,
@@ -119,6 +120,7 @@ from protocols.kernel import (
 )
 from protocols.services import quorums, raft_election, raft_replica
 from protocols.services.accidents import accidents_of
+from protocols.services.headlines import all_or_named, listed_or_counted
 from protocols.services.raft_election import (
     CANDIDATE,
     LEADER,
@@ -160,6 +162,28 @@ FIGURE_8 = (
     "&do=drop:s1~s4.AppendEntries.3"
 )
 LOST = "&do=crash:s1@46&do=recover:s5@48&do=fire:s5.election.8@51&do=fire:s5.election.9@55"  # (d)
+
+# What a preset and its suggested change have in common.
+ONE_COPY = (
+    "do=fire:s1.election@2&do=request:s1:submit:command=a@6&do=crash:s1@s1~s2.AppendEntries.2"
+)
+REPLACED_LEADER = (
+    "do=fire:s1.election@2&do=request:s1:submit:command=a@6&do=crash:s1@10"
+    "&do=request:s3:submit:command=b@26"
+)
+FIGURE_8_KEPT = (
+    f"{FIGURE_8}&do=request:s1:submit:command=d@45&do=drop:s1~s4.AppendEntries.4&do=crash:s1@49"
+    "&do=recover:s5@50&do=fire:s5.election.8@53&do=fire:s5.election.9@57"
+)
+LATE_COPY = (
+    "do=fire:s1.election@2&do=request:s1:submit:command=a@6&do=copy:s1~s2.AppendEntries.2:1"
+    "&do=delay:s1~s2.AppendEntries.2*2:6&do=cut:s1/s3@8&do=request:s1:submit:command=b@9"
+    "&do=crash:s1@13&do=fire:s2.election.6@18&do=request:s2:submit:command=c@22"
+)
+LEFT_OVER_ENTRY = (
+    "do=fire:s3.election@2&do=cut:s2,s3/s1,s4,s5@7&do=request:s3:submit:command=b@8"
+    "&do=fire:s1.election.2@11&do=request:s1:submit:command=c@14&do=heal@18"
+)
 
 
 class AppendEntries(Message, label="AppendEntries {entries}", tint="term"):
@@ -400,6 +424,16 @@ def _entries(entries: Sequence[str]) -> str:
     return f"{noun} {', '.join(entries)}" if entries else ""
 
 
+def _commands(entries: Sequence[str]) -> str:
+    """The commands of log entries, without their terms."""
+    return listed_or_counted([entry[-1] for entry in entries], "command")
+
+
+def _newest_leader(servers: Sequence[Server]) -> Server | None:
+    """The leader with the highest term; an older one may not know yet that it is replaced."""
+    return max((s for s in servers if s.role == LEADER), key=lambda s: s.term, default=None)
+
+
 class Raft(raft_election.ElectionProtocol):
     """Leader election and log replication, without membership changes and without snapshots."""
 
@@ -470,6 +504,36 @@ class Raft(raft_election.ElectionProtocol):
             return None
         return f"Heartbeat interval h={self.h} must be less than election timeout t={self.t}."
 
+    def result_of(self, view: View) -> str:
+        """Who leads, and what is applied; with an empty log, which elections have failed."""
+        up = view.up(Server)
+        leader = _newest_leader(up)
+        if leader is None:
+            return f"No live server is the leader. {self._applied_in_words(up)}"
+        leads = f"{leader.title} leads term {leader.term}"
+        if not leader.log:
+            return f"{self._failed_terms(view, leader.term)} {leads}.".lstrip()
+        if leader.commit < len(leader.log):
+            return f"{leads}, with {_commands(leader.log)} in its log."
+        return f"{leads}. {self._applied_in_words(up)}"
+
+    def _applied_in_words(self, up: list[Server]) -> str:
+        """Which live servers have applied the most commands."""
+        most = max((s.ever_applied() for s in up), key=len, default=[])
+        if not most:
+            return "No live server has applied a command."
+        servers = [s for s in up if s.ever_applied() == most]
+        return f"{all_or_named(servers, self.n, 'server')} applied {_commands(most)}."
+
+    def _failed_terms(self, view: View, term: int) -> str:
+        """The terms without a leader directly before `term`; empty if there is none."""
+        earlier = (led for s in view.each(Server) for led in s.led if led < term)
+        first = max(earlier, default=LOGS[self.logs][0]) + 1
+        if first == term:
+            return ""
+        terms = listed_or_counted([str(one) for one in range(first, term)], "term")
+        return f"{terms.capitalize()} had no leader."
+
     @formula(
         "messages sent", "8(n−1)", source=PAPER,
         about="S1 wins an election and commits one command",
@@ -524,7 +588,7 @@ class Raft(raft_election.ElectionProtocol):
         A follower may store more entries, from an earlier leader.
         """
         up = view.up(Server)
-        leader = max((s for s in up if s.role == LEADER), key=lambda s: s.term, default=None)
+        leader = _newest_leader(up)
         if leader is None:
             if len(up) >= self.majority:
                 return "No live server is the leader."
@@ -567,14 +631,15 @@ class Raft(raft_election.ElectionProtocol):
     presets = (
         Preset(
             "only-copy", "One copy outlives its leader",
-            "n=3&do=fire:s1.election@2&do=request:s1:submit:command=a@6"
-            "&do=crash:s1@s1~s2.AppendEntries.2&do=fire:s3.election.3@20"
-            "&do=request:s2:submit:command=b@34",
+            f"n=3&{ONE_COPY}&do=fire:s3.election.3@20&do=request:s2:submit:command=b@34",
             "S1 appends command a and crashes; only S2 has received a copy. S3, whose log is "
             "empty, now asks S2 for its vote. Will command a survive?",
             "Drop the last AppendEntries message from S1 to S2: S2 then leads term 2 without "
             "command a.",
             at=21,
+            action=Action("Drop the only copy",
+                f"n=3&{ONE_COPY}&do=request:s2:submit:command=b@34&do=drop:s1~s2.AppendEntries.2",
+                ("s2.led=[2]", 's2.log=["2b"]')),
         ),
         Preset(
             "elected", "An election and a command",
@@ -583,6 +648,8 @@ class Raft(raft_election.ElectionProtocol):
             "8; S2 and S3 learn of the commit at tick 12.",
             "Crash S1 at tick 7: S3 becomes the leader of term 2 and still has command a in its "
             "log.",
+            action=Action("Crash the leader S1", "&do=crash:s1@7",
+                ("s3.role=leader", "s3.term=2", "s3.log~1a")),
         ),
         Preset(
             "two-leaders", "Two leaders at once",
@@ -592,6 +659,7 @@ class Raft(raft_election.ElectionProtocol):
             "cannot commit command a. S3 is elected leader of term 2 and commits command b.",
             "Crash S4 at tick 12: S3 and S5 are then only two of five servers and cannot elect a "
             "leader before the partition heals.",
+            action=Action("Crash S4", "&do=crash:s4@12", ("s3.led=[]", "s5.led=[]")),
         ),
         Preset(
             "split-vote", "A split vote",
@@ -600,22 +668,28 @@ class Raft(raft_election.ElectionProtocol):
             "itself. Neither has 2 of 3 votes, so term 1 has no leader.",
             "Trigger the next election timeouts of S2 and S3 in the same tick again: term 2 then "
             "has no leader either.",
+            action=Action("Split the votes again",
+                "&do=fire:s2.election.2@26&do=fire:s3.election.2@26", ("settled", "s2.term=3")),
         ),
         Preset(
             "leader-returns", "The old leader returns",
-            "n=3&do=fire:s1.election@2&do=request:s1:submit:command=a@6&do=crash:s1@10"
-            "&do=request:s3:submit:command=b@26&do=recover:s1@34",
+            f"n=3&{REPLACED_LEADER}&do=recover:s1@34",
             "S1 commits command a and crashes. S3 wins term 2 and appends command b. S1 restarts "
             "as a follower and receives command b from S3.",
             "Restart S1 at tick 22: S1 then votes for S3 in term 2.",
+            action=Action("Restart S1 earlier", f"n=3&{REPLACED_LEADER}&do=recover:s1@22",
+                ("s1.voted_for=s3", "s1.term=2")),
         ),
         Preset(
             "figure-7", "Seven different logs",
             "n=7&t=60&h=20&logs=figure-7&do=fire:s1.election@2&do=request:s1:submit:command=a@22",
             "S1 becomes the leader, but all seven servers have different logs. When a follower "
             "rejects the entries of S1, S1 sends one earlier entry too, until the logs agree.",
-            "Watch S7: only the first three entries of S7 agree with the log of S1, so S7 rejects"
-            " the most messages.",
+            "Trigger the election timeout of S7 instead of S1: the last entry of S7 has the "
+            "lowest term, so no server votes for S7, and S4 wins a later term.",
+            action=Action("Let S7 time out first",
+                "n=7&t=60&h=20&logs=figure-7&do=fire:s7.election@2"
+                "&do=request:s1:submit:command=a@22", ("s7.led=[]", "s4.role=leader")),
         ),
         Preset(
             "figure-8", "Stored on a majority, and still lost", FIGURE_8 + LOST,
@@ -623,6 +697,8 @@ class Raft(raft_election.ElectionProtocol):
             " yet commit a command from an earlier term, and S5 later overwrites command b.",
             "Set “Deliberate bug” to “A leader counts copies of entries from earlier terms”: S1 "
             "then commits command b, and S5 still overwrites it.",
+            action=Action("Turn on the bug", "&mutation=commits-old-terms",
+                ("not leader_completeness", "s1.applied~2b")),
         ),
         Preset(
             "figure-8-broken", "Committed, and still lost",
@@ -630,39 +706,39 @@ class Raft(raft_election.ElectionProtocol):
             "Here, leaders also commit entries from earlier terms. S1, the leader of term 4, "
             "commits command b from term 2. S5 then wins term 5 and overwrites command b.",
             "Fix the bug: S5 still overwrites command b, but S1 has never committed command b.",
+            action=Action("Fix the bug", f"{FIGURE_8}{LOST}&do=request:s5:submit:command=d@62",
+                ("leader_completeness", "state_machine_safety", "s2.log~3c")),
         ),
         Preset(
             "figure-8-kept", "Saved by a newer entry",
-            FIGURE_8 + "&do=request:s1:submit:command=d@45&do=drop:s1~s4.AppendEntries.4"
-            "&do=crash:s1@49&do=recover:s5@50&do=fire:s5.election.8@53&do=fire:s5.election.9@57"
-            "&do=fire:s2.election.12@62",
+            f"{FIGURE_8_KEPT}&do=fire:s2.election.12@62",
             "S1, the leader of term 4, copies the old command b and the new command d to S2 and "
             "S3, and commits both. S2 and S3 then refuse to vote for S5, whose log is older.",
             "Drop the last AppendEntries message from S1 to S3: S3 then votes for S5, and S5 "
             "overwrites command b.",
+            action=Action("Drop the last AppendEntries to S3",
+                f"{FIGURE_8_KEPT}&do=drop:s1~s3.AppendEntries.4", ("s5.led~5", "s3.log~3c")),
         ),
         Preset(
             "cut-log", "A late message shortens the log",
-            "n=3&mutation=truncates-always&do=fire:s1.election@2"
-            "&do=request:s1:submit:command=a@6&do=copy:s1~s2.AppendEntries.2:1"
-            "&do=delay:s1~s2.AppendEntries.2*2:6&do=cut:s1/s3@8&do=request:s1:submit:command=b@9"
-            "&do=crash:s1@13&do=fire:s2.election.6@18&do=request:s2:submit:command=c@22",
+            f"n=3&mutation=truncates-always&{LATE_COPY}",
             "Here, a follower deletes all entries that an AppendEntries message does not contain."
             " A late copy of an old message makes S2 delete command b, which S1 has already "
             "committed.",
             "Fix the bug: S2 deletes only entries that conflict with the leader's log, and keeps "
             "command b.",
+            action=Action("Fix the bug", f"n=3&{LATE_COPY}", ("leader_completeness", "s2.log~1b")),
         ),
         Preset(
             "own-length", "Confirmed by mistake",
-            "n=5&logs=left-over&mutation=answers-its-length&do=fire:s3.election@2"
-            "&do=cut:s2,s3/s1,s4,s5@7&do=request:s3:submit:command=b@8&do=fire:s1.election.2@11"
-            "&do=request:s1:submit:command=c@14&do=heal@18",
+            f"n=5&logs=left-over&mutation=answers-its-length&{LEFT_OVER_ENTRY}",
             "Here, a follower confirms even entries that differ from the leader's log. Follower S1 "
             "stores command x instead of command b, but the leader S3 believes that S1 stores b, "
             "and commits b.",
             "Fix the bug: S3 then counts only two copies of command b among five servers and does"
             " not commit command b.",
+            action=Action("Fix the bug", f"n=5&logs=left-over&{LEFT_OVER_ENTRY}",
+                ("leader_completeness", "state_machine_safety")),
         ),
         *raft_election.PRESETS,
     )  # fmt: skip

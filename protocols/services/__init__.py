@@ -33,6 +33,7 @@ Services:
 Texts:
 
 - `accidents`: one accident for several protocols, to compare them.
+- `headlines`: short forms of long lists, for the result of a run.
 - `wording`: names and numbers with their verbs.
 
 These modules import the kernel, and the kernel imports none of them.

@@ -9,7 +9,17 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import ClassVar, Final, TypeVar
 
-from protocols.kernel import Message, Node, Protocol, durable, ghost, quantity, recovered, upon
+from protocols.kernel import (
+    Message,
+    Node,
+    Protocol,
+    Status,
+    durable,
+    ghost,
+    quantity,
+    recovered,
+    upon,
+)
 from protocols.services.paxos_ballots import Vote
 from protocols.services.wording import with_verb
 
@@ -146,6 +156,16 @@ class Acceptor(Node[S]):
         told = self.protocol.learner_ids or (sender,)
         self.send(told, Accepted(accept.ballot, accept.value), why, rule)
 
+    def shown_as(self) -> Status:
+        """The accepted value with its ballot, or with a promise that is newer."""
+        if self.accepted is None:
+            return (
+                Status("promised", f"ballot {self.promised}") if self.promised else Status("idle")
+            )
+        ballot, value = self.accepted
+        detail = f"promised {self.promised}" if self.promised > ballot else f"ballot {ballot}"
+        return Status(f"accepted {value}", detail)
+
     def _refuse(self, sender: str, ballot: int, rule: str) -> None:
         why = why_refuse(self.title, self.promised, ballot)
         self.because(why, rule)
@@ -173,6 +193,10 @@ class Learner(Node[S]):
             self.decision = accepted.value
             self.learnt.append(accepted.value)
             self.narrate(f"{self.title} learns that {value} is chosen in ballot {accepted.ballot}.")
+
+    def shown_as(self) -> Status:
+        """The chosen value, once this learner knows it."""
+        return Status(f"learned {self.decision}" if self.decision else "undecided")
 
 
 def vote_in_words(vote: Vote | None) -> str:

@@ -12,10 +12,13 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any, ClassVar, Final, TypeVar
 
 from protocols.kernel import (
+    Action,
+    Lasting,
     Message,
     Mutation,
     Preset,
     Protocol,
+    Status,
     durable,
     listed,
     recovered,
@@ -74,53 +77,73 @@ MISTAKES: Final[Mapping[str, Mutation]] = {
     ),
 }
 
+# What a preset and its suggested change have in common.
+VOTER_RESTARTS: Final = (
+    "do=fire:s1.election@2&do=drop:s1~s3.RequestVote&do=drop:s1~s3.AppendEntries&do=crash:s2@5"
+    "&do=recover:s2@6&do=fire:s3.election@7"
+)
+COPIED_VOTE: Final = (
+    "do=fire:s1.election@2&do=fire:s3.election@2&do=drop:s1~s4.RequestVote"
+    "&do=drop:s1~s5.RequestVote&do=drop:s3~s2.RequestVote&do=copy:s2~s1.VoteReply:1"
+)
+LATE_VOTE: Final = (
+    "do=cut:s1/s3@0&do=fire:s1.election@2&do=fire:s1.election.2@3&do=drop:s1~s2.RequestVote.2"
+    "&do=fire:s3.election@3&do=fire:s3.election.2@4&do=heal@8"
+)
+TWO_HALVES: Final = "do=cut:s1,s2/s3,s4@0&do=fire:s1.election@2&do=fire:s3.election@2&do=heal@8"
+LONG_OLD_LOG: Final = (
+    "do=fire:s1.election@2&do=cut:s1/s2,s3@6&do=request:s1:submit:command=a@7"
+    "&do=request:s1:submit:command=b@8&do=request:s1:submit:command=c@9&do=fire:s2.election.3@8"
+    "&do=request:s2:submit:command=d@12&do=crash:s2@16&do=heal@17&do=fire:s1.election.3@25"
+    "&do=request:s1:submit:command=e@29"
+)
+
 # The presets that show these mistakes; the servers are s1, s2 and so on.
 PRESETS: Final = (
     Preset(
         "forgotten-vote", "A forgotten vote",
-        "n=3&mutation=forgets-vote&do=fire:s1.election@2&do=drop:s1~s3.RequestVote"
-        "&do=drop:s1~s3.AppendEntries&do=crash:s2@5&do=recover:s2@6&do=fire:s3.election@7",
+        f"n=3&mutation=forgets-vote&{VOTER_RESTARTS}",
         "S2 votes for S1, crashes and forgets its vote. After its restart, S2 also votes for S3, "
         "and term 1 has two leaders.",
         "Fix the bug: S2 remembers its vote for S1 and refuses to vote for S3 in term 1.",
+        action=Action("Fix the bug", f"n=3&{VOTER_RESTARTS}",
+            ("election_safety", "s2.voted_for=s1")),
     ),
     Preset(
         "copied-vote", "One voter, two votes",
-        "n=5&mutation=counts-copies&do=fire:s1.election@2&do=fire:s3.election@2"
-        "&do=drop:s1~s4.RequestVote&do=drop:s1~s5.RequestVote&do=drop:s3~s2.RequestVote"
-        "&do=copy:s2~s1.VoteReply:1",
+        f"n=5&mutation=counts-copies&{COPIED_VOTE}",
         "The network delivers the vote of S2 to S1 twice, and S1 counts the vote twice. S1 "
         "therefore becomes a leader of term 1, although S3 wins the same term.",
         "Fix the bug: S1 counts the vote of S2 once, and S3 is the only leader of term 1.",
+        action=Action("Fix the bug", f"n=5&{COPIED_VOTE}",
+            ("election_safety", "s1.led=[]", "s3.led=[1]")),
     ),
     Preset(
         "old-vote", "A vote from the previous term",
-        "n=3&mutation=counts-old-votes&do=cut:s1/s3@0&do=fire:s1.election@2"
-        "&do=fire:s1.election.2@3&do=drop:s1~s2.RequestVote.2&do=fire:s3.election@3"
-        "&do=fire:s3.election.2@4&do=heal@8",
+        f"n=3&mutation=counts-old-votes&{LATE_VOTE}",
         "S2 votes for S1 in term 1, but S1 is already a candidate in term 2 and counts the late "
         "vote there. S2 also votes for S3 in term 2, so term 2 has two leaders.",
         "Fix the bug: S1 ignores the vote from term 1, and S3 is the only leader of term 2.",
+        action=Action("Fix the bug", f"n=3&{LATE_VOTE}",
+            ("election_safety", "s1.led=[]", "s3.led=[2]")),
     ),
     Preset(
         "two-halves", "Two halves, two leaders",
-        "n=4&mutation=half-is-enough&do=cut:s1,s2/s3,s4@0&do=fire:s1.election@2"
-        "&do=fire:s3.election@2&do=heal@8",
+        f"n=4&mutation=half-is-enough&{TWO_HALVES}",
         "A network partition leaves two of four servers on each side. Here, half of the servers "
         "count as a majority, so each side elects a leader for term 1.",
         "Fix the bug: a leader then needs three votes, so no leader is elected until the "
         "partition heals.",
+        action=Action("Fix the bug", f"n=4&{TWO_HALVES}", ("election_safety", "split_vote")),
     ),
     Preset(
         "longest-log", "The longest log wins",
-        "n=3&t=40&h=10&mutation=longest-log&do=fire:s1.election@2&do=cut:s1/s2,s3@6"
-        "&do=request:s1:submit:command=a@7&do=request:s1:submit:command=b@8"
-        "&do=request:s1:submit:command=c@9&do=fire:s2.election.3@8"
-        "&do=request:s2:submit:command=d@12&do=crash:s2@16&do=heal@17"
-        "&do=fire:s1.election.3@25&do=request:s1:submit:command=e@29",
+        f"n=3&t=40&h=10&mutation=longest-log&{LONG_OLD_LOG}",
         "Here, servers vote for the longest log. S2 and S3 have committed one entry. S1 has three"
         " uncommitted entries, but wins the vote of S3 and overwrites the committed entry.",
         "Fix the bug: S3 refuses to vote for S1, because the last entry of S3 has a higher term.",
+        action=Action("Fix the bug", f"n=3&t=40&h=10&{LONG_OLD_LOG}",
+            ("leader_completeness", "s1.led=[1]", "s3.log~2d")),
     ),
 )  # fmt: skip
 
@@ -266,6 +289,16 @@ class Voter(Replica[E]):
                 "election", why=f"{self.title} is now the leader and needs no election timeout"
             )
             self.lead()
+
+    def shown_as(self) -> Status:
+        """The role and the term; the bar of a candidate counts its votes."""
+        term = f"term {self.term}"
+        if self.role == CANDIDATE:
+            votes = f"has {len(self.votes)} of {self.protocol.majority} required votes"
+            return Status(CANDIDATE, term, Lasting.WAITING, votes)
+        if self.role == LEADER:
+            return Status(LEADER, term, Lasting.HOLDING, f"elected for {term}")
+        return Status(FOLLOWER, term)
 
     def lead(self) -> None:
         """What a new leader does first."""

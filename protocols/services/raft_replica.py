@@ -41,6 +41,10 @@ class Replica(Node[P]):
             self.applied.setdefault(at, f"{self.log[at - 1]}@{term}")
         self.commit = max(self.commit, index)
 
+    def ever_applied(self) -> list[str]:
+        """The entries that this replica has applied, also before a crash, in order."""
+        return [entry for _, _, entry, _ in sorted(_applied([self]))]
+
 
 Replicas = Iterable[Replica[Any]]
 Applied = tuple[str, int, str, int]

@@ -6,6 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.opening import opened, ran, red
+from tests.protocols.shown import headline, statuses
 
 SLUG = "multi-paxos"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -181,3 +182,9 @@ def test_copies_losses_and_late_messages_are_inside_the_budget():
 def test_refused_parameters(query):
     with pytest.raises(protocols.Refused):
         protocols.parse(f"{SLUG}/?{query}")
+
+
+def test_statuses_and_headline_show_the_wait_for_a_missing_slot():
+    one = opened(SLUG, "out-of-order")
+    assert statuses(one, "r2") == ["follower", "blocked", "follower"]
+    assert headline(one) == "R1 leads. All 3 replicas have executed commands a and b."

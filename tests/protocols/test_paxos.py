@@ -6,6 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.opening import opened, ran, red
+from tests.protocols.shown import headline, statuses
 
 SLUG = "paxos"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -247,3 +248,9 @@ def test_copies_losses_and_late_messages_are_inside_the_budget():
 def test_refused_parameters(query):
     with pytest.raises(protocols.Refused):
         protocols.parse(f"{SLUG}/?{query}")
+
+
+def test_statuses_and_headline_show_the_chosen_value():
+    one = opened(SLUG, "late")
+    assert statuses(one, "p2") == ["idle", "proposing", "learned x"]
+    assert headline(one) == "Value x is chosen in ballot 1. P1 and P2 have learned it."

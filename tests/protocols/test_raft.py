@@ -7,6 +7,8 @@ import pytest
 import protocols
 from tests.kernel.campaign import scenarios
 from tests.protocols.opening import opened, ran, red
+from tests.protocols.reading import sends
+from tests.protocols.shown import headline, statuses
 
 SLUG = "raft"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -322,3 +324,17 @@ def test_lossy_reordering_and_copying_networks_are_inside_the_budget():
 def test_refused_parameters(query):
     with pytest.raises(protocols.Refused):
         protocols.parse(f"{SLUG}/?{query}")
+
+
+def test_statuses_and_headline_show_who_wins_after_a_split_vote():
+    one = opened(SLUG, "split-vote")
+    assert statuses(one, "s3") == ["follower", "candidate", "leader"]
+    assert headline(one) == "Term 1 had no leader. S3 leads term 2."
+    assert "has 1 of 2 required votes" in statuses(one, "s2", "reason")
+
+
+def test_the_refusal_of_a_second_vote_in_a_term_cites_section_5_2():
+    replies = sends(opened(SLUG, "split-vote"), "VoteReply")
+    assert {e.rule for e in replies if not e.body.granted} == {
+        "Ongaro & Ousterhout 2014, §5.2: a server votes for at most one candidate in a term"
+    }
