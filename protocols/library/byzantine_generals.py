@@ -93,6 +93,7 @@ from math import perm
 from typing import ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
     Lie,
@@ -100,6 +101,7 @@ from protocols.kernel import (
     Network,
     Node,
     Preset,
+    Status,
     Timing,
     Waits,
     among,
@@ -123,6 +125,13 @@ DECIDE = f"{PAPER}, step 3: each lieutenant uses the majority value, or retreat 
 
 Path = tuple[str, ...]
 """The generals who passed a value on, the commander first: ("0", "2") is what 2 says 0 ordered."""
+
+# What a preset and its suggested change have in common.
+CHOSEN_LIES = (
+    "do=traitor:0:person&do=traitor:6:person&do=say:0~4.Order:value=retreat"
+    "&do=say:0~5.Order:value=retreat&do=say:6~3.Order:value=retreat&do=say:6~4.Order:value=retreat"
+    "&do=say:6~5.Order:value=retreat"
+)
 
 
 class Order(Message, label="{path}: {value}", tint="value"):
@@ -171,6 +180,10 @@ class Commander(Node["ByzantineGenerals"]):
             self.decision = self.order
             self.because(f"a loyal commander obeys his own order, which is {self.order}")
             self.narrate(f"{self.title} decides to {self.order}.")
+
+    def shown_as(self) -> Status:
+        """The order, then the decision."""
+        return generals.status_of(self.decision, f"orders {self.order}")
 
     def waits_for(self) -> Waits | None:
         """The commander needs no message, and decides when the last round is over."""
@@ -251,6 +264,10 @@ class Lieutenant(Node["ByzantineGenerals"]):
             why += ", which is no majority"
         self.because("; ".join(filter(None, (why, self._about_missing(missing)))), DECIDE)
         self.narrate(f"{self.title} decides to {self.decision}, because {why}.")
+
+    def shown_as(self) -> Status:
+        """The decision, once the last round is over."""
+        return generals.status_of(self.decision, "undecided")
 
     def waits_for(self) -> Waits | None:
         """The commander's order, then the reports of each round, then the end of the last round."""
@@ -367,6 +384,8 @@ class ByzantineGenerals(GeneralsProtocol):
             "2 outvote the lie, 2 votes to 1, and attack.",
             "Drop the report from Lieutenant 2 to Lieutenant 1: a missing report counts as "
             "“retreat”, so Lieutenant 1 retreats.",
+            action=Action("Drop the report to Lieutenant 1", "&do=drop:2~1.Order",
+                ("1.decision=retreat",)),
         ),
         Preset(
             "three-generals", "Three are too few", "n=3&m=1&do=traitor:2:always_retreat",
@@ -374,6 +393,8 @@ class ByzantineGenerals(GeneralsProtocol):
             "votes are tied, so Lieutenant 1 retreats and disobeys a loyal commander.",
             "Set “Generals” to 4: a second loyal lieutenant then also reports “attack”, and "
             "Lieutenant 1 attacks.",
+            action=Action("Add a fourth general", "n=4&m=1&do=traitor:2:always_retreat",
+                ("ic2", "1.decision=attack")),
         ),
         Preset(
             "three-traitor-commander", "Who is the traitor?",
@@ -382,6 +403,9 @@ class ByzantineGenerals(GeneralsProtocol):
             "hears both orders, and cannot find out whether the commander or Lieutenant 2 lies.",
             "Set “Generals” to 4: the three lieutenants then outvote the lie and attack.",
             beside="three-generals",
+            action=Action("Add a fourth general",
+                "n=4&m=1&do=traitor:0:person&do=say:0~2.Order:value=retreat",
+                ("ic1", "1.decision=attack")),
         ),
         Preset(
             "all-loyal", "Everybody is loyal", "n=4&m=1",
@@ -389,6 +413,8 @@ class ByzantineGenerals(GeneralsProtocol):
             "all generals attack after 9 messages.",
             "Make Lieutenant 2 lie with the strategy “always retreat”: Lieutenants 1 and 3 still "
             "attack.",
+            action=Action("Make Lieutenant 2 lie", "&do=traitor:2:always_retreat",
+                ("1.heard~retreat", "1.decision=attack", "3.decision=attack")),
         ),
         Preset(
             "lies-to-one", "A lie to one general only",
@@ -397,6 +423,8 @@ class ByzantineGenerals(GeneralsProtocol):
             "Lieutenant 1 counts 2 votes for attack and 1 for retreat, and attacks.",
             "Let Lieutenant 2 report “retreat” to Lieutenant 3 too: Lieutenants 1 and 3 still "
             "count 2 votes for attack.",
+            action=Action("Lie to Lieutenant 3 too", "&do=say:2~3.Order:value=retreat",
+                ("3.heard~retreat", "1.decision=attack", "3.decision=attack")),
         ),
         Preset(
             "commander-lies", "The commander lies",
@@ -405,6 +433,8 @@ class ByzantineGenerals(GeneralsProtocol):
             "report truthfully, count the same three votes, and all attack.",
             "Drop the order to Lieutenant 1: a missing order counts as “retreat”, so retreat has 2 "
             "of 3 votes and all lieutenants retreat.",
+            action=Action("Drop the order to Lieutenant 1", "&do=drop:0~1.Order",
+                ("ic1", "1.decision=retreat")),
         ),
         Preset(
             "commander-two-faced", "Attack, attack, retreat",
@@ -413,6 +443,8 @@ class ByzantineGenerals(GeneralsProtocol):
             "three lieutenants count 2 votes for attack, and attack.",
             "Let the commander tell Lieutenant 2 “retreat” too: retreat then has 2 of 3 votes, and "
             "all lieutenants retreat.",
+            action=Action("Tell Lieutenant 2 to retreat", "&do=say:0~2.Order:value=retreat",
+                ("ic1", "1.decision=retreat")),
         ),
         Preset(
             "commander-two-faced-retreat", "Retreat, retreat, attack",
@@ -422,6 +454,9 @@ class ByzantineGenerals(GeneralsProtocol):
             "three lieutenants retreat: the traitor cannot divide them.",
             "Let the commander tell Lieutenant 2 “attack”: attack then has 2 of 3 votes, and all "
             "lieutenants attack.",
+            action=Action("Tell Lieutenant 2 to attack",
+                "n=4&m=1&do=traitor:0:person&do=say:0~1.Order:value=retreat",
+                ("ic1", "1.decision=attack")),
         ),
         Preset(
             "two-traitors", "Two traitors among four",
@@ -430,6 +465,8 @@ class ByzantineGenerals(GeneralsProtocol):
             "“retreat”. Lieutenant 1 attacks, but Lieutenant 2 retreats.",
             "Make Lieutenant 3 loyal again: the three lieutenants then count the same votes, and "
             "all attack.",
+            action=Action("Make Lieutenant 3 loyal", "n=4&m=1&do=traitor:0:split_odd",
+                ("ic1", "2.decision=attack")),
         ),
         Preset(
             "mere-drop", "One lie and one lost message",
@@ -439,6 +476,8 @@ class ByzantineGenerals(GeneralsProtocol):
             "disobeys the loyal commander.",
             "Make Lieutenant 3 loyal again: attack then has 2 of 3 votes, and Lieutenant 1 "
             "attacks.",
+            action=Action("Make Lieutenant 3 loyal", "n=4&m=1&do=drop:2~1.Order",
+                ("ic2", "1.decision=attack")),
         ),
         Preset(
             "six-generals", "Six are too few for two",
@@ -448,6 +487,9 @@ class ByzantineGenerals(GeneralsProtocol):
             "retreat.",
             "Set “Generals” to 7: the true reports then outnumber the false reports, and the four "
             "loyal lieutenants attack.",
+            action=Action("Add a seventh general",
+                "n=7&m=2&do=traitor:4:always_retreat&do=traitor:5:always_retreat",
+                ("ic2", "1.decision=attack")),
         ),
         Preset(
             "seven-generals", "Seven are enough for two",
@@ -455,6 +497,9 @@ class ByzantineGenerals(GeneralsProtocol):
             "Two of seven generals are traitors and always report “retreat”. The four loyal "
             "lieutenants obey the commander and attack, after 156 messages.",
             "Give Lieutenant 5 the strategy “random”: the loyal lieutenants still attack.",
+            action=Action("Let Lieutenant 5 lie at random",
+                "n=7&m=2&do=traitor:5:random&do=traitor:6:always_retreat",
+                ("ic2", "1.decision=attack", "sent=151")),
         ),
         Preset(
             "too-few-rounds", "Enough generals, too few rounds",
@@ -462,6 +507,9 @@ class ByzantineGenerals(GeneralsProtocol):
             "The commander and Lieutenant 6 say “attack” to Lieutenants 1, 3 and 5 and “retreat” "
             "to Lieutenants 2 and 4. After one round of relaying, the loyal lieutenants disagree.",
             "Set “Rounds of relaying” to 2: all five loyal lieutenants then attack.",
+            action=Action("Add a round of relaying",
+                "n=7&m=2&do=traitor:0:split_odd&do=traitor:6:split_odd",
+                ("ic1", "2.decision=attack")),
         ),
         Preset(
             "enough-rounds", "One more round",
@@ -470,26 +518,28 @@ class ByzantineGenerals(GeneralsProtocol):
             "rounds of relaying, the five loyal lieutenants still agree, and attack.",
             "Set “Rounds of relaying” to 1: Lieutenants 2 and 4 then retreat, and the others "
             "attack.",
+            action=Action("Remove a round of relaying",
+                "n=7&m=1&do=traitor:0:split_odd&do=traitor:6:split_odd",
+                ("1.decision=attack", "2.decision=retreat", "4.decision=retreat")),
         ),
         Preset(
             "scripted-split", "Chosen lies divide seven generals",
-            "n=7&m=1&do=traitor:0:person&do=traitor:6:person"
-            "&do=say:0~4.Order:value=retreat&do=say:0~5.Order:value=retreat"
-            "&do=say:6~3.Order:value=retreat&do=say:6~4.Order:value=retreat"
-            "&do=say:6~5.Order:value=retreat",
+            f"n=7&m=1&{CHOSEN_LIES}",
             "The commander and Lieutenant 6 lie to some of the lieutenants. Lieutenants 1 and 2 "
             "attack, but Lieutenants 3, 4 and 5 retreat.",
             "Set “Rounds of relaying” to 2: all five loyal lieutenants then retreat.",
+            action=Action("Add a round of relaying", f"n=7&m=2&{CHOSEN_LIES}",
+                ("ic1", "1.decision=retreat")),
         ),
         Preset(
             "scripted-harmless", "A second round of relaying helps",
-            "n=7&m=2&do=traitor:0:person&do=traitor:6:person"
-            "&do=say:0~4.Order:value=retreat&do=say:0~5.Order:value=retreat"
-            "&do=say:6~3.Order:value=retreat&do=say:6~4.Order:value=retreat"
-            "&do=say:6~5.Order:value=retreat",
+            f"n=7&m=2&{CHOSEN_LIES}",
             "The commander and Lieutenant 6 lie to some of the lieutenants. With two rounds of "
             "relaying, the five loyal lieutenants agree and retreat.",
-            "Give Lieutenant 6 the strategy “flip”: the loyal lieutenants still agree.",
+            "Set “Rounds of relaying” to 1: Lieutenants 1 and 2 then attack, but Lieutenants 3, 4 "
+            "and 5 retreat.",
+            action=Action("Remove a round of relaying", f"n=7&m=1&{CHOSEN_LIES}",
+                ("1.decision=attack", "3.decision=retreat")),
         ),
         Preset(
             "both-flip", "Two traitors say the opposite",
@@ -497,5 +547,8 @@ class ByzantineGenerals(GeneralsProtocol):
             "The commander and Lieutenant 3 say the opposite of what they should say. The five "
             "loyal lieutenants still agree, and all retreat after 156 messages.",
             "Set “Rounds of relaying” to 1: the loyal lieutenants retreat after 36 messages.",
+            action=Action("Remove a round of relaying",
+                "n=7&m=1&do=traitor:0:flip&do=traitor:3:flip",
+                ("ic1", "1.decision=retreat", "sent=36")),
         ),
     )  # fmt: skip

@@ -65,6 +65,7 @@ from collections.abc import Callable
 from typing import ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
     Lie,
@@ -72,6 +73,7 @@ from protocols.kernel import (
     Network,
     Node,
     Preset,
+    Status,
     Timing,
     View,
     Waits,
@@ -100,6 +102,21 @@ COUNT = "Dolev & Strong 1983: a message that arrives in round r must carry r sig
 
 Chain = tuple[str, ...]
 """The generals who signed an order, in the order of their signatures; the commander is first."""
+
+# What a preset and its suggested change have in common.
+SHOWN_TO_ONE = (
+    "do=traitor:0:person&do=traitor:3:person&do=say:0~3.Signed:value=retreat"
+    "&do=say:3~2.Signed:nothing"
+)
+SHOWN_LATE = (
+    "do=traitor:0:person&do=traitor:3:person&do=say:0~3.Signed:value=retreat"
+    "&do=say:3~1.Signed:nothing&do=say:3~2.Signed:nothing&do=say:3~2.Signed.2:nothing"
+    "&do=request:3:show_again@10"
+)
+PASSED_ALONG = (
+    "do=traitor:0:person&do=traitor:3:person&do=traitor:4:person&do=say:0~3.Signed:value=retreat"
+    "&do=say:3~1.Signed:nothing&do=say:3~2.Signed:nothing&do=say:4~2.Signed.2:nothing"
+)
 
 
 class Signed(Message, label="{value}: {chain}", tint="value"):
@@ -143,6 +160,10 @@ class Commander(Node["SignedGenerals"]):
             self.decision = self.order
             self.because(f"a loyal commander obeys his own order, which is {self.order}")
             self.narrate(f"{self.title} decides to {self.order}.")
+
+    def shown_as(self) -> Status:
+        """The order, then the decision."""
+        return generals.status_of(self.decision, f"orders {self.order}")
 
     def waits_for(self) -> Waits | None:
         """The commander needs no message, and decides when the last round is over."""
@@ -222,6 +243,11 @@ class Lieutenant(Node["SignedGenerals"]):
         why = f"{self.title} holds {held.get(len(values), 'two different signed orders')}"
         self.because(why, DECIDE)
         self.narrate(f"{why}, and decides to {self.decision}.")
+
+    def shown_as(self) -> Status:
+        """The decision, and how many different signed orders it rests on."""
+        held = ("no order", "one order", "two orders")[len(self.orders)]
+        return generals.status_of(self.decision, "undecided")._replace(detail=held)
 
     def waits_for(self) -> Waits | None:
         """A first order, and until the last round ends, perhaps a second and different order."""
@@ -335,12 +361,16 @@ class SignedGenerals(GeneralsProtocol):
             "Lieutenant 2. The lieutenants compare the two orders, and both retreat.",
             "Drop the message from Lieutenant 2 to Lieutenant 1: Lieutenant 1 then sees only the "
             "order to attack, and attacks alone.",
+            action=Action("Drop the message to Lieutenant 1", "&do=drop:2~1.Signed",
+                ("1.decision=attack", "2.decision=retreat")),
         ),
         Preset(
             "no-forging", "A traitor who cannot lie", "n=3&m=1&do=traitor:2:flip",
             "Lieutenant 2 wants to report “retreat”, but cannot change an order that the "
             "commander has signed. Lieutenant 1 obeys the loyal commander and attacks.",
             "Give Lieutenant 2 the strategy “silent”: Lieutenant 1 still attacks.",
+            action=Action("Make Lieutenant 2 silent", "n=3&m=1&do=traitor:2:silent",
+                ("1.decision=attack", "sent=3")),
         ),
         Preset(
             "silent", "A traitor can only keep silent", "n=3&m=1&do=traitor:2:silent",
@@ -348,6 +378,8 @@ class SignedGenerals(GeneralsProtocol):
             "the commander's signature, and attacks.",
             "Make the commander lie with the strategy “silent”: Lieutenant 1 then has no order, "
             "and retreats.",
+            action=Action("Make the commander silent", "&do=traitor:0:silent",
+                ("1.decision=retreat",)),
         ),
         Preset(
             "odd-order", "Attack, retreat, retreat",
@@ -357,6 +389,9 @@ class SignedGenerals(GeneralsProtocol):
             "sees two different orders, and therefore retreats.",
             "Let the commander tell Lieutenant 2 “attack”: there are still two different orders, "
             "so all lieutenants retreat.",
+            action=Action("Tell Lieutenant 2 to attack",
+                "n=4&m=1&do=traitor:0:person&do=say:0~3.Signed:value=retreat",
+                ("ic1", "2.decision=retreat", '2.orders~"attack": ["0"]')),
         ),
         Preset(
             "all-loyal", "Everybody is loyal", "n=4&m=1",
@@ -364,25 +399,27 @@ class SignedGenerals(GeneralsProtocol):
             "the order to the other two. All generals attack after 9 messages.",
             "Set “Rounds of relaying” to 2: nobody relays an order twice, so the generals still "
             "send 9 messages.",
+            action=Action("Add a round of relaying", "n=4&m=2", ("sent=9", "1.round=4")),
         ),
         Preset(
             "two-traitors", "One traitor too many",
-            "n=4&m=1&do=traitor:0:person&do=traitor:3:person"
-            "&do=say:0~3.Signed:value=retreat&do=say:3~2.Signed:nothing",
+            f"n=4&m=1&{SHOWN_TO_ONE}",
             "Traitor Lieutenant 3 shows a signed order to retreat only to Lieutenant 1, in the "
             "last round. Lieutenant 1 retreats, but Lieutenant 2 attacks.",
             "Set “Rounds of relaying” to 2: Lieutenant 1 can then show Lieutenant 2 the order to "
             "retreat, and both retreat.",
+            action=Action("Add a round of relaying", f"n=4&m=2&{SHOWN_TO_ONE}",
+                ("ic1", "2.decision=retreat")),
         ),
         Preset(
             "one-more-round", "One round more",
-            "n=4&m=2&do=traitor:0:person&do=traitor:3:person"
-            "&do=say:0~3.Signed:value=retreat&do=say:3~2.Signed:nothing"
-            "&do=say:3~2.Signed.2:nothing",
+            f"n=4&m=2&{SHOWN_TO_ONE}&do=say:3~2.Signed.2:nothing",
             "Lieutenant 3 shows a signed order to retreat only to Lieutenant 1. In round 3, "
             "Lieutenant 1 shows this order to Lieutenant 2, and both retreat.",
             "Drop the second message from Lieutenant 1 to Lieutenant 2: Lieutenant 2 then sees "
             "only the order to attack, and attacks.",
+            action=Action("Drop the relayed order to retreat", "&do=drop:1~2.Signed.2",
+                ("not ic1", "2.decision=attack")),
         ),
         Preset(
             "late-release", "Kept back and shown too late",
@@ -392,26 +429,28 @@ class SignedGenerals(GeneralsProtocol):
             "signatures, but this order has only 2. Lieutenants 1 and 2 refuse it and attack.",
             "Turn off “Count the signatures”: Lieutenants 1 and 2 then accept the late order and "
             "retreat.",
+            action=Action("Stop counting the signatures", "&check_length=0",
+                ("ic1", "1.decision=retreat")),
         ),
         Preset(
             "late-release-split", "Late, and accepted",
-            "n=4&m=2&check_length=0&do=traitor:0:person&do=traitor:3:person"
-            "&do=say:0~3.Signed:value=retreat&do=say:3~1.Signed:nothing"
-            "&do=say:3~2.Signed:nothing&do=say:3~2.Signed.2:nothing&do=request:3:show_again@10",
+            f"n=4&m=2&check_length=0&{SHOWN_LATE}",
             "The lieutenants do not count signatures. Lieutenant 1 accepts a late order in the "
             "last round and retreats. Lieutenant 2 never sees the late order, and attacks.",
             "Turn on “Count the signatures”: Lieutenant 1 then refuses the late order and attacks.",
+            action=Action("Count the signatures", f"n=4&m=2&{SHOWN_LATE}",
+                ("ic1", "1.decision=attack")),
         ),
         Preset(
             "passed-along", "Three traitors delay an order",
-            "n=5&m=2&do=traitor:0:person&do=traitor:3:person&do=traitor:4:person"
-            "&do=say:0~3.Signed:value=retreat&do=say:3~1.Signed:nothing"
-            "&do=say:3~2.Signed:nothing&do=say:4~2.Signed.2:nothing",
+            f"n=5&m=2&{PASSED_ALONG}",
             "Three traitors show Lieutenant 1 an order to retreat only in the last round. "
             "Lieutenant 1 retreats, but has no time left to show Lieutenant 2 the order, so "
             "Lieutenant 2 attacks.",
             "Set “Rounds of relaying” to 3: Lieutenant 1 then has one more round to show "
             "Lieutenant 2 the order, and both retreat.",
+            action=Action("Add a round of relaying", f"n=5&m=3&{PASSED_ALONG}",
+                ("ic1", "2.decision=retreat")),
         ),
         Preset(
             "silent-commander", "No order at all", "n=4&m=1&do=traitor:0:silent",
@@ -419,6 +458,8 @@ class SignedGenerals(GeneralsProtocol):
             "all three lieutenants retreat.",
             "Give the commander the strategy “confide”: only Lieutenant 1 gets the order, but "
             "shows it to the others, and all three attack.",
+            action=Action("Send the order to Lieutenant 1 only", "n=4&m=1&do=traitor:0:confide",
+                ("ic1", "3.decision=attack")),
         ),
         Preset(
             "half-traitors", "Four traitors among eight",
@@ -427,6 +468,9 @@ class SignedGenerals(GeneralsProtocol):
             "Four of eight generals are traitors, and the four loyal lieutenants still agree. "
             "Without signatures, only 13 or more generals tolerate four traitors.",
             "Give Lieutenant 5 the strategy “random”: the four loyal lieutenants still agree.",
+            action=Action("Let Lieutenant 5 lie at random",
+                "n=8&m=4&do=traitor:0:split&do=traitor:5:random&do=traitor:6:silent"
+                "&do=traitor:7:random", ("ic1", "decided", "sent=66")),
         ),
         Preset(
             "mostly-traitors", "All the others are traitors",
@@ -435,5 +479,8 @@ class SignedGenerals(GeneralsProtocol):
             "because nobody can forge the commander's signature.",
             "Set “Rounds of relaying” to 0: Lieutenant 1 still attacks, because the commander is "
             "loyal.",
+            action=Action("Remove all rounds of relaying",
+                "n=5&m=0&do=traitor:2:silent&do=traitor:3:flip&do=traitor:4:random",
+                ("1.decision=attack", "sent=4")),
         ),
     )  # fmt: skip

@@ -7,7 +7,17 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from protocols.kernel import Node, Protocol, Seat, View, Violation, liveness, safety
+from protocols.kernel import (
+    Node,
+    Protocol,
+    Seat,
+    Status,
+    View,
+    Violation,
+    liveness,
+    safety,
+)
+from protocols.services.headlines import all_or_named, nodes_with_verb
 
 ATTACK: Final = "attack"
 RETREAT: Final = "retreat"
@@ -26,6 +36,22 @@ class GeneralsProtocol(Protocol):
         lieutenants = (Seat(str(i), lieutenant, f"Lieutenant {i}") for i in range(1, self.n))
         return [Seat(COMMANDER, commander, "Commander", {"order": self.order}), *lieutenants]
 
+    def result_of(self, view: View) -> str:
+        """What the loyal lieutenants do; they agree, because IC1 is not violated."""
+        lieutenants = _decided_lieutenants(view)
+        if not lieutenants:
+            return "No loyal lieutenant has decided."
+        order = lieutenants[0].decision
+        if not view.faulty:
+            return f"All {self.n} generals {order}."
+        obeyed = "" if COMMANDER in view.faulty else ", as the commander has ordered"
+        return f"{all_or_named(lieutenants, self.n - 1, 'lieutenant', f'{order}s', order)}{obeyed}."
+
+
+def status_of(decision: str | None, until_then: str) -> Status:
+    """“attacks” or “retreats” once a general has decided."""
+    return Status(f"{decision}s" if decision else until_then)
+
 
 def _loyal(view: View) -> list[Any]:
     """The loyal generals; each has a `decision`, which is None at first."""
@@ -43,8 +69,11 @@ def ic1(_: Any, view: View) -> str | None:
     odd = next((one for one in decided if one.decision != decided[0].decision), None)
     if odd is None:
         return None
-    one, two = (f"{node.title} decides to {node.decision}" for node in (decided[0], odd))
-    return f"{one}, but {two}."
+    one, two = (
+        nodes_with_verb([x for x in decided if x.decision == order], f"{order}s", order)
+        for order in (decided[0].decision, odd.decision)
+    )
+    return Violation(f"{one}, but {two}.", decided[0].id, odd.id)
 
 
 @safety(

@@ -8,6 +8,8 @@ import pytest
 
 import protocols
 from protocols import Run, errors
+from tests.protocols.opening import opened
+from tests.protocols.shown import headline, statuses
 
 SLUG = "byzantine-generals"
 LETTER = {"attack": "A", "retreat": "R", None: "-"}
@@ -309,3 +311,9 @@ def test_one_traitor_among_five_under_om_2_breaks_nothing(order, traitor):
 @pytest.mark.parametrize("traitors", ["56", "06", "03"])
 def test_two_traitors_among_seven_break_nothing(traitors):
     assert reds_among(7, 2, "attack", traitors, 1_000) == set()
+
+
+def test_statuses_and_headline_show_who_attacks():
+    one = opened(SLUG, "one-liar")
+    assert statuses(one, "1") == ["undecided", "attacks"]
+    assert headline(one) == "Lieutenants 1 and 2 attack, as the commander has ordered."

@@ -7,6 +7,8 @@ import pytest
 
 import protocols
 from protocols import Run, errors
+from tests.protocols.opening import opened
+from tests.protocols.shown import headline, statuses
 
 SLUG = "signed-generals"
 LETTER = {"attack": "A", "retreat": "R", None: "-"}
@@ -124,9 +126,7 @@ def test_card_c_and_d_message_by_message():
 def test_the_violation_says_who_disagrees():
     run = Run(protocols.preset(SLUG, "two-traitors")).finish()
     broken = verdict(run, "ic1")
-    assert broken["reason"] == (
-        "Lieutenant 1 decides to retreat, but Lieutenant 2 decides to attack."
-    )
+    assert broken["reason"] == ("Lieutenant 1 retreats, but Lieutenant 2 attacks.")
     assert run.events[broken["seq"]].kind == "property-violated"
 
 
@@ -397,3 +397,9 @@ def test_all_loyal_lieutenants_see_the_same_orders(n, m, scale):
         loyal = [v for i, v in enumerate(seen(run), start=1) if i not in turned]
         assert len(set(loyal)) == 1 and not red(run) and run.report()["budget"]["inside"]
         assert provers(run) == "" or 0 in turned
+
+
+def test_statuses_and_headline_show_who_retreats():
+    one = opened(SLUG, "two-orders")
+    assert statuses(one, "1") == ["undecided", "retreats"]
+    assert headline(one) == "Both lieutenants retreat."

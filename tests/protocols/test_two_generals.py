@@ -7,7 +7,9 @@ from itertools import combinations, product
 import pytest
 
 import protocols
+from tests.protocols.opening import opened
 from tests.protocols.reading import state, status
+from tests.protocols.shown import headline, statuses
 
 SLUG = "two-generals"
 BOTH, NONE = ("attack", "attack"), ("hold", "hold")
@@ -432,3 +434,9 @@ def test_an_essay_a_legend_and_a_reason_for_everything():
     assert {one["kind"] for one in page["messages"]} == {"Attack", "Ack", "Level"}
     assert all(one["text"] and one["hint"] for one in page["presets"])
     assert len(page["sources"]) == 5
+
+
+def test_statuses_and_headline_show_why_nobody_attacks():
+    one = opened(SLUG, "answer-lost")
+    assert statuses(one, "b") == ["undecided", "holds back"]
+    assert headline(one) == "Neither general attacks: Ack 1 did not arrive in time."
