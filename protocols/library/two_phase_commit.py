@@ -521,7 +521,7 @@ class TwoPhaseCommit(Commitment):
             "The abort takes 10 messages.",
             "Crash the Coordinator at tick 2: Sites 1 and 3 then ask Site 2 and abort as well.",
             action=Action("Crash the Coordinator", "&do=crash:c@2",
-                ("p1.state=aborted", "p3.state=aborted"))),
+                ("p1.questions=1", "p1.state=aborted", "p3.state=aborted"))),
         Preset("log-decides", "The log remembers", "do=crash:c@3&do=recover:c@25",
             "The Coordinator logs the decision to commit at tick 2, but crashes before sending it. "
             "At tick 25, the Coordinator restarts, reads its log and sends the decision.",

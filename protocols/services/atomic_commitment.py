@@ -22,7 +22,7 @@ from protocols.kernel import (
     param,
     safety,
 )
-from protocols.services.wording import with_verb
+from protocols.services.headlines import all_or_named, nodes_with_verb
 
 P = TypeVar("P")
 COORDINATOR: Final = "c"
@@ -101,8 +101,24 @@ def all_yes(_: Any, view: View) -> str | None:
 @liveness("Every live node eventually commits or aborts", title="Termination")
 def everybody_learns(_: Any, view: View) -> str | None:
     """Violated once the run is idle: the undecided nodes are then blocked."""
-    undecided = [one.title for one in view.up(Site) if not one.decided]
-    return f"{with_verb(undecided, 'is', 'are')} running but undecided." if undecided else None
+    undecided = [one for one in view.up(Site) if not one.decided]
+    if not undecided:
+        return None
+    said = f"{nodes_with_verb(undecided, 'is', 'are')} running but undecided."
+    if view.idle and all(one.state == PREPARED for one in undecided):
+        who = nodes_with_verb(undecided, "voted yes and is", "voted yes and are")
+        said = f"{who} blocked. {_why_blocked(view)}"
+    return Violation(said, *(one.id for one in undecided))
+
+
+def _why_blocked(view: View) -> str:
+    """Why no node tells the decision to the participants that are in doubt."""
+    knowing = {one.id for one in view.each(Site) if {*one.log, one.state} & {*DONE}}
+    if not knowing and COORDINATOR in view.down:
+        return "The Coordinator crashed before logging a decision."
+    if knowing and knowing <= view.down:
+        return "Only crashed nodes know the decision."
+    return "No decision has arrived."
 
 
 class Commitment(Protocol):
@@ -130,11 +146,16 @@ class Commitment(Protocol):
         return [Seat(COORDINATOR, first, "Coordinator"), *participants]
 
     def result_of(self, view: View) -> str:
-        """What all live nodes have decided."""
-        outcomes = {one.state for one in view.up(Site)}
-        if len(outcomes) != 1 or outcomes.isdisjoint(DONE):
-            return ""
-        return f"All {'live ' if view.down else ''}nodes {VERB[outcomes.pop()]}."
+        """What the live nodes have decided, and which nodes are undecided or down."""
+        decided = [one for one in view.up(Site) if one.decided]
+        if not decided:
+            return "No live node has decided."
+        verb = VERB[decided[0].state]
+        said = f"{all_or_named(decided, self.n + 1, 'node', f'{verb}s', verb)}."
+        if undecided := [one for one in view.up(Site) if not one.decided]:
+            return f"{said} {nodes_with_verb(undecided, 'is', 'are')} still undecided."
+        down = [one for one in view.each(Site) if one.id in view.down]
+        return f"{said} {nodes_with_verb(down, 'is', 'are')} down." if down else said
 
 
 def cost(text: str, source: str, each: Callable[[Any], int]) -> Formula:

@@ -6,7 +6,9 @@ from itertools import product
 import pytest
 
 import protocols
+from tests.protocols.opening import opened
 from tests.protocols.reading import since, status
+from tests.protocols.shown import headline, statuses
 
 SLUG = "three-phase-commit"
 KINDS = ("CanCommit", "Vote", "PreCommit", "Ack", "DoCommit", "Abort", "Done")
@@ -216,3 +218,15 @@ def test_the_same_accident_blocks_the_one_and_splits_the_other():
             found = protocols.Run(protocols.parse(f"{slug}/?{query}")).finish()
             assert states(found)[1:] == OUTCOMES[one.name][place], (slug, one.name)
             assert found.report()["ineffective"] == []
+
+
+def test_statuses_and_headline_show_the_takeover():
+    one = opened(SLUG, "one-knows")
+    assert statuses(one, "p1") == [
+        "undecided",
+        "in doubt",
+        "precommitted",
+        "taking over",
+        "committed",
+    ]
+    assert headline(one) == "Sites 1, 2 and 3 commit. Coordinator is down."

@@ -5,7 +5,9 @@ from itertools import product
 import pytest
 
 import protocols
+from tests.protocols.opening import opened
 from tests.protocols.reading import since, status
+from tests.protocols.shown import headline, statuses
 
 SLUG = "two-phase-commit"
 KINDS = ("Prepare", "Vote", "Decision", "Ack", "DecisionReq")
@@ -230,3 +232,13 @@ def test_copies_change_nothing():
     names = ("c~p1.Prepare", "p1~c.Vote", "c~p1.Decision", "p1~c.Ack")
     one = run("&".join(f"do=copy:{name}" for name in names))
     assert states(one) == "CCCC" and safe(one)
+
+
+def test_statuses_and_headline_show_why_sites_are_blocked():
+    one = opened(SLUG, "blocked")
+    assert statuses(one, "p1") == ["undecided", "in doubt"]
+    assert headline(one) == (
+        "Sites 1, 2 and 3 voted yes and are blocked. "
+        "The Coordinator crashed before logging a decision."
+    )
+    assert headline(opened(SLUG, "both-die")).endswith("Only crashed nodes know the decision.")
