@@ -75,6 +75,7 @@ from itertools import combinations
 from math import comb
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
     Lie,
@@ -84,6 +85,7 @@ from protocols.kernel import (
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
@@ -101,7 +103,11 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import quorums
-from protocols.services.wording import with_verb
+from protocols.services.headlines import (
+    all_or_named,
+    listed_or_counted,
+    still_missing,
+)
 
 ZERO, ONE, UNSURE = "0", "1", "unsure"
 REPORT, PROPOSAL = "Report", "Proposal"
@@ -203,6 +209,14 @@ class Peer(Node["BenOr"]):
             for kind in (REPORT, PROPOSAL):
                 self._count(kind, said.phase + 1, sender, said.value)
             self._go_on()
+
+    def shown_as(self) -> Status:
+        """The estimate or the decision, with its phase; a restarted node takes no further part."""
+        if self.decision is not None:
+            return Status(f"decided {self.decision}", f"phase {self.decided_in}")
+        if not self.awaits:
+            return Status("undecided")
+        return Status(f"estimate {self.estimate}", f"phase {self.phase}")
 
     def waits_for(self) -> Waits | None:
         """Messages from n - f nodes, its own included."""
@@ -395,6 +409,15 @@ class BenOr(Protocol):
         each = self.n * (self.n - 1)
         return None if self.phases is None else each * (2 * self.phases + 1)
 
+    def result_of(self, view: View) -> str:
+        """The decided value, and the phases of the decisions."""
+        decided = _decided(view)
+        if not decided:
+            return "No honest node has decided." if view.traitors else "No node has decided."
+        who = all_or_named(decided, self.n, "node", "decides", "decide")
+        phases = [str(number) for number in sorted({one.decided_in for one in decided})]
+        return f"{who} value {decided[0].decision} in {listed_or_counted(phases, 'phase')}."
+
     @safety("No two nodes decide different values")
     def agreement(self, view: View) -> str | None:
         """Holds also for a node that crashes after its decision."""
@@ -435,10 +458,7 @@ class BenOr(Protocol):
     def decided(self, view: View) -> str | None:
         """Reached with probability 1, but after an unknown number of phases."""
         waiting = [one for one in view.correct(Peer) if one.decision is None]
-        if not waiting:
-            return None
-        said = f"{with_verb(one.title for one in waiting)} not decided."
-        return Violation(said, *(one.id for one in waiting))
+        return still_missing(waiting, "decided")
 
     mutations = {
         "one-too-few": Mutation("A node decides with one proposal too few", "If only f nodes "
@@ -459,6 +479,8 @@ class BenOr(Protocol):
             "majority, so all three toss coins. All coins show 1, and all nodes decide value 1.",
             "Change the coin toss of Node 0 to 0: the coins then differ, and after more coin "
             "tosses all nodes decide value 0.",
+            action=Action("Change the coin of Node 0", "&do=choose:0.coin:0",
+                ("decided", "0.decision=0")),
         ),
         Preset(
             "alike", "All begin with value 1", "ones=3",
@@ -466,18 +488,23 @@ class BenOr(Protocol):
             "value 1 in phase 1 without a coin toss, after 18 messages.",
             "Set “Nodes with value 1 at the start” to 2: only Node 1 then sees a majority in phase "
             "1, and Nodes 0 and 2 toss coins.",
+            action=Action("Let Node 0 begin with value 0", "ones=2",
+                ("decided", "0.decided_in=3")),
         ),
         Preset(
             "one-follows", "Two decide, the third follows", "seed=4",
             "Nodes 0 and 1 receive two proposals for value 0, and decide value 0. Node 2 receives "
             "only one proposal for value 0, adopts value 0, and decides value 0 in the next phase.",
             "Crash Node 0 at tick 2: Nodes 1 and 2 still decide value 0.",
+            action=Action("Crash Node 0", "&do=crash:0@2",
+                ("0.decision=null", "1.decision=0", "2.decision=0")),
         ),
         Preset(
             "a-tick-late", "One message is a tick late", "seed=236&do=delay:2~0.Report:1",
             "A Report from Node 2 to Node 0 takes one tick longer. Node 0 therefore sees a "
             "majority for value 0, and all nodes decide value 0 instead of value 1.",
-            "Undo the delay: all three nodes then toss coins and decide value 1.",
+            "Remove the delay: all three nodes then toss coins and decide value 1.",
+            action=Action("Remove the delay", "seed=236", ("decided", "0.decision=1")),
         ),
         Preset(
             "bad-luck", "Five phases", "seed=17",
@@ -485,6 +512,8 @@ class BenOr(Protocol):
             "decide value 1 in phase 4, and Node 1 decides value 1 in phase 5.",
             "Set “Seed” to 18: Nodes 0 and 1 then see a majority for value 0, and decide in phase "
             "1.",
+            action=Action("Try another seed", "seed=18",
+                ("0.decision=0", "0.decided_in=1", "1.decided_in=1")),
         ),
         Preset(
             "two-crash", "Two of five are dead", "n=5&f=2&ones=2&seed=2&do=crash:0@0&do=crash:1@0",
@@ -492,6 +521,8 @@ class BenOr(Protocol):
             "value 1. All three coins show 1, and the three nodes decide value 1 in phase 2.",
             "Crash Node 2 at tick 1: Nodes 3 and 4 then wait for ever for messages from a third "
             "node.",
+            action=Action("Crash Node 2 too", "&do=crash:2@1",
+                ("3.decision=null", "4.decision=null")),
         ),
         Preset(
             "half-may-crash", "Half of them may crash", "n=4&f=2&ones=2&until=4",
@@ -499,12 +530,15 @@ class BenOr(Protocol):
             "toss coins for ever and never decide.",
             "Set “Faults tolerated (f)” to 1 and “Stop at tick” to 100: each node then waits for "
             "three nodes, and all four nodes decide.",
+            action=Action("Tolerate only one crash", "n=4&f=1&ones=2", ("decided",)),
         ),
         Preset(
             "one-liar", "One liar is enough", "ones=2&seed=5&do=traitor:2:split",
             "Node 2 lies and reports value 0 to Node 0 and value 1 to Node 1. Both nodes see a "
             "majority, but Node 0 decides value 0 and Node 1 decides value 1.",
-            "Make Node 2 loyal again: all three nodes then decide value 1.",
+            "Make Node 2 honest: all three nodes then decide value 1.",
+            action=Action("Make Node 2 honest", "ones=2&seed=5",
+                ("agreement", "decided", "0.decision=1")),
         ),
         Preset(
             "built-against-lies", "Built against lies",
@@ -512,6 +546,9 @@ class BenOr(Protocol):
             "This variant tolerates one liar among six nodes. The five honest nodes begin with "
             "value 1 and decide value 1 in phase 1, whatever Node 5 sends.",
             "Give Node 5 the strategy “random”: the honest nodes still decide value 1.",
+            action=Action("Let Node 5 lie at random",
+                "n=6&ones=6&against=lies&until=2&do=traitor:5:random",
+                ("decided", "0.decision=1")),
         ),
         Preset(
             "one-too-few", "One proposal is not enough",
@@ -520,24 +557,30 @@ class BenOr(Protocol):
             "delayed, so Nodes 1 and 2 toss coins and decide value 1.",
             "Fix the bug: Node 0 then waits for a second proposal, and all three nodes decide "
             "value 1.",
+            action=Action("Fix the bug", "seed=14&do=hold:0~1,2@1&do=heal@6",
+                ("agreement", "decided", "0.decision=1")),
         ),
         Preset(
             "half-of-heard", "Two majorities of four", "n=4&ones=2&seed=10&mutation=half-of-heard",
             "Each of four nodes receives three reports, and treats two equal reports as a "
             "majority. Nodes 0 and 1 decide value 0, but Nodes 2 and 3 decide value 1.",
             "Fix the bug: a majority then needs three equal reports, and all nodes decide value 1.",
+            action=Action("Fix the bug", "n=4&ones=2&seed=10",
+                ("agreement", "decided", "0.decision=1")),
         ),
         Preset(
             "unsure-counts", "All agree on nothing", "seed=236&mutation=unsure-counts",
             "No node sees a majority, so every node proposes “unsure”. The nodes count “unsure” "
             "as a value, and decide “unsure”.",
             "Fix the bug: the nodes then toss coins and decide value 1.",
+            action=Action("Fix the bug", "seed=236", ("validity", "0.decision=1")),
         ),
         Preset(
             "stops-at-once", "Gone too soon", "seed=4&mutation=stops-at-once",
             "Nodes 0 and 1 decide value 0 and stop without telling Node 2. Node 2 needs one more "
             "Report in phase 2, and waits for ever.",
             "Fix the bug: Nodes 0 and 1 then send their decision, and Node 2 decides value 0 too.",
+            action=Action("Fix the bug", "seed=4", ("decided", "2.decision=0")),
         ),
     )  # fmt: skip
 

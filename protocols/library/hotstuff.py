@@ -77,14 +77,17 @@ from collections.abc import Callable
 from itertools import combinations, pairwise, product
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Lie,
     Message,
     Mutation,
     Preset,
     Protocol,
     Seat,
+    Status,
     Timing,
     View,
     Violation,
@@ -108,9 +111,12 @@ from protocols.kernel import (
 )
 from protocols.services import byzantine_replication, quorums
 from protocols.services.byzantine_replication import Executor
+from protocols.services.headlines import (
+    still_missing,
+)
 from protocols.services.replicated_log import last_term as view_of
 from protocols.services.replicated_log import term_of
-from protocols.services.wording import quantity_with_verb, with_verb
+from protocols.services.wording import quantity_with_verb
 
 PAPER = "Yin et al. 2019"
 SAFE = (
@@ -131,7 +137,7 @@ GAP = "".join(f"&do=drop:{way}.Proposal" for way in ("2~0", "2~1", "2~3", "0~1",
 Chain = tuple[str, ...]  # blocks from the first on, each its view and its command: 1a, 2b, 5c
 
 
-class Proposal(Message, label="{view}{command} on {parent}", tint="command"):
+class Proposal(Message, label="Block {view}{command} on {parent}", tint="command"):
     """The leader asks all replicas to vote for its block, which extends a certified block."""
 
     view: int
@@ -235,6 +241,17 @@ class Replica(Executor["HotStuff"]):
         elif self.now_in <= self.protocol.views:
             self.send(leader, NewView(self.now_in, self.high), why, NEW_VIEW)
         self._end(done)
+
+    def shown_as(self) -> Status | None:
+        """The role in the current view. A leader leaves its view as soon as it has proposed."""
+        if not self.now_in:  # the replica has not entered view 1 yet
+            return None
+        if self.now_in > self.protocol.views:
+            return Status("finished", f"{len(self.executed)} executed")
+        view = f"view {self.now_in}"
+        if self.protocol.leader(self.now_in) == self.id:
+            return Status("leader", view, Lasting.HOLDING, "needs a quorum to propose")
+        return Status("follower", view)
 
     def waits_for(self) -> Waits | None:
         """For a block; a leader waits for votes, or for replicas that have timed out."""
@@ -463,6 +480,10 @@ class HotStuff(Protocol):
         """Up to f faulty replicas; safety needs nothing else, not even messages in time."""
         return quorums.byzantine_budget(self.f, self.faults)
 
+    def result_of(self, view: View) -> str:
+        """The executed blocks."""
+        return byzantine_replication.executed_in_words(view)
+
     @formula("messages sent", "2(n−1) a view", source=PAPER)
     def messages_sent(self) -> float:
         """A block to all and a vote from all; with votes=same, also a certificate to the next."""
@@ -499,8 +520,8 @@ class HotStuff(Protocol):
     @liveness("Every honest replica executes at least one block", title="Progress")
     def progress(self, view: View) -> str | None:
         """Needs four live leaders in a row, and messages that arrive in time."""
-        waiting = [one.title for one in view.correct(Replica) if not one.executed]
-        return f"{with_verb(waiting)} not executed any block." if waiting else None
+        waiting = [one for one in view.correct(Replica) if not one.executed]
+        return still_missing(waiting, "executed any block")
 
     def _certified(self, one: Replica) -> list[Chain]:
         return [block for block, who in one.votes.items() if len(who) >= self.quorum]
@@ -523,57 +544,73 @@ class HotStuff(Protocol):
         Preset("dead-leader", "One is dead, and nothing is done", "views=7&do=crash:0@0",
             "Replica 0 has crashed. A block is executed only after four working leaders in a row, "
             "but every fourth leader is Replica 0. No block is executed.",
-            "Set “Replicas” to 5: four leaders in a row then work, and block 1a is executed."),
+            "Set “Replicas” to 5: four leaders in a row then work, and block 1a is executed.",
+            action=Action("Add a fifth replica", "&n=5", ("progress", "1.executed~1a"))),
         Preset("steady", "All replicas are honest", "",
             "Each leader proposes a block on top of the previous block. The replicas execute block "
             "1a in view 4, when block 1a and the next two blocks have quorum certificates.",
             "Set “Commit rule” to “strict”: a block then needs four successful views in a row. No "
-            "view fails here, so the replicas execute the same blocks."),
+            "view fails here, so the replicas execute the same blocks.",
+            action=Action("Use the strict commit rule", "rule=strict",
+                ('0.executed=["1a", "2b", "3c"]',))),
         Preset("same-leader", "Each leader counts the votes for its "
             "block", "views=9&votes=same&do=crash:0@0",
             "Replica 0 has crashed. Each leader collects the votes for its own block, so no votes "
             "go to Replica 0, and the replicas execute four blocks.",
             "Set “Commit rule” to “strict”: a block then needs four successful views in a row, and "
-            "no block is executed."),
+            "no block is executed.",
+            action=Action("Use the strict commit rule", "&rule=strict",
+                ("not progress", "1.executed=[]"))),
         Preset("five", "Five replicas, and one is dead", "n=5&views=9&do=crash:0@0",
             "Replica 0 has crashed, but four leaders in a row work, and blocks are executed. The "
             "votes for block 4d go to Replica 0 and are lost, so the leader of view 6 proposes "
             "command d again.",
             "Crash Replica 4 instead of Replica 0: view 4 then fails, and the first block is "
-            "executed only in view 8."),
+            "executed only in view 8.",
+            action=Action("Crash Replica 4 instead", "n=5&views=9&do=crash:4@0",
+                ("progress", "0.executed~5c"))),
         Preset("seven", "Seven replicas, and one is dead", "n=7&views=11&do=crash:0@0",
             "Replica 0 of seven replicas has crashed. The other replicas execute one block in each "
             "of the views 4, 5 and 6, and three more blocks in view 11.",
             "Crash Replica 3 as well: there are never four working leaders in a row, and no block "
-            "is executed."),
+            "is executed.",
+            action=Action("Crash Replica 3 too", "&do=crash:3@0",
+                ("not progress", "1.executed=[]"))),
         Preset("two-blocks", "The leader proposes two blocks", "views=7&do=traitor:2:person"
             "&do=say:2~0.Proposal:command=a&do=say:2~1.Proposal:command=a",
             "Replica 2 leads view 2 and lies: Replicas 0 and 1 receive block 2a, but Replica 3 "
             "receives block 2b. Each block gets two votes and needs three.",
-            "Use “Change what it says” on the Vote from Replica 2, and choose command a: block 2a "
-            "then has three votes and gets a quorum certificate."),
+            "Let Replica 2 vote for block 2a: block 2a then has three votes and gets a quorum "
+            "certificate.",
+            action=Action("Let Replica 2 vote for block 2a", "&do=say:2~3.Vote:command=a",
+                ("3.high~2a",))),
         Preset("two-chain", "Two are not enough", "views=7&mutation=two-chain&" + HIDDEN,
             "Replica 3 executes block 1a after two quorum certificates instead of three. The other "
             "replicas may still vote for a conflicting block, and a lying leader makes them "
             "execute block 4a.",
             "Fix the bug: Replica 3 then waits for a third quorum certificate, and does not "
-            "execute block 1a."),
+            "execute block 1a.",
+            action=Action("Fix the bug", f"views=7&{HIDDEN}", ("same_order", '3.executed=["4a"]'))),
         Preset("ignores-gaps", "Three with a gap", "views=8&mutation=ignores-gaps" + GAP,
             "The replicas execute block 1a after quorum certificates for the blocks 1a, 5b and 6c, "
             "which do not come from three views in a row. The conflicting block 3a has a quorum "
             "certificate too.",
             "Fix the bug: the replicas then wait for three successful views in a row, and execute "
-            "block 1a only in view 8."),
+            "block 1a only in view 8.",
+            action=Action("Fix the bug", f"views=8{GAP}", ("kept", "1.executed~1a"))),
         Preset("wants-both", "Locked for ever",
             "views=8&mutation=wants-both&do=crash:0@10&" + HIDDEN,
             "Replica 3 has locked block 1a, and never gives up the lock. The other replicas have "
             "abandoned block 1a, but Replica 3 refuses to vote for their new blocks, and no block "
             "is executed.",
-            "Fix the bug: a newer quorum certificate lets Replica 3 vote again."),
+            "Fix the bug: a newer quorum certificate lets Replica 3 vote again.",
+            action=Action("Fix the bug", f"views=8&do=crash:0@10&{HIDDEN}", ("3.voted=7",))),
         Preset("votes-twice", "Asked twice, voted twice",
             "views=4&mutation=votes-twice&do=crash:2@3&do=recover:2@4",
             "Replica 2 crashes, restarts and proposes a second block for view 2. The other "
             "replicas vote again, and both blocks get a quorum certificate.",
             "Fix the bug: each replica then votes once in view 2, and only one block gets a quorum "
-            "certificate."),
+            "certificate.",
+            action=Action("Fix the bug", "views=4&do=crash:2@3&do=recover:2@4",
+                ("one_certificate",))),
     )  # fmt: skip

@@ -71,14 +71,17 @@ from math import comb
 from typing import ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
@@ -100,6 +103,7 @@ from protocols.kernel import (
     upon,
     witness,
 )
+from protocols.services.headlines import nodes_with_verb
 
 NONE, DOUBLE, SELFISH = "none", "double-spend", "selfish"
 ATTACKER, SHOP = "x", "shop"
@@ -118,7 +122,7 @@ HIDE = "Eyal & Sirer 2014, algorithm 1: a selfish miner publishes when another m
 RACE = "Eyal & Sirer 2014, algorithm 1: after a tie, a selfish miner publishes its next block"
 
 
-class Block(Message, label="{block} on {parent}", tint="finder"):
+class Block(Message, label="Block {block} on {parent}", tint="finder"):
     """A miner sends a new block, with all earlier blocks of its chain, to all other nodes."""
 
     block: str
@@ -197,6 +201,13 @@ class Shop(Follower):
             self.because(f"the payment has {said}, {need}", WAIT)
             self.narrate(f"{self.title} delivers the goods after {said} of the payment.")
 
+    def shown_as(self) -> Status:
+        """Whether the goods are delivered, and whether the chain still contains the payment."""
+        if self.goods == DELIVERED:
+            return Status("delivered", "paid" if self.confirmations else "payment lost")
+        reason = f"needs {quantity(self.protocol.enough, 'confirmation')}"
+        return Status("waiting", quantity(self.confirmations, "block"), Lasting.WAITING, reason)
+
     def waits_for(self) -> Waits | None:
         """For the confirmations that are missing."""
         missing = self.protocol.enough - self.confirmations
@@ -224,6 +235,12 @@ class Miner(Follower):
         self.publish(self.chain, f"{self.title} has solved the puzzle of block {block}", FOUND)
         self.narrate(f"{self.title} finds block {block}.")
         self.mine()
+
+    def shown_as(self) -> Status:
+        """The block that this miner tries to extend."""
+        if not self.protocol.odds(self.id):
+            return Status("idle")
+        return Status("mining", f"on {self.chain[-1] if self.chain else GENESIS}")
 
     def next_block(self) -> str:
         """The name of the block that this miner has just found."""
@@ -288,6 +305,16 @@ class Attacker(Miner):
             why = f"the attacker's chain is longer than the public chain ({longer})"
             self.because(f"{why}, so the new block can stay secret", HIDE)
         self.mine()
+
+    def shown_as(self) -> Status:
+        """How many blocks are secret. During an attack, the attacker extends its own chain."""
+        if hidden := len(self.own) - self.shown:
+            return Status(
+                "hiding", quantity(hidden, "block"), Lasting.HOLDING, "keeps a secret chain"
+            )
+        if self.own and not self.over and self.protocol.odds(self.id):
+            return Status("mining", f"on {self.own[-1]}")
+        return super().shown_as()
 
     def _why_secret(self) -> str:
         """Why a double spender does not publish its chain yet."""
@@ -451,6 +478,27 @@ class Nakamoto(Protocol):
         nothing = few if self.attack == DOUBLE else ""
         return Budget(self.n - 1, faults(Fault.CRASH), free, nothing=nothing)
 
+    def result_of(self, view: View) -> str:
+        """What the attack has achieved in the shop's chain; without one, what a fork has cost."""
+        shop = view.get(SHOP, Shop)
+        if not shop.chain:
+            return "The shop has received no block."
+        blocks = quantity(len(shop.chain), "block")
+        if self.attack == SELFISH:
+            won = sum(block[0] == ATTACKER for block in shop.chain)
+            return f"The attacker has mined {won} of {blocks} in the shop's chain."
+        if self.attack == DOUBLE:
+            confirmations = quantity(shop.confirmations, "confirmation")
+            if shop.goods == STOCKED:
+                return f"The shop has not delivered: the payment has {confirmations}."
+            return f"The shop has delivered and keeps the payment, with {confirmations}."
+        most = max(one.gave_up for one in view.each(Miner))
+        said = f"The shop's chain has {blocks}."
+        if not most:
+            return said
+        who = nodes_with_verb([one for one in view.each(Miner) if one.gave_up == most])
+        return f"{said} {who} discarded {quantity(most, 'block')} after a fork."
+
     @formula(
         "paid", "1 − Σ P(k)·(1 − (q/p)ᶻ⁻ᵏ), k = 0 … z", unit="share breaking",
         source="Rosenfeld 2014: exact, with a negative binomial P", exact=False, over="z",
@@ -505,6 +553,8 @@ class Nakamoto(Protocol):
     def one_chain(self, view: View) -> str | None:
         """After that, nothing new can happen."""
         up = view.up(Follower)
+        if not up:
+            return "All nodes are down."
         tips = {one.chain[-1] if one.chain else GENESIS for one in up}
         hiding = any(one.secret for one in view.up(Attacker))
         if len(tips) != 1:
@@ -541,50 +591,67 @@ class Nakamoto(Protocol):
             "The shop delivers at tick 105, after two confirmations. At tick 137, the attacker "
             "publishes a longer secret chain, which does not contain the payment.",
             "Set “Confirmations” to 3: the shop then waits longer, and keeps the payment in this "
-            "run."),
+            "run.",
+            action=Action("Wait for three confirmations", "&z=3",
+                ("paid", "shop.goods=delivered"))),
         Preset("two-at-once", "Two miners find a block at once", "net=1-3&seed=1",
             "Miners a and b find a block at tick 34, and the chain forks. Miner b finds the next "
             "block, so Miner a discards its own block.",
             "Trigger the mining timer of Miner a at tick 40: Miner a then finds the next block, "
-            "and Miner b discards its own block."),
+            "and Miner b discards its own block.",
+            action=Action("Let Miner a find the next block", "&do=fire:a.block.4@40",
+                ("a.gave_up=0", "b.gave_up=1"))),
         Preset("parted", "The network is divided",
             "n=5&seed=25&do=cut:shop,a,b,c/d,e@1&do=heal@120",
             "A network partition separates Miners d and e from the other nodes, and both sides "
             "extend their own chain. After the partition heals, Miners d and e discard two blocks.",
             "Heal the network at tick 300 instead of tick 120: both sides then mine more blocks, "
-            "and one side discards more."),
+            "and one side discards more.",
+            action=Action("Heal the partition later",
+                "n=5&seed=25&do=cut:shop,a,b,c/d,e@1&do=heal@300", ("one_chain", "d.gave_up=6"))),
         Preset("falls-behind", "An attacker with ten percent", "attack=double-spend&q=0.1&seed=1",
             "The attacker has 10 % of the computing power and finds no block in time. The attacker "
             "gives up when the public chain is four blocks ahead.",
-            "Open “Measure” and vary “Confirmations” from 1 to 6: double spends become rarer with "
-            "each confirmation."),
+            "Set “Attacker's power” to 0.6: the secret chain then overtakes the public chain, and "
+            "the shop loses the payment.",
+            action=Action("Give the attacker 60 % of the power",
+                "attack=double-spend&q=0.6&seed=1", ("not paid",))),
         Preset("majority", "An attacker with more than "
             "half", "attack=double-spend&q=0.6&z=6&seed=10",
             "The attacker has 60 % of the computing power, and the secret chain replaces all six "
             "blocks that confirm the payment. No number of confirmations stops such an attacker.",
             "Set “Attacker's power” to 0.3: the attacker then finds fewer blocks, and the shop "
-            "keeps the payment in this run."),
+            "keeps the payment in this run.",
+            action=Action("Halve the attacker's power", "attack=double-spend&q=0.3&z=6&seed=10",
+                ("paid", "shop.goods=delivered"))),
         Preset("selfish", "Hidden, and then published", "attack=selfish&q=0.4&blocks=4&seed=8",
             "The attacker publishes its blocks only after another miner has found a block. With "
             "40 % of the computing power, the attacker gets all four blocks of the chain.",
             "Set “Attacker's power” to 0.2 and “Chain length” to 20: the attacker gets less than "
-            "20 % of the blocks."),
+            "20 % of the blocks.",
+            action=Action("Halve the power and mine 20 blocks",
+                "attack=selfish&q=0.2&blocks=20&seed=8",
+                ("one_chain", "shop.confirmations=21", "shop.chain~a1"))),
         Preset("equal-will-do", "Equal work is enough",
             "attack=double-spend&seed=7&mutation=equal-will-do",
             "The attacker publishes two secret blocks, and the public chain has two blocks as "
             "well. The nodes accept a chain with only equal work, and the shop loses the payment.",
             "Fix the bug: the nodes then keep the public chain, and the shop keeps the payment in "
-            "this run."),
+            "this run.",
+            action=Action("Fix the bug", "attack=double-spend&seed=7", ("more_work", "paid"))),
         Preset("counts-blocks", "Four easy blocks beat two hard blocks",
             "attack=double-spend&easy=1&seed=7&mutation=counts-blocks",
             "The attacker pays a shop, and then publishes four easy blocks without the payment. "
             "The nodes count blocks instead of work, so four easy blocks replace two hard blocks, "
             "and the shop loses the payment.",
             "Fix the bug: four easy blocks contain only as much work as one hard block, so the "
-            "shop keeps the payment."),
+            "shop keeps the payment.",
+            action=Action("Fix the bug", "attack=double-spend&easy=1&seed=7",
+                ("more_work", "paid"))),
         Preset("counts-from-0", "Two confirmations counted as three",
             "attack=double-spend&z=3&seed=4&mutation=counts-from-0",
             "The shop should wait for three confirmations, but delivers after two. The attacker "
             "publishes a longer secret chain, and the shop loses the payment.",
-            "Fix the bug: the shop waits for the third confirmation and keeps the payment."),
+            "Fix the bug: the shop waits for the third confirmation and keeps the payment.",
+            action=Action("Fix the bug", "attack=double-spend&z=3&seed=4", ("confirmed", "paid"))),
     )  # fmt: skip

@@ -71,12 +71,15 @@ from itertools import combinations
 from typing import Any
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Lie,
     Message,
     Mutation,
     Preset,
+    Status,
     Timing,
     View,
     Violation,
@@ -117,7 +120,7 @@ PREPARE, COMMIT = "prepare", "commit"
 Certificates = tuple[tuple[int, int, str], ...]  # sequence number, view, operation
 
 
-class PrePrepare(Message, label="{number} is {op}", tint="op"):
+class PrePrepare(Message, label="PrePrepare {number}: {op}", tint="op"):
     """The primary tells all backups which sequence number an operation gets."""
 
     view: int
@@ -278,6 +281,17 @@ class Replica(Executor["PBFT"]):
         else:
             self.because(f"{len(wanted)} replicas have asked for view {message.view}", NEW_VIEW)
             self._enter(message.view, message.proposed)
+
+    def shown_as(self) -> Status:
+        """The role in the current view, or the view that this replica has asked for."""
+        view = f"view {self.view}"
+        if self.view != self.entered:
+            return Status(
+                "view change", f"to {view}", Lasting.WAITING, f"waits for {view} to begin"
+            )
+        if self.primary(self.view) == self.id:
+            return Status("primary", view, Lasting.HOLDING, f"orders requests in {view}")
+        return Status("backup", view)
 
     def waits_for(self) -> Waits | None:
         """For an operation to be executed, or for the next view."""
@@ -494,6 +508,15 @@ class PBFT(byzantine_replication.ReplicatedService):
         """Up to f faulty replicas; safety needs nothing else, not even messages in time."""
         return quorums.byzantine_budget(self.f, self.faults, quorums.nodes_needed(self.f))
 
+    def result_of(self, view: View) -> str:
+        """What is executed, and the new primary after a view change."""
+        executed = byzantine_replication.executed_in_words(view)
+        newest = max(view.correct(Replica), key=lambda one: one.entered, default=None)
+        if newest is None or not newest.entered:
+            return executed
+        primary = newest.name_of(newest.primary(newest.entered))
+        return f"{primary} took over. {executed}"
+
     @safety(
         "No two honest replicas commit different operations for one sequence number",
         title="Agreement",
@@ -529,22 +552,27 @@ class PBFT(byzantine_replication.ReplicatedService):
             "Replica 0, the primary, sends operation a to Replicas 1 and 2, but operation b to "
             "Replica 3. No honest replica can execute an operation until Replica 1 becomes the "
             "primary.",
-            "Use “Change what it says” on the PrePrepare to Replica 2, and choose operation b: "
-            "all replicas then execute operation b first.", at=4),
+            "Let the primary send operation b to Replica 2 too: all replicas then execute "
+            "operation b first.", at=4,
+            action=Action("Send operation b to Replica 2 too", "&do=say:0~2.PrePrepare:op=b",
+                ("same_order", '1.executed=["b", "a"]'))),
         Preset("normal", "All replicas are honest", "",
             "The client requests operation a, and all four replicas execute it. The run needs 29 "
             "messages, and the client has its result at tick 5.",
-            "Set “Byzantine faults tolerated (f)” to 2: the run then needs 92 messages."),
+            "Set “Byzantine faults tolerated (f)” to 2: the run then needs 92 messages.",
+            action=Action("Tolerate two faulty replicas", "f=2", ("sent=92",))),
         Preset("silent-backup", "A backup is silent", "do=traitor:3:silent",
             "Replica 3 sends nothing. The other three replicas are a quorum, and the client gets "
             "its result.",
             "Make Replica 2 lie with the strategy “silent” as well: the other two replicas are no "
-            "quorum, and the client gets no result."),
+            "quorum, and the client gets no result.",
+            action=Action("Make Replica 2 silent too", "&do=traitor:2:silent", ("not answered",))),
         Preset("dead-primary", "The primary is dead", "do=crash:0@0",
             "Replica 0, the primary, has crashed. The client sends its request to all replicas, "
             "the backups time out, and Replica 1 becomes the primary and completes the operation.",
             "Crash Replica 1 at tick 20 as well: two replicas are no quorum, so the client gets no "
-            "result."),
+            "result.",
+            action=Action("Crash Replica 1 too", "&do=crash:1@20", ("not answered",))),
         Preset("skipped-number", "The primary leaves a number out",
             "do=traitor:0:person&do=say:0~1.PrePrepare:number=2&do=say:0~2.PrePrepare:number=2"
             "&do=say:0~3.PrePrepare:number=2",
@@ -552,28 +580,37 @@ class PBFT(byzantine_replication.ReplicatedService):
             "number 1. In view 1, a null request fills the gap, and all replicas execute operation "
             "a.",
             "Set “Operations” to 2: operation b then gets sequence number 3, because number 2 is "
-            "already used."),
+            "already used.",
+            action=Action("Request a second operation", "&requests=2",
+                ('1.executed=["null", "a", "b"]',))),
         Preset("two-silent", "Two backups are silent", "do=traitor:2:silent&do=traitor:3:silent",
             "Replicas 2 and 3 send nothing. Replicas 0 and 1 get only one Prepare but need two, so "
             "no replica executes the operation.",
-            "Make Replica 3 loyal again: three replicas are a quorum, and the client gets its "
-            "result."),
+            "Make Replica 3 honest: three replicas are a quorum, and the client gets its result.",
+            action=Action("Make Replica 3 honest", "do=traitor:2:silent", ("answered",))),
         Preset("small-quorum", "Half is no quorum",
             "mutation=small-quorum&do=traitor:0:person&do=say:0~2.PrePrepare:op=b"
             "&do=say:0~3.PrePrepare:op=b",
             "The primary sends operation a to Replica 1, and operation b to Replicas 2 and 3. Two "
             "votes count as a quorum, so honest replicas execute different operations.",
             "Fix the bug: a quorum then needs three votes, and all replicas execute operation b "
-            "first."),
+            "first.",
+            action=Action("Fix the bug",
+                "do=traitor:0:person&do=say:0~2.PrePrepare:op=b&do=say:0~3.PrePrepare:op=b",
+                ("agreement", '1.executed=["b", "a"]'))),
         Preset("no-proof", "A number used twice", "until=27&requests=2&mutation=no-proof" + ALONE,
             "Replicas 0 and 1 execute operation a with sequence number 1, and Replica 0 crashes. "
             "The new primary gets no proof of operation a and assigns number 1 to operation b.",
             "Fix the bug: the new primary then gets the proof, and operation a keeps sequence "
-            "number 1."),
+            "number 1.",
+            action=Action("Fix the bug", f"until=27&requests=2{ALONE}",
+                ("agreement", '2.executed=["a", "b"]'))),
         Preset("no-order", "Executed too early",
             "requests=2&mutation=no-order&do=drop:0~3.PrePrepare",
             "Replica 3 does not receive the PrePrepare for operation a and executes operation b "
             "immediately, without waiting for operation a. The other replicas execute operation a "
             "first.",
-            "Fix the bug: Replica 3 then waits for sequence number 1 and executes nothing."),
+            "Fix the bug: Replica 3 then waits for sequence number 1 and executes nothing.",
+            action=Action("Fix the bug", "requests=2&do=drop:0~3.PrePrepare",
+                ("same_order", "3.executed=[]"))),
     )  # fmt: skip

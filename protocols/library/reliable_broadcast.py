@@ -65,8 +65,10 @@ from __future__ import annotations
 from itertools import combinations
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Lie,
     Message,
     Mutation,
@@ -74,6 +76,7 @@ from protocols.kernel import (
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
@@ -90,8 +93,12 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import quorums
+from protocols.services.headlines import (
+    all_or_named,
+    still_missing,
+)
 from protocols.services.vote_count import Votes, add_vote, most_votes
-from protocols.services.wording import quantity_with_verb, with_verb
+from protocols.services.wording import quantity_with_verb
 
 A, B = "a", "b"
 SENDER = "0"
@@ -100,6 +107,16 @@ ECHO = "Bracha 1987: a node echoes the first value that it receives from the sen
 QUORUM = "Bracha 1987: a node becomes ready when more than (n + f) / 2 nodes have echoed a value"
 JOIN = "Bracha 1987: a node becomes ready when f + 1 nodes are ready, as one of them is honest"
 DELIVER = "Bracha 1987: a node delivers a value when 2f + 1 nodes are ready to deliver it"
+
+# What a preset and its suggested change have in common.
+TWO_READY = (
+    "do=traitor:0:person&do=say:0~3.Init:value=b&do=say:0~3.Echo:nothing&do=say:0~2.Ready:nothing"
+    "&do=say:0~3.Ready:nothing"
+)
+ONE_READY = (
+    "do=traitor:0:person&do=say:0~3.Init:value=b&do=say:0~2.Echo:nothing&do=say:0~3.Echo:nothing"
+    "&do=say:0~2.Ready:nothing&do=say:0~3.Ready:nothing"
+)
 
 
 class Init(Message, label="Init {value}", tint="value", says="I broadcast value {value}"):
@@ -152,6 +169,20 @@ class Peer(Node["ReliableBroadcast"]):
     def hear_ready(self, sender: str, ready: Ready) -> None:
         """{self} learns that {sender} is ready to deliver value {value}."""
         self._count_ready(sender, ready.value)
+
+    def shown_as(self) -> Status:
+        """The last step that this node has taken, and the messages that the next step needs."""
+        if self.delivered:
+            return Status(f"delivered {self.delivered}")
+        if self.ready:
+            count = len(self.readies.get(self.ready, []))
+            reason = f"has {count} of {self.protocol.deliver} Ready messages"
+            return Status(f"ready for {self.ready}", lasts=Lasting.WAITING, reason=reason)
+        if self.echoed:
+            value, voters = most_votes(self.echoes)
+            reason = f"has {len(voters)} of {self.protocol.quorum} Echoes for {value}"
+            return Status(f"echoed {self.echoed}", lasts=Lasting.WAITING, reason=reason)
+        return Status("no value")
 
     def waits_for(self) -> Waits | None:
         """The Init message, then enough Echo messages, then enough Ready messages."""
@@ -311,6 +342,15 @@ class ReliableBroadcast(Protocol):
             return None
         return f"f={self.f} needs more than {3 * self.f} nodes; n={self.n}."
 
+    def result_of(self, view: View) -> str:
+        """Which honest nodes deliver which value."""
+        delivered = [one for one in view.correct(Peer) if one.delivered]
+        if not delivered:
+            allowed = ", which is allowed if the sender is faulty" if SENDER in view.faulty else ""
+            return f"No honest node delivers a value{allowed}."
+        who = all_or_named(delivered, self.n, "node", "delivers", "deliver")
+        return f"{who} value {delivered[0].delivered}."
+
     @formula(
         "messages sent",
         "(n−1)(2n+1)",
@@ -346,17 +386,15 @@ class ReliableBroadcast(Protocol):
     def totality(self, view: View) -> str | None:
         """Satisfied as long as no honest node, or every honest node, has delivered."""
         peers = view.correct(Peer)
-        behind = [one.title for one in peers if not one.delivered]
-        return (
-            f"{with_verb(behind)} not delivered a value." if 0 < len(behind) < len(peers) else None
-        )
+        behind = [one for one in peers if not one.delivered]
+        first = next((one for one in peers if one.delivered), None)
+        return still_missing(behind, f"delivered a value, but {first.title} has") if first else None
 
     @liveness("If the sender is honest, every honest node delivers a value")
     def validity(self, view: View) -> str | None:
         """A traitor as the sender may prevent every delivery."""
-        behind = [one.title for one in view.correct(Peer) if not one.delivered]
-        owed = behind and SENDER not in view.faulty
-        return f"{with_verb(behind)} not delivered a value." if owed else None
+        behind = [one for one in view.correct(Peer) if not one.delivered]
+        return None if SENDER in view.faulty else still_missing(behind, "delivered a value")
 
     mutations = {
         "best-effort": Mutation("A node delivers the sender's value immediately", "If the sender "
@@ -381,6 +419,8 @@ class ReliableBroadcast(Protocol):
             "a.",
             "Give the sender the strategy “starts only”: the sender then echoes nothing, and no "
             "node delivers a value.",
+            action=Action("Stop the sender's Echo messages",
+                "do=traitor:0:starts_only&do=say:0~3.Init:value=b", ("totality", "1.delivered=")),
         ),
         Preset(
             "honest", "The sender is honest", "",
@@ -388,6 +428,8 @@ class ReliableBroadcast(Protocol):
             "and all four deliver value a at tick 3, after 27 messages.",
             "Make Node 3 lie with the strategy “silent”: the three honest nodes still deliver "
             "value a.",
+            action=Action("Make Node 3 silent", "do=traitor:3:silent",
+                ("validity", "1.delivered=a", "sent=21")),
         ),
         Preset(
             "falls-silent", "Two values, then silence",
@@ -396,6 +438,8 @@ class ReliableBroadcast(Protocol):
             "Two nodes echo value a, but three are needed, so no node delivers a value.",
             "Let the sender send value a to Node 3 too: three nodes then echo value a, and all "
             "three deliver value a.",
+            action=Action("Send value a to Node 3 too", "do=traitor:0:starts_only",
+                ("totality", "3.delivered=a")),
         ),
         Preset(
             "one-left-out", "One node is left out",
@@ -404,6 +448,8 @@ class ReliableBroadcast(Protocol):
             "value a, but three are needed, so no node delivers a value.",
             "Give the sender the strategy “never ready”: the sender then echoes value a too, and "
             "Nodes 1, 2 and 3 deliver value a.",
+            action=Action("Let the sender echo value a",
+                "do=traitor:0:never_ready&do=say:0~3.Init:nothing", ("totality", "3.delivered=a")),
         ),
         Preset(
             "told-all", "One message to each node, then silence", "do=traitor:0:starts_only",
@@ -411,16 +457,19 @@ class ReliableBroadcast(Protocol):
             "Ready messages of these three nodes are enough: all three deliver value a.",
             "Let the sender send nothing to Node 3: only two nodes then echo value a, and no node "
             "delivers a value.",
+            action=Action("Send nothing to Node 3", "&do=say:0~3.Init:nothing",
+                ("totality", "1.delivered=")),
         ),
         Preset(
             "pulled-over", "Two ready nodes convince a third",
-            "do=traitor:0:person&do=say:0~3.Init:value=b&do=say:0~3.Echo:nothing"
-            "&do=say:0~2.Ready:nothing&do=say:0~3.Ready:nothing",
+            TWO_READY,
             "The traitor sends value b to Node 3, but value a to Nodes 1 and 2. Nodes 1 and 2 "
             "become ready to deliver value a. Node 3 learns that two nodes are ready, and delivers "
             "value a too.",
             "Turn on the bug “A node ignores that f + 1 other nodes are ready”: only Node 1 then "
             "gets the three Ready messages that a node needs to deliver value a.",
+            action=Action("Turn on the bug", "&mutation=no-amplification",
+                ("1.delivered=a", "2.delivered=", "3.delivered=")),
         ),
         Preset(
             "seven", "Seven nodes, two traitors", "n=7&f=2&do=traitor:0:split&do=traitor:6:flip",
@@ -429,6 +478,8 @@ class ReliableBroadcast(Protocol):
             "value b.",
             "Give Node 6 the strategy “random”: too few nodes then send a Ready message, and no "
             "honest node delivers a value.",
+            action=Action("Let Node 6 lie at random",
+                "n=7&f=2&do=traitor:0:split&do=traitor:6:random", ("totality", "1.delivered=")),
         ),
         Preset(
             "best-effort", "The sender crashes too early",
@@ -436,28 +487,30 @@ class ReliableBroadcast(Protocol):
             "The sender crashes after its first message. Node 1 receives value a and delivers it "
             "immediately, but Nodes 2 and 3 never deliver a value.",
             "Fix the bug: Node 1 then waits for Ready messages, and delivers nothing either.",
+            action=Action("Fix the bug", "do=crash:0@0~1.Init", ("totality", "1.delivered=")),
         ),
         Preset(
             "no-amplification", "One delivers, and nobody else",
-            "mutation=no-amplification&do=traitor:0:person&do=say:0~3.Init:value=b"
-            "&do=say:0~3.Echo:nothing&do=say:0~2.Ready:nothing&do=say:0~3.Ready:nothing",
+            f"mutation=no-amplification&{TWO_READY}",
             "Node 3 learns that Nodes 1 and 2 are ready to deliver value a, but does not become "
             "ready. Only Node 1 delivers value a, with the help of a traitor.",
             "Fix the bug: Node 3 then becomes ready, and Nodes 1, 2 and 3 deliver value a.",
+            action=Action("Fix the bug", TWO_READY, ("totality", "3.delivered=a")),
         ),
         Preset(
             "delivers-early", "Sure too soon",
-            "mutation=delivers-early&do=traitor:0:person&do=say:0~3.Init:value=b"
-            "&do=say:0~2.Echo:nothing&do=say:0~3.Echo:nothing"
-            "&do=say:0~2.Ready:nothing&do=say:0~3.Ready:nothing",
+            f"mutation=delivers-early&{ONE_READY}",
             "Node 1 knows only two ready nodes, itself and a traitor, and delivers value a. Nodes "
             "2 and 3 never become ready and never deliver a value.",
             "Fix the bug: Node 1 then waits for a third ready node and delivers nothing.",
+            action=Action("Fix the bug", ONE_READY, ("totality", "1.delivered=")),
         ),
         Preset(
             "small-quorum", "Room for two quorums", "n=7&mutation=small-quorum&do=traitor:0:split",
             "Three of seven nodes count as enough, and both value a and value b get three Echo "
             "messages. Nodes 1, 3 and 5 deliver value b, but Nodes 2, 4 and 6 deliver value a.",
             "Fix the bug: a node then needs five Echo messages, and no node delivers a value.",
+            action=Action("Fix the bug", "n=7&do=traitor:0:split",
+                ("consistency", "totality", "1.delivered=")),
         ),
     )  # fmt: skip

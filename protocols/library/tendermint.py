@@ -62,8 +62,10 @@ from collections.abc import Callable
 from itertools import combinations
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Lie,
     Message,
     Mutation,
@@ -71,6 +73,7 @@ from protocols.kernel import (
     Preset,
     Protocol,
     Seat,
+    Status,
     Timing,
     View,
     Violation,
@@ -91,8 +94,12 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import quorums
+from protocols.services.headlines import (
+    all_or_named,
+    listed_or_counted,
+    still_missing,
+)
 from protocols.services.vote_count import Votes, add_vote, most_votes
-from protocols.services.wording import with_verb
 
 PAPER = "Buchman, Kwon & Milosevic 2018"
 GOSSIP = f"{PAPER}, §2.1: every message that a correct validator receives must reach all others"
@@ -259,6 +266,19 @@ class Validator(Node["Tendermint"]):
         else:
             why = f"no value was decided in round {self.round} before the timeout"
             self._go_on(self._enter(self.round + 1, why, 67))
+
+    def shown_as(self) -> Status:
+        """The decision; before it, the lock or else the role in the current round."""
+        if self.decision is not None:
+            return Status(f"decided {self.decision}")
+        now = f"round {self.round}"
+        if self.step == OVER:
+            return Status("gave up", f"after {now}")
+        if self.lock is not None:
+            reason = f"precommitted {self.lock} in round {self.lock_round}"
+            return Status(f"locked on {self.lock}", now, Lasting.HOLDING, reason)
+        proposes = self.protocol.proposer(self.round) == self.id
+        return Status("proposer" if proposes else "undecided", now)
 
     def waits_for(self) -> Waits | None:
         """The proposal, then enough prevotes, then enough precommits, then the next round."""
@@ -498,6 +518,15 @@ class Tendermint(Protocol):
         """Up to f faulty validators. Agreement holds with any loss and delay of messages."""
         return quorums.byzantine_budget(self.f, self.faults)
 
+    def result_of(self, view: View) -> str:
+        """The decided value, and the round that the validators were in when they decided."""
+        decided = [one for one in view.correct(Validator) if one.decision is not None]
+        if not decided:
+            return "No honest validator has decided."
+        who = all_or_named(decided, self.n, "validator", "decides", "decide")
+        rounds = [str(number) for number in sorted({one.round for one in decided})]
+        return f"{who} value {decided[0].decision} in {listed_or_counted(rounds, 'round')}."
+
     @formula("messages sent", "(n−1)(2n+1)", source=PAPER)
     def messages_sent(self) -> float:
         """One proposal to every other validator; then each sends two votes to every other one."""
@@ -525,8 +554,8 @@ class Tendermint(Protocol):
     @liveness("Every honest validator decides a value", title="Termination")
     def decided(self, view: View) -> str | None:
         """Reached in the first round with an honest proposer in which no message is late."""
-        waiting = [one.title for one in view.correct(Validator) if one.decision is None]
-        return f"{with_verb(waiting)} not decided." if waiting else None
+        waiting = [one for one in view.correct(Validator) if one.decision is None]
+        return still_missing(waiting, "decided")
 
     mutations = {
         "ignores-lock": Mutation("A validator ignores its lock", "The validators can then decide "
@@ -553,12 +582,16 @@ class Tendermint(Protocol):
             "1, the other three validators prevote value b, and all four decide value b.",
             "Let the dropped Prevote from Validator 2 to Validator 1 arrive: Validator 1 then also "
             "gets 3 prevotes for value a, and all validators decide value a.",
+            action=Action("Deliver the Prevote to Validator 1",
+                "seed=6&do=drop:0~3.Proposal&do=drop:0~3.Prevote&do=drop:1~2.Prevote",
+                ("agreement", "decided", "1.decision=a")),
         ),
         Preset(
             "honest", "All are honest", "",
             "Validator 0 proposes value a. All four validators prevote, precommit and decide value "
             "a, after 27 messages.",
             "Set “Validators” to 7: the validators then send 90 messages.",
+            action=Action("Use seven validators", "n=7", ("sent=90",)),
         ),
         Preset(
             "dead-proposer", "The proposer is dead", "do=crash:0@0",
@@ -566,6 +599,8 @@ class Tendermint(Protocol):
             "vote for no value (nil). In round 1, they decide the value that Validator 1 proposes.",
             "Crash Validator 1 too: four validators tolerate only one fault, and no value is "
             "decided.",
+            action=Action("Crash Validator 1 too", "&do=crash:1@0",
+                ("2.decision=null", "3.decision=null")),
         ),
         Preset(
             "hidden-decision", "Decided, and nobody knows", HIDDEN,
@@ -574,6 +609,8 @@ class Tendermint(Protocol):
             "a in round 2.",
             "Turn on the bug “A validator ignores its lock”: Validators 2 and 3 then accept value "
             "b, and Validators 1, 2 and 3 decide value b.",
+            action=Action("Turn on the bug", "&mutation=ignores-lock",
+                ("not agreement", "2.decision=b")),
         ),
         Preset(
             "two-faced", "The two-faced proposer", "do=traitor:0:split",
@@ -582,6 +619,8 @@ class Tendermint(Protocol):
             "the decision.",
             "Give Validator 0 the strategy “silent”: round 0 then has no proposal, and the other "
             "validators decide value b in round 1.",
+            action=Action("Make Validator 0 silent", "do=traitor:0:silent",
+                ("decided", "1.decision=b", "1.round=1")),
         ),
         Preset(
             "slow", "Too impatient", "net=4",
@@ -589,6 +628,7 @@ class Tendermint(Protocol):
             "decided. In round 1, the timeout is 5 ticks, and all validators decide value b.",
             "Set “Delay in ticks” to 9: the timeout is then long enough only in round 3, and the "
             "validators decide in round 3.",
+            action=Action("Delay every message by 9 ticks", "net=9", ("decided", "0.round=3")),
         ),
         Preset(
             "ignores-lock", "The next round undoes it", "mutation=ignores-lock&" + HIDDEN,
@@ -596,6 +636,7 @@ class Tendermint(Protocol):
             "value a, prevote value b in round 1, and decide value b.",
             "Fix the bug: Validators 2 and 3 then refuse value b, and all validators decide value "
             "a.",
+            action=Action("Fix the bug", HIDDEN, ("agreement", "decided", "2.decision=a")),
         ),
         Preset(
             "unlocks-on-nil", "Freed by silence", "mutation=unlocks-on-nil&" + SILENCE,
@@ -603,6 +644,7 @@ class Tendermint(Protocol):
             "drop their locks on value a. Both decide value c in round 2.",
             "Fix the bug: the locks on value a then remain, and Validators 1, 2 and 3 decide value "
             "a in round 3.",
+            action=Action("Fix the bug", SILENCE, ("agreement", "1.decision=a", "1.round=3")),
         ),
         Preset(
             "forgets-valid", "Nobody proposes the locked value",
@@ -611,6 +653,7 @@ class Tendermint(Protocol):
             "proposal. Validator 3 has crashed, so no value gets enough votes.",
             "Fix the bug: Validator 1 then proposes value a again, and Validators 0, 1 and 2 "
             "decide value a.",
+            action=Action("Fix the bug", f"last=2&{ALONE}", ("decided", "1.decision=a")),
         ),
         Preset(
             "this-round-only", "Too late to decide",
@@ -618,6 +661,7 @@ class Tendermint(Protocol):
             "Validators 1 and 3 decide value b in round 0, and send the proof to Validator 2. "
             "Validator 2 is already in round 1, and ignores the proof.",
             "Fix the bug: Validator 2 then accepts the proof and decides value b.",
+            action=Action("Fix the bug", "last=1&do=traitor:0:split", ("decided", "2.decision=b")),
         ),
         Preset(
             "counts-copies", "Two votes and a copy",
@@ -626,5 +670,8 @@ class Tendermint(Protocol):
             "The network duplicates the votes of a traitor for value a. Validator 2 counts the "
             "copies as votes and decides value a, but Validators 1 and 3 decide value b.",
             "Fix the bug: Validator 2 then counts each vote once, and decides value b too.",
+            action=Action("Fix the bug",
+                "do=traitor:0:split&do=copy:0~2.Prevote:1&do=copy:0~2.Precommit:1",
+                ("agreement", "2.decision=b")),
         ),
     )  # fmt: skip

@@ -7,10 +7,12 @@ from typing import Any, ClassVar, Final, TypeVar
 
 from protocols.kernel import (
     Formula,
+    Lasting,
     Message,
     Node,
     Protocol,
     Seat,
+    Status,
     View,
     Waits,
     among,
@@ -25,6 +27,7 @@ from protocols.kernel import (
     whole,
 )
 from protocols.services import quorums
+from protocols.services.headlines import all_or_named, listed_or_counted
 
 A = TypeVar("A", bound=Protocol)
 P = TypeVar("P", bound="ReplicatedService")
@@ -44,7 +47,7 @@ class Request(Message, label="Request {op}", tint="op", says="Please execute ope
 
 
 class Reply(
-    Message, label="{op} is {result}", tint="op",
+    Message, label="Reply {op}: {result}", tint="op",
     says="I have executed operation {op}, and the result is {result}",
 ):  # fmt: skip
     """A replica tells the client the result: the operation's position in the execution order."""
@@ -133,6 +136,13 @@ class Client(Node[P]):
         self.send(self.others, Request(self.asking), why, ASK_ALL)
         self._wait()
 
+    def shown_as(self) -> Status:
+        """The operation whose result the client waits for; a restarted client requests nothing."""
+        if not self.asking:
+            return Status("done" if self.results else "idle")
+        reason = f"needs {quorums.one_honest(self.protocol.f)} equal replies"
+        return Status("waiting", f"operation {self.asking}", Lasting.WAITING, reason)
+
     def waits_for(self) -> Waits | None:
         """For enough equal replies."""
         silent = tuple(one for one in self.others if one not in self.replies)
@@ -161,6 +171,17 @@ class Client(Node[P]):
             ticks = self.protocol.patience * 2 ** (self.tries + 1)
             why = f"a faulty primary may ignore the request for operation {self.asking}"
             self.set_timer("retry", ticks, why=why)
+
+
+def executed_in_words(view: View) -> str:
+    """Which honest replicas have executed the most, and what."""
+    everyone, honest = list(view.each(Executor)), view.correct(Executor)
+    unit = everyone[0].unit
+    most = max((one.executed for one in honest), key=len, default=[])
+    if not most:
+        return f"No honest replica has executed any {unit}."
+    who = all_or_named([one for one in honest if one.executed == most], len(everyone), "replica")
+    return f"{who} executed {listed_or_counted(most, unit)}."
 
 
 @safety("All honest replicas execute the same operations in the same order", title="Total order")
@@ -199,4 +220,4 @@ def answered(protocol: Any, view: View) -> str | None:
     waiting = view.up(Client)
     got = sum(len(one.results) for one in waiting)
     done = not waiting or got == protocol.requests
-    return None if done else f"The client has results for {got} of {protocol.requests} operations."
+    return None if done else f"The client has no result for operation {OPERATIONS[got]}."

@@ -10,6 +10,7 @@ from protocols import preset
 from protocols.analysis.sweep import theory
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sent, since
+from tests.protocols.shown import headline, statuses
 
 SLUG = "ben-or"
 HALF = Fraction(1, 2)
@@ -188,3 +189,9 @@ def test_in_the_mended_ones_nobody_is_wrong():
     for name in protocols.get(SLUG).mutations:
         one = protocols.Run(preset(SLUG, name).mended()).finish()
         assert len({*decisions(one)}) == 1 and "-" not in decisions(one)
+
+
+def test_statuses_and_headline_show_the_estimates_and_the_decision():
+    one = opened(SLUG, "three-coins")
+    assert statuses(one, "0") == ["estimate 0", "estimate 1", "decided 1"]
+    assert headline(one) == "All 3 nodes decide value 1 in phase 2."

@@ -6,7 +6,9 @@ import pytest
 
 import protocols
 from protocols.services.replicated_log import term_of
+from tests.protocols.opening import opened
 from tests.protocols.reading import inside, sends, sent, state, status
+from tests.protocols.shown import headline, statuses
 
 SLUG = "hotstuff"
 KINDS = ("Proposal", "Vote", "NewView")
@@ -160,3 +162,9 @@ def test_a_later_certificate_frees_whoever_is_locked():
     one = preset("wants-both", mend=True)
     by_3 = [f"{e.body.view}{e.body.command}" for e in sends(one, "Vote") if e.node == "3"]
     assert by_3 == ["1a", "3c", "5b", "7d"]
+
+
+def test_statuses_and_headline_show_the_leader_and_the_executed_blocks():
+    one = opened(SLUG, "steady")
+    assert statuses(one, "0") == ["follower", "leader", "follower", "finished"]
+    assert headline(one) == "All 4 replicas have executed blocks 1a, 2b and 3c."

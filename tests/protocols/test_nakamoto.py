@@ -9,6 +9,7 @@ import protocols
 from protocols.analysis.sweep import theory
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sends, state
+from tests.protocols.shown import headline, statuses
 
 SLUG = "nakamoto"
 
@@ -155,3 +156,9 @@ def test_a_block_is_one_message_to_every_other_miner_and_to_the_shop(n):
         state(one, node)["found"] for node in one.scenario.protocol.places if node != "shop"
     )
     assert len(sends(one, "Block")) == n * found >= 6 * n
+
+
+def test_statuses_and_headline_show_a_failed_attack():
+    one = opened(SLUG, "falls-behind")
+    assert statuses(one, "x") == ["hiding", "mining"]
+    assert headline(one) == "The shop has delivered and keeps the payment, with 5 confirmations."

@@ -6,6 +6,8 @@ import pytest
 
 import protocols
 from protocols.library.pbft import proposals
+from tests.protocols.opening import opened
+from tests.protocols.shown import headline, statuses
 
 SLUG = "pbft"
 KINDS = ("Request", "PrePrepare", "Prepare", "Commit", "Reply", "ViewChange", "NewView")
@@ -222,3 +224,9 @@ def test_a_client_that_lies_gets_one_order_all_the_same():
 def test_neither_side_of_a_cut_in_two_halves_goes_on():
     one = run("requests=2&do=cut:client,0,1/2,3@1")
     assert executed(one) == [""] * 4
+
+
+def test_statuses_and_headline_show_the_view_change():
+    one = opened(SLUG, "equivocate")
+    assert statuses(one, "1") == ["backup", "view change", "primary"]
+    assert headline(one) == "Replica 1 took over. Replicas 1, 2 and 3 have executed operation a."

@@ -5,6 +5,8 @@ from random import Random
 import pytest
 
 import protocols
+from tests.protocols.opening import opened
+from tests.protocols.shown import headline, statuses
 
 SLUG = "reliable-broadcast"
 
@@ -145,3 +147,9 @@ def test_the_reason_of_a_step_is_the_threshold_that_it_needs():
     assert reasons["ready"] == {(node, f"{title} {knows}") for node, title in titles.items()}
     knows = "knows 3 nodes that are ready to deliver value a, and needs 3 (f = 1)"
     assert reasons["delivered"] == {(node, f"{title} {knows}") for node, title in titles.items()}
+
+
+def test_statuses_and_headline_show_the_steps_to_the_delivery():
+    one = opened(SLUG, "two-values")
+    assert statuses(one, "3") == ["no value", "echoed b", "ready for a", "delivered a"]
+    assert headline(one) == "Nodes 1, 2 and 3 deliver value a."

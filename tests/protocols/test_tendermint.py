@@ -5,7 +5,9 @@ from itertools import product
 import pytest
 
 import protocols
+from tests.protocols.opening import opened
 from tests.protocols.reading import inside, sends, sent, state, status
+from tests.protocols.shown import headline, statuses
 
 SLUG = "tendermint"
 KINDS = ("Proposal", "Prevote", "Precommit", "Commit")
@@ -182,3 +184,9 @@ def test_no_traitor_undoes_a_decision_and_where_locks_fail_some_do():
     assert not any("agreement" in red(one) for one in family("none"))
     for mutation in ("ignores-lock", "unlocks-on-nil"):
         assert any("agreement" in red(one) for one in family(mutation))
+
+
+def test_statuses_and_headline_show_the_locks_and_the_decision():
+    one = opened(SLUG, "one-locked")
+    assert statuses(one, "0") == ["proposer", "locked on a", "locked on b", "decided b"]
+    assert headline(one) == "All 4 validators decide value b in round 1."
