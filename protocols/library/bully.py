@@ -83,14 +83,17 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Network,
     Node,
     Preset,
     Protocol,
     Seat,
+    Status,
     Timing,
     View,
     Violation,
@@ -109,6 +112,8 @@ from protocols.kernel import (
     upon,
     witness,
 )
+from protocols.services.leader_election import LEADING, election_result
+from protocols.services.name_lists import nodes_with_verb
 
 SOURCE = "Garcia-Molina 1982, textbook form"
 ASK = f"{SOURCE}: a node that holds an election asks all nodes with higher ids"
@@ -223,6 +228,18 @@ class Peer(Node["Bully"]):
         """{self} has received no Coordinator message and holds a new election."""
         self._hold(f"{self.title} received an Ok, but no Coordinator message before the timeout")
 
+    def shown_as(self) -> Status:
+        """Leader, follower, or one of the two steps of an election."""
+        if self.leader == self.id:
+            return LEADING
+        if self.leader:
+            return Status("follower", f"of {self.name_of(self.leader)}")
+        if self.electing == AN_OK:
+            return Status("candidate", lasts=Lasting.WAITING, reason="waits for an Ok")
+        if self.electing == A_COORDINATOR:
+            return Status("waiting", "for a leader", Lasting.WAITING, "a higher node has sent Ok")
+        return Status("no leader")
+
     def waits_for(self) -> Waits | None:
         """For a node with a higher id, during an election."""
         return None if self.electing == NOTHING else Waits(AWAITED[self.electing], self.above)
@@ -307,6 +324,10 @@ class Bully(Protocol):
         """Ids 1 to n; the node with the highest id leads at first."""
         return [Seat(str(i), Peer, f"Node {i}") for i in range(1, self.n + 1)]
 
+    def result_of(self, view: View) -> str:
+        """Which node leads, and whether the others follow it."""
+        return election_result(view, _leaders(view))
+
     def tolerates(self) -> Budget:
         """Any crashes; no loss, no partition, no early timeout and no delay above the bound."""
         free = faults(Fault.RECOVER, Fault.DUPLICATE)
@@ -361,14 +382,13 @@ class Bully(Protocol):
         astray = [peer for peer in up if peer.leader != up[-1].id]
         if not astray:
             return None
-        followed = list(dict.fromkeys(peer.leader for peer in astray))
-        groups = [[peer.title for peer in astray if peer.leader == one] for one in followed]
-        whom = [view.nodes[one].title if one else "no leader" for one in followed]
-        wrong = [
-            f"{listed(group)} follow{'' if group[1:] else 's'} {leader}"
-            for group, leader in zip(groups, whom, strict=True)
-        ]
-        said = f"{up[-1].title} is the highest live node, but {listed(wrong)}."
+        followed = {peer.leader for peer in astray}
+        if len(followed) > 1:
+            wrong = f"{nodes_with_verb(astray, 'does', 'do')} not follow it"
+        else:
+            whom = view.nodes[leader].title if (leader := followed.pop()) else "no leader"
+            wrong = f"{nodes_with_verb(astray, 'follows', 'follow')} {whom}"
+        said = f"{up[-1].title} is the highest live node, but {wrong}."
         return Violation(said, up[-1].id, *(peer.id for peer in astray))
 
     @witness("A situation to look for: two live nodes lead at the same time", title="Two leaders")
@@ -383,6 +403,8 @@ class Bully(Protocol):
             "Node 2 starts an election, and Nodes 3 and 4 answer Ok. Node 4 receives no Ok and "
             "becomes the leader at tick 4.",
             "Crash Node 4 at tick 3, before it announces itself: Node 3 then becomes the leader.",
+            action=Action("Crash Node 4 before it wins", "&do=crash:4@3",
+                ("all_follow", "1.leader=3")),
         ),
         Preset(
             "bully-returns", "The bully returns",
@@ -390,27 +412,34 @@ class Bully(Protocol):
             "Node 4 is the leader and works well. At tick 8, Node 5 restarts and immediately takes "
             "over, because Node 5 has the highest id.",
             "Crash and restart Node 3: Node 3 then holds an election, but Node 5 stays the leader.",
+            action=Action("Crash and restart Node 3", "&do=crash:3@10&do=recover:3@12",
+                ("3.leader=5", "sent=22")),
         ),
         Preset(
             "winner-dies", "The winner crashes too",
             "n=5&do=crash:5@0&do=request:2:elect@0&do=crash:4@4~3.Ok",
             "Node 4 answers Ok, but crashes before it becomes the leader. Nodes 2 and 3 receive no "
             "Coordinator message and hold new elections. Node 3 wins.",
-            "Restart Node 4 before tick 8: Node 4 then becomes the leader.",
+            "Restart Node 4 at tick 6: Node 4 then becomes the leader.",
+            action=Action("Restart Node 4", "&do=recover:4@6", ("all_follow", "1.leader=4")),
         ),
         Preset(
             "oks-lost", "Both Oks are dropped",
             "n=5&do=crash:5@0&do=request:2:elect@0&do=drop:3~2.Ok&do=drop:4~2.Ok",
             "Node 2 receives no Ok and becomes the leader at tick 3. Node 4 becomes the leader at "
             "tick 4, and Node 2 follows Node 4 at tick 5.",
-            "Let one of the two Oks arrive: Node 2 then waits and never becomes the leader.",
+            "Deliver the Ok of Node 4: Node 2 then waits and never becomes the leader.",
+            action=Action("Deliver the Ok of Node 4",
+                "n=5&do=crash:5@0&do=request:2:elect@0&do=drop:3~2.Ok",
+                ("not two_leaders", "2.leader=4")),
         ),
         Preset(
             "coordinator-lost", "Node 2 does not hear who won",
             "n=5&do=crash:5@0&do=request:2:elect@0&do=drop:4~2.Coordinator",
             "The Coordinator message from Node 4 to Node 2 is dropped. Node 2 times out at tick 8 "
             "and holds a new election, which Node 4 wins again.",
-            "Crash Node 4 before tick 8: Node 3 then wins the new election.",
+            "Crash Node 4 at tick 7: Node 3 then wins the new election.",
+            action=Action("Crash Node 4", "&do=crash:4@7", ("all_follow", "2.leader=3")),
         ),
         Preset(
             "slow", "Slow, not dead",
@@ -420,21 +449,30 @@ class Bully(Protocol):
             "Nodes 4 and 5 both lead from tick 3 to tick 11.",
             "Deliver the Ok from Node 5 to Node 4 without delay: Node 4 then waits, and only Node "
             "5 leads.",
+            action=Action("Deliver the Ok without delay",
+                "n=5&do=request:4:elect@0&do=delay:5~1.Coordinator:9&do=delay:5~2.Coordinator:9"
+                "&do=delay:5~3.Coordinator:9&do=delay:5~4.Coordinator:9",
+                ("not two_leaders", "4.leader=5")),
         ),
         Preset(
             "partition", "Two sides, two leaders",
             "n=5&do=cut:1,2,3/4,5@0&do=request:2:elect@0&do=heal@10&do=request:5:elect@12",
             "Nodes 3 and 5 both lead during the partition and after the partition heals. At "
             "tick 12, Node 5 announces itself again, and Nodes 1 to 3 follow Node 5.",
-            "Remove the request at tick 12: no node then starts a new election, and Nodes 3 and 5"
-            " both remain leaders.",
+            "Heal the partition at tick 1: the election of Node 3 then reaches Node 5, which "
+            "remains the only leader.",
+            action=Action("Heal the partition at tick 1",
+                "n=5&do=cut:1,2,3/4,5@0&do=request:2:elect@0&do=heal@1&do=request:5:elect@12",
+                ("one_leader", "not two_leaders")),
         ),
         Preset(
             "next-in-line", "Node 4 notices the crash", "n=5&do=crash:5@0&do=request:4:elect@0",
             "Only the crashed Node 5 has a higher id than Node 4, so Node 4 asks only Node 5. "
             "Node 4 then announces itself to three nodes. The election costs only 4 messages.",
-            "Let Node 1 suspect the leader instead of Node 4: Node 1 asks four nodes, so the "
-            "election costs more messages.",
+            "Let Node 1 suspect the leader instead of Node 4: Node 1 asks four nodes, and the "
+            "election costs 19 messages.",
+            action=Action("Let Node 1 suspect the leader",
+                "n=5&do=crash:5@0&do=request:1:elect@0", ("sent=19",)),
         ),
         Preset(
             "lowest-notices", "Node 1 notices the crash", "n=5&do=crash:5@0&do=request:1:elect@0",
@@ -442,6 +480,8 @@ class Bully(Protocol):
             "higher ids. The election costs 19 messages.",
             "Let Node 2 suspect the leader at tick 0 too: Node 2 holds an election in any case, "
             "so the number of messages stays the same.",
+            action=Action("Let Node 2 suspect the leader too", "&do=request:2:elect@0",
+                ("sent=19",)),
         ),
         Preset(
             "all-at-once", "All nodes notice the crash",
@@ -451,19 +491,24 @@ class Bully(Protocol):
             "29 messages, as many as if only Node 1 had started an election.",
             "Let only Node 1 suspect the leader: Node 1 makes all others hold elections too, so "
             "the number of messages stays the same.",
+            action=Action("Let only Node 1 suspect the leader",
+                "n=6&do=crash:6@0&do=request:1:elect@0", ("sent=29",)),
         ),
         Preset(
             "highest-returns", "Node 6 restarts", "n=6&do=crash:6@0&do=recover:6@2",
             "Node 6 restarts before another node suspects a crash. Node 6 has the highest id and "
             "announces itself with 5 messages.",
             "Crash Node 6 again: the other nodes follow Node 6 until one of them suspects a crash.",
+            action=Action("Crash Node 6 again", "&do=crash:6@5", ("not all_follow", "1.leader=6")),
         ),
         Preset(
             "false-alarm", "A false alarm", "n=5&seed=3&do=request:2:elect@0",
             "Node 5 is alive, but Node 2 suspects a crash. Nodes 2, 3 and 4 all ask Node 5, and "
             "Node 5 announces itself three times.",
-            "Let Node 4 suspect the leader instead of Node 2: only Node 4 then asks Node 5, so "
-            "far fewer messages are sent.",
+            "Let Node 4 suspect the leader instead of Node 2: only Node 4 then asks Node 5, and "
+            "the nodes send only 6 messages.",
+            action=Action("Let Node 4 suspect the leader", "n=5&seed=3&do=request:4:elect@0",
+                ("sent=6",)),
         ),
         Preset(
             "crossing", "Announcements cross",
@@ -472,6 +517,8 @@ class Bully(Protocol):
             "receive the announcement of Node 4 last and follow Node 4 instead of Node 5.",
             "Switch on “Announce to all nodes”: Node 5 then hears of Node 4 and announces itself "
             "again, and all nodes follow Node 5.",
+            action=Action("Switch on “Announce to all nodes”", "&tell_all=1",
+                ("all_follow", "1.leader=5")),
         ),
     )  # fmt: skip
 

@@ -89,14 +89,17 @@ from collections.abc import Callable, Iterable
 from itertools import permutations
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
@@ -104,11 +107,13 @@ from protocols.kernel import (
     formula,
     liveness,
     param,
+    quantity,
     request,
     safety,
     upon,
     witness,
 )
+from protocols.services.name_lists import nodes_with_verb
 from protocols.services.wording import quantity_with_verb
 
 STAMP = (
@@ -125,6 +130,7 @@ RECOVERY = (
     "&do=request:1:write:text=hooray@4&do=delay:0~2.Post.2:5"
 )
 WORDS = ("question", "answer", "thanks", "ill", "well", "hooray")
+QUOTED_BROADCASTS_MAX = 3  # a result only counts more broadcasts than these
 
 
 class Post(Message, label="{text} {stamp}", tint="text"):
@@ -203,6 +209,15 @@ class Peer(Node["CausalBroadcast"]):
         """{self} works alone and sends no message."""
         self.because("a local event also advances the Lamport clock and the vector clock by one")
 
+    def shown_as(self) -> Status:
+        """How many broadcasts the node holds back, otherwise how many it has delivered."""
+        if not self.buffer:
+            return Status(f"{len(self.delivered)} delivered")
+        early = any(self._missing(line) for line in self.buffer)
+        reason = "needs an earlier broadcast" if early else "has not checked its buffer"
+        held = quantity(len(self.buffer), "broadcast")
+        return Status("holding back", held, Lasting.WAITING, reason)
+
     def waits_for(self) -> Waits | None:
         """For the broadcast that the first delayed broadcast in the buffer depends on."""
         for line in self.buffer:
@@ -246,9 +261,13 @@ def _author(line: str) -> str:
     return line.partition(":")[0]
 
 
+def _quoted(line: str) -> str:
+    return f"“{line.partition(': ')[2]}”"
+
+
 def _told(line: str) -> str:
     """The same broadcast in a sentence: “hooray” from Node 1."""
-    return f"“{line.partition(': ')[2]}” from Node {_author(line)}"
+    return f"{_quoted(line)} from Node {_author(line)}"
 
 
 def _vector(counts: Iterable[int]) -> str:
@@ -276,6 +295,23 @@ class CausalBroadcast(Protocol):
         """All nodes have the same role."""
         fresh = {"vector": [0] * self.n}
         return [Seat(str(i), Peer, f"Node {i}", fresh) for i in range(self.n)]
+
+    def result_of(self, view: View) -> str:
+        """What the live nodes have delivered, and whether in the same order."""
+        live = view.up(Peer)
+        node = "live node" if view.down else "node"
+        lines = {line for one in live for line in one.delivered}
+        if not lines:
+            restarted = " since its last start" if view.faulty - view.down else ""
+            return f"No {node} has delivered a broadcast{restarted}."
+        if behind := [one for one in live if set(one.delivered) != lines]:
+            return f"{nodes_with_verb(behind, 'lacks', 'lack')} a broadcast that another node has."
+        said = f"Every {node} has delivered"
+        if any(one.delivered != live[0].delivered for one in live):
+            return f"{said} {len(lines)} broadcasts, but the orders differ."
+        if len(lines) > QUOTED_BROADCASTS_MAX:
+            return f"{said} {len(lines)} broadcasts in the same order."
+        return f"{said} {', then '.join(map(_quoted, live[0].delivered))}."
 
     def tolerates(self) -> Budget:
         """Any delay, any order and any copies, but no lost message and no crash."""
@@ -366,12 +402,16 @@ class CausalBroadcast(Protocol):
             "Node 0 writes “ill” and then “well”, and Node 1 answers “hooray”. Here, nodes do not"
             " wait for messages of other senders, so Node 2 reads “hooray” right after “ill”.",
             "Fix the bug: Node 2 then holds back “hooray” until “well” has arrived.",
+            action=Action("Fix the bug", RECOVERY, ("causal_order", "held_back")),
         ),
         Preset(
             "held-back", "Hooray has to wait", RECOVERY,
             "Node 1 answers “hooray” after two messages of Node 0. Node 2 has received only one of "
             "the two messages, so Node 2 holds back “hooray” until “well” arrives.",
             "Remove the delay of “well”: Node 2 then delivers every message immediately.",
+            action=Action("Remove the delay of “well”",
+                "do=request:0:write:text=ill@0&do=request:0:write:text=well@2"
+                "&do=request:1:write:text=hooray@4", ("not held_back", "nothing_missed")),
         ),
         Preset(
             "answer-first", "The answer comes first",
@@ -381,6 +421,9 @@ class CausalBroadcast(Protocol):
             "question. Node 2 waits for the question and then delivers both in causal order.",
             "Let Node 1 write at tick 0 instead: “answer” no longer depends on “question”, and no "
             "node waits.",
+            action=Action("Let Node 1 write at tick 0",
+                "do=request:0:write:text=question@0&do=request:1:write:text=answer@0"
+                "&do=delay:0~2.Post:4", ("not held_back",)),
         ),
         Preset(
             "at-once", "Two nodes write at the same time",
@@ -390,12 +433,19 @@ class CausalBroadcast(Protocol):
             "and 2 deliver “thanks” first. Causal order allows both orders.",
             "Let Node 1 write at tick 2 instead: “thanks” then depends on “question”, so all "
             "nodes deliver “question” first.",
+            action=Action("Let Node 1 write at tick 2",
+                "do=request:0:write:text=question@0&do=request:1:write:text=thanks@2"
+                "&do=delay:0~2.Post:2", ('2.delivered=["0: question", "1: thanks"]',)),
         ),
         Preset(
             "clocks", "Six events and their clocks", "do=request:0:note@0&do=request:2:work@0",
             "Node 2 works alone at Lamport time 1, and Node 0 sends a note at Lamport time 2. "
             "Neither event causes the other, but only vector clocks show this.",
-            "Press N to show Lamport clocks, and press N again to show vector clocks.",
+            "Let Node 2 broadcast “thanks” at tick 3: its vector timestamp is [0, 0, 1], because "
+            "the protocol counts only broadcasts. The key N shows the clocks, which count all "
+            "events.",
+            action=Action("Let Node 2 broadcast after the note",
+                "&do=request:2:write:text=thanks@3", ("0.vector=[0, 0, 1]",)),
         ),
         Preset(
             "overtaken", "A sender overtakes itself",
@@ -403,6 +453,9 @@ class CausalBroadcast(Protocol):
             "The second message of Node 0 reaches Node 2 before the first. The vector timestamp "
             "of the second message shows that the first is missing, so Node 2 waits.",
             "Remove the delay: Node 2 then delivers both messages immediately.",
+            action=Action("Remove the delay",
+                "do=request:0:write:text=ill@0&do=request:0:write:text=well@1",
+                ("not held_back", "nothing_missed")),
         ),
         Preset(
             "missed", "One message is lost", f"{RECOVERY}&do=drop:0~2.Post",
@@ -410,6 +463,8 @@ class CausalBroadcast(Protocol):
             "“ill”, so Node 2 delivers none of the three messages.",
             "Drop “hooray” instead: “ill” and “well” do not depend on “hooray”, so Node 2 "
             "delivers both.",
+            action=Action("Drop “hooray” instead", f"{RECOVERY}&do=drop:1~2.Post",
+                ('2.delivered=["0: ill", "0: well"]',)),
         ),
         Preset(
             "by-hand", "A note outside the protocol",
@@ -419,6 +474,10 @@ class CausalBroadcast(Protocol):
             "Notes have no timestamp, so Nodes 1 and 2 deliver the answer first.",
             "Remove the delay of the question to Node 1: Nodes 1 and 2 then deliver the question "
             "first.",
+            action=Action("Remove the delay to Node 1",
+                "do=request:0:write:text=question@0&do=request:0:note@1"
+                "&do=request:1:write:text=answer@3&do=delay:0~2.Post:6",
+                ('2.delivered=["0: question", "1: answer"]',)),
         ),
         Preset(
             "counts-receipts", "Waiting for a message that does not exist",
@@ -427,6 +486,9 @@ class CausalBroadcast(Protocol):
             "Node 1 counts the received question as its own first broadcast, so its answer has "
             "number 2. Nodes 0 and 2 wait forever for broadcast 1 from Node 1.",
             "Fix the bug: the answer is then broadcast 1 from Node 1, and no node waits.",
+            action=Action("Fix the bug",
+                "do=request:0:write:text=question@0&do=request:1:write:text=answer@2",
+                ("nothing_missed", "not held_back")),
         ),
         Preset(
             "no-second-look", "Forgotten in the buffer",
@@ -435,5 +497,8 @@ class CausalBroadcast(Protocol):
             "Node 2 receives the answer first and waits for the question. After the question has "
             "arrived, Node 2 does not check its buffer again and never delivers the answer.",
             "Fix the bug: Node 2 then delivers the answer right after the question.",
+            action=Action("Fix the bug",
+                "do=request:0:write:text=question@0&do=request:1:write:text=answer@2"
+                "&do=delay:0~2.Post:4", ('2.delivered=["0: question", "1: answer"]',)),
         ),
     )  # fmt: skip

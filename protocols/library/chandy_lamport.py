@@ -75,8 +75,10 @@ from collections import Counter
 from itertools import permutations
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Network,
@@ -84,6 +86,7 @@ from protocols.kernel import (
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
@@ -115,7 +118,7 @@ ALL, RING = "all", "ring"
 CARD = "do=request:0:pay:to=1,amount=10@0&do=request:0:snapshot@1&do=request:1:pay:to=2,amount=20@2"
 
 
-class Transfer(Message, label="{amount}", says="I send you {amount} coins"):
+class Transfer(Message, label="{amount} coins", says="I send you {amount} coins"):
     """A bank sends money; only the property checks read the number of the transfer."""
 
     amount: int
@@ -205,6 +208,17 @@ class Bank(Node["ChandyLamport"]):
         """The banks that have a channel to this bank."""
         return self.others if self.protocol.channels == ALL else (*self.above, *self.below)[-1:]
 
+    def shown_as(self) -> Status:
+        """How far the bank is with its part of the snapshot."""
+        if self.recorded is None:
+            return Status("not recorded", f"has {self.money} coins")
+        if self.awaited:
+            channels = quantity(len(self.awaited), "channel")
+            return Status("recording", channels, Lasting.WAITING, "needs a Marker on each channel")
+        moving = sum(map(sum, self.channels.values()))
+        coins = f"{self.recorded}+{moving}" if moving else self.recorded
+        return Status("recorded", f"{coins} coins")
+
     def waits_for(self) -> Waits | None:
         """For the Markers that end the recording of the incoming channels."""
         count = len(self.awaited)
@@ -248,6 +262,16 @@ class ChandyLamport(Protocol):
         """All banks have the same role."""
         return [Seat(str(i), Bank, f"Bank {i}") for i in range(self.n)]
 
+    def result_of(self, view: View) -> str:
+        """What the snapshot shows, or how many banks have completed their parts."""
+        if said := _added(view)[0]:
+            return f"{said}."
+        begun = [one for one in view.each(Bank) if one.recorded is not None]
+        if not begun:
+            return "No bank holds a part of a snapshot."
+        done = sum(not one.awaited for one in begun)
+        return f"The snapshot is complete at {done} of {self.n} banks."
+
     def tolerates(self) -> Budget:
         """Any delay, but no lost message, no crash and no change of the order on a channel."""
         return Budget(0, free=faults(Fault.DELAY, Fault.PAUSE))
@@ -270,7 +294,8 @@ class ChandyLamport(Protocol):
         if not said or found == MONEY * self.n:
             return None
         accounts = (f"{one.id}.recorded" for one in view.each(Bank))
-        return Violation(f"{said}. But the banks have {MONEY * self.n} coins.", *accounts)
+        wrong = f"The snapshot shows {found} coins, but the banks have {MONEY * self.n} coins."
+        return Violation(wrong, *accounts)
 
     @safety(
         "Every payment that is recorded as received is also recorded as sent",
@@ -282,7 +307,7 @@ class ChandyLamport(Protocol):
         for one, two in permutations(recorded, 2):
             if two.cut.get(one.id, 0) > one.cut.get(one.id, 0):
                 said = f"{two.title} recorded a payment from {one.title} as received"
-                sent = f"{one.title} recorded its account before sending this payment"
+                sent = f"{one.title} did not record it as sent"
                 return Violation(f"{said}, but {sent}.", f"{one.id}.recorded", f"{two.id}.recorded")
         return None
 
@@ -328,12 +353,16 @@ class ChandyLamport(Protocol):
             "snapshot misses 20 coins on their way to Bank 2 and shows 280 coins.",
             "Fix the bug: Bank 2 then also records the 20 coins that were on their way, and the "
             "snapshot shows 300 coins.",
+            action=Action("Fix the bug", CARD, ("adds_up", "2.channels~20")),
         ),
         Preset(
             "all-there", "Here are the 20 coins", CARD,
             "Bank 2 has already recorded its account when 20 coins from Bank 1 arrive. Bank 2 "
             "records the 20 coins as money on the channel, so the snapshot shows all 300 coins.",
-            "Let any bank send more money at any tick: the snapshot still shows 300 coins.",
+            "Let Bank 2 pay 50 coins to Bank 0 at tick 2: Bank 0 records them on the channel, and "
+            "the snapshot still shows 300 coins.",
+            action=Action("Let Bank 2 pay 50 coins", "&do=request:2:pay:to=0,amount=50@2",
+                ("adds_up", "total", "0.channels~50")),
         ),
         Preset(
             "never-was", "A moment that never was",
@@ -343,6 +372,10 @@ class ChandyLamport(Protocol):
             "In fact, Bank 0 had only 90 coins when Bank 1 sent the 20 coins.",
             "Let Bank 0 pay at tick 3 instead: the system is then really in the recorded state at "
             "tick 2.",
+            action=Action("Let Bank 0 pay at tick 3",
+                "n=2&do=request:0:snapshot@0&do=request:0:pay:to=1,amount=10@3"
+                "&do=request:1:pay:to=0,amount=20@2",
+                ("0.recorded=100", "1.recorded=80", "0.channels~20")),
         ),
         Preset(
             "two-begin", "Two banks start a snapshot",
@@ -351,6 +384,8 @@ class ChandyLamport(Protocol):
             "snapshot, which still needs only six Markers.",
             "Let Bank 1 start a snapshot too: each bank still sends only one Marker on each "
             "channel, so six Markers are enough.",
+            action=Action("Let Bank 1 start a snapshot too", "&do=request:1:snapshot@0",
+                ("total", "sent=7", "1.recorded=100")),
         ),
         Preset(
             "ring", "Once around the ring",
@@ -359,6 +394,8 @@ class ChandyLamport(Protocol):
             "Each bank has a channel only to the next bank, so four Markers are enough. Bank 0 "
             "records 20 coins from Bank 3 that arrive just before the last Marker.",
             "Let Bank 2 start a snapshot at tick 1 too: four Markers are still enough.",
+            action=Action("Let Bank 2 start a snapshot too", "&do=request:2:snapshot@1",
+                ("total", "sent=6", "3.recorded=100")),
         ),
         Preset(
             "overtaken", "A Marker overtakes money",
@@ -366,14 +403,19 @@ class ChandyLamport(Protocol):
             "&do=delay:0~1.Transfer:4",
             "Bank 0 sends 10 coins and then a Marker, but the Marker reaches Bank 1 first. The "
             "snapshot misses the 10 coins and shows 290 coins.",
-            "Turn on “First in, first out”: the snapshot then shows 300 coins.",
+            "Switch on “First in, first out”: the snapshot then shows 300 coins.",
+            action=Action("Switch on “First in, first out”",
+                "do=request:0:pay:to=1,amount=10@0&do=request:0:snapshot@1&do=delay:0~1.Transfer:4",
+                ("adds_up", "total")),
         ),
         Preset(
             "marker-lost", "A Marker is lost",
             "do=request:0:snapshot@0&do=drop:1~2.Marker",
             "The Marker from Bank 1 to Bank 2 is dropped. Bank 2 cannot know whether more money "
             "from Bank 1 is on its way, and waits forever.",
-            "Drop the Marker from Bank 0 to Bank 2 instead: Bank 2 then waits forever for Bank 0.",
+            "Deliver the Marker: Bank 2 then completes its part, and the snapshot shows 300 coins.",
+            action=Action("Deliver the Marker", "do=request:0:snapshot@0",
+                ("completed", "total", "adds_up")),
         ),
         Preset(
             "too-early", "Counted twice", f"mutation=too-early&{CARD}",
@@ -382,6 +424,7 @@ class ChandyLamport(Protocol):
             "of 300 coins.",
             "Fix the bug: Bank 1 then counts the 10 coins only in its account, and the snapshot "
             "shows 300 coins.",
+            action=Action("Fix the bug", CARD, ("adds_up", "1.channels={}")),
         ),
         Preset(
             "late-markers", "In both accounts",
@@ -391,6 +434,9 @@ class ChandyLamport(Protocol):
             "twice.",
             "Fix the bug: Bank 0 then sends its Markers before the payment, and no coins are "
             "counted twice.",
+            action=Action("Fix the bug",
+                "do=request:0:snapshot@0&do=request:0:pay:to=1,amount=50@1",
+                ("adds_up", "consistent_cut")),
         ),
     )  # fmt: skip
 

@@ -87,6 +87,7 @@ from collections.abc import Callable, Iterable
 from functools import cached_property
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
     Message,
@@ -94,6 +95,7 @@ from protocols.kernel import (
     Preset,
     Protocol,
     Seat,
+    Status,
     Timing,
     View,
     Violation,
@@ -105,6 +107,7 @@ from protocols.kernel import (
     liveness,
     on_round,
     param,
+    quantity,
     recovered,
     request,
     safety,
@@ -135,7 +138,7 @@ MERGE = "Demers et al. 1987, anti-entropy: take over every missing version; the 
 LISTED = 8  # more secrets, versions or nodes than these are only counted in a sentence
 
 
-class Call(Message, label="Call ({amount})"):
+class Call(Message, label="Call, knows {amount}"):
     """A person calls another person and tells every secret that the caller knows."""
 
     secrets: frozenset[str]
@@ -145,7 +148,7 @@ class Call(Message, label="Call ({amount})"):
         return f"I know {_named(self.secrets)}; what do you know?"
 
 
-class Reply(Message, label="Reply ({amount})"):
+class Reply(Message, label="Reply, knows {amount}"):
     """The called person answers with every secret that the called person knows."""
 
     secrets: frozenset[str]
@@ -252,6 +255,12 @@ class Person(Node["Gossip"]):
         """{self} hears the reply of {sender}."""
         self._learn(sender, reply.secrets)
 
+    def shown_as(self) -> Status:
+        """How many secrets the person knows."""
+        if len(self.known) == self.protocol.n:
+            return Status("knows all", f"{self.protocol.n} secrets")
+        return Status(f"knows {len(self.known)}", f"of {self.protocol.n} secrets")
+
     def _keep_to_schedule(self, slot: int) -> None:
         """Makes the call of this time slot, if there is one, and sets the timer for the next."""
         mine = self.protocol.turns.get(self.id, [])
@@ -294,6 +303,10 @@ class Operator(Node["Gossip"]):
         ticks = 3 * self.protocol.bound
         why = f"the request to the caller, the call and the reply take up to {ticks} ticks"
         self.set_timer("draw", ticks, why=why)
+
+    def shown_as(self) -> Status:
+        """The operator has no state."""
+        return Status("picks pairs", "at random")
 
 
 class Peer(Node["Gossip"]):
@@ -346,6 +359,13 @@ class Peer(Node["Gossip"]):
     def be_told(self, sender: str, tell: Tell) -> None:
         """{self} learns nothing new from {sender}."""
         self._learn(sender, tell.news)
+
+    def shown_as(self) -> Status:
+        """The newest version that the peer knows, and its writer."""
+        if self.holds is None:
+            return Status("uninformed")
+        version, writer = _age(self.holds)
+        return Status(f"version {version}", f"by {self.name_of(str(writer))}")
 
     def _contact(self, message: Message, doing: str) -> None:
         """`doing` says what the peer does, with a place for the title of the other peer."""
@@ -432,6 +452,22 @@ class Gossip(Protocol):
             return seats + [Seat("operator", Operator, "Operator")] * (self.schedule == RANDOM)
         first = {"known": {"v1-0"}, "holds": "v1-0"}
         return [Seat(i, Peer, f"Peer {i}", {} if i != "0" else first) for i in self.people]
+
+    def result_of(self, view: View) -> str:
+        """How many live nodes know all secrets, or hold the newest version."""
+        if self.mode == TELEPHONE:
+            informed = [len(one.known) == self.n for one in view.up(Person)]
+            calls = quantity(sum(one.calls for one in view.each(Person)), "call")
+            nodes, verb, what = "people", "know", f"every secret after {calls}"
+        else:
+            newest = max((one.holds for one in view.each(Peer) if one.holds), key=_age)
+            informed = [one.holds == newest for one in view.up(Peer)]
+            nodes, verb, what = "peers", "hold", _named([newest])
+        if not informed:
+            return f"All {nodes} are down."
+        count, live = sum(informed), "live " if len(informed) < self.n else ""
+        share = f"All {count}" if count == len(informed) > 1 else f"{count} of {len(informed)}"
+        return f"{share} {live}{nodes} {verb}{'s' if count == 1 else ''} {what}."
 
     def tolerates(self) -> Budget:
         """A schedule tolerates no loss; random contacts work as long as one informed node is up."""
@@ -549,7 +585,8 @@ class Gossip(Protocol):
             "n=4&do=drop:1~0.Reply",
             "Person 0 calls Person 1, but the Reply of Person 1 is dropped. In the end, Persons 0 "
             "and 2 do not know secret 1.",
-            "Let the Reply arrive: four calls then tell every person every secret.",
+            "Deliver the Reply: four calls then tell every person every secret.",
+            action=Action("Deliver the Reply", "n=4", ("everybody", "fewest_calls")),
         ),
         Preset(
             "four-calls",
@@ -558,6 +595,7 @@ class Gossip(Protocol):
             "Person 0 calls Person 1, and Person 2 calls Person 3. After two more calls, every "
             "person knows all four secrets. Three calls cannot be enough.",
             "Drop the Call from Person 0 to Person 1: no person then learns all four secrets.",
+            action=Action("Drop the first Call", "&do=drop:0~1.Call", ("not everybody",)),
         ),
         Preset(
             "down-the-line",
@@ -566,6 +604,7 @@ class Gossip(Protocol):
             "Three calls bring every secret to Person 3. Person 3 then calls Persons 0 and 1. "
             "These five calls are one call more than necessary.",
             "Set “Who calls whom” to “optimal”: four calls are then enough.",
+            action=Action("Use the optimal schedule", "n=4", ("fewest_calls",)),
         ),
         Preset(
             "call-lost",
@@ -573,7 +612,13 @@ class Gossip(Protocol):
             "n=4&do=drop:0~1.Call",
             "The Call from Person 0 to Person 1 is dropped. The other three calls take place, but "
             "every person learns only three of the four secrets.",
-            "Drop any other Call instead: at least two people then miss a secret.",
+            "Drop the Call from Person 0 to Person 2 instead: only Persons 0 and 2 then miss "
+            "secrets.",
+            action=Action(
+                "Drop a later Call instead",
+                "n=4&do=drop:0~2.Call",
+                ("not everybody", '0.known=["0", "1"]', '2.known=["2", "3"]'),
+            ),
         ),
         Preset(
             "six",
@@ -582,6 +627,7 @@ class Gossip(Protocol):
             "Persons 4 and 5 call Person 0. Persons 0 to 3 then share all secrets among "
             "themselves. Finally, Person 0 calls Persons 4 and 5 back.",
             "Drop the Call from Person 2 to Person 3: every person then misses one secret.",
+            action=Action("Drop the Call of Person 2", "&do=drop:2~3.Call", ("not everybody",)),
         ),
         Preset(
             "six-lost",
@@ -591,6 +637,11 @@ class Gossip(Protocol):
             "and the other four people never learn secret 3.",
             "Drop the Call from Person 1 to Person 3 instead: only Persons 1 and 3 then miss "
             "secrets.",
+            action=Action(
+                "Drop the Call of Person 1 instead",
+                "n=6&do=drop:1~3.Call",
+                ("not everybody", "0.known~3", '3.known=["2", "3"]'),
+            ),
         ),
         Preset(
             "your-turn",
@@ -600,6 +651,11 @@ class Gossip(Protocol):
             "two secrets, and two more calls can be enough.",
             "At tick 2, let Person 0 call Person 2, and let Person 1 call Person 3: every person "
             "then knows all four secrets.",
+            action=Action(
+                "Make the two missing calls",
+                "&do=request:0:call:to=2@2&do=request:1:call:to=3@2",
+                ("everybody", "fewest_calls"),
+            ),
         ),
         Preset(
             "lots",
@@ -607,7 +663,9 @@ class Gossip(Protocol):
             "n=6&schedule=random&seed=1",
             "An operator picks two people at random for each call. Six people need 16 random calls "
             "on average; in this run, nine calls are enough.",
-            "Drop some messages: the operator goes on until every person knows every secret.",
+            "Let the network lose 20 % of the messages: the operator goes on until every person "
+            "knows every secret.",
+            action=Action("Lose 20 % of the messages", "&loss=0.2", ("everybody", "sent=51")),
         ),
         Preset(
             "push-three",
@@ -616,6 +674,7 @@ class Gossip(Protocol):
             "Peer 0 tells one peer in round 1. In round 2, the two informed peers tell only each "
             "other. The last peer learns the news in round 3.",
             "Set “Seed” to 4: the peers then pick other partners, and two rounds are enough.",
+            action=Action("Set “Seed” to 4", "&seed=4", ("everybody", "sent=3")),
         ),
         Preset(
             "push",
@@ -623,7 +682,10 @@ class Gossip(Protocol):
             "n=16&mode=push&seed=1",
             "Push reaches 13 of the 16 peers in the first five rounds. The last peer learns the "
             "news only in round 9, because few contacts reach that peer.",
-            "Set “Spreading method” to “pull”, then to “push-pull”: both need fewer rounds.",
+            "Set “Spreading method” to “pull”: all peers then know the news after six rounds.",
+            action=Action(
+                "Switch to “pull”", "n=16&mode=pull&seed=1", ("everybody", "5.at_start~v1-0")
+            ),
         ),
         Preset(
             "pull",
@@ -632,6 +694,9 @@ class Gossip(Protocol):
             "After two rounds, only 2 of the 16 peers know the news, because few peers happen to "
             "ask an informed peer. After four more rounds, all 16 peers know the news.",
             "Set “Spreading method” to “push”: the last peer then waits until round 9.",
+            action=Action(
+                "Switch to “push”", "n=16&mode=push&seed=1", ("everybody", "5.at_start=[]")
+            ),
         ),
         Preset(
             "push-pull",
@@ -641,6 +706,7 @@ class Gossip(Protocol):
             "this loss, push-pull needs 9.6 rounds on average; without any loss, it needs 4.2 "
             "rounds.",
             "Crash Peer 0 at tick 4: the other peers still spread the news.",
+            action=Action("Crash Peer 0", "&do=crash:0@4", ("everybody", "sent=179")),
         ),
         Preset(
             "cut-and-healed",
@@ -651,6 +717,12 @@ class Gossip(Protocol):
             "own version. After the partition heals, all peers adopt the newest version.",
             "Remove the write by Peer 2: both versions then have number 1, and the version of "
             "Peer 7 wins, because its id is higher.",
+            action=Action(
+                "Remove the write by Peer 2",
+                "n=10&mode=anti-entropy&do=cut:0,1,2,3,4/5,6,7,8,9@0&do=request:7:write@0"
+                "&do=heal@20",
+                ("everybody", "2.holds=v1-7"),
+            ),
         ),
         Preset(
             "asleep",
@@ -660,6 +732,9 @@ class Gossip(Protocol):
             "and knows both versions at tick 18.",
             "Crash Peer 5 at tick 11, right after its write: the other peers never learn the new "
             "version.",
+            action=Action(
+                "Crash Peer 5 after its write", "&do=crash:5@11", ("not everybody", "0.holds=v1-0")
+            ),
         ),
     )
 

@@ -67,12 +67,14 @@ same state.
 from __future__ import annotations
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
     Message,
     Mutation,
     Network,
     Preset,
+    Status,
     Waits,
     faults,
     listed,
@@ -81,7 +83,13 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import critical_section
-from protocols.services.critical_section import WAITING, MutualExclusionWithN, Requester, precedence
+from protocols.services.critical_section import (
+    WAITING,
+    MutualExclusionWithN,
+    Requester,
+    precedence,
+    section_status,
+)
 
 REQUEST = "Lamport 1978, rule 1: add a new request to the queue and send it to every other node"
 ACK = "Lamport 1978, rule 2: add a received request to the queue and acknowledge it"
@@ -191,6 +199,14 @@ class Peer(Requester["LamportMutex"]):
         """The timestamp of its own request in the queue, and its index."""
         stamps = [stamp for stamp, node in self.queue if node == self.id]
         return (min(stamps), self.index) if stamps else None
+
+    def shown_as(self) -> Status:
+        """A waiting node needs the first place in its queue, and then later timestamps."""
+        first = bool(self.queue) and self.queue[0][1] == self.id
+        awaited = "later timestamps" if first else "first place in its queue"
+        status = section_status(self.section, awaited)
+        place = self.place()
+        return status._replace(detail=f"timestamp {place[0]}") if place else status
 
     def waits_for(self) -> Waits | None:
         """For later timestamps, or for the release of the first request in the queue."""
@@ -310,60 +326,66 @@ class LamportMutex(MutualExclusionWithN):
             "n=2&fifo=0&do=request:0:want@0&do=request:1:want@0&do=delay:0~1.Request:9",
             "Node 0 sends Node 1 a request and then an Ack, but the Ack arrives first. Node 1 "
             "does not know the request of Node 0 yet, so both nodes enter.",
-            "Switch on “First in, first out”: Node 1 then enters only after Node 0 has left."),
+            "Switch on “First in, first out”: Node 1 then enters only after Node 0 has left.",
+            action=Action("Switch on “First in, first out”",
+                "n=2&do=request:0:want@0&do=request:1:want@0&do=delay:0~1.Request:9",
+                ("mutual_exclusion", "everyone_enters"))),
         Preset("three-at-once", "Three requests at once",
             "do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",
             "All three requests have timestamp 1, so the lower id goes first: Node 0, then Node 1, "
             "then Node 2. The three entries cost 18 messages.",
             "Switch on “Skip needless acknowledgements”: the three entries then need three fewer "
-            "messages."),
+            "messages.",
+            action=Action("Skip needless acknowledgements", "&spare=1", ("sent=15",))),
         Preset("one", "A single request", "do=request:1:want@0",
             "Node 1 sends two requests, receives two acknowledgements and enters at tick 2. When "
             "Node 1 leaves, it sends two releases.",
-            "Let Node 0 request the critical section at tick 1: Node 0 enters after Node 1."),
+            "Let Node 0 request the critical section at tick 1: Node 0 enters after Node 1.",
+            action=Action("Let Node 0 request too", "&do=request:0:want@1",
+                ("everyone_enters", "sent=12"))),
         Preset("slow-request", "First in the queue, and still waiting",
             "do=request:1:want@0&do=request:2:want@0&do=delay:1~2.Request:9",
             "The request of Node 1 reaches Node 2 late. Node 2 is first in its own queue, but "
             "does not enter, because an earlier request from Node 1 may still arrive.",
             "Switch off “First in, first out”: an Ack then overtakes the request of Node 1, and "
-            "Nodes 1 and 2 enter at the same time."),
+            "Nodes 1 and 2 enter at the same time.",
+            action=Action("Switch off “First in, first out”", "&fifo=0",
+                ("not mutual_exclusion",))),
         Preset("spared", "Fewer acknowledgements",
             "n=4&spare=1&do=request:0:want@0&do=request:1:want@0&do=request:2:want@0"
             "&do=request:3:want@0",
             "Four nodes request at the same time. A node's own request can replace its "
             "acknowledgement, so the four entries cost 30 messages instead of 36.",
             "Switch off “Skip needless acknowledgements”: the four entries then cost six more "
-            "messages."),
+            "messages.",
+            action=Action("Send all acknowledgements",
+                "n=4&do=request:0:want@0&do=request:1:want@0&do=request:2:want@0"
+                "&do=request:3:want@0", ("sent=36",))),
         Preset("one-down", "One crashed node blocks the others",
             "do=crash:2@0&do=request:0:want@1",
             "Node 2 has crashed and cannot acknowledge the request of Node 0. Node 0 waits "
             "forever, although Node 2 does not want to enter.",
-            "Restart Node 2 at tick 1: Node 2 then acknowledges the request, and Node 0 enters."),
+            "Restart Node 2 at tick 1: Node 2 then acknowledges the request, and Node 0 enters.",
+            action=Action("Restart Node 2", "&do=recover:2@1", ("everyone_enters",))),
         Preset("no-tie-break", "A tie with two winners",
             "mutation=no-tie-break&do=request:0:want@0&do=request:1:want@0",
-            "Here the "
-            "nodes do not "
-            "compare ids. "
-            "Nodes 0 and "
-            "1 request "
-            "with the "
-            "same "
-            "timestamp, "
-            "so each "
-            "request "
-            "counts as "
-            "the first, "
-            "and both "
-            "nodes enter.", "Fix the bug: the node with the lower id, Node 0, then enters first."),
+            "Here the nodes do not compare ids. Nodes 0 and 1 request with the same timestamp, so "
+            "each request counts as the first, and both nodes enter.",
+            "Fix the bug: the node with the lower id, Node 0, then enters first.",
+            action=Action("Fix the bug", "do=request:0:want@0&do=request:1:want@0",
+                ("mutual_exclusion", "in_order"))),
         Preset("no-waiting", "First in its own queue",
             "mutation=no-waiting&do=request:0:want@0&do=request:1:want@0",
             "Here a node does not wait for answers. Nodes 0 and 1 request at the same time. Each "
             "node finds only its own request in its queue, so both nodes enter.",
-            "Fix the bug: Node 0 then enters first, and Node 1 waits until Node 0 has left."),
+            "Fix the bug: Node 0 then enters first, and Node 1 waits until Node 0 has left.",
+            action=Action("Fix the bug", "do=request:0:want@0&do=request:1:want@0",
+                ("mutual_exclusion", "in_order"))),
         Preset("deaf-clock", "An acknowledgement that is not later",
             "mutation=deaf-clock&do=request:2:want@0",
             "Here the nodes do not update their clocks when a message arrives. Both "
             "acknowledgements have timestamp 1, like the request of Node 2. Node 2 waits forever "
             "for a later timestamp.",
-            "Fix the bug: both acknowledgements then have timestamp 2, and Node 2 enters."),
+            "Fix the bug: both acknowledgements then have timestamp 2, and Node 2 enters.",
+            action=Action("Fix the bug", "do=request:2:want@0", ("everyone_enters",))),
     )  # fmt: skip

@@ -55,14 +55,17 @@ from itertools import pairwise
 from typing import ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
@@ -127,7 +130,7 @@ class Written(Message, says="I have stored your change"):
 
 class Refused(
     Message,
-    label="Refused: {newest} was here",
+    label="Refused, saw token {newest}",
     says="I reject your write, because I have already seen fencing token {newest}",
 ):
     """The storage rejects a write, because it has already seen a higher fencing token."""
@@ -193,6 +196,15 @@ class Client(Node["Lease"]):
             late = f"fencing token {refused.token} is lower than {refused.newest}"
             self._ask(f"{late}, so {self.title} needs a new lease")
 
+    def shown_as(self) -> Status:
+        """A client cannot know whether its lease has expired."""
+        if self.phase == IDLE:
+            return Status("idle")
+        if self.phase == ASKING:
+            return Status("waiting", "for the lock", Lasting.WAITING, "has asked for the lock")
+        name = "working" if self.phase == HOLDING else "writing"
+        return Status(name, f"token {self.token}", Lasting.HOLDING, "believes that it has the lock")
+
     def waits_for(self) -> Waits | None:
         """For the lock, or for the answer of the storage."""
         waits = {ASKING: Waits("the lock", (LOCK,)), WRITING: Waits("an answer", (STORAGE,))}
@@ -251,6 +263,13 @@ class LockService(Node["Lease"]):
         self.because(f"the lease of {holder} was limited to {time}", LEASE)
         self._next(f"The lease of {holder} has expired, and ")
 
+    def shown_as(self) -> Status:
+        """The name contains the holder, so that a new bar begins when the holder changes."""
+        if self.holder is None:
+            return Status("lock is free")
+        name = f"leased to {self.name_of(self.holder)}"
+        return Status(name, f"token {self.last}", Lasting.HOLDING, "other clients must wait")
+
     def _next(self, before: str = "") -> None:
         """Grants a lease to the first client in the queue, if there is one."""
         self.holder = self.queue.pop(0) if self.queue else None
@@ -304,6 +323,10 @@ class Storage(Node["Lease"]):
         self.value, self.newest = write.value, max(self.newest, write.token)
         self.writes.append((write.token, write.value))
         self.send(sender, Written(write.token), f"{self.title} has stored the value {write.value}")
+
+    def shown_as(self) -> Status:
+        """The value, and the highest fencing token so far."""
+        return Status(f"value {self.value}", f"saw token {self.newest}" if self.newest else "")
 
 
 class Lease(Protocol):
@@ -359,6 +382,14 @@ class Lease(Protocol):
             *clients,
             Seat(STORAGE, Storage, "Storage"),
         ]
+
+    def result_of(self, view: View) -> str:
+        """The last two accepted writes, and the clients that have not finished."""
+        writes = view.get(STORAGE, Storage).writes
+        last = ", then ".join(f"value {value} (token {token})" for token, value in writes[-2:])
+        said = f"The storage {'last ' if writes[2:] else ''}accepted {last or 'no write'}."
+        busy = [one.title for one in view.up(Client) if one.phase != IDLE]
+        return f"{said} {with_verb(busy)} not finished." if busy else said
 
     def tolerates(self) -> Budget:
         """Any faults: the writes stay in order, although some clients may never write."""
@@ -429,40 +460,59 @@ class Lease(Protocol):
             "C1 continues at tick 20 and still believes that it has the lock. Does C1 overwrite "
             "value b?",
             "Turn on the bug “The storage does not compare fencing tokens”: C1 then overwrites "
-            "value b."),
+            "value b.",
+            action=Action("Stop comparing fencing tokens", "&mutation=no-fencing",
+                ("not in_order",))),
         Preset("no-fencing", "Written over",
             "mutation=no-fencing&do=request:c1:change:value=a@0&do=pause:c1@3-20"
             "&do=request:c2:change:value=b@4",
             "C1 is paused until its lease has expired. The storage accepts the late write of C1 "
             "and loses value b, although the storage has confirmed value b to C2.",
-            "Fix the bug: the storage then rejects the late write of C1.", beside="sleeper"),
+            "Fix the bug: the storage then rejects the late write, and C1 writes again with a new "
+            "lease.", beside="sleeper",
+            action=Action("Fix the bug",
+                "do=request:c1:change:value=a@0&do=pause:c1@3-20&do=request:c2:change:value=b@4",
+                ("in_order", "storage.newest=3"))),
         Preset("in-turn", "One after the other",
             "do=request:c1:change:value=a@0&do=request:c2:change:value=b@1",
             "C2 asks for the lock while C1 has it, and C2 waits until C1 releases the lock. Each "
             "client changes the file once, and each change costs five messages.",
             "Set “Length of a lease” to 2: the lease of C1 then expires during its work, and "
-            "both clients believe that they have the lock."),
+            "both clients believe that they have the lock.",
+            action=Action("Shorten the lease to 2 ticks", "&lease=2", ("two_holders",))),
         Preset("slow-write", "A slow write",
             "do=request:c1:change:value=a@0&do=delay:c1~storage.Write:14"
             "&do=request:c2:change:value=b@4",
             "The write of C1 is so slow that the lease of C1 expires. C2 writes value b first, and "
             "the storage rejects the late write of C1.",
-            "Let the write of C1 arrive before the write of C2: the storage then accepts both "
-            "writes."),
+            "Deliver the write of C1 at tick 14, before the write of C2: the storage then accepts "
+            "both writes.",
+            action=Action("Deliver the write of C1 earlier",
+                "do=request:c1:change:value=a@0&do=delay:c1~storage.Write:8"
+                "&do=request:c2:change:value=b@4", ('storage.writes=[[1, "a"], [2, "b"]]',))),
         Preset("dies", "A lock holder crashes",
             "do=request:c1:change:value=a@0&do=crash:c1@3&do=request:c2:change:value=b@4",
             "C1 crashes and cannot release the lock. The lease of C1 expires at tick 11, and C2 "
             "gets the lock.",
-            "Turn on the bug “The lock never expires”: C2 then waits forever."),
+            "Turn on the bug “The lock never expires”: C2 then waits forever.",
+            action=Action("Let the lock never expire", "&mutation=no-lease",
+                ("not everyone_writes", "c2.phase=asking"))),
         Preset("no-lease", "Gone with the lock",
             "mutation=no-lease&do=request:c1:change:value=a@0&do=crash:c1@3"
             "&do=request:c2:change:value=b@4",
             "Here the lock never expires. C1 crashes while it has the lock, so C2 waits forever.",
-            "Fix the bug: the lease of C1 then expires, and C2 gets the lock."),
+            "Fix the bug: the lease of C1 then expires, and C2 gets the lock.",
+            action=Action("Fix the bug",
+                "do=request:c1:change:value=a@0&do=crash:c1@3&do=request:c2:change:value=b@4",
+                ("everyone_writes", "storage.value=b"))),
         Preset("forgets-token", "The same number twice",
             "mutation=forgets-token&do=request:c1:change:value=a@0&do=pause:c1@3-20"
             "&do=crash:lock@4&do=recover:lock@5&do=request:c2:change:value=b@6",
             "The lock service restarts and gives C2 the same fencing token as C1. The storage "
             "cannot distinguish the two leases and accepts the late write of C1.",
-            "Fix the bug: C2 then gets fencing token 2, and the storage rejects the late write."),
+            "Fix the bug: C2 then gets fencing token 2, and the storage rejects the late write.",
+            action=Action("Fix the bug",
+                "do=request:c1:change:value=a@0&do=pause:c1@3-20&do=crash:lock@4&do=recover:lock@5"
+                "&do=request:c2:change:value=b@6",
+                ("one_holder", 'storage.writes=[[2, "b"], [3, "a"]]'))),
     )  # fmt: skip

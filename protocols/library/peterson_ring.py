@@ -75,8 +75,10 @@ from __future__ import annotations
 from math import log2
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Network,
@@ -84,6 +86,7 @@ from protocols.kernel import (
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
@@ -94,12 +97,13 @@ from protocols.kernel import (
     listed,
     liveness,
     param,
+    quantity,
     safety,
     started,
     upon,
 )
 from protocols.services.accidents import accidents_of
-from protocols.services.wording import with_verb
+from protocols.services.leader_election import LEADING, election_result, without_leader
 
 PAPER = "Peterson 1982"
 START = f"{PAPER}: an active node starts each phase by sending its number"
@@ -186,6 +190,16 @@ class Member(Node["PetersonRing"]):
         self.because(f"the node with number {elected.number} has been elected", NEWS)
         self.send(self.after, elected, "the next node may not know the leader yet", NEWS)
 
+    def shown_as(self) -> Status:
+        """Active or a relay, until the node learns the leader."""
+        if self.mode == LEADER:
+            return LEADING
+        if self.leader is not None:
+            return Status("follower", f"of {self.name_of(str(self.leader))}")
+        if self.mode == RELAY:
+            return Status("relay")
+        return Status("active", f"phase {self.phase}", Lasting.WAITING, "waits for the next number")
+
     def waits_for(self) -> Waits | None:
         """For numbers while the node is active, then for the announcement."""
         if self.leader is not None:
@@ -259,6 +273,12 @@ class PetersonRing(Protocol):
         ring = {RISING: rising, FALLING: rising[::-1], ALTERNATING: _alternating(self.n)}
         return [Seat(str(one), Member, f"Node {one}", {"adopted": one}) for one in ring[self.order]]
 
+    def result_of(self, view: View) -> str:
+        """Which node leads, and how many phases were completed."""
+        said = election_result(view, [one for one in view.up(Member) if one.mode == LEADER])
+        phases = max(one.phase for one in view.each(Member)) - 1
+        return f"{said} The ring completed {quantity(phases, 'phase')}." if phases else said
+
     def tolerates(self) -> Budget:
         """Any delay; a lost message or a crashed node can prevent an election."""
         return Budget(0, free=faults(Fault.DELAY, Fault.PAUSE))
@@ -302,10 +322,7 @@ class PetersonRing(Protocol):
     @liveness("Every live node eventually learns the leader", title="Termination")
     def known(self, view: View) -> str | None:
         """A crashed node need not learn the leader."""
-        unsure = [one.title for one in view.up(Member) if one.leader is None]
-        if not unsure:
-            return None
-        return f"{with_verb(unsure, 'does', 'do')} not know a leader yet."
+        return without_leader(view)
 
     mutations = {
         "keeps-its-number": Mutation(
@@ -319,31 +336,39 @@ class PetersonRing(Protocol):
             "The numbers rise in the direction of travel, so only the number of Node 8 is a local "
             "maximum. Node 1 adopts it, and all other nodes become relays in phase 1. The election "
             "and the announcement take 31 messages.",
-            "Set “Order of the numbers” to “alternating”: the same nodes then send 54 messages."),
+            "Set “Order of the numbers” to “alternating”: the same nodes then send 54 messages.",
+            action=Action("Alternate high and low numbers", "order=alternating", ("sent=54",))),
         Preset("alternating", "The most expensive order of the nodes", "order=alternating",
             "High and low numbers alternate, so four nodes stay active after phase 1, two after "
             "phase 2 and one after phase 3. The election and the announcement take 54 messages.",
             "Set “Order of the numbers” to “falling”: one phase is then enough, and the nodes send "
-            "31 messages."),
+            "31 messages.",
+            action=Action("Let the numbers fall", "order=falling", ("sent=31",))),
         Preset("two-nodes", "The smallest ring", "n=2",
             "Node 1 receives number 2 and sends it back, because 2 is higher than 1. Node 2 thus "
             "receives its own number and is elected.",
-            "Set “Nodes” to 3: Node 3 then receives its own number from a relay."),
+            "Set “Nodes” to 3: Node 3 then receives its own number from a relay.",
+            action=Action("Add a third node", "n=3", ("2.mode=relay", "2.leader=3"))),
         Preset("lost-number", "One lost number stops the election", "n=3&do=drop:3~1.Number.2",
             "The second number from Node 3 to Node 1 is dropped. Node 1 waits for a second number, "
             "and Nodes 2 and 3 are relays that wait for the announcement. No node is elected.",
-            "Drop the first number from Node 1 to Node 2 instead: Node 3 is then elected."),
+            "Drop the first number from Node 1 to Node 2 instead: Node 3 is then elected.",
+            action=Action("Drop a number of Node 1 instead", "n=3&do=drop:1~2.Number",
+                ("3.mode=leader",))),
         Preset("overtaken", "One number overtakes another, and two nodes win",
             "n=4&order=falling&fifo=0&do=delay:2~1.Number:2",
             "Node 2 sends number 2 and then number 3, but number 3 arrives first at Node 1. Node 1 "
             "therefore adopts number 3 and stays active. Nodes 3 and 4 are both elected.",
             "Switch on “First in, first out”: number 3 then waits for number 2, and only Node 4 is "
-            "elected."),
+            "elected.",
+            action=Action("Switch on “First in, first out”",
+                "n=4&order=falling&do=delay:2~1.Number:2", ("one_leader", "4.mode=leader"))),
         Preset("keeps-its-number", "The highest number gets lost",
             "n=3&mutation=keeps-its-number",
             "Node 1 should adopt number 3 after phase 1. Here, Node 1 keeps number 1 and sends it "
             "in phase 2. Number 1 travels round the whole ring, so Node 1 is elected.",
-            "Fix the bug: Node 1 then sends number 3 in phase 2, and Node 3 is elected."),
+            "Fix the bug: Node 1 then sends number 3 in phase 2, and Node 3 is elected.",
+            action=Action("Fix the bug", "n=3", ("highest", "3.mode=leader"))),
     )  # fmt: skip
 
 

@@ -67,11 +67,14 @@ section for a long time.
 from __future__ import annotations
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
     Message,
     Mutation,
     Preset,
+    Status,
+    View,
     Waits,
     faults,
     listed,
@@ -86,7 +89,9 @@ from protocols.services.critical_section import (
     WAITING,
     MutualExclusionWithN,
     Requester,
+    entered_in_turn,
     precedence,
+    section_status,
 )
 
 PAPER = "Ricart, Agrawala 1981"
@@ -183,6 +188,11 @@ class Peer(Requester["RicartAgrawala"]):
         """None with kept permissions: a node that has them may enter before an earlier request."""
         return None if self.protocol.keep else (self.stamp, self.index)
 
+    def shown_as(self) -> Status:
+        """With the timestamp of its request, which decides the order of the entries."""
+        status = section_status(self.section, "every node's permission")
+        return status._replace(detail=f"timestamp {self.stamp}") if status.lasts else status
+
     def waits_for(self) -> Waits | None:
         """For the permissions that are missing."""
         missing = self._missing()
@@ -254,6 +264,15 @@ class RicartAgrawala(MutualExclusionWithN):
         help="A permission stays valid until the node that gave it sends a request.",
     )  # fmt: skip
 
+    def past_entries(self, view: View) -> str:
+        """An idle node with a timestamp has entered; the latest timestamp has entered last."""
+        entered = [one for one in view.up(Peer) if one.stamp]
+        by_timestamp = not (self.keep or view.faulty or any(map(self.mutated, self.mutations)))
+        if len(entered) < 2 or not by_timestamp:
+            return entered_in_turn(entered)
+        last = max(entered, key=lambda one: (one.stamp, one.index))
+        return f"{entered_in_turn(entered)} {last.title} was last."
+
     def tolerates(self) -> Budget:
         """Any delay and any order. A lost message or a crashed node makes others wait forever."""
         slow = faults(Fault.DELAY, Fault.OVERTAKE, Fault.PAUSE, Fault.DUPLICATE)
@@ -291,39 +310,56 @@ class RicartAgrawala(MutualExclusionWithN):
             "do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",
             "All three requests have timestamp 1, so the lower id goes first: Node 0, then Node 1, "
             "then Node 2. The three entries cost 12 messages.",
-            "Let Nodes 0 and 1 request one tick later than Node 2: Node 2 then enters first."),
+            "Let Nodes 0 and 1 request one tick later than Node 2: Node 2 then enters first.",
+            action=Action("Let Nodes 0 and 1 request later",
+                "do=request:0:want@1&do=request:1:want@1&do=request:2:want@0",
+                ("in_order", "2.stamp=1", "0.stamp=2", "1.stamp=2"))),
         Preset("one", "A single request", "do=request:1:want@0",
             "Node 1 sends two requests, receives two replies and enters at tick 2.",
-            "Let Node 0 request the critical section at tick 1: Node 0 enters after Node 1."),
+            "Let Node 0 request the critical section at tick 1: Node 0 enters after Node 1.",
+            action=Action("Let Node 0 request too", "&do=request:0:want@1",
+                ("everyone_enters", "in_order", "0.stamp=2"))),
         Preset("put-off", "Two postponed replies",
             "do=request:0:want@0&do=request:2:want@3&do=request:1:want@4",
             "Node 0 is in the critical section and postpones its replies to Nodes 1 and 2. When "
             "Node 0 leaves, Node 2 enters first, because the request of Node 2 is earlier than "
             "that of Node 1.",
             "Let Nodes 1 and 2 request in the same tick: Node 1 then enters before Node 2, "
-            "because its id is lower."),
+            "because its id is lower.",
+            action=Action("Let Nodes 1 and 2 request together",
+                "do=request:0:want@0&do=request:2:want@3&do=request:1:want@3",
+                ("in_order", "1.stamp=2", "2.stamp=2"))),
         Preset("one-down", "One crashed node blocks the others",
             "do=crash:2@0&do=request:0:want@1&do=request:1:want@1",
             "Node 2 has crashed and cannot reply. Nodes 0 and 1 wait forever, although Node 2 does "
             "not want to enter.",
             "Restart Node 2 at tick 1: Node 2 then replies, and Nodes 0 and 1 enter one after the "
-            "other."),
+            "other.",
+            action=Action("Restart Node 2", "&do=recover:2@1",
+                ("everyone_enters", "mutual_exclusion"))),
         Preset("kept", "Permissions that stay valid",
             "keep=1&do=request:0:want@0&do=request:0:want@10&do=request:0:want@20"
             "&do=request:1:want@30",
             "Node 0 asks for permission only once and enters three times. Node 1 enters later and "
             "has to ask both other nodes.",
-            "Switch off “Keep permissions”: Node 0 then asks for permission before every entry."),
+            "Switch off “Keep permissions”: Node 0 then asks for permission before every entry.",
+            action=Action("Switch off “Keep permissions”",
+                "do=request:0:want@0&do=request:0:want@10&do=request:0:want@20"
+                "&do=request:1:want@30", ("sent=16",))),
         Preset("slow", "A slow reply", "do=request:0:want@0&do=request:1:want@1"
             "&do=delay:2~0.Reply:9",
             "The reply of Node 2 to Node 0 is delayed. Node 1 has to wait, because the request "
             "of Node 0 is earlier, although Node 0 has not entered yet.",
-            "Remove the delay: Node 0 then enters at tick 2 instead of tick 11."),
+            "Remove the delay: Node 0 then enters at tick 2 instead of tick 11.",
+            action=Action("Remove the delay", "do=request:0:want@0&do=request:1:want@1",
+                ("everyone_enters", "in_order"))),
         Preset("no-tie-break", "Me first, forever",
             "mutation=no-tie-break&do=request:0:want@0&do=request:1:want@0",
             "Nodes 0 and 1 request with the same timestamp, and each node puts its own request "
             "first. Both nodes postpone their replies and wait forever.",
-            "Fix the bug: Node 0 then enters first, because its id is lower."),
+            "Fix the bug: Node 0 then enters first, because its id is lower.",
+            action=Action("Fix the bug", "do=request:0:want@0&do=request:1:want@0",
+                ("everyone_enters", "in_order"))),
         Preset("compares-clock", "The wrong number",
             "mutation=compares-clock&do=request:0:want@0&do=request:1:want@0&do=request:1:want@20"
             "&do=request:0:want@21&do=delay:2~1.Reply.2:3",
@@ -331,7 +367,10 @@ class RicartAgrawala(MutualExclusionWithN):
             "enter. Node 1 wrongly compares its clock, which is 3 by now, and lets Node 0 enter "
             "too, because Node 0 has the lower id.",
             "Fix the bug: Node 1 then compares its timestamp 2, and Node 0 waits until Node 1 "
-            "has left."),
+            "has left.",
+            action=Action("Fix the bug",
+                "do=request:0:want@0&do=request:1:want@0&do=request:1:want@20&do=request:0:want@21"
+                "&do=delay:2~1.Reply.2:3", ("mutual_exclusion", "in_order"))),
         Preset("deaf-clock", "A late request with an early timestamp",
             "mutation=deaf-clock&do=request:0:want@0&do=request:0:want@10&do=request:0:want@20"
             "&do=delay:2~0.Reply.3:4&do=request:1:want@22",
@@ -339,5 +378,8 @@ class RicartAgrawala(MutualExclusionWithN):
             "and then requests with timestamp 1. Node 0 gives its permission, because 1 is lower "
             "than 3, and both nodes enter.",
             "Fix the bug: the request of Node 1 then has timestamp 4, and Node 1 waits for Node "
-            "0."),
+            "0.",
+            action=Action("Fix the bug",
+                "do=request:0:want@0&do=request:0:want@10&do=request:0:want@20"
+                "&do=delay:2~0.Reply.3:4&do=request:1:want@22", ("mutual_exclusion", "1.stamp=4"))),
     )  # fmt: skip

@@ -91,21 +91,23 @@ from collections.abc import Callable
 from math import factorial
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
     choice,
     faults,
     formula,
-    listed,
     liveness,
     param,
     request,
@@ -115,7 +117,8 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services.accidents import accidents_of
-from protocols.services.wording import with_verb
+from protocols.services.leader_election import LEADING, election_result, without_leader
+from protocols.services.name_lists import named_or_counted
 
 CR, HS = "chang-roberts", "hirschberg-sinclair"
 PAPER = "Chang, Roberts 1979"
@@ -148,7 +151,7 @@ class Elected(
 
 class Probe(
     Message,
-    label="Probe {number}: {hop}",
+    label="Probe {number}, step {hop}",
     tint="number",
     says="Is your number higher than {number}?",
 ):
@@ -296,6 +299,20 @@ class Member(Node["RingElection"]):
             both = f"{self.title} has both replies of phase {self.phase - 1}"
             self._probe(f"{both} and starts phase {self.phase}")
 
+    def shown_as(self) -> Status:
+        """A candidate is defeated as soon as it has seen a higher number."""
+        if self.leader == self.number:
+            return LEADING
+        if self.leader and self.mutated("cloned"):  # the number may belong to two nodes
+            return Status("follower", f"of number {self.leader}")
+        if self.leader:
+            return Status("follower", f"of {self.name_of(self.leader)}")
+        if self.beaten or not self.candidate:
+            return Status("defeated" if self.beaten else "idle")
+        if self.protocol.algorithm == HS:
+            return Status("candidate", f"phase {self.phase}", Lasting.WAITING, "probes both sides")
+        return Status("candidate", lasts=Lasting.WAITING, reason="waits for its own number")
+
     def waits_for(self) -> Waits | None:
         """For its own number or replies as a candidate, else for the announcement."""
         if self.leader or not (self.candidate or self.beaten):
@@ -408,6 +425,10 @@ class RingElection(Protocol):
             for node, number in nodes
         ]
 
+    def result_of(self, view: View) -> str:
+        """Which node leads, and whether the others follow it."""
+        return election_result(view, [one for one in view.up(Member) if one.leader == one.number])
+
     def tolerates(self) -> Budget:
         """Any delay; a lost message or a crashed node can prevent an election."""
         slow = faults(Fault.DELAY, Fault.OVERTAKE, Fault.PAUSE, Fault.DUPLICATE)
@@ -455,8 +476,8 @@ class RingElection(Protocol):
         leaders = [one for one in view.each(Member) if one.leader == one.number]
         if len(leaders) < 2:
             return None
-        said = f"{listed([one.title for one in leaders])} have {'all' if leaders[2:] else 'both'}"
-        return Violation(f"{said} been elected.", *(one.id for one in leaders))
+        said = f"{named_or_counted(leaders)} have {'' if leaders[2:] else 'both '}been elected."
+        return Violation(said, *(one.id for one in leaders))
 
     @safety("Only the node with the highest number is elected", title="Validity")
     def highest(self, view: View) -> str | None:
@@ -466,6 +487,8 @@ class RingElection(Protocol):
         one = next(odd, None)
         if one is None:
             return None
+        if one.leader == one.number:
+            return f"{one.title} has been elected, but number {top} is higher."
         return (
             f"{one.title} follows the leader with number {one.leader}, but number {top} is higher."
         )
@@ -473,11 +496,8 @@ class RingElection(Protocol):
     @liveness("Every live node eventually learns the leader", title="Termination")
     def known(self, view: View) -> str | None:
         """Only required after some node has started an election."""
-        unsure = [one.title for one in view.up(Member) if one.leader is None]
         started = any(one.candidate or one.beaten for one in view.each(Member))
-        if not unsure or not started:
-            return None
-        return f"{with_verb(unsure, 'does', 'do')} not know a leader yet."
+        return without_leader(view) if started else None
 
     mutations = {
         "forwards-lower": Mutation(
@@ -503,53 +523,69 @@ class RingElection(Protocol):
             "higher node discards it. The election takes 15 messages, and the announcement takes "
             "5 messages.",
             "Set “Order of the numbers” to “rising”: most numbers are then discarded after one "
-            "step, which saves messages."),
+            "step, which saves messages.",
+            action=Action("Let the numbers rise", "order=rising", ("sent=14",))),
         Preset("rising", "The cheapest order of the nodes", "",
             "The numbers rise in the direction of travel, so every number except 5 is discarded "
             "after one step. The election takes 9 messages, and the announcement takes 5 "
             "messages.",
-            "Delay any message: the number of messages stays the same, because it depends only on"
-            " the order of the nodes."),
+            "Delay the number of Node 5 by 4 ticks: the number of messages stays the same, because "
+            "it depends only on the order of the nodes.",
+            action=Action("Delay the number of Node 5", "do=delay:5~1.Election:4",
+                ("sent=14", "known"))),
         Preset("textbook", "The ring of the textbook", "n=8&order=textbook",
             "The eight nodes have the same order as in a textbook figure. The election takes 22 "
             "messages, and the announcement takes 8 messages.",
             "Switch off “All nodes start” and let only Node 17 start: Node 28 joins the election "
-            "later and still wins."),
+            "later and still wins.",
+            action=Action("Let only Node 17 start", "&everybody=0&do=request:17:elect@0",
+                ("17.leader=28", "3.candidate=false"))),
         Preset("one-starts", "One node starts",
             "everybody=0&do=request:1:elect@0",
             "Only Node 1 starts an election. Each following node discards the lower number and "
             "sends its own number, until number 5 travels round the whole ring.",
             "Let Node 5 start instead of Node 1: only number 5 then travels round the ring, so "
-            "the election takes fewer messages."),
+            "the election takes fewer messages.",
+            action=Action("Let Node 5 start instead", "everybody=0&do=request:5:elect@0",
+                ("sent=10",))),
         Preset("both-ways", "Both ways, and not far", "n=8&algorithm=hirschberg-sinclair",
             "Each candidate sends its number in both directions: first one step, then two steps, "
             "then four steps. The election and the announcement take 72 messages.",
-            "Set “Algorithm” to “chang-roberts”: this small ring then needs fewer messages."),
+            "Set “Algorithm” to “chang-roberts”: this small ring then needs only 23 messages.",
+            action=Action("Switch to “chang-roberts”", "n=8", ("sent=23",))),
         Preset("shuffled", "A random order", "n=8&order=shuffled&deal=7",
             "The eight numbers stand in a random order. The election takes 26 messages, which is "
             "more than the average over all orders.",
-            "Change “Shuffle number”: the nodes then stand in another order, and the election "
-            "usually takes more or fewer messages."),
+            "Set “Shuffle number” to 9: in this order, the election and the announcement take 30 "
+            "messages instead of 34.",
+            action=Action("Set “Shuffle number” to 9", "n=8&order=shuffled&deal=9", ("sent=30",))),
         Preset("highest-dies", "The node with the highest number crashes", "do=crash:5@3",
             "Node 5 crashes at tick 3, while its number travels round the ring. Number 5 cannot "
             "return to Node 5, so no leader is elected.",
-            "Restart Node 5 at tick 4: Node 5 then receives its number and is elected."),
+            "Restart Node 5 at tick 4: Node 5 then receives its number and is elected.",
+            action=Action("Restart Node 5", "&do=recover:5@4", ("known", "5.leader=5"))),
         Preset("forwards-lower", "Everybody wins", "mutation=forwards-lower",
             "Here, nodes forward lower numbers instead of discarding them. All five numbers "
             "return to their nodes, so all five nodes are elected.",
-            "Fix the bug: only number 5 then returns to its node, and only Node 5 is elected."),
+            "Fix the bug: only number 5 then returns to its node, and only Node 5 is elected.",
+            action=Action("Fix the bug", "", ("one_leader", "1.leader=5"))),
         Preset("cloned", "One number, two leaders", "n=3&mutation=cloned",
             "Here, two nodes have the same number, 3. Each of the two nodes receives number 3 "
             "from the other node, mistakes it for its own number and is elected.",
-            "Fix the bug: the clone then has number 2, and only Node 3 is elected."),
+            "Fix the bug: the clone then has number 2, and only Node 3 is elected.",
+            action=Action("Fix the bug", "n=3", ("one_leader", "2.leader=3"))),
         Preset("stays-out", "The highest is not asked",
             "mutation=stays-out&everybody=0&do=request:2:elect@0",
             "Here, nodes that have not started an election only forward numbers. Only Node 2 "
             "starts, and Nodes 3, 4 and 5 forward number 2, so Node 2 is elected.",
-            "Fix the bug: Nodes 3, 4 and 5 then send their own numbers, and Node 5 is elected."),
+            "Fix the bug: Nodes 3, 4 and 5 then send their own numbers, and Node 5 is elected.",
+            action=Action("Fix the bug", "everybody=0&do=request:2:elect@0",
+                ("highest", "2.leader=5"))),
         Preset("beaten-is-silent", "The losers forward nothing",
             "n=8&mutation=beaten-is-silent&algorithm=hirschberg-sinclair",
             "Here, nodes that have lost the election forward nothing. The neighbours of Node 8 "
             "have lost and do not forward number 8, so no leader is elected.",
-            "Fix the bug: the neighbours then forward number 8, and Node 8 is elected."),
+            "Fix the bug: the neighbours then forward number 8, and Node 8 is elected.",
+            action=Action("Fix the bug", "n=8&algorithm=hirschberg-sinclair",
+                ("known", "1.leader=8"))),
     )  # fmt: skip

@@ -56,12 +56,15 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Preset,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
@@ -81,7 +84,9 @@ from protocols.services.critical_section import (
     WAITING,
     MutualExclusionWithN,
     Requester,
+    section_status,
 )
+from protocols.services.name_lists import nodes_with_verb
 
 PAPER = "Suzuki, Kasami 1985"
 ASK = f"{PAPER}: without the token, send a numbered request to every other node"
@@ -191,6 +196,12 @@ class Peer(Requester["SuzukiKasami"]):
             self.because("no other node waits for the token", SERVE)
             self.narrate(f"{self.title} leaves the critical section and keeps the token.")
 
+    def shown_as(self) -> Status:
+        """An idle node keeps the token until another node requests it."""
+        if self.token and self.section == OUTSIDE:
+            return Status("token holder", "idle", Lasting.HOLDING, "may enter without asking")
+        return section_status(self.section, "the token")
+
     def waits_for(self) -> Waits | None:
         """For the token, which any other node may have."""
         return Waits("the token", self.others) if self.section == WAITING else None
@@ -243,6 +254,12 @@ class SuzukiKasami(MutualExclusionWithN):
             seat._replace(fields=fresh | {"token": i == self.first % self.n})
             for i, seat in enumerate(super().seats())
         ]
+
+    def past_entries(self, view: View) -> str:
+        """The token stays with the node that has entered last."""
+        holders = [one for one in view.up(Peer) if one.token]
+        has = nodes_with_verb(holders) if holders else "No live node has"
+        return f"{has} the token, and no node is left waiting for it."
 
     def tolerates(self) -> Budget:
         """Any delay and any order, but neither a lost token nor a duplicated one."""
@@ -300,47 +317,67 @@ class SuzukiKasami(MutualExclusionWithN):
             "Node 2 requests the token before Node 1. Node 0 leaves and checks the requests in the "
             "order of the ids, so Node 1 gets the token first.",
             "Let Node 0 request the critical section again at tick 4: the token has already left "
-            "Node 0, so Node 0 enters last."),
+            "Node 0, so Node 0 enters last.",
+            action=Action("Let Node 0 request again", "&do=request:0:want@4",
+                ("everyone_enters", "0.token=true"))),
         Preset("anywhere", "Where is the token?", "n=5&first=3&do=request:0:want@0",
             "Node 0 does not know which node has the token and sends requests to all four other "
             "nodes. Node 3 sends the token. The entry costs 5 messages.",
             "Let Node 3 request the critical section at tick 0: Node 3 has the token and enters "
-            "first."),
+            "first.",
+            action=Action("Let Node 3 request too", "&do=request:3:want@0",
+                ("everyone_enters", "0.token=true", "sent=5"))),
         Preset("for-nothing", "Three entries without a message",
             "do=request:0:want@0&do=request:0:want@5&do=request:0:want@10",
             "Node 0 has the token, and no other node requests it. Node 0 enters three times "
             "without sending a message.",
-            "Let Node 2 request the critical section at tick 5: the token then moves to Node 2."),
+            "Let Node 2 request the critical section at tick 5: the token then moves to Node 2, "
+            "and Node 0 has to request it for its third entry.",
+            action=Action("Let Node 2 request too", "&do=request:2:want@5",
+                ("0.served=[1, 0, 1]",))),
         Preset("all", "All at once",
             "n=4&do=request:0:want@0&do=request:1:want@0&do=request:2:want@0&do=request:3:want@0",
             "Node 0 has the token and enters without a message. Each of the three other nodes "
             "sends three requests and receives the token once: 12 messages in total.",
             "Delay the request from Node 1 to Node 0 by 3 ticks: Node 0 then leaves before the "
-            "request arrives, and Node 1 enters last."),
+            "request arrives, and Node 1 enters last.",
+            action=Action("Delay the request of Node 1", "&do=delay:1~0.Request:3",
+                ("everyone_enters", "1.token=true"))),
         Preset("old-request", "A request that arrives late",
             "do=request:1:want@0&do=delay:1~2.Request:15&do=request:2:want@8",
             "A request from Node 1 reaches Node 2 after Node 1 has already entered and left. Node "
             "2 has the token and ignores the request, because the request has already been served.",
-            "Click Node 2: the list “served” shows that request number 1 of Node 1 has been "
-            "served."),
+            "Let Node 1 request again at tick 18: request number 2 has not been served yet, so "
+            "Node 2 sends the token.",
+            action=Action("Let Node 1 request again", "&do=request:1:want@18",
+                ("1.token=true", "1.served=[0, 2, 1]"))),
         Preset("lost-token", "The token is lost", "do=request:1:want@0&do=drop:0~1.Token"
             "&do=request:2:want@4",
             "The token is dropped on its way to Node 1. No node has the token any more, so Nodes 1 "
             "and 2 wait forever.",
-            "Do not drop the token: Nodes 1 and 2 then enter one after the other."),
+            "Deliver the token: Nodes 1 and 2 then enter one after the other.",
+            action=Action("Deliver the token", "do=request:1:want@0&do=request:2:want@4",
+                ("everyone_enters", "2.token=true"))),
         Preset("keeps-a-copy", "Two tokens",
             "mutation=keeps-a-copy&do=request:1:want@0&do=request:0:want@2",
             "Node 0 sends the token to Node 1 but keeps a copy. Node 0 enters with the copy while "
             "Node 1 is in the critical section.",
-            "Fix the bug: Node 0 then requests the token and enters after Node 1."),
+            "Fix the bug: Node 0 then requests the token and enters after Node 1.",
+            action=Action("Fix the bug", "do=request:1:want@0&do=request:0:want@2",
+                ("one_token", "mutual_exclusion", "0.token=true"))),
         Preset("looks-not-back", "A forgotten request",
             "mutation=looks-not-back&do=request:0:want@0&do=request:1:want@1",
             "Node 1 requests the token while Node 0 is in the critical section. Node 0 leaves "
             "without looking for requests, so Node 1 waits forever.",
-            "Fix the bug: Node 0 then sends the token to Node 1."),
+            "Fix the bug: Node 0 then sends the token to Node 1.",
+            action=Action("Fix the bug", "do=request:0:want@0&do=request:1:want@1",
+                ("everyone_enters", "1.token=true"))),
         Preset("same-number", "Mistaken for an old request",
             "mutation=same-number&do=request:1:want@0&do=request:2:want@10&do=request:1:want@20",
             "Here a node gives all its requests the number 1. Node 2 has the token and ignores "
             "the second request of Node 1, because request number 1 has already been served.",
-            "Fix the bug: the second request then has number 2, and Node 1 enters again."),
+            "Fix the bug: the second request then has number 2, and Node 1 enters again.",
+            action=Action("Fix the bug",
+                "do=request:1:want@0&do=request:2:want@10&do=request:1:want@20",
+                ("everyone_enters", "1.served=[0, 2, 1]"))),
     )  # fmt: skip

@@ -66,8 +66,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Network,
@@ -75,6 +77,7 @@ from protocols.kernel import (
     Preset,
     Protocol,
     Seat,
+    Status,
     Timing,
     View,
     Violation,
@@ -103,7 +106,7 @@ from protocols.services.membership import (
     Updates,
     detection,
 )
-from protocols.services.wording import with_verb
+from protocols.services.name_lists import named_or_counted
 
 RANDOM, ROUND_ROBIN = "random", "round-robin"
 IDS = "abcdefghijklmnopqrst"
@@ -253,6 +256,17 @@ class Member(Node["Swim"]):
         else:
             self._learn(ack.news, f"{self.title} ignores a late Ack to an earlier ping. ")
 
+    def shown_as(self) -> Status:
+        """Whom the member suspects, otherwise whom it has declared dead."""
+        missing = [self.name_of(one) for one in self.doubts or self.dead()]
+        if not missing:
+            detail = f"incarnation {self.incarnation}" if self.incarnation else ""
+            return Status("no suspects", detail)
+        whom = f"{len(missing)} members" if missing[1:] else missing[0]
+        if self.doubts:
+            return Status("suspecting", whom, Lasting.WAITING, "waits for a refutation")
+        return Status(f"sees {len(missing)} dead", "" if missing[1:] else whom)
+
     def waits_for(self) -> Waits | None:
         """For the Ack to the latest ping."""
         if self.answer or self.target is None:
@@ -355,6 +369,18 @@ def _words(view: View) -> Iterator[tuple[Member, Member, MemberStatus]]:
         yield from ((one, view.get(who, Member), standing) for who, standing in one.view.items())
 
 
+def _with_status(view: View, status: str, participle: str) -> str:
+    """Which members have this status at live members, as a sentence; empty if none has."""
+    pairs = [(one, other) for one, other, standing in _words(view) if standing.status == status]
+    if not pairs:
+        return ""
+    members = [one for one in view.each(Member) if any(one is other for _, other in pairs)]
+    if members[1:]:
+        return f"{named_or_counted(members, 'members')} are {participle} by other members."
+    by = named_or_counted([one for one, _ in pairs], "members")
+    return f"{members[0].title} is {participle} by {by}."
+
+
 def _updates(news: Mapping[str, MemberStatus], name_of: Callable[[str], str]) -> str:
     """The membership updates that a message carries, as sentences; many are only counted."""
     if len(news) > LISTED:
@@ -409,6 +435,18 @@ class Swim(Protocol):
     def seats(self) -> list[Seat]:
         """Members A, B, C and so on."""
         return [Seat(one, Member, f"Member {one.upper()}") for one in IDS[: self.n]]
+
+    def result_of(self, view: View) -> str:
+        """Whom the live members have declared dead; otherwise whom they suspect."""
+        if not view.up(Member):
+            return "All members are down."
+        said = _with_status(view, DEAD, "declared dead") or _with_status(view, SUSPECT, "suspected")
+        if said:
+            return said
+        if refuting := [one for one in view.correct(Member) if one.incarnation]:
+            who = named_or_counted(refuting, "members")
+            return f"{who} refuted a suspicion, and no member is suspected any more."
+        return "No member is suspected or declared dead."
 
     def tolerates(self) -> Budget:
         """Any crashes; accuracy also needs every answer to arrive within the period."""
@@ -488,7 +526,7 @@ class Swim(Protocol):
         blind = [one for one in view.up(Member) if not view.down <= one.dead()]
         if not blind:
             return None
-        who = with_verb(one.title for one in blind)
+        who = f"{named_or_counted(blind, 'members')} {'have' if blind[1:] else 'has'}"
         return Violation(f"{who} not declared every crashed member dead.", *(x.id for x in blind))
 
     @witness(
@@ -544,18 +582,24 @@ class Swim(Protocol):
             "Member C hears of the suspicion and refutes it with incarnation 1.",
             "Set “Suspicion timeout” to 1: Member A then declares Member C dead before the "
             "refutation arrives.",
+            action=Action("Set “Suspicion timeout” to 1", "&patience=1",
+                ("not accuracy", "a.buried~c")),
         ),
         Preset(
             "helper", "The helper gets through", "n=3&seed=6&until=13&do=drop:a~c.Ping",
             "The ping from Member A to Member C is dropped. Member A asks Member B for help. "
             "Member B reaches Member C, so no member suspects Member C.",
             "Drop the Ping from Member B to Member C too: Member A then suspects Member C.",
+            action=Action("Drop the Ping of the helper too", "&do=drop:b~c.Ping",
+                ("suspicion", "a.doubts~c")),
         ),
         Preset(
             "crash", "A member crashes", "n=4&patience=1&seed=30&until=27&do=crash:d@0",
             "Member D has crashed and answers neither Member A nor a helper. At tick 27, all live "
             "members have declared Member D dead.",
             "Restart Member D at tick 20: the other members then consider Member D alive again.",
+            action=Action("Restart Member D", "&do=recover:d@20",
+                ("a.view~alive 1", "b.view~alive 1", "c.view~alive 1")),
         ),
         Preset(
             "partition", "Each side declares the other dead",
@@ -564,6 +608,8 @@ class Swim(Protocol):
             "dead. After the partition heals, no member pings a member that was declared dead.",
             "Set “Suspicion timeout” to 3: no member is then declared dead before the partition "
             "heals.",
+            action=Action("Set “Suspicion timeout” to 3",
+                "n=4&k=0&patience=3&seed=11&until=48&do=cut:a,b/c,d@0&do=heal@36", ("accuracy",)),
         ),
         Preset(
             "pause", "Paused, not dead", "n=3&patience=1&seed=6&until=40&do=pause:c@2-30",
@@ -571,6 +617,8 @@ class Swim(Protocol):
             "declare Member C dead at ticks 25 and 26.",
             "Set “Suspicion timeout” to 2: Member C then continues early enough to refute the "
             "suspicion.",
+            action=Action("Set “Suspicion timeout” to 2",
+                "n=3&patience=2&seed=6&until=40&do=pause:c@2-30", ("accuracy", "refutation")),
         ),
         Preset(
             "no-suspicion", "Declared dead too soon",
@@ -578,6 +626,8 @@ class Swim(Protocol):
             "One ping to Member C is dropped. Member A does not wait for a refutation and declares "
             "Member C dead at the end of the period.",
             "Fix the bug: Member C then has time to refute the suspicion.",
+            action=Action("Fix the bug", "n=3&k=0&seed=6&until=27&do=drop:a~c.Ping",
+                ("accuracy", "refutation")),
         ),
         Preset(
             "others-refute", "A good word for a dead member",
@@ -585,6 +635,8 @@ class Swim(Protocol):
             "Member C answers a ping of Member B and then crashes. Member A suspects Member C, but "
             "Member B refutes this suspicion, although Member C is dead.",
             "Fix the bug: Member B then suspects Member C too.",
+            action=Action("Fix the bug", "n=3&k=0&seed=28&until=27&do=drop:a~c.Ping&do=crash:c@8",
+                ("own_incarnation", "b.doubts~c")),
         ),
         Preset(
             "resurrects", "Dead, alive, dead, alive",
@@ -592,6 +644,9 @@ class Swim(Protocol):
             "Members A and B have declared Member C dead. Here a restart makes a dead member "
             "alive again, so Member B considers Member C alive, then dead, then alive again.",
             "Fix the bug: Members A and B then never consider Member C alive again.",
+            action=Action("Fix the bug",
+                "n=3&k=0&patience=1&seed=1&until=42&do=crash:c@2&do=recover:c@28",
+                ("stays_dead", "a.view~dead", "b.view~dead")),
         ),
         Preset(
             "any-ack", "The wrong answer",
@@ -599,5 +654,8 @@ class Swim(Protocol):
             "Member A pings Member B, which has crashed. A late Ack of Member C arrives, and "
             "Member A mistakes this Ack for an answer of Member B.",
             "Fix the bug: Member A then suspects Member B at tick 25.",
+            action=Action("Fix the bug",
+                "n=3&k=0&seed=6&until=26&do=delay:c~a.Ack:12&do=crash:b@8",
+                ("answered", "a.doubts~b")),
         ),
     )  # fmt: skip

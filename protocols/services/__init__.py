@@ -17,6 +17,7 @@ Consensus and replication:
 Mutual exclusion and groups:
 
 - `critical_section`: nodes that request the critical section.
+- `leader_election`: the status of a leader, and the result of an election.
 - `membership`: status updates about the members of a group.
 - `gossip_rounds`: schedules of calls, and the mean number of rounds until all nodes know the news.
 
@@ -34,6 +35,7 @@ Texts:
 
 - `accidents`: one accident for several protocols, to compare them.
 - `headlines`: short forms of long lists, for the result of a run.
+- `name_lists`: lists of nodes that stay short enough for a headline.
 - `wording`: names and numbers with their verbs.
 
 These modules import the kernel, and the kernel imports none of them.

@@ -10,13 +10,14 @@ from typing import Any, ClassVar, Final, TypeVar
 from protocols.kernel import (
     Accident,
     Formula,
+    Lasting,
     Node,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     formula,
-    listed,
     liveness,
     param,
     quantity,
@@ -24,7 +25,7 @@ from protocols.kernel import (
     safety,
     timeout,
 )
-from protocols.services.wording import with_verb
+from protocols.services.name_lists import named_or_counted, nodes_with_verb
 
 P = TypeVar("P", bound="MutualExclusionProtocol")
 OUTSIDE: Final = "outside"
@@ -42,6 +43,32 @@ def precedence(first: tuple[int, str], second: tuple[int, str]) -> str:
         f"the request of {one} (timestamp {early}) is earlier than "
         f"the request of {two} (timestamp {late}), so {one} goes first"
     )
+
+
+def section_status(section: str, awaited: str) -> Status:
+    """The status of a node; `awaited` is what a waiting node needs, such as “the token”."""
+    if section == INSIDE:
+        return Status("in the critical section", "", Lasting.HOLDING, "no other node may enter")
+    if section == WAITING:
+        return Status("waiting", "to enter", Lasting.WAITING, f"needs {awaited}")
+    return Status("idle")
+
+
+def unfinished_requests(live: Sequence[Node[Any]]) -> str:
+    """The result of a run that ends while nodes wait or are inside; otherwise empty."""
+    inside = [one for one in live if one.section == INSIDE]
+    waiting = [one for one in live if one.section == WAITING]
+    said = [f"{nodes_with_verb(inside, 'is', 'are')} in the critical section."] if inside else []
+    if waiting:
+        said.append(f"{nodes_with_verb(waiting, 'is', 'are')} still waiting to enter.")
+    return " ".join(said)
+
+
+def entered_in_turn(nodes: Sequence[Node[Any]]) -> str:
+    """The result of a run in which these nodes have entered and left; empty if there are none."""
+    if len(nodes) > 1:
+        return f"{named_or_counted(nodes)} have entered one at a time."
+    return f"{nodes[0].title} has entered and left the critical section." if nodes else ""
 
 
 class Requester(Node[P]):
@@ -94,7 +121,7 @@ def mutual_exclusion(_: Any, view: View) -> str | None:
     inside = [one for one in view.each(Requester) if one.section == INSIDE]
     if len(inside) < 2:
         return None
-    said = f"{listed([one.title for one in inside])} are in the critical section at the same time."
+    said = f"{named_or_counted(inside)} are in the critical section at the same time."
     return Violation(said, *(f"{one.id}.section" for one in inside))
 
 
@@ -120,15 +147,16 @@ def in_order(_: Any, view: View) -> str | None:
 )
 def everyone_enters(_: Any, view: View) -> str | None:
     """A node that is down is not waited for."""
-    return still_waiting([one.title for one in view.up(Requester) if one.section == WAITING])
+    return still_waiting([one for one in view.up(Requester) if one.section == WAITING])
 
 
-def still_waiting(titles: Sequence[str]) -> str | None:
+def still_waiting(nodes: Sequence[Node[Any]]) -> Violation | None:
     """What is missing while these nodes wait; None if there are none."""
-    if not titles:
+    if not nodes:
         return None
-    verb = "has" if len(titles) == 1 else "have"
-    return f"{with_verb(titles)} requested the critical section, but {verb} not entered yet."
+    verb = "has" if len(nodes) == 1 else "have"
+    said = f"{nodes_with_verb(nodes)} requested the critical section, but {verb} not entered yet."
+    return Violation(said, *(one.id for one in nodes))
 
 
 def _asked(*when: str) -> tuple[str, ...]:
@@ -190,6 +218,18 @@ class MutualExclusionProtocol(Protocol):
     def seats(self) -> list[Seat]:
         """One seat for each node, all of the same role."""
         return [Seat(str(i), self.roles[0], f"Node {i}") for i in range(self.n)]
+
+    def result_of(self, view: View) -> str:
+        """Which nodes wait or are inside; if none, what the state tells of earlier entries."""
+        return (
+            unfinished_requests(view.up(Requester))
+            or self.past_entries(view)
+            or "No two nodes were in the critical section together. No node waits."
+        )
+
+    def past_entries(self, view: View) -> str:
+        """The result while no node waits or is inside; empty if the state records no entry."""
+        return ""
 
 
 class MutualExclusionWithN(MutualExclusionProtocol):

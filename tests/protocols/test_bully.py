@@ -5,7 +5,9 @@ import random
 import pytest
 
 import protocols
+from tests.protocols.opening import opened
 from tests.protocols.reading import inside, since, status
+from tests.protocols.shown import result, statuses
 
 SLUG = "bully"
 SAFETY = ("one_leader", "highest_leads")
@@ -314,7 +316,7 @@ def test_nobody_watches_the_leader():
     assert status(one)["all_follow"] == "violated"
     assert status(one)["one_leader"] == "holds"
     reason = next(p["reason"] for p in one.report()["properties"] if p["name"] == "all_follow")
-    assert reason.startswith("Node 5 is the highest live node, but Node 1, Node 2")
+    assert reason.startswith("Node 5 is the highest live node, but 5 nodes follow Node 6.")
     assert "follow Node 6." in reason
 
 
@@ -436,3 +438,15 @@ def test_every_send_says_why_and_by_which_rule():
             if event.kind == "message-sent":
                 assert event.why, event
                 assert event.rule.startswith("Garcia-Molina 1982"), event
+
+
+def test_the_statuses_of_a_node_and_the_result():
+    whole, cut_off = opened(SLUG, "happy"), opened(SLUG, "happy", until=2)
+    assert statuses(whole, "2") == [
+        "follower, of Node 5",
+        "candidate",
+        "waiting, for a leader",
+        "follower, of Node 4",
+    ]
+    assert result(whole) == "Node 4 leads, and every other live node follows it."
+    assert result(cut_off) == "No live node leads."

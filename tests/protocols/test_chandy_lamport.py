@@ -7,6 +7,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sent, state
+from tests.protocols.shown import result, statuses
 
 SLUG = "chandy-lamport"
 
@@ -105,3 +106,17 @@ def test_in_order_every_snapshot_adds_up_and_without_order_most_do_not():
         assert sum(accounts) + sum(map(sum, moving.values())) == 100 * len(accounts)
         wrong += "adds_up" in red(busy(rng, 0))
     assert 25 < wrong < 50
+
+
+def test_the_statuses_of_a_node_and_the_result():
+    whole, cut_off = opened(SLUG, "all-there"), opened(SLUG, "all-there", until=5)
+    assert statuses(whole, "2") == [
+        "not recorded, has 100 coins",
+        "recording, 1 channel",
+        "recorded, 100+20 coins",
+    ]
+    assert (
+        result(whole) == "The snapshot shows 300 coins: "
+        "90 + 90 + 100 coins in the accounts and 20 on the channels."
+    )
+    assert result(cut_off) == "The snapshot is complete at 0 of 3 banks."

@@ -6,6 +6,7 @@ import protocols
 from protocols import Fault, explore, parse
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sent, state, status
+from tests.protocols.shown import result, statuses
 
 SLUG = "lease"
 BOTH = "do=request:c1:change:value=a@0&do=request:c2:change:value=b@0"
@@ -51,3 +52,19 @@ def test_however_short_a_lease_is_all_write_and_in_order():
 def test_no_order_of_events_puts_an_old_write_over_a_new_one(faults):
     names = ("in_order", "one_holder", "everyone_writes")
     assert explore(parse(f"{SLUG}/?{BOTH}"), faults, properties=names).verdict == "none"
+
+
+def test_the_statuses_of_a_node_and_the_result():
+    whole, cut_off = opened(SLUG, "sleeper"), opened(SLUG, "sleeper", until=18)
+    assert statuses(whole, "c1") == [
+        "idle",
+        "waiting, for the lock",
+        "working, token 1",
+        "writing, token 1",
+        "waiting, for the lock",
+        "working, token 3",
+        "writing, token 3",
+        "idle",
+    ]
+    assert result(whole) == "The storage accepted value b (token 2), then value a (token 3)."
+    assert result(cut_off) == "The storage accepted value b (token 2). C1 has not finished."

@@ -5,7 +5,9 @@ import math
 import pytest
 
 import protocols
+from tests.protocols.opening import opened
 from tests.protocols.reading import sent, state, status
+from tests.protocols.shown import result, statuses
 
 ORDERS = ("rising", "falling", "alternating")
 
@@ -71,3 +73,13 @@ def test_two_lost_messages_can_elect_a_wrong_leader():
 def test_without_ordered_links_two_nodes_can_win():
     run = protocols.Run(protocols.preset("peterson-ring", "overtaken")).finish()
     assert [state(run, one)["mode"] for one in "4321"] == ["leader", "leader", "relay", "active"]
+
+
+def test_the_statuses_of_a_node_and_the_result():
+    whole, cut_off = opened("peterson-ring", "rising"), opened("peterson-ring", "rising", until=3)
+    assert statuses(whole, "1") == ["active, phase 1", "active, phase 2", "follower, of Node 8"]
+    assert (
+        result(whole)
+        == "Node 8 leads, and every other node follows it. The ring completed 1 phase."
+    )
+    assert result(cut_off) == "No live node leads. The ring completed 1 phase."
