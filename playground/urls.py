@@ -14,10 +14,11 @@ from playground.rooms import views as room_views
 from playground.rooms.consumer import RoomSocket
 from playground.run_socket.consumer import RunSocket
 from playground.wire.consumer import refuse
+from playground.wire.run_shapes import WIRE_VERSION
 
 urlpatterns = [
     path("", views.catalogue, name="catalogue"),
-    path("healthz", health.healthz, name="healthz"),
+    path("healthz", health.healthz, {"wire": WIRE_VERSION}, name="healthz"),
     path("readyz", health.readyz, name="readyz"),
     path("metrics", metrics, name="metrics"),
     path("favicon.ico", views.favicon, name="favicon"),

@@ -7,8 +7,6 @@ from typing import ClassVar
 from django.http import HttpRequest, JsonResponse
 from django.views.decorators.http import require_safe
 
-from playground.wire.run_shapes import WIRE_VERSION
-
 
 class Readiness:
     """`stopping` is set once, when the process is told to stop."""
@@ -17,9 +15,9 @@ class Readiness:
 
 
 @require_safe
-def healthz(request: HttpRequest) -> JsonResponse:
+def healthz(request: HttpRequest, wire: int) -> JsonResponse:
     """For a supervisor: the process answers. Also tells the version of the wire."""
-    return JsonResponse({"status": "ok", "wire": WIRE_VERSION})
+    return JsonResponse({"status": "ok", "wire": wire})
 
 
 @require_safe

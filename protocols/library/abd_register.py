@@ -77,14 +77,17 @@ from collections.abc import Callable
 from typing import ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
     Seat,
+    Status,
     Timing,
     View,
     Violation,
@@ -244,6 +247,17 @@ class Client(Node["AbdRegister"]):
         quorum = self.protocol.quorum
         return Waits(f"{quorum - len(self.answers)} more of {quorum} answers", silent)
 
+    def shown_as(self) -> Status:
+        """The phase of its running request, or the value of the last one."""
+        if self.phase == IDLE:
+            return Status("done", f"value {self.result}") if self.result else Status(IDLE)
+        if self.doing == "read":
+            name = "reading" if self.phase == ASKING else "writing back"
+        else:
+            name = ASKING if self.phase == ASKING else f"writing {self.wish}"
+        answers = f"{len(self.answers)} of {quantity(self.protocol.quorum, 'answer')}"
+        return Status(name, answers, Lasting.WAITING, "waits for a quorum")
+
     def request_in_words(self) -> str:
         """What the client is doing, such as “write of value a”."""
         return "read" if self.doing == "read" else f"write of value {self.wish}"
@@ -348,6 +362,9 @@ class Server(Node["AbdRegister"]):
             STORE,
         )
 
+    def shown_as(self) -> Status:
+        return Status(f"value {self.value}", f"timestamp {self.stamp[0]}")
+
 
 def _stamp(stamp: Stamp) -> str:
     """A timestamp in a sentence; “c0” is no writer's name."""
@@ -440,6 +457,19 @@ class AbdRegister(Protocol):
         free = self.faults - {Fault.CRASH}
         return Budget(quorums.crashes_tolerated(self.n), faults(Fault.CRASH), free, of=self.n)
 
+    def result_of(self, view: View) -> str:
+        """The value of each client's last request, and how many servers store the newest value."""
+        ends = [
+            f"{one.title} still waits" if one.doing else f"{one.title} ends with {one.result}"
+            for one in view.up(Client)
+            if one.doing or one.result
+        ]
+        copies = [(one.stamp, one.value) for one in view.each(Server)]
+        stamp, value = newest = max(copies)
+        servers = f"{copies.count(newest)} of {quantity(self.n, 'server')}"
+        stored = f"Value {value} (timestamp {stamp[0]}) is on {servers}."
+        return f"{listed(ends)}. {stored}" if ends else stored
+
     @safety("A majority of the servers has the value of every finished request, or a newer one",
         title="Majority storage")  # fmt: skip
     def held(self, view: View) -> str | None:
@@ -496,8 +526,10 @@ class AbdRegister(Protocol):
             "&do=drop:c2~s1.Read.2",
             "C1's write of value a has reached only S1. The first read of C2 finds value a and "
             "writes the value back to all servers. The second read returns value a too.",
-            "Drop C2's Write to S2 and to S3: the first read then gets only one Ack and ends "
-            "only after a retry.", at=8,
+            "Leave out the write-back, as a deliberate bug: the second read then returns the old "
+            "value v0.", at=8,
+            action=Action("Leave out the write-back", "&mutation=no-write-back",
+                ("not no_going_back", "c2.result=v0")),
         ),
         Preset(
             "no-write-back", "Time runs backwards",
@@ -508,6 +540,10 @@ class AbdRegister(Protocol):
             "S1. The first read of C2 returns value a, and the second read returns the old value "
             "v0.",
             "Fix the bug: the first read then writes value a back, and both reads return value a.",
+            action=Action("Fix the bug",
+                "wait=60&do=request:c1:write:value=a@0&do=drop:c1~s2.Write&do=drop:c1~s3.Write"
+                "&do=request:c2:read@4&do=drop:c2~s3.Read&do=request:c2:read@10"
+                "&do=drop:c2~s1.Read.2", ("no_going_back", "c2.result=a")),
         ),
         Preset(
             "write-and-read", "A write and a read",
@@ -516,6 +552,8 @@ class AbdRegister(Protocol):
             "read also writes the value back.",
             "Turn on “Skip needless write-backs”: the read then needs no write-back and takes "
             "only six messages.",
+            action=Action("Turn on “Skip needless write-backs”", "&fast=1",
+                ("sent=12", "c2.result=a")),
         ),
         Preset(
             "both-at-once", "Read while it is written",
@@ -524,6 +562,8 @@ class AbdRegister(Protocol):
             "C2 reads while C1 is writing value a. The old value v0 and the new value a would both "
             "be correct results. C2 gets value a from S2 and returns it.",
             "Delay the answer from S2 to C2 by 5 ticks: C2 then returns v0, which is correct too.",
+            action=Action("Delay the answer from S2 to C2", "&do=delay:s2~c2.Value:5",
+                ("held", "c2.result=v0")),
         ),
         Preset(
             "two-writers", "Two writers, one number",
@@ -532,6 +572,9 @@ class AbdRegister(Protocol):
             "C1 writes value a while C2 writes value b, and both choose sequence number 1. The "
             "name C2 counts as higher than the name C1, so every server keeps C2's value b.",
             "Let C2 write at tick 4 instead: C2 then chooses sequence number 2.",
+            action=Action("Let C2 write at tick 4 instead",
+                "many=1&do=request:c1:write:value=a@0&do=request:c2:write:value=b@4"
+                "&do=request:c1:read@8", ('s1.stamp=[2, "c2"]',)),
         ),
         Preset(
             "minority", "A minority is down",
@@ -540,6 +583,8 @@ class AbdRegister(Protocol):
             "S1 and S3 are down. The other three of five servers are a majority, and the write and "
             "the read both end.",
             "Crash S5 too, at tick 1: no request ends, but no request returns a wrong value.",
+            action=Action("Crash S5 too", "&do=crash:s5@1",
+                ("not finished", "held", "c1.result=null", "c2.result=null")),
         ),
         Preset(
             "overwrites", "The last message is not the newest",
@@ -550,6 +595,10 @@ class AbdRegister(Protocol):
             "value b. A late message with value a replaces value b on S3, and C1 then reads "
             "value a.",
             "Fix the bug: S3 then keeps value b, which has the higher timestamp.",
+            action=Action("Fix the bug",
+                "wait=60&do=request:c1:write:value=a@0&do=delay:c1~s3.Write:7"
+                "&do=request:c1:write:value=b@4&do=drop:c1~s2.Write.2&do=request:c1:read@10"
+                "&do=drop:c1~s1.Read", ("s3.value=b", "c1.result=b")),
         ),
         Preset(
             "half-is-enough", "Two halves",
@@ -560,6 +609,9 @@ class AbdRegister(Protocol):
             "and S4.",
             "Fix the bug: a request then needs three of the four servers, so neither the write "
             "nor the read can end.",
+            action=Action("Fix the bug",
+                "n=4&do=cut:c1,s1,s2/c2,s3,s4@0&do=request:c1:write:value=a@0"
+                "&do=request:c2:read@4", ("held", "c1.result=null", "c2.result=null")),
         ),
         Preset(
             "forgets-name", "One number, two values",
@@ -570,5 +622,8 @@ class AbdRegister(Protocol):
             "and keep different values.",
             "Fix the bug: all servers then keep value b, because the name C2 counts as higher "
             "than the name C1.",
+            action=Action("Fix the bug",
+                "many=1&do=request:c1:write:value=a@0&do=request:c2:write:value=b@0"
+                "&do=delay:c1~s1.Write:3", ("s1.value=b", "s2.value=b", "s3.value=b")),
         ),
     )  # fmt: skip

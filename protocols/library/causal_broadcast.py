@@ -113,7 +113,7 @@ from protocols.kernel import (
     upon,
     witness,
 )
-from protocols.services.name_lists import nodes_with_verb
+from protocols.services.headlines import nodes_with_verb
 from protocols.services.wording import quantity_with_verb
 
 STAMP = (

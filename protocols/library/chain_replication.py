@@ -72,14 +72,17 @@ from itertools import pairwise
 from typing import ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Network,
     Node,
     Preset,
     Seat,
+    Status,
     Timing,
     View,
     Violation,
@@ -107,7 +110,14 @@ from protocols.services.chain_master import (
     MonitoredServer,
     chain_in_words,
 )
-from protocols.services.client_updates import AboutUpdate, client_of, update_in_words
+from protocols.services.client_updates import (
+    AboutUpdate,
+    applied_in_words,
+    client_of,
+    update_in_words,
+    value_of,
+)
+from protocols.services.wording import quantity_or_no
 
 PAPER = "van Renesse & Schneider 2004"
 DOWN = f"{PAPER}, §3: updates travel along the chain from the head to the tail"
@@ -115,6 +125,7 @@ TAIL = f"{PAPER}, §3: the tail answers queries and replies to updates"
 UP = f"{PAPER}, §3: Acks travel back along the chain from the tail to the head"
 REPAIR = f"{PAPER}, §3: a predecessor resends updates without an Ack to its new successor"
 QUERY = "query"
+IS_DONE = "is done"  # ends the result of a client's update, but not that of a query
 
 
 class Update(AboutUpdate, label="Update {entry}", tint="entry", says="Please apply {update}"):
@@ -247,6 +258,16 @@ class Server(MonitoredServer["ChainReplication"]):
                 why = f"{self.title} has no Ack for {named}, so {after} may not have the update"
                 self.send(self._after(), Update(entry), why, REPAIR)
 
+    def shown_as(self) -> Status:
+        """Its place in the chain that it knows: a removed server still shows its old place."""
+        chain = self.chain or self.protocol.servers
+        ends = [name for name, end in (("head", chain[0]), ("tail", chain[-1])) if end == self.id]
+        place = " and ".join(ends) or "middle"
+        updates = quantity_or_no(len(self.history), "update")
+        if self.sent:
+            return Status(place, updates, Lasting.WAITING, "waits for an Ack")
+        return Status(place, updates)
+
     def _after(self) -> str:
         """The successor; the tail itself, for the tail."""
         return self.chain[min(self.chain.index(self.id) + 1, len(self.chain) - 1)]
@@ -304,7 +325,7 @@ class Client(Node["ChainReplication"]):
         value = reply.entry.partition("@")[0]
         if reply.entry == self.doing:
             self.narrate(f"{self.title} learns that its update {value} is done.")
-            self._end(f"{reply.entry} is done")
+            self._end(f"{reply.entry} {IS_DONE}")
             self.confirmed.append(reply.entry)
         else:
             self.narrate(f"{self.title} receives a second reply to its update {value}.")
@@ -339,6 +360,19 @@ class Client(Node["ChainReplication"]):
     def waits_for(self) -> Waits | None:
         """For the tail, also where the request went to the head."""
         return Waits(self.awaited(), (self.chain[-1],)) if self.doing else None
+
+    def shown_as(self) -> Status:
+        """Its unanswered request, or the result of the last one."""
+        if self.doing:
+            what = QUERY if self.doing == QUERY else f"update {value_of(self.doing)}"
+            return Status("waiting", what, Lasting.WAITING, "waits for a reply")
+        if self.result is None:
+            return Status("idle")
+        if self.result.endswith(IS_DONE):
+            return Status("done", f"update {value_of(self.result)}")
+        return Status(
+            f"read {value_of(self.result)}" if self.result in self.seen else "read nothing"
+        )
 
     def awaited(self) -> str:
         """What this client waits for while it has a request."""
@@ -437,6 +471,15 @@ class ChainReplication(ChainProtocol):
         """All servers but one may crash; no message may be lost or late."""
         return Budget(self.n - 1, faults(Fault.CRASH), delay=self.delay, of=self.n)
 
+    def result_of(self, view: View) -> str:
+        """What the live servers have applied, and whom the master has removed."""
+        said = applied_in_words({one.title: one.history for one in view.up(Server)})
+        master = view.get(MASTER, Master)
+        if not master.number:
+            return said
+        removed = (one.title for one in view.each(Server) if one.id not in master.chain)
+        return f"{said} The Master has removed {listed(removed)}."
+
     @safety("The list of updates that a server has applied is a prefix of its predecessor's list",
         title="Update propagation")  # fmt: skip
     def prefix(self, view: View) -> str | None:
@@ -512,6 +555,9 @@ class ChainReplication(ChainProtocol):
             "and S1 sends the update to S3.",
             "Crash S2 at tick 3 instead: S2 then forwards update a before the crash, and C1 gets "
             "its reply earlier.",
+            action=Action("Crash S2 at tick 3 instead",
+                "do=request:c1:update:value=a@0&do=crash:s2@3",
+                ("done", "s3.history~a@c1", "sent=17")),
         ),
         Preset(
             "update-and-query", "An update and a query",
@@ -520,6 +566,7 @@ class ChainReplication(ChainProtocol):
             "head. The query takes only two messages.",
             "Set “Servers” to 5: update a then passes through two more servers, which takes two "
             "more Updates and two more Acks.",
+            action=Action("Set “Servers” to 5", "&n=5", ("s5.history~a@c1", "sent=17")),
         ),
         Preset(
             "head", "The head dies", "do=request:c1:update:value=a@4&do=crash:s1@5",
@@ -527,6 +574,9 @@ class ChainReplication(ChainProtocol):
             "and sends update a again.",
             "Crash S1 at tick 6 instead: S1 has then already forwarded update a, so S2 and S3 "
             "complete it.",
+            action=Action("Crash S1 at tick 6 instead",
+                "do=request:c1:update:value=a@4&do=crash:s1@6",
+                ("done", "s3.history~a@c1", "sent=16")),
         ),
         Preset(
             "tail", "The tail answers and dies",
@@ -535,6 +585,9 @@ class ChainReplication(ChainProtocol):
             "and replies too: C1 gets two replies.",
             "Crash S3 at tick 7 instead: S3 then crashes before it replies, so C1 gets only the "
             "reply from S2.",
+            action=Action("Crash S3 at tick 7 instead",
+                "do=request:c1:update:value=a@4&do=crash:s3@7",
+                ("done", "s2.history~a@c1", "sent=14")),
         ),
         Preset(
             "last", "Two of three die",
@@ -543,6 +596,10 @@ class ChainReplication(ChainProtocol):
             "S1 and S2 crash. S3 still has update a. As the only server left, S3 answers the query "
             "and applies update b.",
             "Crash S3 instead of S2: C1 then gets the same replies from S2.",
+            action=Action("Crash S3 instead of S2",
+                "do=request:c1:update:value=a@1&do=crash:s1@8&do=crash:s3@8"
+                "&do=request:c1:query@30&do=request:c1:update:value=b@34",
+                ("done", 'm.chain=["s2"]', "s2.history~b@c1")),
         ),
         Preset(
             "false-alarm", "A false alarm",
@@ -551,6 +608,8 @@ class ChainReplication(ChainProtocol):
             "A heartbeat of S3 is late. The Master removes S3 from the chain although S3 is alive, "
             "and S3 misses update b.",
             "Set “Heartbeat timeout” to 25: the Master then waits for the late heartbeat.",
+            action=Action("Set “Heartbeat timeout” to 25", "&patience=25",
+                ("stable", "m.chain~s3")),
         ),
         Preset(
             "reads-at-head", "Read too early",
@@ -560,6 +619,9 @@ class ChainReplication(ChainProtocol):
             "have received the update. A crash of S1 could still destroy update a.",
             "Fix the bug: the tail S3 then answers the query and says that there has been no "
             "update yet.",
+            action=Action("Fix the bug",
+                "clients=2&do=request:c1:update:value=a@4&do=request:c2:query@5"
+                "&do=delay:s1~s2.Update:2", ("stable", "c2.result=nothing yet")),
         ),
         Preset(
             "head-replies", "Answered too early",
@@ -567,6 +629,9 @@ class ChainReplication(ChainProtocol):
             "Here the head does not wait for the tail. S1 tells C1 that update a is done. S1 and "
             "S2 crash before S3 has received the update, and update a is lost.",
             "Fix the bug: C1 then gets no early reply and sends update a to S3.",
+            action=Action("Fix the bug",
+                "do=request:c1:update:value=a@4&do=crash:s1@6&do=crash:s2@6",
+                ("stable", "s3.history~a@c1")),
         ),
         Preset(
             "hands-on-once", "Never sent again",
@@ -575,6 +640,9 @@ class ChainReplication(ChainProtocol):
             "Here a server never sends an update again. S2 crashes before it can forward update "
             "a to S3, so S3 applies update b without update a.",
             "Fix the bug: S1 then sends update a to S3 before update b arrives.",
+            action=Action("Fix the bug",
+                "clients=2&until=60&do=request:c1:update:value=a@1&do=crash:s2@3"
+                "&do=request:c2:update:value=b@20", ("prefix", "s3.history~a@c1")),
         ),
         Preset(
             "carries-out-twice", "Applied twice by mistake",
@@ -583,14 +651,16 @@ class ChainReplication(ChainProtocol):
             "Here a server does not recognise a repeated update. S2 forwards update a and "
             "crashes. S1 sends update a again, and S3 applies update a twice.",
             "Fix the bug: S3 then recognises update a and only sends an Ack.",
+            action=Action("Fix the bug",
+                "n=4&do=request:c1:update:value=a@4&do=crash:s2@s2~s3.Update", ("once", "done")),
         ),
     )  # fmt: skip
 
 
 def _told(server: Server) -> str:
     """The updates of a server's history, in words."""
-    updates = (update_in_words(entry, server.name_of) for entry in server.history)
-    return ", then ".join(updates) or "nothing"
+    updates = ", then ".join(map(value_of, server.history))
+    return f"update {updates}" if updates else "nothing"
 
 
 def _s(subjects: list[str]) -> str:

@@ -81,13 +81,16 @@ without faults takes 10 messages without redelivery and 20 messages with redeliv
 from __future__ import annotations
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Node,
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
@@ -95,6 +98,7 @@ from protocols.kernel import (
     faults,
     liveness,
     param,
+    quantity,
     recovered,
     request,
     safety,
@@ -106,6 +110,12 @@ from protocols.kernel import (
 )
 from protocols.services.accidents import accidents_of
 from protocols.services.idempotence import ONCE
+from protocols.services.side_effects import (
+    effect_status,
+    payment_in_words,
+    payment_status,
+    repeated_effect,
+)
 from protocols.services.wording import quantity_or_no
 
 STEPS = "Richardson 2018, choreography-based saga: the event of one service starts the next step"
@@ -244,6 +254,11 @@ class Customer(Sender):
     def waits_for(self) -> Waits | None:
         return None if self.news else Waits("an email about the order", ("order", "notification"))
 
+    def shown_as(self) -> Status:
+        if self.news:
+            return Status("informed", self.news)
+        return Status("waiting", lasts=Lasting.WAITING, reason="waits for an email")
+
 
 class Broker(Sender):
     """The broker forwards each event to the service that has subscribed to the event."""
@@ -265,6 +280,13 @@ class Broker(Sender):
         else:
             self._emit(listener, event, f"{name} has subscribed to “{about}”", SUBSCRIBED)
             self.narrate(f"{self.title} forwards “{about}” to {name}.")
+
+    def shown_as(self) -> Status:
+        if not self.outbox:
+            return Status("idle")
+        return Status(
+            "delivering", quantity(len(self.outbox), "event"), Lasting.WAITING, "waits for an Ack"
+        )
 
 
 class Service(Sender):
@@ -333,6 +355,9 @@ class Order(Service):
             why = f"“{subject(event)}” shows that no step is left to compensate"
             self._tell(Mail(CANCELLED), why, UNDO, "customer")
 
+    def shown_as(self) -> Status:
+        return Status(self.status or "no order")
+
 
 class Payment(Step):
     """The Payment Service charges the customer, and refunds the customer if the order fails."""
@@ -361,6 +386,9 @@ class Payment(Step):
             self.refunded += 1
             why = f"“{subject(event)}” shows that the order cannot be shipped"
             self._tell(PaymentRefunded(), why, UNDO)
+
+    def shown_as(self) -> Status:
+        return payment_status(self.charged, self.refunded)
 
 
 class Inventory(Step):
@@ -391,6 +419,9 @@ class Inventory(Step):
             self.stock, self.reserved = self.stock + 1, self.reserved - 1
             self._tell(InventoryReleased(), "the reserved goods cannot be shipped", UNDO)
 
+    def shown_as(self) -> Status:
+        return effect_status("reserved", self.reserved)
+
 
 class Shipping(Step):
     """The Shipping Service ships the parcel."""
@@ -411,6 +442,9 @@ class Shipping(Step):
             why = f"the goods are reserved; this is parcel number {self.shipped}"
             self._tell(OrderShipped(OK), why)
 
+    def shown_as(self) -> Status:
+        return effect_status("shipped", self.shipped)
+
 
 class Notification(Service):
     """The Notification Service writes to the customer when the parcel is on its way."""
@@ -425,6 +459,9 @@ class Notification(Service):
             self.mails += 1
             why = f"the parcel is on its way; this is email number {self.mails}"
             self._tell(Mail(SHIPPED), why, STEPS, "customer")
+
+    def shown_as(self) -> Status:
+        return Status(quantity_or_no(self.mails, "email"))
 
 
 class Choreography(Protocol):
@@ -468,6 +505,15 @@ class Choreography(Protocol):
             return Budget(delay=(self.retry - 1) // 2)
         return Budget(free=slow | (faults(Fault.DUPLICATE) if self.dedup else faults()))
 
+    def result_of(self, view: View) -> str:
+        """What the services have done, whether or not the customer knows it."""
+        payment = view.get("payment", Payment)
+        if view.get("shipping", Shipping).shipped:
+            end = SHIPPED
+        else:
+            end = CANCELLED if view.get("order", Order).status == CANCELLED else "unfinished"
+        return f"The order is {end}. {payment_in_words(payment.charged, payment.refunded)}"
+
     @safety(
         "The customer is charged at most once, and at most one parcel is shipped",
         title="At-most-once execution",
@@ -477,8 +523,7 @@ class Choreography(Protocol):
         charged, shipped = view.get("payment", Payment).charged, _books(view)[1]
         if max(charged, shipped) <= 1:
             return None
-        charges, parcels = quantity_or_no(charged, "charge"), quantity_or_no(shipped, "parcel")
-        return f"The order has led to {charges} and {parcels}."
+        return repeated_effect(charged, shipped, "parcel")
 
     @liveness(
         "The order is eventually shipped, or cancelled and refunded, and the customer learns the "
@@ -492,12 +537,12 @@ class Choreography(Protocol):
         if news and (paid, shipped, reserved) == ((1, 1, 1) if news == SHIPPED else (0, 0, 0)):
             return None
         counts = (
-            quantity_or_no(paid, "payment"),
+            quantity_or_no(abs(paid), "payment" if paid >= 0 else "extra refund"),
             quantity_or_no(reserved, "reservation"),
             quantity_or_no(shipped, "parcel"),
         )
         said = "The order has led to {}, {} and {}.".format(*counts)
-        told = f"was told that the order has been {news}" if news else "has received no email"
+        told = f"was told “{news}”" if news else "has received no email"
         return Violation(
             f"{said} The customer {told}.", "payment.charged", "shipping.shipped", "customer.news"
         )
@@ -524,12 +569,17 @@ class Choreography(Protocol):
             "never learn of the payment, and no service reports an error.",
             "Turn on “Redelivery”: the Payment Service sends the event again, and the parcel is "
             "shipped.",
+            action=Action("Turn on “Redelivery”", "&redelivery=1",
+                ("ends_well", "shipping.shipped=1")),
         ),
         Preset(
             "happy", "All goes well", "",
             "Each service finishes its step and publishes an event for the next service. At tick "
             "15, after 10 messages, the customer learns that the order has been shipped.",
-            "Drop any event: the order stops, and no service reports an error.",
+            "Drop the event InventoryReserved: the order stops, and no service reports an error.",
+            action=Action("Drop the event InventoryReserved",
+                "do=drop:inventory~broker.InventoryReserved",
+                ("stuck_unseen", "shipping.shipped=0")),
         ),
         Preset(
             "lost-event-redelivered", "Kept until acknowledged",
@@ -538,18 +588,24 @@ class Choreography(Protocol):
             "its outbox, receives no acknowledgement, and sends the event again at tick 11.",
             "Drop the first Ack from the Inventory Service to the Broker too: the Inventory "
             "Service then ignores the repeated event.",
+            action=Action("Drop the Inventory Service's Ack", "&do=drop:inventory~broker.Ack",
+                ("inventory.reserved=1", "sent=23")),
         ),
         Preset(
             "ack-lost", "A lost acknowledgement", "redelivery=1&do=drop:payment~broker.Ack",
             "The Ack from the Payment Service to the Broker is dropped, so the Broker repeats the "
             "event OrderCreated. The customer is charged twice and receives two parcels.",
             "Turn on “Deduplication”: the Payment Service ignores the repeated event.",
+            action=Action("Turn on “Deduplication”", "&dedup=1",
+                ("at_most_once", "payment.charged=1")),
         ),
         Preset(
             "out-of-stock", "Sold out, and nobody listens", "do=request:inventory:refuse@0",
             "The Inventory Service has no goods and publishes a failure. No service has subscribed "
             "to this event, so the customer gets neither a parcel nor a refund.",
             "Turn on “Compensation”: the Payment Service refunds the customer.",
+            action=Action("Turn on “Compensation”", "&compensation=1",
+                ("ends_well", "payment.refunded=1")),
         ),
         Preset(
             "out-of-stock-refunded", "Sold out, and refunded",
@@ -558,6 +614,9 @@ class Choreography(Protocol):
             "refunds the customer, and the Order Service cancels the order.",
             "Drop the event “InventoryReserved failed”: the Payment Service then learns of no "
             "failure, and the customer gets no refund.",
+            action=Action("Drop “InventoryReserved failed”",
+                "&do=drop:inventory~broker.InventoryReserved",
+                ("stuck_unseen", "payment.refunded=0")),
         ),
         Preset(
             "last-step-fails", "The last step fails",
@@ -567,12 +626,17 @@ class Choreography(Protocol):
             "customer.",
             "Drop the event PaymentRefunded: the Order Service then does not cancel the order, "
             "and the customer never learns that the order failed.",
+            action=Action("Drop the event PaymentRefunded",
+                "&do=drop:payment~broker.PaymentRefunded",
+                ("order.status=placed", "customer.news=null")),
         ),
         Preset(
             "duplicate", "OrderCreated arrives twice", "do=copy:broker~payment.OrderCreated",
             "The network duplicates the event OrderCreated. The customer is charged twice and "
             "receives two parcels.",
             "Turn on “Deduplication”: the Payment Service ignores the second copy of the event.",
+            action=Action("Turn on “Deduplication”", "&dedup=1",
+                ("at_most_once", "payment.charged=1")),
         ),
         Preset(
             "dies-silent", "A crash after the charge", "do=crash:payment@5&do=recover:payment@25",
@@ -580,6 +644,8 @@ class Choreography(Protocol):
             "After its restart at tick 25, it does not know that the event is missing.",
             "Turn on “Redelivery”: the restarted service finds the event in its outbox and "
             "publishes it.",
+            action=Action("Turn on “Redelivery”", "&redelivery=1",
+                ("ends_well", "shipping.shipped=1")),
         ),
     )  # fmt: skip
 

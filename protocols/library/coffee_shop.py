@@ -80,7 +80,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from protocols.kernel import (
+    Action,
     Fault,
+    Lasting,
     Message,
     Preset,
     Seat,
@@ -99,7 +101,14 @@ from protocols.kernel import (
     upon,
     witness,
 )
+from protocols.kernel import Status as NodeStatus  # Status is a message of this protocol
 from protocols.services import workflow_history, workflow_messages
+from protocols.services.side_effects import (
+    effect_status,
+    payment_in_words,
+    payment_status,
+    repeated_effect,
+)
 from protocols.services.wording import quantity_or_no
 from protocols.services.workflow_history import Activity, HistoryEvent
 from protocols.services.workflow_messages import WorkflowProtocol
@@ -221,6 +230,11 @@ class Customer(Client):
         """For the confirmation of the server, then for the coffee."""
         return super().waits_for() or (None if self.news else Waits("the coffee", ("notifier",)))
 
+    def shown_as(self) -> NodeStatus:
+        if self.news:
+            return NodeStatus("informed", self.news)
+        return NodeStatus("waiting", lasts=Lasting.WAITING, reason="waits for the coffee")
+
 
 class Counter(Server):
     """The server stores the history of the order, assigns tasks, and repeats failed tasks."""
@@ -269,6 +283,9 @@ class Payment(Service):
             charges = quantity_or_no(self.charged, "charge")
             self.because(f"the customer gets no coffee; {charges} must be refunded")
 
+    def effects(self) -> NodeStatus:
+        return payment_status(self.charged, self.refunded)
+
 
 class Barista(Service):
     """The barista brews the coffee in several parts, and discards the coffee of a failed order."""
@@ -292,6 +309,11 @@ class Barista(Service):
         )
         return None if there else workflow_messages.NEVER_DONE
 
+    def effects(self) -> NodeStatus:
+        if self.brewed == self.discarded == 1:
+            return NodeStatus("discarded")
+        return effect_status("brewed", self.brewed)
+
 
 class Inventory(Service):
     """The Inventory Service reserves the ingredients, and takes unused ingredients back."""
@@ -305,6 +327,9 @@ class Inventory(Service):
         coffees = quantity_or_no(self.stock, "coffee")
         self.because(f"after {activity}, the stock contains the ingredients for {coffees}")
 
+    def effects(self) -> NodeStatus:
+        return effect_status("reserved", BEANS - self.stock)
+
 
 class Notifier(Service):
     """The notifier calls the customer when the coffee is ready."""
@@ -317,6 +342,9 @@ class Notifier(Service):
         self.calls += 1
         why = f"the coffee is ready; this is call number {self.calls}"
         self.send("customer", Ready(), why, workflow_messages.COMMANDED)
+
+    def effects(self) -> NodeStatus:
+        return NodeStatus(quantity_or_no(self.calls, "call"))
 
 
 class CoffeeShop(WorkflowProtocol):
@@ -386,6 +414,14 @@ class CoffeeShop(WorkflowProtocol):
             for role, title in zip(self.roles, titles, strict=True)
         ]
 
+    def result_of(self, view: View) -> str:
+        """The result of the workflow, and what the customer has paid."""
+        payment = view.get("payment", Payment)
+        paid = payment_in_words(payment.charged, payment.refunded)
+        said = view.get("server", Counter).order_in_words()
+        discarded = view.get("barista", Barista).discarded
+        return f"{said} The coffee is discarded. {paid}" if discarded else f"{said} {paid}"
+
     @safety(
         "The customer is charged at most once, and at most one coffee is brewed",
         title="At-most-once execution",
@@ -395,8 +431,7 @@ class CoffeeShop(WorkflowProtocol):
         charged, brewed = view.get("payment", Payment).charged, view.get("barista", Barista).brewed
         if max(charged, brewed) <= 1:
             return None
-        charges, coffees = quantity_or_no(charged, "charge"), quantity_or_no(brewed, "coffee")
-        said = f"The order has led to {charges} and {coffees}."
+        said = repeated_effect(charged, brewed, "coffee")
         return Violation(said, "payment.charged", "barista.brewed")
 
     @safety(
@@ -414,8 +449,8 @@ class CoffeeShop(WorkflowProtocol):
         if result is None or ((paid, drinks) == good and used == barista.brewed):
             return None
         payments, coffees = quantity_or_no(paid, "payment"), quantity_or_no(drinks, "coffee")
-        said = f"The result is “{result}”, but the order has led to {payments} and {coffees}, and "
-        said += f"has used the ingredients for {quantity_or_no(used, 'coffee')}."
+        said = f"The result is “{result}”, but there are {payments}, {coffees} and "
+        said += f"ingredients used for {quantity_or_no(used, 'coffee')}."
         return Violation(said, "server.result", *BOOKS)
 
     @liveness(
@@ -448,12 +483,17 @@ class CoffeeShop(WorkflowProtocol):
             "The result of the payment is dropped, so the server requests the payment again. "
             "Without idempotency keys, the Payment Service charges the customer twice.",
             "Turn on “Idempotency keys”: the customer then pays only once.",
+            action=Action("Turn on “Idempotency keys”",
+                "do=drop:payment~server.ActivityCompleted", ("payment.charged=1",)),
         ),
         Preset(
             "happy", "A coffee, please", "",
             "The shop takes the payment, reserves the ingredients, brews the coffee and calls the "
             "customer. The customer picks up the coffee, and the history ends with 35 events.",
-            "Crash the Worker at tick 10 and restart it later: the coffee is still served.",
+            "Crash the Worker at tick 10 and restart it at tick 20: the coffee is still served.",
+            action=Action("Crash and restart the Worker",
+                "do=crash:worker@10&do=recover:worker@20",
+                ("server.history~TaskTimedOut", "server.result=served")),
         ),
         Preset(
             "machine-broken", "No coffee today",
@@ -461,6 +501,8 @@ class CoffeeShop(WorkflowProtocol):
             "Brewing fails three times. The shop refuses the order, puts the ingredients back into "
             "stock and refunds the customer.",
             "Let the Barista fail only its next 2 attempts: the third attempt succeeds.",
+            action=Action("Let the Barista fail only twice",
+                "attempts=3&do=request:barista:break_down:times=2@0", ("server.result=served",)),
         ),
         Preset(
             "broken-twice", "Third time lucky", "do=request:barista:break_down:times=2@0",
@@ -468,6 +510,8 @@ class CoffeeShop(WorkflowProtocol):
             "events, as without a failure: retries add no events.",
             "Set “Maximum attempts” to 2: the shop then refuses the order and refunds the "
             "customer.",
+            action=Action("Set “Maximum attempts” to 2", "&attempts=2",
+                ("server.result=refused", "payment.refunded=1")),
         ),
         Preset(
             "worker-dies", "The worker crashes after the payment",
@@ -476,6 +520,8 @@ class CoffeeShop(WorkflowProtocol):
             "history, finds the finished payment, and reserves the ingredients next.",
             "Crash the Server at tick 6 instead and restart it at tick 20: the server still has "
             "the history after the restart.",
+            action=Action("Crash the Server instead", "do=crash:server@6&do=recover:server@20",
+                ("server.result=served", "server.history~TakePayment (attempt 2")),
         ),
         Preset(
             "barista-faints", "The barista faints while brewing",
@@ -483,6 +529,9 @@ class CoffeeShop(WorkflowProtocol):
             "The barista crashes after 3 of 9 parts of brewing, and the heartbeats stop. The "
             "server starts a second attempt, and the barista continues with part 4.",
             "Restart the Barista only at tick 60: until tick 60, the server repeats its request.",
+            action=Action("Restart the Barista only at tick 60",
+                "pieces=9&do=crash:barista@21&do=recover:barista@60",
+                ("server.result=served", "sent=37")),
         ),
         Preset(
             "out-of-milk", "Out of milk", "do=request:inventory:refuse@0",
@@ -490,12 +539,16 @@ class CoffeeShop(WorkflowProtocol):
             "after a refusal; the shop refunds the customer.",
             "Let the Payment Service refuse all orders too: the customer pays nothing and needs no "
             "refund.",
+            action=Action("Let the Payment Service refuse too", "&do=request:payment:refuse@0",
+                ("payment.charged=0", "payment.refunded=0")),
         ),
         Preset(
             "cancel-early", "Cancelled before brewing", "do=request:customer:cancel@4",
             "The customer cancels the order during the payment. The shop finishes the payment, "
             "refunds the customer and does not brew a coffee.",
             "Cancel the order at tick 20 instead: the barista brews the coffee and discards it.",
+            action=Action("Cancel the order at tick 20 instead", "do=request:customer:cancel@20",
+                ("barista.discarded=1",)),
         ),
         Preset(
             "cancel-late", "Cancelled during brewing",
@@ -503,18 +556,23 @@ class CoffeeShop(WorkflowProtocol):
             "The customer cancels the order during brewing. The barista finishes the coffee and "
             "discards it, and the shop keeps the money.",
             "Turn on “Refund after brewing”: the shop then refunds the customer.",
+            action=Action("Turn on “Refund after brewing”", "do=request:customer:cancel@20",
+                ("payment.refunded=1",)),
         ),
         Preset(
             "nobody-comes", "Nobody picks it up", "comes=0",
             "The shop calls the customer, but the customer never comes. The pickup timer fires "
             "after 40 ticks, and the order expires.",
             "Set “Customer arrives after” to 4: the customer then picks up the coffee in time.",
+            action=Action("Set “Customer arrives after” to 4", "", ("server.result=served",)),
         ),
         Preset(
             "impatient", "Ordered twice", "do=request:customer:order_again@1",
             "The customer sends the same order twice. The server recognises the order and starts "
             "only one workflow, so the customer pays once.",
-            "Send the order again at any other tick: the customer still pays only once.",
+            "Send the order a third time, during brewing: the customer still pays only once.",
+            action=Action("Send the order a third time", "&do=request:customer:order_again@20",
+                ("payment.charged=1", "sent=32")),
         ),
         Preset(
             "how-is-it", "How is it going?", "do=request:customer:ask@16",
@@ -522,5 +580,7 @@ class CoffeeShop(WorkflowProtocol):
             "find the status, and the query adds no event to the history.",
             "Crash the Worker at tick 15: no worker then replays the history, and the customer "
             "gets no answer.",
+            action=Action("Crash the Worker at tick 15", "&do=crash:worker@15",
+                ("customer.news=null", "not ends_well")),
         ),
     )  # fmt: skip

@@ -69,6 +69,7 @@ from itertools import combinations
 from typing import Any, ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
     Message,
@@ -78,6 +79,7 @@ from protocols.kernel import (
     Preset,
     Protocol,
     Seat,
+    Status,
     Timing,
     View,
     Violation,
@@ -86,6 +88,7 @@ from protocols.kernel import (
     faults,
     formula,
     ghost,
+    listed,
     liveness,
     param,
     recovered,
@@ -104,6 +107,7 @@ AMOUNTS = (5, 3, 2, 4, 1)  # what A, B, C, … have counted before the run
 ITEMS = ("milk", "eggs", "tea", "jam", "rice")  # or added
 IN, OUT = "in", "out"  # a removed tag stays removed: “out” is larger than “in” in a merge
 NOTHING = "nothing"
+NAMED_ITEMS_MAX = 3  # more do not fit into the head of a lifeline
 PAPER = "Shapiro et al. 2011"
 GOSSIP = f"{PAPER}, §2: replicas send their whole states, and messages may be lost"
 COUNT = f"{PAPER}, Specification 6: each replica increases its own entry; the value is the sum"
@@ -115,7 +119,7 @@ Entries = dict[str, Any]  # the count of a replica, or IN or OUT for a tag
 Seen = dict[str, int]  # for each replica, how many of its updates have been seen
 
 
-class State(Message, label="{entries}"):
+class State(Message, label="State {entries}"):
     """A replica sends its whole state to another replica."""
 
     entries: Entries
@@ -186,6 +190,13 @@ class Replica(Node["Crdt"]):
         self.value = self.value_of()
         self.made.append(update)
         self.seen[self.id] = len(self.made)
+
+    def shown_as(self) -> Status:
+        """Its value; a long list of items is only counted."""
+        items = str(self.value).split(", ")
+        return Status(
+            f"shows {self.value if len(items) <= NAMED_ITEMS_MAX else f'{len(items)} items'}"
+        )
 
     def _wait(self, part: int = 1, of: int = 1) -> None:
         """Sets the gossip timer. The first interval is shorter, so that the replicas take turns."""
@@ -369,6 +380,18 @@ class Crdt(Protocol):
         """All replicas may crash, and the network may do anything to messages."""
         return Budget(self.n, faults(Fault.CRASH), self.faults - {Fault.CRASH})
 
+    def result_of(self, view: View) -> str:
+        """The value of the live replicas, if they agree."""
+        values = {str(one.value) for one in view.up(Replica)}
+        if not values:
+            return "All replicas are down."
+        replica = "live replica" if view.down else "replica"
+        if len(values) > 1:
+            return f"The {replica}s still show {len(values)} different values."
+        value = values.pop()
+        shown = "the empty set" if value == NOTHING else listed(value.split(", "))
+        return f"Every {replica} shows {shown}."
+
     def check(self) -> str | None:
         """Each mutation belongs to the counters or to the set."""
         of_counters = self.mutation == "adds-up"
@@ -443,58 +466,84 @@ class Crdt(Protocol):
             "Replica A removes milk from the list. Replica B has not seen the removal and adds "
             "milk again. After all merges, every replica shows milk.",
             "Let Replica C remove milk at tick 17: C has seen that B added milk, and milk "
-            "disappears."),
+            "disappears.",
+            action=Action("Let Replica C remove milk at tick 17",
+                "&do=request:c:remove:item=milk@17", ("converged", "a.value=nothing"))),
         Preset("unseen-tag", "An add that the remover has not seen",
             "data=or-set&start=empty&do=request:a:add:item=milk@2&do=request:b:add:item=milk@4"
             "&do=request:c:remove:item=milk@9",
             "Replicas A and B both add milk, each with its own tag. Replica C has seen only the "
             "tag of Replica A and removes only this tag, so milk stays in the set.",
             "Let Replica C remove milk at tick 15 instead: C has then seen both tags, and no milk "
-            "is left."),
+            "is left.",
+            action=Action("Let Replica C remove milk later",
+                "data=or-set&start=empty&do=request:a:add:item=milk@2"
+                "&do=request:b:add:item=milk@4&do=request:c:remove:item=milk@15",
+                ("converged", "a.value=nothing"))),
         Preset("three-counters", "5, 3 and 2", "",
             "The three replicas have counted 5, 3 and 2 on their own. Each replica sends its state "
             "to the others, 6 messages in all, and every replica then shows 10.",
-            "Drop one State and duplicate another: every replica still shows 10 in the end."),
+            "Drop one State and duplicate another: every replica still shows 10 in the end.",
+            action=Action("Drop one State and duplicate another",
+                "do=drop:a~b.State&do=copy:b~a.State", ("converged", "b.value=10"))),
         Preset("below-zero", "Below zero for a moment",
             "data=pn-counter&start=empty&do=request:a:increment:by=2@2"
             "&do=request:c:decrement:by=1@4",
             "Replica C subtracts 1 before it has seen that Replica A added 2, and shows -1. After "
             "all merges, every replica shows 1.",
-            "Let Replica B count down by 2 at tick 5: every replica then ends at -1."),
+            "Let Replica B count down by 2 at tick 5: every replica then ends at -1.",
+            action=Action("Let Replica B count down by 2", "&do=request:b:decrement:by=2@5",
+                ("converged", "a.value=-1"))),
         Preset("offline", "One is offline",
             "data=or-set&start=alike&do=cut:a,b/c@1&do=request:a:remove:item=milk@3"
             "&do=request:b:add:item=eggs@5&do=request:c:add:item=tea@9&do=heal@17",
             "A partition separates Replica C from the others. All replicas still accept updates. "
             "After the partition heals, every replica shows eggs and tea.",
-            "Let Replica C add milk at tick 10: the new tag keeps milk in every set."),
+            "Let Replica C add milk at tick 10: the new tag keeps milk in every set.",
+            action=Action("Let Replica C add milk at tick 10", "&do=request:c:add:item=milk@10",
+                ("converged", "a.value~milk"))),
         Preset("all-at-once", "Everything goes wrong",
             "do=drop:a~b.State&do=copy:b~a.State:2&do=delay:b~c.State:12&do=crash:c@9"
             "&do=recover:c@11",
             "The network drops one State, duplicates a second and delays a third. Replica C "
             "crashes and restarts. Every replica still shows 10 in the end.",
-            "Add more faults of any kind: no replica ever shows a wrong value."),
+            "Isolate Replica A from tick 20 to tick 40 too: the replicas need longer, but every "
+            "replica still shows 10 in the end.",
+            action=Action("Isolate Replica A until tick 40", "&do=cut:a/b,c@20&do=heal@40",
+                ("converged", "right_value", "a.value=10", "sent=16"))),
         Preset("adds-up", "Counted twice", "mutation=adds-up",
             "Replica B sends its state back to Replica A. The state contains the 5 that Replica "
             "A has counted itself, and Replica A adds this 5 to its counter a second time.",
             "Fix the bug: Replica A then sees that it already knows this 5, and does not add it "
-            "again."),
+            "again.",
+            action=Action("Fix the bug", "", ("right_value", "a.value=10"))),
         Preset("remove-wins", "An add that is lost",
             "mutation=remove-wins&data=or-set&start=alike&do=request:a:remove:item=milk@3"
             "&do=request:b:add:item=milk@5",
             "Replica A removes milk while Replica B adds milk. The removal also deletes the milk "
             "that Replica B has just added.",
             "Fix the bug: Replica A then removes only the old tag, and the milk that Replica B "
-            "has added stays."),
+            "has added stays.",
+            action=Action("Fix the bug",
+                "data=or-set&start=alike&do=request:a:remove:item=milk@3"
+                "&do=request:b:add:item=milk@5", ("right_value", "a.value=milk"))),
         Preset("reuses-tags", "The same tag again",
             "mutation=reuses-tags&data=or-set&start=alike&do=request:b:remove:item=milk@3"
             "&do=crash:a@4&do=recover:a@5&do=request:a:add:item=milk@8",
             "Every added item gets a tag. After a crash, Replica A uses the tag a1 again for new "
             "milk. Replica B has already removed the tag a1, so the new milk disappears.",
-            "Fix the bug: Replica A then uses the new tag a2, and the milk stays."),
+            "Fix the bug: Replica A then uses the new tag a2, and the milk stays.",
+            action=Action("Fix the bug",
+                "data=or-set&start=alike&do=request:b:remove:item=milk@3&do=crash:a@4"
+                "&do=recover:a@5&do=request:a:add:item=milk@8",
+                ("a.entries~milk a2", "b.value=milk"))),
         Preset("forgets-tombstones", "Back from the dead",
             "mutation=forgets-tombstones&data=or-set&start=alike&do=cut:a,b/c@1"
             "&do=request:a:remove:item=milk@3&do=heal@17",
             "Replicas A and B have removed milk and deleted the record of the removal (the "
             "tombstone). Replica C was offline, still has milk and brings milk back to Replica B.",
-            "Fix the bug: Replica B then keeps the tombstone, and milk does not come back."),
+            "Fix the bug: Replica B then keeps the tombstone, and milk does not come back.",
+            action=Action("Fix the bug",
+                "data=or-set&start=alike&do=cut:a,b/c@1&do=request:a:remove:item=milk@3"
+                "&do=heal@17", ("right_value", "b.value=nothing"))),
     )  # fmt: skip

@@ -100,10 +100,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from protocols.kernel import (
+    Action,
     Fault,
+    Lasting,
     Message,
     Preset,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
@@ -120,6 +123,12 @@ from protocols.kernel import (
 )
 from protocols.services import workflow_history, workflow_messages
 from protocols.services.accidents import accidents_of
+from protocols.services.side_effects import (
+    effect_status,
+    payment_in_words,
+    payment_status,
+    repeated_effect,
+)
 from protocols.services.wording import quantity_or_no
 from protocols.services.workflow_messages import WorkflowProtocol
 from protocols.services.workflow_nodes import Client, Service, Worker
@@ -185,6 +194,11 @@ class Customer(Client):
         news = None if self.news else Waits("news of the order", ("notification", "server"))
         return super().waits_for() or news
 
+    def shown_as(self) -> Status:
+        if self.news:
+            return Status("informed", self.news)
+        return Status("waiting", lasts=Lasting.WAITING, reason="waits for news of the order")
+
 
 class Coder(Worker):
     """The worker finds the next step of the workflow by a replay, and stores no data."""
@@ -213,6 +227,9 @@ class Payment(Service):
                 f"the order has failed; {quantity_or_no(self.refunded, 'charge')} must be refunded"
             )
 
+    def effects(self) -> Status:
+        return payment_status(self.charged, self.refunded)
+
 
 class Inventory(Service):
     """The Inventory Service reserves the goods, and releases them if the order fails."""
@@ -227,6 +244,9 @@ class Inventory(Service):
         self.stock, self.reserved = self.stock - taken, self.reserved + taken
         self.because(f"after {activity}, the stock contains {quantity_or_no(self.stock, 'item')}")
 
+    def effects(self) -> Status:
+        return effect_status("reserved", self.reserved)
+
 
 class Shipping(Service):
     """The Shipping Service packs and ships the parcel."""
@@ -238,6 +258,9 @@ class Shipping(Service):
         """Ships the parcel, or recalls it."""
         self.shipped = self.shipped + 1 if activity == SHIP else 0
         self.because(f"the number of parcels on their way is now {self.shipped}")
+
+    def effects(self) -> Status:
+        return effect_status("shipped", self.shipped)
 
 
 class Notification(Service):
@@ -251,6 +274,9 @@ class Notification(Service):
         self.mails += 1
         why = f"the server has requested {activity}; this is email number {self.mails}"
         self.send("customer", Mail(SHIPPED), why, workflow_messages.COMMANDED)
+
+    def effects(self) -> Status:
+        return Status(quantity_or_no(self.mails, "email"))
 
 
 class DurableExecution(WorkflowProtocol):
@@ -322,6 +348,12 @@ class DurableExecution(WorkflowProtocol):
             for role, name in zip(self.roles, names, strict=True)
         ]
 
+    def result_of(self, view: View) -> str:
+        """The result of the workflow, and what the customer has paid."""
+        payment = view.get("payment", Payment)
+        paid = payment_in_words(payment.charged, payment.refunded)
+        return f"{view.get('server', Server).order_in_words()} {paid}"
+
     @safety(
         "The customer is charged at most once, and at most one parcel is shipped",
         title="At-most-once execution",
@@ -331,8 +363,7 @@ class DurableExecution(WorkflowProtocol):
         charged, shipped = view.get("payment", Payment).charged, _books(view)[2]
         if max(charged, shipped) <= 1:
             return None
-        charges, parcels = quantity_or_no(charged, "charge"), quantity_or_no(shipped, "parcel")
-        said = f"The order has led to {charges} and {parcels}."
+        said = repeated_effect(charged, shipped, "parcel")
         return Violation(said, "payment.charged", "shipping.shipped")
 
     @formula("messages sent", "4a + 5 for a activities, and 1 email if a = 4", over="steps")
@@ -392,8 +423,11 @@ class DurableExecution(WorkflowProtocol):
             "do=crash:worker@6&do=recover:worker@20",
             "The worker crashes and loses its memory. After the restart, the worker replays the "
             "history, finds the finished payment, and continues with the second activity.",
-            "Crash and restart the Worker at any other tick: no finished activity runs again.",
+            "Crash the Worker at tick 12, after the reservation: again no finished activity runs "
+            "a second time.",
             at=27,
+            action=Action("Crash the Worker later", "do=crash:worker@12&do=recover:worker@20",
+                ("server.result=shipped", "payment.charged=1", "inventory.reserved=1", "sent=23")),
         ),
         Preset(
             "lost-result", "The result of the payment gets lost",
@@ -401,6 +435,7 @@ class DurableExecution(WorkflowProtocol):
             "The result of the payment is dropped, so the server requests the payment again. "
             "The Payment Service recognises the idempotency key and charges the customer once.",
             "Turn off “Idempotency keys”: the customer is then charged twice.",
+            action=Action("Turn off “Idempotency keys”", "&keys=0", ("payment.charged=2",)),
         ),
         Preset(
             "lost-result-no-keys", "A lost result without idempotency keys",
@@ -408,18 +443,23 @@ class DurableExecution(WorkflowProtocol):
             "The result of the payment is dropped, so the server requests the payment again. "
             "The customer is charged twice, but the history shows only one payment.",
             "Turn on “Idempotency keys”: the customer is then charged only once.",
+            action=Action("Turn on “Idempotency keys”",
+                "do=drop:payment~server.ActivityCompleted", ("payment.charged=1",)),
         ),
         Preset(
             "happy", "All goes well", "",
             "The workflow runs four activities: pay, reserve, ship and notify. The history ends "
             "with 29 events: 5 for the workflow and 6 for each activity.",
             "Set “Activities” to 1: the history then has 11 events.",
+            action=Action("Set “Activities” to 1", "steps=1", ("server.result=done", "sent=9")),
         ),
         Preset(
             "three-steps", "Three activities", "steps=3",
             "The workflow charges the customer, reserves the goods and ships the parcel. The "
             "history of these three activities has 23 events.",
             "Set “Pause before shipping” to 10: the timer adds 5 events to the history.",
+            action=Action("Set “Pause before shipping” to 10", "&pause=10",
+                ("server.history~TimerFired",)),
         ),
         Preset(
             "retries", "Two failures, then success",
@@ -428,6 +468,9 @@ class DurableExecution(WorkflowProtocol):
             "attempt. The history has 23 events, as without a failure: retries add no events.",
             "Let the Inventory Service fail its next 9 attempts: the wait before a retry doubles "
             "each time, up to 100 ticks.",
+            action=Action("Let the reservation fail 9 times",
+                "steps=3&do=request:inventory:break_down:times=9@0",
+                ("server.history~attempt 10", "server.result=shipped")),
         ),
         Preset(
             "saga", "The last step fails for good", "steps=3&do=request:shipping:refuse@0",
@@ -435,12 +478,19 @@ class DurableExecution(WorkflowProtocol):
             "activities in reverse order: first the reservation, then the payment.",
             "Let the Payment Service fail its next 3 attempts at tick 10: the server requests the "
             "refund until it succeeds.",
+            action=Action("Let the refund fail 3 times",
+                "&do=request:payment:break_down:times=3@10",
+                ("server.history~RefundPayment (attempt 4", "payment.refunded=1")),
         ),
         Preset(
             "out-of-stock", "Sold out", "do=request:inventory:refuse@0",
             "The Inventory Service refuses the order. The server does not retry after a refusal; "
             "the workflow refunds the customer and cancels the order.",
-            "Crash the Worker at tick 10 and restart it later: the customer still gets the refund.",
+            "Crash the Worker at tick 10 and restart it at tick 20: the customer still gets the "
+            "refund.",
+            action=Action("Crash and restart the Worker",
+                "&do=crash:worker@10&do=recover:worker@20",
+                ("server.history~TaskTimedOut", "payment.refunded=1")),
         ),
         Preset(
             "dies-after-charging", "A crash after the charge",
@@ -448,6 +498,7 @@ class DurableExecution(WorkflowProtocol):
             "The Payment Service charges the customer and crashes before it reports the result. "
             "The server repeats its request until the restarted service recognises the key.",
             "Turn off “Idempotency keys”: the customer is then charged twice.",
+            action=Action("Turn off “Idempotency keys”", "&keys=0", ("payment.charged=2",)),
         ),
         Preset(
             "heartbeat", "A crash in the middle of packing",
@@ -456,6 +507,8 @@ class DurableExecution(WorkflowProtocol):
             "starts a second attempt, which continues with part 4.",
             "Drop the third heartbeat: the server then does not know that part 3 is finished, "
             "and the second attempt repeats part 3.",
+            action=Action("Drop the third heartbeat", "&do=drop:shipping~server.Heartbeat.3",
+                ("server.result=shipped", "sent=32")),
         ),
         Preset(
             "changed-code", "The code has changed",
@@ -463,6 +516,8 @@ class DurableExecution(WorkflowProtocol):
             "The worker restarts with new code, which reserves the goods before the payment. The "
             "history shows the payment first, so the worker refuses to continue.",
             "Let the Worker deploy the original code at tick 40: the parcel is then shipped.",
+            action=Action("Deploy the original code",
+                "&do=request:worker:deploy:code=original@40", ("server.result=shipped",)),
         ),
         Preset(
             "durable-timer", "A pause survives its worker",
@@ -470,6 +525,9 @@ class DurableExecution(WorkflowProtocol):
             "The workflow waits 50 ticks before it ships the parcel. The worker is down for most "
             "of this time, but the server keeps the timer.",
             "Restart the Worker only at tick 100: the parcel is then shipped after this restart.",
+            action=Action("Restart the Worker only at tick 100",
+                "pause=50&do=crash:worker@20&do=recover:worker@100",
+                ("server.history~TaskTimedOut", "server.result=shipped")),
         ),
     )  # fmt: skip
 

@@ -67,19 +67,23 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Node,
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     choice,
     durable,
     faults,
     liveness,
     param,
+    quantity,
     recovered,
     request,
     safety,
@@ -91,6 +95,7 @@ from protocols.kernel import (
 from protocols.services import message_broker, publish_subscribe
 from protocols.services.message_broker import Worker
 from protocols.services.publish_subscribe import CALL, QUEUE
+from protocols.services.wording import quantity_or_no
 
 TOMB = "tombstone: a service remembers a deletion and ignores later events about the deleted user"
 
@@ -182,6 +187,17 @@ class Client(Node["EventDriven"]):
         if len(self.todo) == 1:
             self.set_timer("next", 1, why=f"the next command is {self.todo[0]}")
 
+    def shown_as(self) -> Status:
+        """Between two commands, the answer to the last one."""
+        if self.tries:
+            return Status(
+                "waiting", self.todo[0].split()[0], Lasting.WAITING, "waits for an answer"
+            )
+        if not self.news:
+            return Status("idle")
+        wish, _, result = self.news[-1].partition(": ")
+        return Status("done" if result == "ok" else result, wish.split()[0])
+
     def _end(self, result: str) -> None:
         wish, self.tries = self.todo.pop(0), 0
         self.news.append(f"{wish}: {result}")
@@ -225,6 +241,10 @@ class Owner(publish_subscribe.Publisher):
     def failed(self, event: str, why: str) -> None:
         self.send("client", Answer(command_for(event), "failed"), why, CALL)
 
+    def rows_in_words(self, noun: str) -> str:
+        """How many of its rows are not deleted: “1 user”, “no note”."""
+        return quantity_or_no(list(self.rows.values()).count(CREATED), noun)
+
 
 class Subscriber(publish_subscribe.Consumer):
     """A service that keeps a copy of the users and notes of other services."""
@@ -259,6 +279,9 @@ class Users(Owner):
 
     chips = ("rows",)
 
+    def shown_as(self) -> Status:
+        return self.publishing_status() or Status(self.rows_in_words("user"))
+
 
 class Notes(Owner, Subscriber):
     """Notes Service stores the notes, and accepts notes only from users that it knows."""
@@ -276,6 +299,10 @@ class Notes(Owner, Subscriber):
         if what == "UserDeleted":
             self.rows |= {one: DELETED for one in self.rows if owner_of(one) == about}
 
+    def shown_as(self) -> Status:
+        users = quantity_or_no(len(self.known), "user")
+        return self.publishing_status() or Status(users, self.rows_in_words("note"))
+
 
 class Notifier(Subscriber):
     """Notifier sends a mail for every event that it receives."""
@@ -288,11 +315,20 @@ class Notifier(Subscriber):
         super().apply(event)
         self.mails.append(event)
 
+    def shown_as(self) -> Status:
+        return Status(quantity_or_no(len(self.mails), "mail"))
+
 
 class Reader(Subscriber):
     """Search or Analytics, which keeps an index of users and notes."""
 
     chips = ("known",)
+
+    def shown_as(self) -> Status:
+        notes = sum("/" in about for about in self.known)
+        return Status(
+            quantity_or_no(len(self.known) - notes, "user"), quantity_or_no(notes, "note")
+        )
 
 
 class Broker(message_broker.Broker):
@@ -458,6 +494,19 @@ class EventDriven(Protocol):
             return Budget(len(self.places) if safe else 0, crash, self.faults - crash)
         return Budget(delay=1)
 
+    def result_of(self, view: View) -> str:
+        """What the owners store, and whether the subscribers have processed the events about it."""
+        users, notes = view.get("users", Users), view.get("notes", Notes)
+        said = (
+            f"The services store {users.rows_in_words('user')} and {notes.rows_in_words('note')}."
+        )
+        expected = set(self.expected_deliveries(view))
+        if left := {event for _, event in expected - set(self.processed_events(view))}:
+            return f"{said} Subscribers have yet to process {quantity(len(left), 'event')}."
+        if ignored := sum(one.hits for one in view.each(Subscriber)):
+            return f"{said} Subscribers have ignored {quantity(ignored, 'duplicate')}."
+        return f"{said} All events are processed." if expected else said
+
     @safety("Only committed events take effect", title="Integrity")
     def no_phantom(self, view: View) -> str | None:
         told = {event for one in view.each(Subscriber) for event in one.applied}
@@ -533,11 +582,11 @@ class EventDriven(Protocol):
             return f"The client has no answer to the command {open_[0]}."
         dealt = set(self.processed_events(view))
         left = [pair for pair in self.expected_deliveries(view) if pair not in dealt]
-        return (
-            f"{view.nodes[left[0][0]].title} has not processed the event {left[0][1]}."
-            if left
-            else None
-        )
+        if not left:
+            return None
+        said = f"{view.nodes[left[0][0]].title} has not processed the event {left[0][1]}"
+        dead = left[0] in view.get("broker", Broker).dead
+        return f"{said}, which is in the dead-letter queue." if dead else f"{said}."
 
     presets = (
         Preset(
@@ -547,6 +596,11 @@ class EventDriven(Protocol):
             "User Service stores a row for Ann, but crashes before it publishes the event. No "
             "other service ever learns of Ann.",
             "Set “Producer” to “outbox”: User Service publishes the event after its restart.",
+            action=Action(
+                "Set “Producer” to “outbox”",
+                "story=user&do=crash:users@2&do=recover:users@20",
+                ("nothing_lost", "notes.known~ann"),
+            ),
         ),
         Preset(
             "happy",
@@ -556,6 +610,9 @@ class EventDriven(Protocol):
             "creates a note for Ann, and Notifier learns of the note.",
             "Set “Pause between commands” to 1: Notes Service does not know Ann yet and rejects "
             "her note.",
+            action=Action(
+                "Set “Pause between commands” to 1", "think=1", ("client.news~rejected",)
+            ),
         ),
         Preset(
             "one-event",
@@ -564,6 +621,7 @@ class EventDriven(Protocol):
             "The client creates one user, which takes 8 messages: a command and its answer, a "
             "Publish and its PubAck, and two Delivers and their Acks.",
             "Set “Subscriptions” to 4: each additional subscription costs one Deliver and one Ack.",
+            action=Action("Set “Subscriptions” to 4", "&s=4", ("sent=12",)),
         ),
         Preset(
             "down-sync",
@@ -572,6 +630,11 @@ class EventDriven(Protocol):
             "User Service calls Notes Service directly, but Notes Service is down. The call times "
             "out, and the client cannot create the user Ann.",
             "Set “Transport” to “queue”: User Service creates Ann although Notes Service is down.",
+            action=Action(
+                "Set “Transport” to “queue”",
+                "story=user&do=crash:notes@0&do=recover:notes@40" + NOTE_LATER,
+                ("users.rows~created",),
+            ),
         ),
         Preset(
             "down-queue",
@@ -581,6 +644,9 @@ class EventDriven(Protocol):
             "repeats it, and the sixth delivery reaches Notes Service.",
             "Set “Delivery attempts” to 5: the broker gives up before Notes Service restarts, "
             "and the event ends in the dead-letter queue.",
+            action=Action(
+                "Set “Delivery attempts” to 5", "&attempts=5", ("broker.dead~UserCreated ann",)
+            ),
         ),
         Preset(
             "down-forget",
@@ -589,6 +655,11 @@ class EventDriven(Protocol):
             "The broker sends Ann's event only once, while Notes Service is down. Notes Service "
             "never learns of Ann and rejects all her notes.",
             "Set “Transport” to “queue”: Notes Service receives the event after its restart.",
+            action=Action(
+                "Set “Transport” to “queue”",
+                "story=user&do=crash:notes@0&do=recover:notes@40" + NOTE_LATER,
+                ("nothing_lost", "notes.known~ann"),
+            ),
         ),
         Preset(
             "sync-half",
@@ -596,7 +667,13 @@ class EventDriven(Protocol):
             "story=user&mode=sync&do=drop:notes~users.Ack",
             "Notes Service records the user Ann, but its Ack is dropped. User Service times out "
             "and tells the client that creating Ann has failed.",
-            "Set “Transport” to “queue”: User Service creates Ann without waiting for an Ack.",
+            "Set “Transport” to “queue”: the Ack is dropped again, but User Service creates Ann "
+            "without waiting for an Ack.",
+            action=Action(
+                "Set “Transport” to “queue”",
+                "story=user&do=drop:notes~broker.Ack",
+                ("no_phantom", "users.rows~created"),
+            ),
         ),
         Preset(
             "outbox",
@@ -604,7 +681,11 @@ class EventDriven(Protocol):
             "story=user&do=crash:users@2&do=recover:users@20",
             "User Service stores Ann's row and the event in one transaction, then crashes. After "
             "its restart at tick 20 it finds the event in the outbox and publishes it.",
-            "Crash User Service at another tick and restart it: the event is never lost.",
+            "Set “Producer” to “database-first”: the event is then only in memory, and the crash "
+            "destroys it.",
+            action=Action(
+                "Set “Producer” to “database-first”", "&write=database-first", ("not nothing_lost",)
+            ),
         ),
         Preset(
             "publish-first",
@@ -612,7 +693,13 @@ class EventDriven(Protocol):
             "story=user&write=publish-first&do=crash:users@2",
             "User Service publishes the event that Ann is created, but crashes before it stores "
             "her row. Notifier welcomes a user who is not in the database.",
-            "Set “Producer” to “outbox”: no service learns of Ann before her row is stored.",
+            "Set “Producer” to “outbox” and restart User Service at tick 20: no service learns of "
+            "Ann before her row is stored.",
+            action=Action(
+                "Use the outbox, restart User Service",
+                "story=user&do=crash:users@2&do=recover:users@20",
+                ("no_phantom", "settled"),
+            ),
         ),
         Preset(
             "published-twice",
@@ -621,6 +708,7 @@ class EventDriven(Protocol):
             "User Service publishes an event and crashes before the confirmation arrives. After "
             "its restart it publishes the event again, and the subscribers ignore the duplicate.",
             "Turn off “Deduplication”: both subscribers process the event twice.",
+            action=Action("Turn off “Deduplication”", "&dedup=0", ("not once",)),
         ),
         Preset(
             "ack-lost",
@@ -629,6 +717,7 @@ class EventDriven(Protocol):
             "Notifier processes the event, but its Ack is dropped. The broker delivers the event "
             "again, and Notifier recognises and ignores the duplicate.",
             "Turn off “Deduplication”: Notifier sends Ann a second welcome mail.",
+            action=Action("Turn off “Deduplication”", "&dedup=0", ("not once",)),
         ),
         Preset(
             "no-dedup",
@@ -637,6 +726,11 @@ class EventDriven(Protocol):
             "Notifier's Ack is dropped, and the broker delivers the event again. Notifier does not "
             "recognise the duplicate and sends Ann two welcome mails.",
             "Turn on “Deduplication”: Notifier sends only one mail.",
+            action=Action(
+                "Turn on “Deduplication”",
+                "story=user&do=drop:notifier~broker.Ack",
+                ("once", "notifier.hits=1"),
+            ),
         ),
         Preset(
             "ack-first",
@@ -645,6 +739,11 @@ class EventDriven(Protocol):
             "Notes Service acknowledges the event, but crashes before it processes the event. The "
             "broker does not deliver an acknowledged event again, so the event is lost.",
             "Turn off “Acknowledge first”: Notes Service processes the event before its Ack.",
+            action=Action(
+                "Turn off “Acknowledge first”",
+                "story=user&do=crash:notes@5&do=recover:notes@20",
+                ("nothing_lost", "notes.known~ann"),
+            ),
         ),
         Preset(
             "orphan",
@@ -653,6 +752,11 @@ class EventDriven(Protocol):
             "The event about Ann's new note is delayed and arrives after Ann's deletion. Notifier "
             "keeps a note whose author no longer exists.",
             "Turn on “Tombstones”: Notifier ignores the late event.",
+            action=Action(
+                "Turn on “Tombstones”",
+                "story=delete&retry=40&do=delay:notes~broker.Publish:20",
+                ("no_orphans", "notifier.known=[]"),
+            ),
         ),
         Preset(
             "tombstone",
@@ -661,6 +765,7 @@ class EventDriven(Protocol):
             "The event about Ann's new note is delayed and arrives after Ann's deletion. Notifier "
             "remembers the deletion and ignores the late event.",
             "Turn off “Tombstones”: Notifier keeps a note of a deleted user.",
+            action=Action("Turn off “Tombstones”", "&tombstones=0", ("not no_orphans",)),
         ),
         Preset(
             "competing",
@@ -669,6 +774,9 @@ class EventDriven(Protocol):
             "Worker 1 is slow to pass on Ann's creation, and Worker 2 passes on her deletion "
             "first. Notes Service ends up with a user who is deleted.",
             "Turn on “Partition by user”: the deletion waits until the creation is acknowledged.",
+            action=Action(
+                "Turn on “Partition by user”", "&partitioned=1", ("in_order", "notes.known=[]")
+            ),
         ),
         Preset(
             "partitioned",
@@ -677,6 +785,11 @@ class EventDriven(Protocol):
             "The broker holds back Ann's deletion until her creation is acknowledged. Notes "
             "Service processes both events in the right order.",
             "Turn off “Partition by user”: the deletion overtakes the creation.",
+            action=Action(
+                "Turn off “Partition by user”",
+                "story=user&consumers=2&timeout=40&tombstones=0" + OVERTAKEN,
+                ("not in_order",),
+            ),
         ),
         Preset(
             "poison",
@@ -686,6 +799,11 @@ class EventDriven(Protocol):
             "event to the dead-letter queue, and only then delivers the next event.",
             "Set “Workers” to 2: Worker 2 takes the second event while Worker 1 still repeats "
             "the first event.",
+            action=Action(
+                "Set “Workers” to 2",
+                "&consumers=2",
+                ("notes.known~ann", "broker.dead~null", "sent=24"),
+            ),
         ),
         Preset(
             "thrown-away",
@@ -694,6 +812,11 @@ class EventDriven(Protocol):
             "Notes Service fails three times to process an event, and the broker discards the "
             "event. No record of the discarded event remains.",
             "Turn on “Dead-letter queue”: the broker keeps the event for a person to look at.",
+            action=Action(
+                "Turn on “Dead-letter queue”",
+                "story=null&attempts=3",
+                ("nothing_lost", "broker.dead~null"),
+            ),
         ),
     )
 

@@ -66,21 +66,26 @@ before it calls another service.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable
 from functools import cached_property
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Node,
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     choice,
     durable,
     faults,
+    listed,
     liveness,
     param,
     quantity,
@@ -94,6 +99,7 @@ from protocols.kernel import (
 from protocols.services import saga
 from protocols.services.idempotence import ONCE
 from protocols.services.saga import BARE, CONFIRMED, ENDS, FAILED, PENDING, UNDO, Orchestrator
+from protocols.services.wording import quantity_or_no
 
 ROUTE = "Richardson 2018, API gateway: clients reach all services through one entry point"
 REPLY = "Richardson 2018, saga: a service does its step and sends the orchestrator the result"
@@ -265,6 +271,12 @@ class Client(Node["Orders"]):
             self.told = reply.status
             self.cancel_timer("ask", why=f"the order of {self.title} is {reply.status}")
 
+    def shown_as(self) -> Status:
+        if self.told or not self.asked:
+            return Status(self.told or "idle")
+        attempt = f"attempt {self.asked}" if self.asked > 1 else ""
+        return Status("waiting", attempt, Lasting.WAITING, "waits for its order")
+
 
 class Gateway(Node["Orders"]):
     """The gateway forwards orders to Order Service, and results to the clients."""
@@ -278,6 +290,9 @@ class Gateway(Node["Orders"]):
             f"{self.title} forwards the {what} from {self.name_of(sender)} to {self.name_of(to)}."
         )
         self.send(to, message, f"the {what} is for {self.name_of(to)}", ROUTE)
+
+    def shown_as(self) -> Status:
+        return Status("stateless")
 
 
 class Order(Orchestrator):
@@ -355,6 +370,9 @@ class User(Node["Orders"]):
         why = f"the customer of order {asked.order} is {answer.says}"
         self.send(sender, answer, why, REPLY)
 
+    def shown_as(self) -> Status:
+        return Status("user inactive" if self.protocol.inactive else "user active")
+
 
 class Product(Node["Orders"]):
     """Product Service keeps the stock and the reservations of each order."""
@@ -431,6 +449,17 @@ class Product(Node["Orders"]):
                 why=f"the items return to stock if order {order} is not confirmed",
             )
 
+    def shown_as(self) -> Status:
+        """The stock of the ordered items; no other order can have an item that is reserved."""
+        stock = ", ".join(f"{self.shelf[sku]} {sku}" for sku in self.protocol.items)
+        if min(self.shelf.values()) < 0:
+            return Status("oversold", stock)
+        if held := sum(count for (order, _), count in self.gone.items() if order not in self.sold):
+            return Status(
+                "reserved", quantity(held, "item"), Lasting.HOLDING, "until sold or released"
+            )
+        return Status("in stock", stock)
+
     def _take(self, order: str, sku: str, quantity: int) -> None:
         self.shelf[sku] -= quantity
         self.gone[order, sku] = self.gone.get((order, sku), 0) + quantity
@@ -483,6 +512,12 @@ class Payment(Node["Orders"]):
         self.closed.add(asked.order)
         self.send(sender, Ok(asked.order, "refund", "refunded", 0), why, UNDO)
 
+    def shown_as(self) -> Status:
+        cents = sum(self.taken.values())
+        if cents:
+            return Status("charged", f"{cents}¢")
+        return Status("no charge", "cancelled" if self.closed else "")
+
 
 class Notification(Node["Orders"]):
     """Notification Service sends mails to customers."""
@@ -493,6 +528,9 @@ class Notification(Node["Orders"]):
     def write(self, sender: str, asked: Notify) -> None:
         """{self} sends the customer a mail about order {order}."""
         self.mails.add(asked.order)
+
+    def shown_as(self) -> Status:
+        return Status(quantity_or_no(len(self.mails), "mail"))
 
 
 class Orders(Protocol):
@@ -652,6 +690,20 @@ class Orders(Protocol):
             )
         return Budget(len(self.places), faults(Fault.CRASH), self.faults - faults(Fault.CRASH))
 
+    def result_of(self, view: View) -> str:
+        """How the orders have ended, and the stock of the ordered items."""
+        ends, shelf = (
+            Counter(view.get("order", Order).status.values()),
+            view.get("product", Product).shelf,
+        )
+        if not ends:
+            said = "No order has reached Order Service."
+        elif ends.total() == 1:
+            said = "The order has failed." if FAILED in ends else f"The order is {min(ends)}."
+        else:
+            said = f"Orders: {', '.join(f'{count} {end}' for end, count in sorted(ends.items()))}."
+        return f"{said} In stock: {listed(f'{shelf[sku]} of item {sku}' for sku in self.items)}."
+
     def undoing(self, done: list[str]) -> list[str]:
         reserved = any(one.startswith("reserve") for one in done)
         return ["refund"] * ("pay" in done) + ["release"] * reserved
@@ -697,7 +749,7 @@ class Orders(Protocol):
         left = [f"Order {one} is not confirmed, but its items have left the stock" for one in gone]
         left += [f"The customer has paid the wrong amount for order {one}" for one in odd]
         rest = view.idle and PENDING not in order.status.values()
-        return f"{'. '.join(left)}." if rest and left else None
+        return f"{left[0]}." if rest and left else None
 
     @liveness(
         "Every order ends, and every client learns the result or gives up", title="Termination"
@@ -720,6 +772,11 @@ class Orders(Protocol):
             "fails, the client orders again, and two more are taken.",
             "Turn on “Idempotency key”: Order Service repeats the request, and only two of item A "
             "are taken.",
+            action=Action(
+                "Turn on “Idempotency key”",
+                "compensation=0&payment=0&do=drop:product~order.Ok",
+                ("belongs", 'product.shelf~"A": 3'),
+            ),
         ),
         Preset(
             "happy",
@@ -729,6 +786,11 @@ class Orders(Protocol):
             "The run takes 14 messages.",
             "Drop the first answer “reserved”: the order fails, but two of item A have left the "
             "stock.",
+            action=Action(
+                "Drop the first answer “reserved”",
+                "&do=drop:product~order.Ok.2",
+                ("not belongs", "order.status~failed"),
+            ),
         ),
         Preset(
             "one-order",
@@ -738,6 +800,7 @@ class Orders(Protocol):
             "precautions on, the run takes 10 messages.",
             "Set “Stock of item A” to 0: Product Service cannot reserve the item, and the order is "
             "rejected.",
+            action=Action("Set “Stock of item A” to 0", "&a=0", ("c1.told=rejected",)),
         ),
         Preset(
             "last-unit",
@@ -746,6 +809,11 @@ class Orders(Protocol):
             "Two orders read a stock of 1 before either of them reserves the item. The last item "
             "is sold twice, and the stock falls to -1.",
             "Turn on “Conditional update”: only one of the two orders is confirmed.",
+            action=Action(
+                "Turn on “Conditional update”",
+                "a=1&basket=1A&orders=2",
+                ("never_below_zero", "order.status~confirmed", "order.status~rejected"),
+            ),
         ),
         Preset(
             "second-item-short",
@@ -754,6 +822,9 @@ class Orders(Protocol):
             "Product Service takes two of item A from stock, but item B is sold out. The order is "
             "rejected, and the two items never return to stock.",
             "Turn on “Compensation”: the two items return to stock.",
+            action=Action(
+                "Turn on “Compensation”", "b=0&payment=0", ("belongs", 'product.shelf~"A": 5')
+            ),
         ),
         Preset(
             "answer-lost",
@@ -762,6 +833,7 @@ class Orders(Protocol):
             "Product Service reserves two items, but its answer is dropped. Order Service repeats "
             "the request with the same order number, and no items are reserved twice.",
             "Turn off “Idempotency key”: the request is not repeated, and the order is cancelled.",
+            action=Action("Turn off “Idempotency key”", "&key=0", ("c1.told=cancelled",)),
         ),
         Preset(
             "declined",
@@ -770,6 +842,11 @@ class Orders(Protocol):
             "All items have left the stock when the bank declines the card. The order is rejected, "
             "and the items never return to stock.",
             "Turn on “Compensation”: all items return to stock.",
+            action=Action(
+                "Turn on “Compensation”",
+                "declined=1",
+                ("belongs", 'product.shelf={"A": 5, "B": 5}'),
+            ),
         ),
         Preset(
             "user-down",
@@ -778,6 +855,7 @@ class Orders(Protocol):
             "Three orders each wait 5 ticks for User Service, which is down. The circuit breaker "
             "then opens, and the fourth order fails without waiting.",
             "Turn off “Circuit breaker”: the fourth order waits 5 ticks too.",
+            action=Action("Turn off “Circuit breaker”", "&breaker=0", ('order.tries~"c4": 1',)),
         ),
         Preset(
             "breaker",
@@ -789,6 +867,11 @@ class Orders(Protocol):
             "Service, so the fourth order fails. The test call for the fifth order succeeds.",
             "Drop the last answer from User Service to Order Service: the test call fails, and the "
             "breaker opens again.",
+            action=Action(
+                "Drop the answer to the test call",
+                "&do=drop:user~order.Ok.8",
+                ("c5.told=rejected",),
+            ),
         ),
         Preset(
             "late-reserve",
@@ -798,6 +881,11 @@ class Orders(Protocol):
             "Service refuses the late request, because the order is already cancelled.",
             "Turn off “Idempotency key”: the late request reserves two items, which stay blocked "
             "until the reservation expires.",
+            action=Action(
+                "Turn off “Idempotency key”",
+                "&key=0",
+                ("c1.told=cancelled", 'product.shelf~"A": 5'),
+            ),
         ),
         Preset(
             "expired",
@@ -807,5 +895,10 @@ class Orders(Protocol):
             "Service then refuses to sell the items, and the customer gets the money back.",
             "Restart Order Service 10 ticks after its crash instead of 30 ticks: the order is "
             "confirmed.",
+            action=Action(
+                "Restart Order Service earlier",
+                "expiry=20&do=crash:order@10&do=recover:order@20",
+                ("c1.told=confirmed",),
+            ),
         ),
     )

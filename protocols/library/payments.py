@@ -87,17 +87,21 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Seat,
+    Status,
     View,
     choice,
     durable,
     faults,
+    listed,
     liveness,
     param,
     quantity,
@@ -110,6 +114,10 @@ from protocols.kernel import (
 )
 from protocols.services.idempotence import ONCE
 from protocols.services.service_calls import NodeWithBreakers, RepeatingClient, ServiceCalls
+from protocols.services.side_effects import (
+    how_often,
+)
+from protocols.services.wording import with_verb
 
 KEY = "IETF Idempotency-Key draft: a new request gets a new key, a retry sends the same key"
 REPLAY = "Stripe, Idempotent Requests: the first result is stored and repeated for the same key"
@@ -130,6 +138,12 @@ ANSWERS = {
     BUSY: "The payment {key} is still in progress; ask again later",
     REFUNDED: "The refund of the payment {key} is paid",
     REUSED: "Error 422: the key {key} belongs to another payment",
+}
+OUTCOMES = {
+    SUCCEEDED: "The payment has succeeded.",
+    FAILED: "The payment has failed.",
+    REVIEW: "A person must check the payment.",
+    REFUNDED: "The refund is paid once.",
 }
 AT = "at "  # in the gateway's records, before the provider that it has turned to
 FINAL = (SUCCEEDED, FAILED)
@@ -330,6 +344,22 @@ class Provider(Node["Payments"]):
             why = f"{self.title} has paid the refund of the payment {payment} {times}"
             self.send(sender, Refunded(payment), why)
 
+    def charge_counts(self) -> list[int]:
+        """How often it has charged the card, for each payment that it has charged."""
+        return [times for key, times in self.taken.items() if not key.startswith(REFUND)]
+
+    def shown_as(self) -> Status:
+        """“2 charges” are of different payments; “charged twice” is of the same payment."""
+        if self.broken or self.pending:
+            return Status("overloaded" if self.broken else "charging")
+        counts = self.charge_counts()
+        if not counts:
+            return Status("no charge", min(self.charges.values(), default=""))
+        refunds = sum(self.taken.values()) - sum(counts)
+        repeated = f"charged {how_often(max(counts))}"
+        name = repeated if max(counts) > 1 else quantity(len(counts), "charge")
+        return Status(name, quantity(refunds, "refund") if refunds else "")
+
     def _tell(self, key: str, state: str) -> None:
         if self.protocol.webhooks:
             why = f"the state of the payment {key} has changed to “{state}”"
@@ -519,6 +549,24 @@ class Gateway(NodeWithBreakers["Payments"]):
             self.set_timer("expire", KEY_LIFETIME, why=why)
         self._next()
 
+    def shown_as(self) -> Status:
+        """The gateway is in doubt while it must ask a provider what became of a charge."""
+        breaker = self.breaker_detail()
+        if not self.current:
+            paid = list(self.book.values()).count(SUCCEEDED)
+            return Status("idle", breaker or (f"{paid} paid" if paid else ""))
+        if self.result:
+            return Status("storing", self.result)
+        whom = self.name_of(self.provider)
+        if self.step != CALL:
+            return Status("in doubt", breaker, Lasting.WAITING, f"asks {whom} about the charge")
+        attempt = self.tried if self.waiting else self.tried + 1
+        if attempt == 1:
+            return Status(f"calling {whom}", breaker)
+        return Status(
+            "retrying", f"attempt {attempt}", Lasting.WAITING, f"has no result from {whom}"
+        )
+
     def _captured(self, key: str) -> None:
         if key == self.current:
             self._finish(SUCCEEDED, f"a provider has charged the card for the payment {key}")
@@ -670,6 +718,20 @@ class Payments(ServiceCalls):
         crash = faults(Fault.CRASH)
         return Budget(len(self.places) if self.record else 0, crash, self.faults - crash)
 
+    def result_of(self, view: View) -> str:
+        """Which providers have charged the card; of a single payment, also how it has ended."""
+        counts = {one.title: len(one.charge_counts()) for one in view.each(Provider) if one.taken}
+        if counts and self.dates > 1:
+            where = listed(f"{count} at {title}" for title, count in counts.items())
+            total = sum(counts.values())
+            return f"The card is charged for {total} of {self.dates} payments: {where}."
+        said = (
+            f"{with_verb(counts)} charged the card once." if counts else "The card is not charged."
+        )
+        told = {one.told for one in view.each(Payer)}
+        outcome = OUTCOMES.get(told.pop()) if len(told) == self.dates == 1 else None
+        return f"{said} {outcome}" if outcome else said
+
     def charges(self, view: View) -> list[str]:
         """The keys of all charges at both providers; a key charged twice stands there twice."""
         return [key for key in self.made(view) if not key.startswith(REFUND)]
@@ -765,6 +827,11 @@ class Payments(ServiceCalls):
             "P1 charges the card, but its answer is dropped. The gateway turns to P2, and P2 "
             "charges the card again.",
             "Set “Failover” to “query”: the gateway first asks P1, and the card is charged once.",
+            action=Action(
+                "Set “Failover” to “query”",
+                "attempts=1&do=drop:p1~gateway.Result",
+                ("charged_once", "p2.taken={}"),
+            ),
         ),
         Preset(
             "query-first",
@@ -774,6 +841,11 @@ class Payments(ServiceCalls):
             "payment, learns that the card is charged, and never calls P2.",
             "Drop the Charge to P1 instead of P1's answer: P1 then promises never to charge the "
             "card for this payment, and P2 charges the card.",
+            action=Action(
+                "Drop the Charge to P1 instead",
+                "attempts=1&do=drop:gateway~p1.Charge",
+                ("p1.charges~voided", "p2.charges~captured"),
+            ),
         ),
         Preset(
             "happy",
@@ -781,7 +853,12 @@ class Payments(ServiceCalls):
             "",
             "The gateway stores the payment, P1 charges the card, and the gateway stores the "
             "result before it answers the client. The payment takes 4 messages.",
-            "Drop any one message: the card is still charged exactly once.",
+            "Drop P1's answer: the gateway repeats the charge, and the card is still charged once.",
+            action=Action(
+                "Drop P1's answer",
+                "do=drop:p1~gateway.Result",
+                ("charged_once", "client.told=succeeded", "sent=6"),
+            ),
         ),
         Preset(
             "backoff",
@@ -790,6 +867,7 @@ class Payments(ServiceCalls):
             "P1 answers three charges with error 503. The gateway waits 4, 8 and 16 ticks before "
             "its three retries, and the last retry succeeds.",
             "Turn on “Jitter”: each retry then waits a random time, at most 4, 8 and 16 ticks.",
+            action=Action("Turn on “Jitter”", "&jitter=1", ("client.told=succeeded",)),
         ),
         Preset(
             "breaker",
@@ -798,6 +876,11 @@ class Payments(ServiceCalls):
             "After three errors in a row the gateway's circuit breaker stops all charges to P1. "
             "Payments 1 and 2 go to P2. Payment 3 goes to P1 as a test and succeeds.",
             "Set “503 errors at P1” to 16: the test fails, and P2 makes all four charges.",
+            action=Action(
+                "Set “503 errors at P1” to 16",
+                "dates=4&errors=16&breaker=3&patience=200",
+                ("p1.taken={}", "p2.taken~order-3", "p2.taken~order-4"),
+            ),
         ),
         Preset(
             "no-breaker",
@@ -806,6 +889,7 @@ class Payments(ServiceCalls):
             "P1 answers every charge with error 503. For each of four payments the gateway tries "
             "P1 four times before it turns to P2.",
             "Set “Circuit breaker threshold” to 3: P1 receives 4 charges instead of 16.",
+            action=Action("Set “Circuit breaker threshold” to 3", "&breaker=3", ("p1.broken=12",)),
         ),
         Preset(
             "response-lost",
@@ -814,6 +898,7 @@ class Payments(ServiceCalls):
             "The gateway's answer to the client is dropped. The client repeats its request with "
             "the same key and gets the stored answer. The card is charged once.",
             "Turn off “Idempotency keys”: the card is charged twice.",
+            action=Action("Turn off “Idempotency keys”", "&keys=0", ("not charged_once",)),
         ),
         Preset(
             "no-keys",
@@ -823,6 +908,11 @@ class Payments(ServiceCalls):
             "the gateway takes the request for a new payment and charges the card again.",
             "Turn on “Idempotency keys”: the gateway repeats its stored answer, and the card is "
             "charged once.",
+            action=Action(
+                "Turn on “Idempotency keys”",
+                "do=drop:gateway~client.Answer",
+                ("charged_once", "client.told=succeeded"),
+            ),
         ),
         Preset(
             "result-lost",
@@ -832,6 +922,7 @@ class Payments(ServiceCalls):
             "recognises the reference and does not charge the card again.",
             "Turn off “Idempotency keys”: P1 takes the repeated charge for a new one and charges "
             "the card twice.",
+            action=Action("Turn off “Idempotency keys”", "&keys=0", ("not charged_once",)),
         ),
         Preset(
             "crash",
@@ -839,7 +930,13 @@ class Payments(ServiceCalls):
             "do=crash:gateway@7&do=recover:gateway@10",
             "The gateway crashes before it stores P1's result. The restarted gateway finds the "
             "unfinished payment in its records and asks P1 about it.",
-            "Crash the gateway at another tick and restart it: the card is never charged twice.",
+            "Crash the gateway at tick 3, before it calls P1: the restarted gateway learns that "
+            "P1 has no record and sends the charge.",
+            action=Action(
+                "Crash the gateway earlier",
+                "do=crash:gateway@3&do=recover:gateway@10",
+                ("charged_once", "client.told=succeeded"),
+            ),
         ),
         Preset(
             "no-record",
@@ -848,6 +945,11 @@ class Payments(ServiceCalls):
             "The gateway crashes after P1 has charged the card. The gateway had not stored the "
             "payment, so after its restart it has no record of the charge.",
             "Turn on “Record first”: the restarted gateway asks P1 and records the charge.",
+            action=Action(
+                "Turn on “Record first”",
+                "tries=1&do=crash:gateway@7&do=recover:gateway@9",
+                ("books_agree", "gateway.book~succeeded"),
+            ),
         ),
         Preset(
             "schedulers",
@@ -856,6 +958,7 @@ class Payments(ServiceCalls):
             "Two schedulers request the same payment at the same time. Both form the same key "
             "from schedule and due date, so the gateway charges the card once.",
             "Turn off “Idempotency keys”: the card is charged twice.",
+            action=Action("Turn off “Idempotency keys”", "&keys=0", ("not charged_once",)),
         ),
         Preset(
             "due-dates",
@@ -864,6 +967,9 @@ class Payments(ServiceCalls):
             "Scheduler 1 is down for 50 ticks and then requests payments that Scheduler 2 has "
             "already requested. The keys are the same, so no date is charged twice.",
             "Turn off “Idempotency keys”: three due dates lead to six charges.",
+            action=Action(
+                "Turn off “Idempotency keys”", "&keys=0", ("not charged_once", "gateway.receipts=6")
+            ),
         ),
         Preset(
             "other-amount",
@@ -871,8 +977,13 @@ class Payments(ServiceCalls):
             "do=request:client:reuse@12",
             "The client reuses an idempotency key with a different amount. The gateway answers "
             "with error 422 and charges nothing more.",
-            "Choose “Reuse the key” at tick 2, while the first payment is in progress: the gateway "
-            "answers with error 422 too.",
+            "Reuse the key at tick 2, while the first payment is in progress: the gateway answers "
+            "with error 422 too.",
+            action=Action(
+                "Reuse the key at tick 2",
+                "do=request:client:reuse@2",
+                ("charged_once", "client.told=succeeded"),
+            ),
         ),
         Preset(
             "late-request",
@@ -881,6 +992,11 @@ class Payments(ServiceCalls):
             "P1 has no record of the payment, so P2 charges the card. Then the delayed charge "
             "reaches P1, and P1 charges the card as well.",
             "Set “Failover” to “query”: P1 promises never to charge the card, and only P2 does.",
+            action=Action(
+                "Set “Failover” to “query”",
+                "attempts=1&do=delay:gateway~p1.Charge:20",
+                ("p1.charges~voided", "p2.charges~captured"),
+            ),
         ),
         Preset(
             "webhooks",
@@ -889,6 +1005,11 @@ class Payments(ServiceCalls):
             "P1's webhook “captured” arrives twice, and the older webhook “processing” arrives "
             "last. The gateway still sends one receipt and keeps the status “succeeded”.",
             "Drop P1's answer to the charge: the webhook alone completes the payment.",
+            action=Action(
+                "Drop P1's answer to the charge",
+                "&do=drop:p1~gateway.Result",
+                ("client.told=succeeded", "sent=6"),
+            ),
         ),
         Preset(
             "expired-key",
@@ -898,6 +1019,11 @@ class Payments(ServiceCalls):
             "client's retry arrives later, and the gateway takes it for a new payment: the card "
             "is charged twice.",
             "Fix the bug: the gateway still knows the key and repeats its stored answer.",
+            action=Action(
+                "Fix the bug",
+                "do=drop:gateway~client.Answer",
+                ("charged_once", "client.told=succeeded"),
+            ),
         ),
         Preset(
             "forged-webhook",
@@ -907,6 +1033,11 @@ class Payments(ServiceCalls):
             "but the client forges a webhook about a successful charge. The gateway confirms the "
             "payment.",
             "Fix the bug: the gateway rejects the webhook, and the payment fails.",
+            action=Action(
+                "Fix the bug",
+                "declined=1&webhooks=1&do=request:client:forge@3",
+                ("told_truth", "client.told=failed"),
+            ),
         ),
         Preset(
             "refund",
@@ -916,5 +1047,6 @@ class Payments(ServiceCalls):
             "and P1 recognises the refund and does not pay a second time.",
             "Turn off “Idempotency keys”: P1 takes the repeated request for a new refund and "
             "pays twice.",
+            action=Action("Turn off “Idempotency keys”", "&keys=0", ("not refunded_once",)),
         ),
     )

@@ -66,14 +66,17 @@ from collections import Counter
 from typing import ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Mutation,
     Network,
     Node,
     Preset,
     Protocol,
     Seat,
+    Status,
     Timing,
     View,
     Violation,
@@ -90,7 +93,14 @@ from protocols.kernel import (
 )
 from protocols.kernel import request as asked_for
 from protocols.services.accidents import accidents_of
-from protocols.services.client_updates import AboutUpdate, client_of, update_in_words
+from protocols.services.client_updates import (
+    AboutUpdate,
+    applied_in_words,
+    client_of,
+    update_in_words,
+    value_of,
+)
+from protocols.services.wording import quantity_or_no
 
 SAFE = "Alsberg & Day 1976: the client gets a reply only after both servers have the update"
 ASKS_PRIMARY = "Budhiraja et al. 1993: a client sends its requests to the primary that it knows"
@@ -170,6 +180,14 @@ class Client(Node["PrimaryBackup"]):
     def waits_for(self) -> Waits | None:
         """For the reply to its update."""
         return Waits("a reply", (self.server,)) if self.doing else None
+
+    def shown_as(self) -> Status:
+        """Its unanswered update, or the last one that is done."""
+        if self.doing:
+            return Status(
+                "waiting", f"update {value_of(self.doing)}", Lasting.WAITING, "has no reply"
+            )
+        return Status("done", f"update {value_of(self.result)}") if self.result else Status("idle")
 
     def _ask(self, why: str, rule: str) -> None:
         self.tried += 1
@@ -251,6 +269,15 @@ class Server(Node["PrimaryBackup"]):
         """For the backup's Ack."""
         return Waits("an Ack", ("b",)) if self.waiting else None
 
+    def shown_as(self) -> Status:
+        """A server that serves clients has a bar: two bars side by side show a split brain."""
+        updates = quantity_or_no(len(self.log), "update")
+        if self.duty == BACKUP:
+            return Status(BACKUP, updates)
+        if self.duty == ALONE:
+            return Status("serves alone", updates, Lasting.HOLDING, "suspects the other server")
+        return Status(PRIMARY, updates, Lasting.HOLDING, "serves the clients")
+
     def _expect_ack(self) -> None:
         why = "the primary assumes that the backup has crashed if no Ack arrives in time"
         self.set_timer("ack", self.protocol.silence, why=why)
@@ -314,6 +341,17 @@ class PrimaryBackup(Protocol):
         delay = min((self.silence - 1) // 2, (self.patience - self.silence - 1) // 4)
         return Budget(1, faults(Fault.CRASH), delay=delay, of=2)
 
+    def result_of(self, view: View) -> str:
+        """What the live servers have applied, and which of them serve clients."""
+        up = view.up(Server)
+        said = applied_in_words({one.title: one.log for one in up})
+        serving = [one for one in up if one.duty != BACKUP]
+        if len(serving) > 1:
+            return f"{said} Both serve clients (split brain)."
+        if serving and serving[0].duty == ALONE:
+            return f"{said} {serving[0].title} serves alone."
+        return said
+
     @formula("messages sent", "4 for each update", asked=True,
         about="No server crashes, and no reply is late")  # fmt: skip
     def messages_sent(self, asked: Counter[str]) -> float:
@@ -354,7 +392,7 @@ class PrimaryBackup(Protocol):
             for one in view.up(Client)
             if one.doing
         ]
-        return f"{', and '.join(waiting)}." if waiting else None
+        return f"{waiting[0]}." if waiting else None
 
     presets = (
         Preset("dies", "The primary dies",
@@ -362,33 +400,44 @@ class PrimaryBackup(Protocol):
             "The Primary copies update b to the Backup and crashes at tick 8. C1 gets no reply and "
             "sends update b to the Backup, which does not apply the update twice.",
             "Crash the Primary at tick 7 instead: the Primary then crashes before it copies "
-            "update b, and the Backup receives update b only from C1."),
+            "update b, and the Backup receives update b only from C1.",
+            action=Action("Crash the Primary at tick 7 instead",
+                "do=request:c1:update:value=a@0&do=request:c1:update:value=b@6&do=crash:p@7",
+                ("b.log~b@c1", "sent=7"))),
         Preset("two-updates", "Two updates",
             "do=request:c1:update:value=a@0&do=request:c1:update:value=b@6",
             "C1 sends two updates. Both servers apply each update before C1 gets its reply. The "
             "two updates take 8 messages in all.",
             "Crash the Backup at tick 5: the Primary then gets no Ack for update b and confirms "
-            "it only after a timeout."),
+            "it only after a timeout.",
+            action=Action("Crash the Backup at tick 5", "&do=crash:b@5",
+                ("p.duty=alone", "answered"))),
         Preset("backup-dies", "The backup dies",
             "do=request:c1:update:value=a@0&do=crash:b@1&do=request:c1:update:value=b@12",
             "The Backup crashes at tick 1. The Primary gets no Ack, times out at tick 6 and serves "
             "C1 alone from then on.",
-            "Crash the Primary too, at tick 8: C1 gets no reply to update b and gives up."),
+            "Crash the Primary too, at tick 8: C1 gets no reply to update b and gives up.",
+            action=Action("Crash the Primary too", "&do=crash:p@8", ("not answered",))),
         Preset("late", "Late is not dead",
             "n=2&do=request:c1:update:value=a@0&do=delay:p~c1.Done:9"
             "&do=request:c2:update:value=b@12",
             "The Primary's reply to C1 is late. C1 times out and asks the Backup, which takes "
             "over. C2 still uses the Primary: two servers now serve clients separately.",
-            "Set “Client timeout” to 20: C1 then waits for the late reply."),
+            "Set “Client timeout” to 20: C1 then waits for the late reply.",
+            action=Action("Set “Client timeout” to 20", "&patience=20", ("kept", "b.duty=backup"))),
         Preset("answers-first", "Promised and lost",
             "mutation=answers-first&do=request:c1:update:value=a@0&do=crash:p@p~c1.Done",
             "Here the Primary replies before the Backup has the update. The Primary tells C1 "
             "that update a is done and crashes before it copies the update. Update a is lost.",
-            "Fix the bug: the Primary then replies only after the Backup has applied update a."),
+            "Fix the bug: the Primary then replies only after the Backup has applied update a.",
+            action=Action("Fix the bug", "do=request:c1:update:value=a@0&do=crash:p@p~c1.Done",
+                ("kept", "b.log~a@c1"))),
         Preset("does-it-again", "Done twice",
             "mutation=does-it-again&do=request:c1:update:value=a@0&do=crash:p@2",
             "Here a server does not recognise a repeated update. The Backup has applied update a "
             "when the Primary crashes. C1 sends update a to the Backup, which applies the update "
             "again.",
-            "Fix the bug: the Backup then recognises update a and only replies."),
+            "Fix the bug: the Backup then recognises update a and only replies.",
+            action=Action("Fix the bug", "do=request:c1:update:value=a@0&do=crash:p@2",
+                ("once", "answered"))),
     )  # fmt: skip

@@ -63,14 +63,17 @@ from collections import Counter
 from typing import ClassVar
 
 from protocols.kernel import (
+    Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     Waits,
@@ -80,6 +83,7 @@ from protocols.kernel import (
     ghost,
     liveness,
     param,
+    quantity,
     recovered,
     request,
     safety,
@@ -200,6 +204,19 @@ class Client(Node["QuorumStore"]):
         more = needed - len(self.answers)
         return Waits(f"{more} more of {needed} answers", rest) if needed else None
 
+    def shown_as(self) -> Status:
+        """The answers to its running request, or the result of the last one."""
+        if self.phase == IDLE:
+            if self.result is None:
+                return Status(IDLE)
+            return Status(f"{'read' if self.done[-1][0] == 'read' else 'wrote'} {self.result}")
+        writes = self.phase == WRITING
+        name, needed = (
+            (f"writing {self.wish}", self.protocol.w) if writes else (READING, self.protocol.r)
+        )
+        answers = f"{len(self.answers)} of {quantity(needed, 'answer')}"
+        return Status(name, answers, Lasting.WAITING, "waits for a quorum")
+
     def _busy(self) -> bool:
         if self.phase != IDLE:
             self.narrate(f"{self.title} starts nothing new: it is still {self.phase}.")
@@ -250,6 +267,9 @@ class Server(Node["QuorumStore"]):
         """{self} answers the read request of {sender}."""
         why = f"{self.title} has value {self.value}, version {self.version}"
         self.send(sender, Held(get.number, self.version, self.value), why, READ)
+
+    def shown_as(self) -> Status:
+        return Status(f"value {self.value}", f"version {self.version}")
 
 
 class QuorumStore(Protocol):
@@ -312,6 +332,18 @@ class QuorumStore(Protocol):
         slow = self.faults - faults(Fault.CRASH, Fault.DROP, Fault.PARTITION)
         return Budget(self.n - max(self.w, self.r), faults(Fault.CRASH), slow, of=self.n)
 
+    def result_of(self, view: View) -> str:
+        """The last finished request, and how many servers store the newest value."""
+        done = view.get("c", Client).done
+        said = (
+            f"The client has {done[-1][0]} value {done[-1][2]}."
+            if done
+            else "No request has ended."
+        )
+        copies = [(one.version, one.value) for one in view.each(Server)]
+        newest = max(copies)
+        return f"{said} Value {newest[1]} is on {copies.count(newest)} of {self.n} servers."
+
     @formula("messages sent", "2N for each write and each read", asked=True)
     def messages_sent(self, asked: Counter[str]) -> float:
         """The client asks all servers, and all servers answer, whatever W and R are."""
@@ -343,34 +375,49 @@ class QuorumStore(Protocol):
             "&do=delay:c~s1.Get:2&do=delay:c~s2.Get:2",
             "S1 and S2 store value a, but the message to S3 is late. The next read waits for only "
             "one answer and returns the old value v0 from S3.",
-            "Set “Read quorum (R)” to 2: the read then also waits for S1 or S2 and gets value a."),
+            "Set “Read quorum (R)” to 2: the read then also waits for S1 or S2 and gets value a.",
+            action=Action("Set “Read quorum (R)” to 2",
+                "do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"
+                "&do=delay:c~s1.Get:2&do=delay:c~s2.Get:2", ("reads_its_writes", "c.result=a"))),
         Preset("overlap", "One in common",
             "do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"
             "&do=delay:c~s1.Get:2&do=delay:c~s2.Get:2",
             "S3 has not received value a yet and answers the read with the old value v0. The read "
             "waits for a second answer, which contains value a with a higher version.",
-            "Delay the answer from S1 by 9 ticks: the read then gets value a from S2.",
-            beside="gone"),
+            "Delay the answer from S2 by 9 ticks: the read then gets value a from S1.",
+            beside="gone",
+            action=Action("Delay the answer from S2 by 9 ticks", "&do=delay:s2~c.Held:9",
+                ("c.result=a", "c.answers~s1"))),
         Preset("quick-reads", "Read from one, write to all",
             "w=3&r=1&do=request:c:write:value=a@0&do=request:c:read@4&do=request:c:read@8",
             "The write waits until all three servers have stored value a. Every later read needs "
             "only one answer.",
             "Crash S3 at tick 1: the write then never ends, because all three servers must store "
-            "the value."),
+            "the value.",
+            action=Action("Crash S3 at tick 1", "&do=crash:s3@1",
+                ("not finished", "c.phase=writing"))),
         Preset("one-down", "One may be down",
             "do=crash:s1@0&do=request:c:write:value=a@1&do=request:c:read@5",
             "S1 is down. The write and the read each need only two servers, and S2 and S3 answer.",
-            "Crash S2 at tick 4 too: the read then waits forever for a second answer."),
+            "Crash S2 at tick 4 too: the read then waits forever for a second answer.",
+            action=Action("Crash S2 at tick 4 too", "&do=crash:s2@4",
+                ("not finished", "c.phase=reading"))),
         Preset("takes-last", "The last is not the newest",
             "mutation=takes-last&do=request:c:write:value=a@0&do=delay:c~s3.Put:9"
             "&do=request:c:read@4&do=delay:c~s3.Get:1&do=delay:c~s2.Get:2",
             "S1 answers the read with value a, and S3 answers with the old value v0. The read "
             "returns v0, because the answer of S3 arrived last.",
-            "Fix the bug: the read then returns value a, which has the higher version."),
+            "Fix the bug: the read then returns value a, which has the higher version.",
+            action=Action("Fix the bug",
+                "do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"
+                "&do=delay:c~s3.Get:1&do=delay:c~s2.Get:2", ("reads_its_writes", "c.result=a"))),
         Preset("in-memory", "Back with no memory",
             "mutation=in-memory&do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=crash:s2@4"
             "&do=recover:s2@5&do=request:c:read@6&do=delay:c~s1.Get:2",
             "S1 and S2 store value a. S2 crashes and restarts without its copy. The read gets the "
             "old value v0 from S2 and also from S3, which has not received value a yet.",
-            "Fix the bug: S2 then restarts with value a from its disk."),
+            "Fix the bug: S2 then restarts with value a from its disk.",
+            action=Action("Fix the bug",
+                "do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=crash:s2@4&do=recover:s2@5"
+                "&do=request:c:read@6&do=delay:c~s1.Get:2", ("s2.value=a", "c.result=a"))),
     )  # fmt: skip

@@ -117,8 +117,8 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services.accidents import accidents_of
+from protocols.services.headlines import named_or_counted
 from protocols.services.leader_election import LEADING, election_result, without_leader
-from protocols.services.name_lists import named_or_counted
 
 CR, HS = "chang-roberts", "hirschberg-sinclair"
 PAPER = "Chang, Roberts 1979"

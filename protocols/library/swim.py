@@ -97,6 +97,7 @@ from protocols.kernel import (
     upon,
     witness,
 )
+from protocols.services.headlines import named_or_counted
 from protocols.services.membership import (
     ALIVE,
     DEAD,
@@ -106,7 +107,6 @@ from protocols.services.membership import (
     Updates,
     detection,
 )
-from protocols.services.name_lists import named_or_counted
 
 RANDOM, ROUND_ROBIN = "random", "round-robin"
 IDS = "abcdefghijklmnopqrst"

@@ -103,7 +103,7 @@ from protocols.services.critical_section import (
     still_waiting,
     unfinished_requests,
 )
-from protocols.services.name_lists import NAMED_NODES_MAX
+from protocols.services.headlines import NAMED_NODES_MAX
 
 RING = "Le Lann 1977: enter only with the token, then pass the token on"
 ANEW = "Le Lann 1977: create a new token if the token stays away for longer than a round"

@@ -35,7 +35,7 @@ Texts:
 
 - `accidents`: one accident for several protocols, to compare them.
 - `headlines`: short forms of long lists, for the result of a run.
-- `name_lists`: lists of nodes that stay short enough for a headline.
+- `side_effects`: how often a service has charged, reserved or shipped.
 - `wording`: names and numbers with their verbs.
 
 These modules import the kernel, and the kernel imports none of them.

@@ -10,7 +10,16 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import ClassVar, Final, TypeVar
 
-from protocols.kernel import Message, Node, Protocol, started, timeout, upon
+from protocols.kernel import (
+    Message,
+    Node,
+    Protocol,
+    Status,
+    quantity,
+    started,
+    timeout,
+    upon,
+)
 
 MASTER: Final = "m"
 RULE: Final = (
@@ -109,6 +118,9 @@ class Master(Node[W]):
         self.because(silent, RULE)
         self.narrate(f"{self.title} removes {name} from the chain.")
         self.broadcast(Chain(self.number, tuple(self.chain)), silent, RULE)
+
+    def shown_as(self) -> Status:
+        return Status("watching", quantity(len(self.chain), "server"))
 
     def _watch(self, server: str) -> None:
         patience = self.protocol.patience

@@ -8,10 +8,13 @@ from typing import Any, Final
 from protocols.kernel import Node, Violation, listed, quantity
 
 LISTED_VALUES_MAX: Final = 4
+NAMED_NODES_MAX: Final = 6
 
 
-def nodes_with_verb(nodes: Sequence[Node[Any]], singular: str = "has", plural: str = "have") -> str:
-    """At least one node with the verb that fits: “Site 1 has”, “Sites 1, 2 and 3 have”."""
+def named_or_counted(nodes: Sequence[Node[Any]], plural: str = "nodes") -> str:
+    """At least one node: “Site 1”, “Sites 1, 2 and 3”, or “8 nodes” if there are many."""
+    if len(nodes) > NAMED_NODES_MAX:
+        return f"{len(nodes)} {plural}"
     numbers: dict[str, list[str]] = {}
     for node in nodes:
         noun, _, number = node.title.partition(" ")
@@ -20,7 +23,12 @@ def nodes_with_verb(nodes: Sequence[Node[Any]], singular: str = "has", plural: s
         f"{noun}{'s' if len(some) > 1 else ''} {listed(some)}".strip()
         for noun, some in numbers.items()
     )
-    return f"{listed(names)} {singular if len(nodes) == 1 else plural}"
+    return listed(names)
+
+
+def nodes_with_verb(nodes: Sequence[Node[Any]], singular: str = "has", plural: str = "have") -> str:
+    """The same with the verb that fits: “Site 1 has”, “Sites 1, 2 and 3 have”."""
+    return f"{named_or_counted(nodes)} {singular if len(nodes) == 1 else plural}"
 
 
 def all_or_named(

@@ -5,7 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Final
 
-from protocols.kernel import Node, durable, quantity, recovered, request, timeout, upon
+from protocols.kernel import (
+    Lasting,
+    Node,
+    Status,
+    durable,
+    quantity,
+    recovered,
+    request,
+    timeout,
+    upon,
+)
 from protocols.services.publish_subscribe import (
     DEAD,
     LEAST,
@@ -32,6 +42,9 @@ class Worker(Node[Any]):
         """{self} passes the event {event} to its service."""
         why = f"the broker has given the event {event.event} to {self.title}"
         self.send(self.service, event, why, COMPETING)
+
+    def shown_as(self) -> Status:
+        return Status("stateless")
 
 
 def overdue(consumer: str) -> Callable[[Broker], None]:
@@ -126,6 +139,17 @@ class Broker(Node[Any]):
                 rule = DEAD if self.protocol.dead_letters else ""
                 self.because(f"the event {event} is {end} after {times} without an Ack", rule)
         self._serve(name)
+
+    def shown_as(self) -> Status:
+        """Whether events are queued, and whether one of them is being delivered again."""
+        attempts = [attempt for line in self.queue.values() for _, _, attempt in line]
+        if not attempts:
+            return Status(quantity(len(self.dead), "dead letter") if self.dead else "idle")
+        if max(attempts) == 1:
+            return Status("delivering", f"{len(attempts)} queued")
+        return Status(
+            "redelivering", f"attempt {max(attempts)}", Lasting.WAITING, "waits for an Ack"
+        )
 
     def _remove(self, name: str, offset: int) -> None:
         self.queue[name] = [entry for entry in self.queue[name] if entry[0] != offset]

@@ -11,7 +11,18 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from protocols.kernel import Message, Node, durable, formula, recovered, timeout, upon
+from protocols.kernel import (
+    Lasting,
+    Message,
+    Node,
+    Status,
+    durable,
+    formula,
+    quantity,
+    recovered,
+    timeout,
+    upon,
+)
 from protocols.services.idempotence import ONCE
 
 OUTBOX: Final = "Richardson 2018, transactional outbox: one transaction stores row and event"
@@ -117,6 +128,15 @@ class Publisher(Node[Any]):
     def pending(self) -> list[str]:
         """The events that the broker has not confirmed, in order."""
         return self.outbox if self.protocol.write == "outbox" else self.unsent
+
+    def publishing_status(self) -> Status | None:
+        """Its status while an event is unconfirmed; otherwise None."""
+        if self.at_work and self.calls:
+            return Status("calling", lasts=Lasting.WAITING, reason="waits for the subscribers")
+        if not self.pending():
+            return None
+        events = quantity(len(self.pending()), "event")
+        return Status("publishing", events, Lasting.WAITING, "has an unconfirmed event")
 
     @recovered
     def restart(self) -> None:

@@ -18,6 +18,7 @@ from protocols.kernel import (
     Mutation,
     Preset,
     Protocol,
+    Reason,
     Status,
     durable,
     listed,
@@ -342,10 +343,11 @@ class Voter(Replica[E]):
         candidate = self.name_of(sender)
         if ask.term < self.term:
             said = f"{candidate} asks for a vote in term {ask.term}, but {self.title} is in term"
-            return f"{said} {self.term}", STALE
+            return Reason(f"{said} {self.term}", "term"), STALE
         if self.voted_for not in (None, sender):
             voted = "itself" if self.voted_for == self.id else self.name_of(self.voted_for or "")
-            return f"{self.title} has already voted for {voted} in term {self.term}", ONE_VOTE
+            said = f"{self.title} has already voted for {voted} in term {self.term}"
+            return Reason(said, "voted_for"), ONE_VOTE
         mine, theirs = (last_term(self.log), len(self.log)), (ask.last_term, ask.last_index)
         longest = self.mutated("longest-log")
         newer = mine[::-1] > theirs[::-1] if longest else mine > theirs

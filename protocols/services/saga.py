@@ -21,7 +21,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Final
 
-from protocols.kernel import Message, durable, upon
+from protocols.kernel import Lasting, Message, Status, durable, quantity, upon
 from protocols.services.idempotence import ONCE
 from protocols.services.service_calls import NodeWithBreakers
 
@@ -144,6 +144,19 @@ class Orchestrator(NodeWithBreakers[Any]):
             f"the breaker for {self.name_of(whom)} has been open for {self.protocol.rest} ticks",
             FUSE,
         )
+
+    def shown_as(self) -> Status:
+        """What its unfinished sagas are doing; without any, how many are confirmed."""
+        breaker, ends = self.breaker_detail(), list(self.status.values())
+        pending = [one for one, status in self.status.items() if status == PENDING]
+        if not pending:
+            return Status("idle", breaker or (f"{ends.count(CONFIRMED)} confirmed" if ends else ""))
+        detail = breaker or quantity(len(pending), "order")
+        if any(self.step[one] not in self.protocol.path for one in pending):
+            return Status("compensating", detail, Lasting.WAITING, "waits until steps are undone")
+        if any(self.tries[one] > 1 for one in pending):
+            return Status("retrying", detail, Lasting.WAITING, "a service has not answered")
+        return Status("processing", detail)
 
     def _count_missing_answer(self, order: str) -> None:
         """Counts a failure for a call that was made, not for one that an open breaker prevented."""

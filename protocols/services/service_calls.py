@@ -10,8 +10,10 @@ from __future__ import annotations
 from typing import Final, TypeVar
 
 from protocols.kernel import (
+    Lasting,
     Node,
     Protocol,
+    Status,
     durable,
     param,
     quantity,
@@ -21,7 +23,7 @@ from protocols.kernel import (
     switch,
     timeout,
 )
-from protocols.services.circuit_breaker import Breaker
+from protocols.services.circuit_breaker import OPEN, Breaker
 
 GIVEN_UP: Final = "review"  # no answer said how the request ended: a person must check
 C = TypeVar("C", bound="ServiceCalls")
@@ -197,6 +199,13 @@ class RepeatingClient(Node[C]):
                 why=f"the request with the key {key} is still in progress",
             )
 
+    def shown_as(self) -> Status:
+        """The result of its current request."""
+        if self.told:
+            return Status("in review" if self.told == GIVEN_UP else self.told)
+        attempt = f"attempt {self.tries}" if self.tries > 1 else ""
+        return Status("waiting", attempt, Lasting.WAITING, "has no result yet")
+
 
 class NodeWithBreakers(Node[C]):
     """A service with a circuit breaker for each service that it calls.
@@ -220,6 +229,10 @@ class NodeWithBreakers(Node[C]):
     def may_call(self, whom: str) -> bool:
         """Whether the breaker for this service lets a call pass."""
         return self.breaker_of(whom).allows
+
+    def breaker_detail(self) -> str:
+        """The detail of its status while a breaker is open; otherwise empty."""
+        return "breaker open" if any(one.state == OPEN for one in self.breakers.values()) else ""
 
     def start_call(self, whom: str) -> bool:
         """To be called before every call: whether it may be made; if half-open, as the probe."""

@@ -220,6 +220,11 @@ def task_open(history: History) -> bool:
     return _last_task(history) in (Kind.TASK_SCHEDULED, Kind.TASK_STARTED)
 
 
+def task_repeated(history: History) -> bool:
+    """Whether the unfinished workflow task has already failed or timed out."""
+    return _last_task(history) is Kind.TASK_SCHEDULED
+
+
 def result(history: History) -> str:
     """The result of the workflow; an empty text while the workflow is running."""
     closing = next((one for one in history if one.kind is Kind.COMPLETED), None)

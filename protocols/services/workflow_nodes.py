@@ -7,6 +7,7 @@ from typing import Any, ClassVar, Final
 from protocols.kernel import (
     Message,
     Node,
+    Status,
     Waits,
     durable,
     quantity,
@@ -98,6 +99,9 @@ class Worker(Node[Any]):
         why = f"after {task.length} events, the next step in the workflow code is: {next_step}"
         self.send(sender, done, why, REPLAYED)
 
+    def shown_as(self) -> Status:
+        return Status("stateless", "" if self.code == "original" else f"{self.code} code")
+
 
 class Service(Node[Any]):
     """A service runs activities, and runs each activity with an idempotency key only once."""
@@ -125,6 +129,19 @@ class Service(Node[Any]):
     def act(self, activity: str) -> str | None:
         """Runs the activity: changes the data of the service, and may return a result."""
         raise NotImplementedError
+
+    def effects(self) -> Status:
+        """What its activities have done so far: “charged”, “shipped twice”."""
+        raise NotImplementedError
+
+    def shown_as(self) -> Status:
+        """The progress of a long activity; otherwise its effects, and why the next one may fail."""
+        if self.doing:
+            parts = self.protocol.parts_of(self.doing.activity)
+            return Status("working", f"part {self.pieces + 1} of {parts}")
+        if self.broken or self.refusing:
+            return Status(self.effects().name, "failing" if self.broken else "refusing")
+        return self.effects()
 
     @upon(ActivityTask)
     def work(self, sender: str, task: ActivityTask) -> None:

@@ -4,7 +4,17 @@ from __future__ import annotations
 
 from typing import Any, ClassVar, Final
 
-from protocols.kernel import Node, Waits, durable, quantity, recovered, timeout, upon
+from protocols.kernel import (
+    Lasting,
+    Node,
+    Status,
+    Waits,
+    durable,
+    quantity,
+    recovered,
+    timeout,
+    upon,
+)
 from protocols.services import workflow_history
 from protocols.services.workflow_history import HistoryEvent, Kind
 from protocols.services.workflow_messages import (
@@ -164,6 +174,32 @@ class Server(Node[Any]):
             what = f"the result of {self.pending}, attempt {self.attempt}"
             return Waits(what, (self.protocol.service_of(self.pending),))
         return Waits(f"the {self.timer} timer of the workflow") if self.timer else None
+
+    def shown_as(self) -> Status:
+        """A running workflow always waits for some node, so only longer waits get a bar."""
+        if not self.history:
+            return Status("idle")
+        events = quantity(len(self.history), "event")
+        if self.problem:
+            return Status("blocked", events, Lasting.WAITING, "waits for matching code")
+        if workflow_history.task_repeated(self.history):
+            return Status("stalled", events, Lasting.WAITING, "waits for the Worker")
+        if self.pending and self.attempt > 1:
+            whom = self.name_of(self.protocol.service_of(self.pending))
+            return Status(
+                "retrying", f"attempt {self.attempt}", Lasting.WAITING, f"waits for {whom}"
+            )
+        if self.timer:
+            return Status("waiting", events, Lasting.WAITING, f"the {self.timer} timer runs")
+        return Status(self.result or "running", events)
+
+    def order_in_words(self) -> str:
+        """How far the order is, as a sentence for the result of a run."""
+        if not self.history:
+            return "The order has not reached the server."
+        if self.result:
+            return f"The order ends as {self.result} ({len(self.history)} events)."
+        return f"The order is {'blocked by changed code' if self.problem else 'unfinished'}."
 
     def _perform(self, command: HistoryEvent) -> None:
         """Executes a command of the workflow; a rejected end is not in the history."""

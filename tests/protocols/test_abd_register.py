@@ -7,6 +7,7 @@ import pytest
 import protocols
 from tests.kernel.campaign import scenarios
 from tests.protocols.opening import opened, ran, red
+from tests.protocols.shown import headline, status_names
 
 SLUG = "abd-register"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -168,3 +169,11 @@ def test_who_gets_no_answer_asks_again():
 def test_refused_parameters(query):
     with pytest.raises(protocols.Refused):
         protocols.parse(f"{SLUG}/?{query}")
+
+
+def test_a_reader_shows_both_phases_and_its_result():
+    one = preset("minority")
+    assert status_names(one, "c2") == ["idle", "[reading]", "[writing back]", "done"]
+    assert headline(one) == (
+        "C1 ends with a and C2 ends with a. Value a (timestamp 1) is on 3 of 5 servers."
+    )

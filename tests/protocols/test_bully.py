@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened
 from tests.protocols.reading import inside, since, status
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 SLUG = "bully"
 SAFETY = ("one_leader", "highest_leads")
@@ -442,11 +442,11 @@ def test_every_send_says_why_and_by_which_rule():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "happy"), opened(SLUG, "happy", until=2)
-    assert statuses(whole, "2") == [
+    assert head_texts(whole, "2") == [
         "follower, of Node 5",
         "candidate",
         "waiting, for a leader",
         "follower, of Node 4",
     ]
-    assert result(whole) == "Node 4 leads, and every other live node follows it."
-    assert result(cut_off) == "No live node leads."
+    assert headline(whole) == "Node 4 leads, and every other live node follows it."
+    assert headline(cut_off) == "No live node leads."

@@ -9,7 +9,7 @@ import protocols
 from protocols import happened_before
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sends, state, status
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 SLUG = "causal-broadcast"
 
@@ -131,11 +131,11 @@ def test_any_delay_any_order_any_copies_and_all_deliver_all_in_causal_order(seed
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "held-back"), opened(SLUG, "held-back", until=6)
-    assert statuses(whole, "2") == [
+    assert head_texts(whole, "2") == [
         "0 delivered",
         "1 delivered",
         "holding back, 1 broadcast",
         "3 delivered",
     ]
-    assert result(whole) == "Every node has delivered “ill”, then “well”, then “hooray”."
-    assert result(cut_off) == "Node 2 lacks a broadcast that another node has."
+    assert headline(whole) == "Every node has delivered “ill”, then “well”, then “hooray”."
+    assert headline(cut_off) == "Node 2 lacks a broadcast that another node has."

@@ -6,6 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.opening import opened, ran, red
+from tests.protocols.shown import headline, status_names
 
 SLUG = "chain-replication"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -142,3 +143,9 @@ def test_what_the_head_alone_has_answered_is_gone():
 def test_refused_parameters(query):
     with pytest.raises(protocols.Refused):
         protocols.parse(f"{SLUG}/?{query}")
+
+
+def test_status_and_result_show_the_new_tail():
+    one = preset("tail")
+    assert status_names(one, "s2") == ["middle", "[middle]", "tail"]
+    assert headline(one) == ("S1 and S2 have applied update a. The Master has removed S3.")

@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sent, state
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 SLUG = "chandy-lamport"
 
@@ -110,13 +110,13 @@ def test_in_order_every_snapshot_adds_up_and_without_order_most_do_not():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "all-there"), opened(SLUG, "all-there", until=5)
-    assert statuses(whole, "2") == [
+    assert head_texts(whole, "2") == [
         "not recorded, has 100 coins",
         "recording, 1 channel",
         "recorded, 100+20 coins",
     ]
     assert (
-        result(whole) == "The snapshot shows 300 coins: "
+        headline(whole) == "The snapshot shows 300 coins: "
         "90 + 90 + 100 coins in the accounts and 20 on the channels."
     )
-    assert result(cut_off) == "The snapshot is complete at 0 of 3 banks."
+    assert headline(cut_off) == "The snapshot is complete at 0 of 3 banks."

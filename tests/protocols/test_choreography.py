@@ -6,6 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import status
+from tests.protocols.shown import headline, status_names
 from tests.random_scenarios import random_scenario
 
 SLUG = "choreography"
@@ -285,3 +286,9 @@ def test_every_send_says_why_and_by_which_rule():
         for event in preset(one.name).events:
             if event.kind == "message-sent":
                 assert event.why and event.rule, event
+
+
+def test_status_and_result_show_the_refund():
+    one = preset("last-step-fails")
+    assert status_names(one, "payment") == ["not charged", "charged", "refunded"]
+    assert headline(one) == ("The order is cancelled. The customer has received a refund.")

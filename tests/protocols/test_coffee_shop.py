@@ -7,6 +7,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import handed_out, histories, sends, state, status
+from tests.protocols.shown import headline, status_names
 from tests.random_scenarios import random_scenario
 
 SLUG = "coffee-shop"
@@ -313,3 +314,12 @@ def test_every_send_says_why_and_by_which_rule():
         for event in preset(one.name).events:
             if event.kind == "message-sent":
                 assert event.why and event.rule, event
+
+
+def test_status_and_result_show_the_discarded_coffee():
+    one = preset("cancel-late")
+    assert status_names(one, "barista") == ["not brewed", "working", "brewed", "discarded"]
+    assert headline(one) == (
+        "The order ends as cancelled (33 events). The coffee is discarded. "
+        "The customer has paid once."
+    )

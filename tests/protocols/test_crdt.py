@@ -9,6 +9,7 @@ import protocols
 from protocols.library.crdt import IN, OUT, larger
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, state, status
+from tests.protocols.shown import headline, status_names
 from tests.random_scenarios import healing
 
 SLUG = "crdt"
@@ -127,3 +128,9 @@ def test_what_a_run_says_when_nothing_comes_of_it():
 def test_refused_parameters(query):
     with pytest.raises(protocols.Refused):
         protocols.parse(f"{SLUG}/?{query}")
+
+
+def test_status_and_result_show_the_value():
+    one = preset("add-wins")
+    assert status_names(one, "a") == ["shows milk", "shows nothing", "shows milk"]
+    assert headline(one) == ("Every replica shows milk.")

@@ -7,6 +7,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import handed_out, histories, sends, state, status
+from tests.protocols.shown import headline, status_names
 from tests.random_scenarios import random_scenario
 
 SLUG = "durable-execution"
@@ -405,3 +406,9 @@ def test_every_send_says_why_and_by_which_rule():
         for event in preset(one.name).events:
             if event.kind == "message-sent":
                 assert event.why and event.rule, event
+
+
+def test_the_server_is_stalled_while_the_worker_does_not_answer():
+    one = preset("worker-dies")
+    assert status_names(one, "server") == ["idle", "running", "[stalled]", "running", "shipped"]
+    assert headline(one) == ("The order ends as shipped (32 events). The customer has paid once.")

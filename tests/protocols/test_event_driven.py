@@ -6,6 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import inside, state, status
+from tests.protocols.shown import headline, status_names
 from tests.random_scenarios import random_scenario
 
 SLUG = "event-driven"
@@ -299,3 +300,11 @@ def test_random_bad_luck(scale):
 def test_refused_parameters(query):
     with pytest.raises(protocols.Refused):
         protocols.parse(f"{SLUG}/?{query}")
+
+
+def test_the_broker_shows_a_redelivery_and_the_result_counts_it():
+    one = preset("ack-lost")
+    assert status_names(one, "broker") == ["idle", "delivering", "[redelivering]", "idle"]
+    assert headline(one) == (
+        "The services store 1 user and no note. Subscribers have ignored 1 duplicate."
+    )

@@ -23,6 +23,7 @@ PRESETS = [(slug, one.name) for slug in SLUGS for one in protocols.get(slug).pre
 ID = re.compile(r"[a-z][a-z0-9]*(-[a-z0-9]+)*")
 LIT = re.compile(r"[A-Za-z0-9_.-]+")
 LABEL = 36  # characters: the button is 288 px wide
+HEADLINE = 120  # characters: three lines on a phone
 LINES = 150  # what is longer is no golden: nobody would read it
 
 
@@ -126,20 +127,18 @@ def test_a_preset_is_worth_opening(slug, name):
     assert not (red and report["budget"]["inside"])
 
 
-WITH_ACTION = [
-    (slug, one.name) for slug in SLUGS for one in protocols.get(slug).presets if one.action
-]
-
-
-@pytest.mark.parametrize(("slug", "name"), WITH_ACTION)
+@pytest.mark.parametrize(("slug", "name"), PRESETS)
 def test_the_suggested_change_does_what_the_text_promises(slug, name):
     one = next(one for one in protocols.get(slug).presets if one.name == name)
+    assert one.hint and one.action, "every scenario suggests a change"
     changed = Run(protocols.parse(f"{slug}/?{one.changed_query()}")).finish()
     assert changed.scenario != protocols.preset(slug, name)
     assert 4 < len(one.action.label) <= LABEL and one.action.label[0].isupper()
     assert changed.report()["ineffective"] == [], "each change must show"
     assert one.action.leads_to, "a promise is needed to compare with"
     assert unmet(changed, one.action.leads_to) == []
+    for run in (Run(protocols.preset(slug, name)).finish(), changed):
+        assert 0 < len(run.report()["result"]["text"]) <= HEADLINE
 
 
 def test_presets_have_different_names_and_scenarios(protocol):

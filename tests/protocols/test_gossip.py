@@ -13,7 +13,7 @@ import protocols
 from protocols import errors
 from tests.protocols.opening import opened
 from tests.protocols.reading import inside, sends, sent, status
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 from tests.random_scenarios import random_scenario
 
 SLUG = "gossip"
@@ -291,10 +291,10 @@ def test_asleep():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "four-calls"), opened(SLUG, "four-calls", until=2)
-    assert statuses(whole, "0") == [
+    assert head_texts(whole, "0") == [
         "knows 1, of 4 secrets",
         "knows 2, of 4 secrets",
         "knows all, 4 secrets",
     ]
-    assert result(whole) == "All 4 people know every secret after 4 calls."
-    assert result(cut_off) == "0 of 4 people know every secret after 4 calls."
+    assert headline(whole) == "All 4 people know every secret after 4 calls."
+    assert headline(cut_off) == "0 of 4 people know every secret after 4 calls."

@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.entering import asking, entries, everybody, order, red, sends
 from tests.protocols.opening import opened
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 SLUG = "lamport-mutex"
 
@@ -123,11 +123,11 @@ def test_without_order_chance_alone_breaks_it_now_and_then():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "one"), opened(SLUG, "one", until=3)
-    assert statuses(whole, "1") == [
+    assert head_texts(whole, "1") == [
         "idle",
         "waiting, timestamp 1",
         "in the critical section, timestamp 1",
         "idle",
     ]
-    assert result(whole) == "No two nodes were in the critical section together. No node waits."
-    assert result(cut_off) == "Node 1 is in the critical section."
+    assert headline(whole) == "No two nodes were in the critical section together. No node waits."
+    assert headline(cut_off) == "Node 1 is in the critical section."

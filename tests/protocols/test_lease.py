@@ -6,7 +6,7 @@ import protocols
 from protocols import Fault, explore, parse
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sent, state, status
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 SLUG = "lease"
 BOTH = "do=request:c1:change:value=a@0&do=request:c2:change:value=b@0"
@@ -56,7 +56,7 @@ def test_no_order_of_events_puts_an_old_write_over_a_new_one(faults):
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "sleeper"), opened(SLUG, "sleeper", until=18)
-    assert statuses(whole, "c1") == [
+    assert head_texts(whole, "c1") == [
         "idle",
         "waiting, for the lock",
         "working, token 1",
@@ -66,5 +66,5 @@ def test_the_statuses_of_a_node_and_the_result():
         "writing, token 3",
         "idle",
     ]
-    assert result(whole) == "The storage accepted value b (token 2), then value a (token 3)."
-    assert result(cut_off) == "The storage accepted value b (token 2). C1 has not finished."
+    assert headline(whole) == "The storage accepted value b (token 2), then value a (token 3)."
+    assert headline(cut_off) == "The storage accepted value b (token 2). C1 has not finished."

@@ -9,7 +9,7 @@ import pytest
 import protocols
 from tests.protocols.entering import asking, entries, everybody, order, red, sends
 from tests.protocols.opening import opened
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 SLUG = "maekawa"
 SIZES = [(2, 3), (3, 7), (4, 13)]
@@ -124,12 +124,12 @@ def test_without_inquiries_three_who_ask_at_once_are_stuck_in_any_timing():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "one-of-seven"), opened(SLUG, "one-of-seven", until=1)
-    assert statuses(whole, "1") == [
+    assert head_texts(whole, "1") == [
         "idle",
         "waiting, 1 of 3 locks",
         "waiting, 2 of 3 locks",
         "in the critical section, 3 of 3 locks",
         "idle",
     ]
-    assert result(whole) == "Node 1 has entered and left the critical section."
-    assert result(cut_off) == "Node 1 is still waiting to enter."
+    assert headline(whole) == "Node 1 has entered and left the critical section."
+    assert headline(cut_off) == "Node 1 is still waiting to enter."

@@ -6,6 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import inside, state
+from tests.protocols.shown import headline, status_names
 from tests.random_scenarios import healing
 
 SLUG = "orders"
@@ -412,3 +413,9 @@ def test_every_send_says_why_and_by_which_rule():
 def test_refused_parameters(query):
     with pytest.raises(protocols.Refused):
         protocols.parse(f"{SLUG}/?{query}")
+
+
+def test_order_service_shows_that_it_compensates():
+    one = preset("late-reserve")
+    assert status_names(one, "order") == ["idle", "processing", "[compensating]", "idle"]
+    assert headline(one) == ("The order is cancelled. In stock: 5 of item A and 5 of item B.")

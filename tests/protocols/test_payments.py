@@ -6,6 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import inside, state, status
+from tests.protocols.shown import headline, status_names
 from tests.random_scenarios import healing
 
 SLUG = "payments"
@@ -410,3 +411,9 @@ def test_random_bad_luck_charges_once_at_most(scale):
 def test_refused_parameters(query):
     with pytest.raises(protocols.Refused):
         protocols.parse(f"{SLUG}/?{query}")
+
+
+def test_the_gateway_is_in_doubt_until_the_provider_answers():
+    one = preset("query-first")
+    assert status_names(one, "gateway") == ["idle", "calling P1", "[in doubt]", "storing", "idle"]
+    assert headline(one) == ("P1 has charged the card once. The payment has succeeded.")

@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened
 from tests.protocols.reading import sent, state, status
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 ORDERS = ("rising", "falling", "alternating")
 
@@ -77,9 +77,9 @@ def test_without_ordered_links_two_nodes_can_win():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened("peterson-ring", "rising"), opened("peterson-ring", "rising", until=3)
-    assert statuses(whole, "1") == ["active, phase 1", "active, phase 2", "follower, of Node 8"]
+    assert head_texts(whole, "1") == ["active, phase 1", "active, phase 2", "follower, of Node 8"]
     assert (
-        result(whole)
+        headline(whole)
         == "Node 8 leads, and every other node follows it. The ring completed 1 phase."
     )
-    assert result(cut_off) == "No live node leads. The ring completed 1 phase."
+    assert headline(cut_off) == "No live node leads. The ring completed 1 phase."

@@ -6,6 +6,7 @@ import protocols
 from protocols import Fault, explore, parse
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, state
+from tests.protocols.shown import headline, status_names
 
 SLUG = "primary-backup"
 SAFE = ("kept", "once", "answered")
@@ -62,3 +63,9 @@ def test_patience_bounds_the_delays_that_are_borne():
         query += "&do=request:c2:update:value=b@1&do=request:c3:update:value=c@2"
         for crash in ("", *(f"&do=crash:b@{at}" for at in range(4 * delay))):
             assert not red(ran(SLUG, query + crash))
+
+
+def test_status_and_result_show_the_takeover():
+    one = opened(SLUG, "dies")
+    assert status_names(one, "b") == ["backup", "[serves alone]"]
+    assert headline(one) == ("Backup has applied updates a and b. Backup serves alone.")

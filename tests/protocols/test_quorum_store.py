@@ -6,6 +6,7 @@ import protocols
 from protocols import Fault, explore, parse
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sent, state
+from tests.protocols.shown import headline, status_names
 
 SLUG = "quorum-store"
 TWICE = "do=request:c:write:value=a@0&do=request:c:read@4"
@@ -59,3 +60,9 @@ def test_as_many_may_be_down_as_nobody_waits_for():
 
 def test_all_are_asked_however_few_are_waited_for():
     assert sent(ran(SLUG, f"n=7&w=1&r=1&{TWICE}"), "Put") == 7
+
+
+def test_the_client_shows_each_request_and_its_result():
+    one = opened(SLUG, "one-down")
+    assert status_names(one, "c") == ["idle", "[writing a]", "wrote a", "[reading]", "read a"]
+    assert headline(one) == ("The client has read value a. Value a is on 2 of 3 servers.")

@@ -8,7 +8,7 @@ import pytest
 import protocols
 from tests.protocols.entering import asking, entries, everybody, order, red, sends
 from tests.protocols.opening import opened
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 SLUG = "ricart-agrawala"
 
@@ -125,14 +125,16 @@ def test_the_same_wishes_cost_what_each_protocol_says():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "put-off"), opened(SLUG, "put-off", until=4)
-    assert statuses(whole, "1") == [
+    assert head_texts(whole, "1") == [
         "idle",
         "waiting, timestamp 3",
         "in the critical section, timestamp 3",
         "idle",
     ]
-    assert result(whole) == "Node 0, Node 1 and Node 2 have entered one at a time. Node 1 was last."
     assert (
-        result(cut_off)
+        headline(whole) == "Node 0, Node 1 and Node 2 have entered one at a time. Node 1 was last."
+    )
+    assert (
+        headline(cut_off)
         == "Node 0 is in the critical section. Node 1 and Node 2 are still waiting to enter."
     )

@@ -8,7 +8,7 @@ import pytest
 
 import protocols
 from tests.protocols.opening import opened
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 SLUG = "ring-election"
 CR, HS = "chang-roberts", "hirschberg-sinclair"
@@ -184,6 +184,6 @@ def test_what_the_parameters_do_not_allow():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "one-starts"), opened(SLUG, "one-starts", until=10)
-    assert statuses(whole, "2") == ["idle", "candidate", "defeated", "follower, of Node 5"]
-    assert result(whole) == "Node 5 leads, and every other node follows it."
-    assert result(cut_off) == "Node 5 leads, but Node 2, Node 3 and Node 4 do not follow it."
+    assert head_texts(whole, "2") == ["idle", "candidate", "defeated", "follower, of Node 5"]
+    assert headline(whole) == "Node 5 leads, and every other node follows it."
+    assert headline(cut_off) == "Node 5 leads, but Node 2, Node 3 and Node 4 do not follow it."

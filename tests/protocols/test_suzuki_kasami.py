@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.entering import asking, entries, everybody, order, red, sends
 from tests.protocols.opening import opened
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 SLUG = "suzuki-kasami"
 
@@ -121,14 +121,14 @@ def test_two_tokens_are_wrong_but_nobody_sends_one_to_itself():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "scan-order"), opened(SLUG, "scan-order", until=2)
-    assert statuses(whole, "2") == [
+    assert head_texts(whole, "2") == [
         "idle",
         "waiting, to enter",
         "in the critical section",
         "token holder, idle",
     ]
-    assert result(whole) == "Node 2 has the token, and no node is left waiting for it."
+    assert headline(whole) == "Node 2 has the token, and no node is left waiting for it."
     assert (
-        result(cut_off)
+        headline(cut_off)
         == "Node 0 is in the critical section. Node 1 and Node 2 are still waiting to enter."
     )

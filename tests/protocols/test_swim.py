@@ -10,7 +10,7 @@ import protocols
 from protocols.services.membership import ALIVE, DEAD, SUSPECT, MemberStatus, mean_first_ping
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sends, state, status
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 SLUG = "swim"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -176,6 +176,6 @@ def test_refused_parameters(query):
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "rumour"), opened(SLUG, "rumour", until=14)
-    assert statuses(whole, "a") == ["no suspects", "suspecting, Member C", "no suspects"]
-    assert result(whole) == "Member C refuted a suspicion, and no member is suspected any more."
-    assert result(cut_off) == "Member C is suspected by Member A and Member B."
+    assert head_texts(whole, "a") == ["no suspects", "suspecting, Member C", "no suspects"]
+    assert headline(whole) == "Member C refuted a suspicion, and no member is suspected any more."
+    assert headline(cut_off) == "Member C is suspected by Member A and Member B."

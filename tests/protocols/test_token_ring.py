@@ -12,7 +12,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened
 from tests.protocols.reading import inside, since, status
-from tests.protocols.shown import result, statuses
+from tests.protocols.shown import head_texts, headline
 
 SLUG = "token-ring"
 SAFETY = ("mutual_exclusion", "in_order")
@@ -456,6 +456,13 @@ def test_every_send_says_why_and_by_which_rule():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "happy"), opened(SLUG, "happy", until=2)
-    assert statuses(whole, "3") == ["idle", "waiting, to enter", "in the critical section", "idle"]
-    assert result(whole) == "The resource accepted 2 writes, from Node 1, then Node 3."
-    assert result(cut_off) == "Node 1 is in the critical section. Node 3 is still waiting to enter."
+    assert head_texts(whole, "3") == [
+        "idle",
+        "waiting, to enter",
+        "in the critical section",
+        "idle",
+    ]
+    assert headline(whole) == "The resource accepted 2 writes, from Node 1, then Node 3."
+    assert (
+        headline(cut_off) == "Node 1 is in the critical section. Node 3 is still waiting to enter."
+    )
