@@ -1,111 +1,187 @@
-"""The search of the catalogue, such as “tolerates traitors” or “one lock”.
+"""Finds protocols and scenarios by their texts and declarations. It simulates nothing.
 
-Every word of the query must begin a word that is known of the protocol; while one types,
-`text/catalogue-search.js` applies the same rule. What a protocol tolerates and assumes comes from
-its declarations (`AIMS`), never from its texts: a subtitle that mentions a crash does not mean that
-the protocol tolerates one.
+A result matches every term of the search. The more prominent the texts that have the terms, the
+earlier the result.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection
+from collections.abc import Iterable, Iterator
+from difflib import get_close_matches
+from itertools import islice
 from typing import Any, Final, NamedTuple
 
-QUERY_MAX: Final = 100
-"""characters of a query; the rest is ignored"""
-
-WORD = re.compile(r"[a-z0-9]+")
-WITHOUT = re.compile(r"\b(?:no|not|without) (?:an? |any |the )?(?=\w)")
-ENDING = re.compile(r"(?<=sh)es$|(?<!s)s$")
-SMALL: Final = frozenset(
-    WORD.findall(
-        "a an and any for in is it of on one or that the to with "
-        "bear despite need safe stay survive tolerate withstand"
-    )
+from playground.pages.catalogue_query import (
+    PHRASES,
+    WORDS_MAX,
+    Term,
+    asks_for_guarantee,
+    read_terms,
 )
+from playground.pages.catalogue_words import pattern, searchable, stems, words
+from protocols import glossary
+
+VERSUS: Final = re.compile(r" (?:vs\.?|versus)(?: |$)", re.IGNORECASE)
+NAME_POINTS: Final = 8
+TITLE_POINTS: Final = 4
+TEXT_POINTS: Final = 2
+MENTION_POINTS: Final = 1
+SUGGESTIONS_MAX: Final = 5
+SIMILARITY_MIN: Final = 0.75
+"""share of equal letters; enough for two swapped letters in a word of four"""
 
 
-class Aim(NamedTuple):
-    """A search that the page offers: its words, other words for the same, and which protocols
-    match.
+class Entry(NamedTuple):
+    """A protocol, or one of its presets, with its searchable texts and the points for each."""
+
+    protocol: dict[str, Any]
+    texts: tuple[tuple[int, str], ...]
+    preset: dict[str, Any] | None = None
+
+
+class Index(NamedTuple):
+    """All that can be found. `essays` has the protocols again, with their long texts.
+
+    `words` are those of all texts; `keywords`, those of titles and the vocabulary, are suggested.
     """
 
-    words: str
-    others: str
-    met: Callable[[dict[str, Any]], bool]
+    protocols: tuple[Entry, ...]
+    essays: tuple[Entry, ...]
+    scenarios: tuple[Entry, ...]
+    words: frozenset[str]
+    keywords: frozenset[str]
 
 
-def _bears(fault: str) -> Callable[[dict[str, Any]], bool]:
-    return lambda about: about["budget"].get(fault, 0) != 0
+class Found(NamedTuple):
+    """The descriptions of protocols, and presets with their protocol; the best come first."""
+
+    protocols: list[dict[str, Any]]
+    scenarios: list[tuple[dict[str, Any], dict[str, Any]]]
 
 
-def _is(key: str, value: str) -> Callable[[dict[str, Any]], bool]:
-    return lambda about: bool(about[key] == value)
-
-
-def _keeps(*titles: str) -> Callable[[dict[str, Any]], bool]:
-    """Whether a property that must hold has one of these words in its textbook name."""
-    named = re.compile("|".join(titles), re.IGNORECASE)
-    return lambda about: any(
-        named.search(one["title"]) for one in about["properties"] if one["type"] != "witness"
+def build_index(descriptions: Iterable[dict[str, Any]]) -> Index:
+    """The index of the protocols with these descriptions."""
+    protocols, essays, scenarios = [], [], []
+    for about in descriptions:
+        protocols.append(Entry(about, _protocol_texts(about)))
+        essays.append(Entry(about, (*_protocol_texts(about), (MENTION_POINTS, _essay(about)))))
+        scenarios += [Entry(about, _preset_texts(about, one), one) for one in about["presets"]]
+    texts = [text for entry in essays + scenarios for text in entry.texts]
+    titles = [text for points, text in texts if points >= TITLE_POINTS]
+    return Index(
+        _stemmed(protocols),
+        _stemmed(essays),
+        _stemmed(scenarios),
+        frozenset(words(" ".join(text for _, text in texts))),
+        frozenset(words(" ".join([*titles, *PHRASES, *(term.name for term in glossary.TERMS)]))),
     )
 
 
-AIMS: Final = (
-    Aim("tolerates traitors", "byzantine liars lies lying malicious", _bears("traitor")),
-    Aim("survives a partition", "partitioned split brain cut", _bears("partition")),
-    Aim("survives crashes", "crashing failures failing dies dead down", _bears("crash")),
-    Aim("survives lost messages", "loses loss lossy drops dropped", _bears("drop")),
-    Aim("needs synchrony", "synchronous rounds", _is("timing", "synchronous")),
-    Aim("bears any delay", "asynchronous asynchrony noclock", _is("timing", "asynchronous")),
-    Aim("elects a leader", "election elected leads", _keeps("unique leader", "election safety")),
-    Aim("one lock", "locks mutex critical section", _is("family", "Mutual exclusion")),
-    Aim(
-        "exactly once",
-        "idempotent idempotency twice duplicates",
-        _keeps("most-once", "exactly-once", "no duplicate"),
-    ),
-    Aim("all or nothing", "atomic transactions", _keeps("atomicity", "commit validity")),
-)
+def search(index: Index, query: str, family: str = "") -> Found:
+    """What matches the query, within one family if given.
 
-
-def search_words(about: dict[str, Any]) -> str:
-    """All words that a query is compared with, each once."""
-    told = [about[key] for key in ("title", "subtitle", "family")]
-    told += [f"{one['title']}: {one['sentence']}" for one in about["properties"]]
-    prose = stems(WITHOUT.sub("", " ".join(told).lower()))
-    granted = [f"{aim.words} {aim.others}" for aim in AIMS if aim.met(about)]
-    free = [word for word in prose if word not in RESERVED]
-    return " ".join(dict.fromkeys([*free, *stems(" ".join(granted))]))
-
-
-def stems(text: str) -> list[str]:
-    """The words that count, in lower case, without the ending of a plural or a verb.
-
-    “No clock” and “without a clock” become one word: a clock is what is not wanted.
+    A query without terms finds all protocols, and “a vs b” the protocols of both sides.
     """
-    words = WORD.findall(WITHOUT.sub("no", text.lower()))
-    return [word for word in map(_stem, words) if word not in SMALL]
+    if len(sides := VERSUS.split(query)) > 1:
+        each = [search(index, side, family).protocols for side in sides if words(side)]
+        return Found(list({one["slug"]: one for some in each for one in some}.values()), [])
+    terms = read_terms(query, index.words)
+
+    def ranked(entries: Iterable[Entry]) -> list[Entry]:
+        within = [entry for entry in entries if family in ("", entry.protocol["family"])]
+        return _ranked(within, terms, pattern(query)) if terms else within
+
+    protocols = ranked(index.protocols)
+    filtering = protocols and asks_for_guarantee(query) and any(one.requirement for one in terms)
+    # Essays mention many neighbouring subjects, so they count only where nothing else matches.
+    protocols = protocols or ranked(index.essays)
+    # Among equally good scenarios, those of the best protocols come first.
+    places = {entry.protocol["slug"]: place for place, entry in enumerate(protocols)}
+    ordered = sorted(index.scenarios, key=lambda one: places.get(one.protocol["slug"], len(places)))
+    scenarios = ranked(ordered) if terms and not filtering else []
+    return Found(
+        [entry.protocol for entry in protocols],
+        [(entry.protocol, entry.preset) for entry in scenarios if entry.preset],
+    )
 
 
-def _stem(word: str) -> str:
-    return ENDING.sub("", word) if len(word) > 3 else word
+def nearest_searches(index: Index, query: str) -> list[str]:
+    """For a search without results: similar searches that have results in some family."""
+    different: dict[str, str] = {}
+    for candidate in _similar(index, query):
+        different.setdefault(stems(candidate), candidate)
+    fruitful = (one for key, one in different.items() if key and any(search(index, one)))
+    return list(islice(fruitful, SUGGESTIONS_MAX))
 
 
-RESERVED: Final = frozenset(stems(" ".join(f"{aim.words} {aim.others}" for aim in AIMS)))
-"""words that only what is declared may claim"""
+def _similar(index: Index, query: str) -> Iterator[str]:
+    """The query with its spelling corrected, then each of its terms alone."""
+    titles = [entry.protocol["title"].lower() for entry in index.protocols]
+    corrected = " ".join(
+        word if word in index.words else next(iter(_spelt_like(word, index.keywords)), "")
+        for word in words(query)[:WORDS_MAX]
+    )
+    yield from _spelt_like(query.lower(), [*titles, *PHRASES])[:1]
+    yield " ".join(corrected.split())
+    yield from _spelt_like(query.lower(), index.keywords)
+    yield from (term.typed for term in read_terms(corrected, index.words))
 
 
-def matches(known: str, wish: str) -> bool:
-    """Whether each word of the query begins one of the known words."""
-    words = known.split()
-    return all(any(word.startswith(wanted) for word in words) for wanted in stems(wish))
+def _spelt_like(typed: str, known: Iterable[str]) -> list[str]:
+    return get_close_matches(typed, known, cutoff=SIMILARITY_MIN)
 
 
-def partial_matches(known: Collection[str], wish: str) -> dict[str, int]:
-    """For a query without results: each of its words that has results alone, and how many."""
-    counts = {
-        word: sum(matches(one, word) for one in known) for word in wish.split() if stems(word)
-    }
-    return {word: count for word, count in counts.items() if count}
+def _ranked(entries: list[Entry], terms: list[Term], verbatim: re.Pattern[str]) -> list[Entry]:
+    def total(entry: Entry) -> int:
+        return sum(_term_points(entry, term) for term in terms) + _points(entry, verbatim)
+
+    matching = [entry for entry in entries if all(_term_points(entry, term) for term in terms)]
+    return sorted(matching, key=total, reverse=True)
+
+
+def _term_points(entry: Entry, term: Term) -> int:
+    points = _points(entry, term.pattern)
+    if term.requirement and not entry.preset:
+        return TITLE_POINTS + points if term.requirement.met(entry.protocol) else 0
+    return points
+
+
+def _points(entry: Entry, wanted: re.Pattern[str]) -> int:
+    """Only the best text counts: a search for a protocol lists its presets in their own order."""
+    return max((points for points, text in entry.texts if wanted.search(text)), default=0)
+
+
+def _protocol_texts(about: dict[str, Any]) -> tuple[tuple[int, str], ...]:
+    return (
+        (NAME_POINTS, f"{about['title']}\n{about['slug']}"),
+        (TITLE_POINTS, "\n".join([about["family"], *(p["title"] for p in about["properties"])])),
+        (TEXT_POINTS, about["subtitle"]),
+        (MENTION_POINTS, "\n".join(one["sentence"] for one in about["properties"])),
+    )
+
+
+def _essay(about: dict[str, Any]) -> str:
+    texts = [text for part in about["essay"] for text in (part["heading"], *part["paragraphs"])]
+    sources = [source.partition("https://")[0] for source in about["sources"]]
+    return "\n".join([*texts, *sources, *(one["kind"] for one in about["messages"])])
+
+
+def _preset_texts(about: dict[str, Any], preset: dict[str, Any]) -> tuple[tuple[int, str], ...]:
+    bugs = [one for one in about["mutations"] if one["name"] == preset["parameters"]["mutation"]]
+    broken = {name for bug in bugs for name in bug["breaks"]}
+    mentions = [one["title"] for one in about["properties"] if one["name"] in broken]
+    mentions += [about["family"], *(bug["label"] for bug in bugs)]
+    return (
+        (NAME_POINTS, about["title"]),
+        (TITLE_POINTS, preset["title"]),
+        (TEXT_POINTS, preset["text"]),
+        (MENTION_POINTS, "\n".join(mentions)),
+    )
+
+
+def _stemmed(entries: list[Entry]) -> tuple[Entry, ...]:
+    return tuple(
+        entry._replace(texts=tuple((points, searchable(text)) for points, text in entry.texts))
+        for entry in entries
+    )

@@ -10,7 +10,7 @@ from playground.pages.catalogue_cards import cards
 
 def problem_page(status: int, title: str, sentence: str, hint: str = "") -> HttpResponse:
     """An error page. It needs no request, so it can be shown after any failure."""
-    links = [{"href": card["href"], "title": card["title"]} for card in cards()]
+    links = cards().values()
     context = {"status": status, "title": title, "sentence": sentence, "hint": hint, "links": links}
     return HttpResponse(render_to_string("problem.html", context), status=status)
 
@@ -19,9 +19,9 @@ def bad_request(request: HttpRequest, exception: Exception | None = None) -> Htt
     """400: the request cannot be read, or names a host that is not ours."""
     return problem_page(
         400,
-        "This request cannot be read",
-        "It is not a request that this server understands, or it names another host.",
-        "Your own server under a new name? Tell it so: PARLEY_BASE_URL or PARLEY_HOSTS.",
+        "The server cannot read this request",
+        "The request is malformed, or it uses a host name that this server does not accept.",
+        "If you run this server under a new name, set PARLEY_BASE_URL or PARLEY_HOSTS.",
     )
 
 
@@ -30,7 +30,10 @@ def forbidden(
 ) -> HttpResponse:
     """403: no form here changes anything, so a posted form is not ours."""
     return problem_page(
-        403, "Not allowed", "This request was refused.", "Pages here are read with GET."
+        403,
+        "Not allowed",
+        "The server refused this request.",
+        "Its pages accept only GET and HEAD requests.",
     )
 
 
@@ -39,8 +42,8 @@ def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpR
     return problem_page(
         404,
         "There is no such page",
-        "Neither a protocol nor anything else stands at this address.",
-        "These protocols can be played:",
+        "The link may be mistyped or incomplete.",
+        "You can open these protocols:",
     )
 
 
@@ -48,7 +51,10 @@ def server_error(request: HttpRequest) -> HttpResponse:
     """500: a bug of ours. If even this page fails, the answer is plain text."""
     try:
         return problem_page(
-            500, "Something broke on our side", "It has been noted.", "Try again, or another link."
+            500,
+            "Something broke on our side",
+            "The server has logged the error.",
+            "Reload the page, or open one of these protocols:",
         )
     except Exception:
         return HttpResponse("Something broke on our side.", status=500, content_type="text/plain")

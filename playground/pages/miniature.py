@@ -1,86 +1,92 @@
-"""A small picture of a run for its card in the catalogue: lifelines and arrows without text."""
+"""A small diagram of how a run begins, for the front page: nodes, messages and crashes."""
 
 from __future__ import annotations
 
+from math import atan2, degrees
 from typing import Any, Final, NamedTuple
 
 from protocols import Event, Run, header
 
-WIDTH: Final = 320
-HEIGHT: Final = 176
-MARGIN: Final = 40
-TOP: Final = 26
-FOOT: Final = 16
-ARROWS_MAX: Final = 60
+WIDTH_PX: Final = 340
+HEIGHT_PX: Final = 250
+LEFT_PX: Final = 56
+RIGHT_PX: Final = 36
+TOP_PX: Final = 46
+ROW_PX: Final = 80
+LETTER_PX: Final = 7
+HEAD_PADDING_PX: Final = 16
+DROPPED_GAP_PX: Final = 22
+"""how far before its receiver the arrow of a dropped message ends"""
+TICKS_SHOWN: Final = 3
 HUES: Final = 4
-STEPS: Final = 12
-"""steps that the picture is played in; the style sheet has a delay for each"""
+ARRIVALS: Final = ("message-delivered", "message-dropped")
 
 
-class Flight(NamedTuple):
-    """A message: the event that sent it, and the one that delivered or dropped it."""
+class Point(NamedTuple):
+    """A position in the diagram, in pixels."""
 
-    sent: Event
-    ended: Event | None
+    x: int
+    y: int
 
 
 def miniature(run: Run) -> dict[str, Any]:
-    """The geometry that `_partials/mini.html` draws. The run is simulated to its end."""
-    run.finish()
+    """What `_partials/mini.html` draws: the ticks of the first messages that arrive."""
     nodes = header(run.scenario)["nodes"]
-    step = (WIDTH - 2 * MARGIN) / max(len(nodes) - 1, 1)
-    lanes = {node["id"]: round(MARGIN + step * index, 1) for index, node in enumerate(nodes)}
-    flights = _flights(run.events)[:ARROWS_MAX]
-    ticks = sorted({event.at for flight in flights for event in flight if event})
-    kinds = list(dict.fromkeys(_tint(flight) for flight in flights))
-    faulty = {event.node for event in run.events if event.kind == "node-turned"}
+    spacing = (WIDTH_PX - LEFT_PX - RIGHT_PX) // max(len(nodes) - 1, 1)
+    xs = {node["id"]: LEFT_PX + spacing * place for place, node in enumerate(nodes)}
+    flights = _flights(run.events)
+    ticks = list(dict.fromkeys(event.at for flight in flights for event in flight))[:TICKS_SHOWN]
+    ys = {tick: TOP_PX + ROW_PX * row for row, tick in enumerate(sorted(ticks))}
+    kinds = list(dict.fromkeys(type(sent.body) for sent, _ in flights))
+    crashes = {e.node: ys[e.at] for e in run.events if e.kind == "node-crashed" and e.at in ys}
+
+    def arrow(sent: Event, arrived: Event) -> dict[str, Any]:
+        start = Point(xs[sent.sender], ys[sent.at])
+        end = Point(xs[sent.receiver], ys[arrived.at])
+        line = _line(start, end, spacing, dropped=arrived.kind == "message-dropped")
+        return line | {"label": _label(sent), "hue": kinds.index(type(sent.body)) % HUES}
+
     return {
-        "width": WIDTH,
-        "height": HEIGHT,
-        "lanes": [{"x": x, "traitor": node in faulty} for node, x in lanes.items()],
-        "arrows": [_arrow(flight, lanes, ticks, kinds) for flight in flights],
-        "label": f"{len(nodes)} nodes, {len(flights)} messages",
+        "width": WIDTH_PX,
+        "height": HEIGHT_PX,
+        "lanes": [_lane(node["title"], xs[node["id"]], crashes.get(node["id"])) for node in nodes],
+        "arrows": [arrow(*flight) for flight in flights if all(e.at in ys for e in flight)],
     }
 
 
-def _flights(events: list[Event]) -> list[Flight]:
-    ends = {e.message: e for e in events if e.kind in ("message-delivered", "message-dropped")}
-    return [Flight(e, ends.get(e.message)) for e in events if e.kind == "message-sent"]
+def _flights(events: list[Event]) -> list[tuple[Event, Event]]:
+    """The messages between two nodes in the order of their arrival: sent, and arrived."""
+    sends = {e.message: e for e in events if e.kind == "message-sent" and e.sender != e.receiver}
+    return [(sends[e.message], e) for e in events if e.kind in ARRIVALS and e.message in sends]
 
 
-def _tint(flight: Flight) -> str:
-    """What a colour stands for: the kind of message."""
-    return (flight.sent.message or "").partition(".")[2].partition(".")[0]
+def _lane(title: str, x: int, crash_y: int | None) -> dict[str, Any]:
+    width = len(title) * LETTER_PX + HEAD_PADDING_PX
+    return {"title": title, "x": x, "left": x - width // 2, "width": width, "crash_y": crash_y}
 
 
-def _arrow(
-    flight: Flight, lanes: dict[str, float], ticks: list[int], kinds: list[str]
-) -> dict[str, Any]:
-    sent, ended = flight
-    x1, x2 = lanes[sent.sender or ""], lanes[sent.receiver or ""]
-    y1, y2 = _y(sent.at, ticks), _y((ended or sent).at, ticks)
-    fate = "dropped" if ended is None or ended.kind == "message-dropped" else "delivered"
-    reach = 0.6 if fate == "dropped" else 1.0
-    x2, y2 = x1 + (x2 - x1) * reach, y1 + (y2 - y1) * reach
+def _label(sent: Event) -> str:
+    assert sent.body is not None, "a message that is sent has a body"
+    return sent.body.label.format(**dict(sent.body.pairs()))
+
+
+def _line(start: Point, end: Point, spacing: int, *, dropped: bool) -> dict[str, Any]:
+    """The label stands near the right end, where arrows from and to the first node are apart."""
+    left, right = sorted((start, end))
     return {
-        "d": f"M{x1:g} {y1:g}L{x2:.1f} {y2:.1f}",
-        "fate": "lie" if sent.honest is not None else fate,
-        "begin": _step(sent.at, ticks),
-        "end": _step((ended or sent).at, ticks),
-        "hue": kinds.index(_tint(flight)) % HUES,
-        "x": round(x2, 1),
-        "y": round(y2, 1),
+        "start": start,
+        "end": _towards(end, start, DROPPED_GAP_PX) if dropped else end,
+        "angle": _angle(start, end),
+        "label_at": _towards(right, left, spacing * 2 // 5),
+        "label_angle": _angle(left, right),
+        "dropped": dropped,
     }
 
 
-def _step(at: int, ticks: list[int]) -> int:
-    """When the arrow appears in the animation, by the rank of its tick."""
-    return round(STEPS * ticks.index(at) / max(len(ticks) - 1, 1))
+def _towards(start: Point, end: Point, across_px: int) -> Point:
+    share = across_px / abs(end.x - start.x)
+    return Point(*(round(a + (b - a) * share) for a, b in zip(start, end, strict=True)))
 
 
-def _y(at: int, ticks: list[int]) -> float:
-    """The height by the tick's rank, not by its time: a long timeout would leave nothing to be
-    seen.
-    """
-    rank = ticks.index(at) / max(len(ticks) - 1, 1)
-    return round(TOP + (HEIGHT - TOP - FOOT) * rank, 1)
+def _angle(start: Point, end: Point) -> int:
+    return round(degrees(atan2(end.y - start.y, end.x - start.x)))

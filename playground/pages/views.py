@@ -1,4 +1,4 @@
-"""The pages of the catalogue, of a run, of the challenges and the glossary.
+"""The pages of a run, of the challenges and of the glossary.
 
 No page simulates a visitor's run: the socket does.
 """
@@ -13,16 +13,8 @@ from django.templatetags.static import static
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
-from playground.pages.catalogue_cards import (
-    cards,
-    challenges_by_level,
-    description,
-    families,
-    first_scenario,
-    grouped,
-)
-from playground.pages.catalogue_search import AIMS, QUERY_MAX, matches, partial_matches
-from playground.pages.compare_link import opens_on, pairs, partners
+from playground.pages.catalogue_cards import challenges_by_level, description, first_scenario
+from playground.pages.compare_link import partners
 from playground.pages.errors import problem_page
 from playground.pages.essay_sources import split_source
 from playground.pages.first_frame import first_frame
@@ -30,29 +22,8 @@ from playground.pages.forms import ScenarioForm, form_of
 from playground.pages.glossary import glossary_entries, terms_of_presets
 from playground.pages.link_repair import Problem, nearest_scenario
 from playground.pages.protocol_list import protocols_by_family
-from protocols import Scenario, __version__, header, mistakes, parse
+from protocols import Scenario, header, mistakes, parse
 from protocols import catalogue as slugs
-
-
-@require_safe
-def catalogue(request: HttpRequest) -> HttpResponse:
-    """A card for every protocol. `?family=` shows one family, `?q=` searches.
-
-    The page's script does both without a reload.
-    """
-    chosen, wish = request.GET.get("family", ""), request.GET.get("q", "")[:QUERY_MAX]
-    family = chosen if chosen in families() else ""
-    shown = [c for c in cards() if family in ("", c["family"]) and matches(c["words"], wish)]
-    context = {"cards": shown, "groups": grouped(shown), "families": families()}
-    context["version"] = __version__
-    context |= {"family": family, "wish": wish, "wish_max": QUERY_MAX}
-    context["aims"] = [aim.words for aim in AIMS]
-    context["near"] = {} if shown else partial_matches([card["words"] for card in cards()], wish)
-    context["pairs"] = [
-        {"left": description(left), "right": description(right), **opens_on(left, right)}
-        for left, right in pairs()
-    ]
-    return render(request, "catalogue.html", context)
 
 
 @require_safe
@@ -176,5 +147,5 @@ def unknown(slug: str) -> HttpResponse:
         404,
         "There is no such protocol",
         f"No protocol is called “{slug[:60]}”.",
-        "These can be played:",
+        "You can open these protocols:",
     )

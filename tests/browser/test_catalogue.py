@@ -1,70 +1,78 @@
-"""The catalogue: found by what one wants, by family, and alive while it is pointed at."""
+"""The front page: its search with and without JavaScript, and its layout in all windows."""
 
-import time
+import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import BrowserContext, Locator, Page, expect
 
-from protocols import describe
-from tests.browser.stage import LONGEST_S
-from tests.playground.pages.test_catalogue_search import found
-
-PLAYING = "document.getAnimations().filter(one => one.playState === 'running').length"
+from protocols import catalogue, preset
+from tests.browser.conftest import Watch
 
 
-def until(page: Page, true: Callable[[], bool]) -> None:
-    end = time.monotonic() + LONGEST_S
-    while not true():
-        assert time.monotonic() < end, "it never came true"
-        page.wait_for_timeout(50)
+def heading(page: Page) -> Locator:
+    return page.locator("#protocols h2").first
 
 
-def cards(page: Page) -> Locator:
-    return page.locator("#protocols .card:visible")
-
-
-def test_cards_are_found_by_wish_and_family_without_a_reload(
-    page: Page, accessible: Callable[[Page], None]
-):
+def test_results_replace_the_families_while_one_types(page: Page):
     page.goto("/")
     page.evaluate("window.same = true")
-    wish = page.get_by_label("What do you want?")
-    wish.fill("tolerates traitors")
-    count = len(found("tolerates traitors"))
-    expect(page.get_by_role("status")).to_have_text(f"{count} protocols for “tolerates traitors”")
-    expect(cards(page)).to_have_count(count)
-    families = {describe(slug)["family"] for slug in found("tolerates traitors")}
-    expect(page.locator(".family:visible h2")).to_have_count(len(families))
-    assert page.url.endswith("/?q=tolerates+traitors")
-    page.get_by_role("link", name="Election", exact=True).click()
-    expect(cards(page)).to_have_count(0)
-    expect(page.locator("#nothing")).to_be_visible()
-    accessible(page)
+    opening = page.locator(".opening").bounding_box()
+    field = page.get_by_role("searchbox")
+    field.press_sequentially("double charge")
+    expect(page.get_by_role("status")).to_contain_text("scenarios for “double charge”")
+    expect(page.locator(".card").first).to_contain_text("Broken:")
+    expect(page.locator(".family")).to_have_count(0)
+    expect(field).to_be_focused()
+    assert page.url.endswith("/?q=double+charge")
+    assert page.locator(".opening").bounding_box() == opening
+    page.get_by_role("link", name="Clear the search").click()
+    expect(page.locator(".family li")).to_have_count(len(catalogue()))
+    expect(field).to_be_focused()
     page.go_back()
-    expect(cards(page)).to_have_count(count)
-    page.get_by_role("link", name="Services", exact=True).click()
-    page.get_by_role("link", name=f"traitors ({count})").click()
-    expect(cards(page)).to_have_count(count)
-    expect(page.locator("#protocols")).to_be_focused()
-    expect(wish).to_have_value("traitors")
-    page.get_by_role("link", name="one lock").click()
-    expect(cards(page)).to_have_count(len(found("one lock")))
-    assert page.url.endswith("/?q=one+lock")
+    expect(field).to_have_value("double charge")
+    expect(heading(page)).to_contain_text("“double charge”")
     assert page.evaluate("window.same")
 
 
-def test_a_card_plays_once_while_it_is_pointed_at(page: Page, person: Callable[..., Page]):
+def test_a_misspelt_word_leads_to_a_scenario_and_back(page: Page):
     page.goto("/")
-    page.mouse.move(0, 0)
-    assert page.evaluate(PLAYING) == 0
-    page.locator(".card a").first.focus()
-    until(page, lambda: page.evaluate(PLAYING) > 3)
-    until(page, lambda: page.evaluate(PLAYING) == 0)
-    still = person(reduced_motion="reduce")
-    still.goto("/")
-    still.locator(".card a").first.focus()
-    assert still.evaluate("document.querySelectorAll('.mini-arrow').length") > 3
-    assert still.evaluate("document.getAnimations().length") == 0
+    page.get_by_role("searchbox").fill("paxso")
+    page.locator("#nothing").get_by_role("link", name="paxos").click()
+    expect(page.locator("#protocols")).to_be_focused()
+    page.locator(".card").first.click()
+    expect(page).to_have_url(re.compile("/paxos/"))
+    page.go_back()
+    expect(page.get_by_role("searchbox")).to_have_value("paxos")
+    expect(heading(page)).to_contain_text("scenarios for “paxos”")
+
+
+def test_a_late_answer_does_not_replace_a_newer_one(page: Page):
+    held = []
+    page.route(re.compile("q=raft"), lambda route: held.append(route))  # noqa: PLW0108
+    page.goto("/")
+    with page.expect_request(re.compile("q=raft")):
+        page.get_by_role("searchbox").fill("raft")
+    page.get_by_role("searchbox").fill("2pc")
+    expect(heading(page)).to_contain_text("“2pc”")
+    held[0].continue_()
+    expect(page.locator("body > div[hidden]")).to_have_count(0)  # no answer is awaited any more
+    expect(heading(page)).to_contain_text("“2pc”")
+
+
+@pytest.mark.parametrize(
+    "fail",
+    [lambda route: route.abort(), lambda route: route.fulfill(status=502, body="<p>Proxy</p>")],
+    ids=["offline", "502"],
+)
+def test_a_failed_search_says_so_and_can_be_repeated(page: Page, watch: Watch, fail: Callable):
+    watch.allow("502|ERR_FAILED|Failed to fetch")
+    page.route(re.compile("q=2pc"), fail, times=1)
+    page.goto("/")
+    page.get_by_role("searchbox").fill("2pc")
+    expect(heading(page)).to_contain_text("The search failed")
+    page.keyboard.press("Enter")
+    expect(heading(page)).to_contain_text("scenarios for “2pc”")
 
 
 def test_without_a_script_the_form_and_the_links_do_the_same(
@@ -72,8 +80,31 @@ def test_without_a_script_the_form_and_the_links_do_the_same(
 ):
     page = profile(java_script_enabled=False).new_page()
     page.goto("/")
-    page.get_by_label("What do you want?").fill("elects a leader")
+    page.get_by_role("searchbox").fill("split brain")
     page.get_by_role("button", name="Search").click()
-    expect(cards(page)).to_have_count(len(found("elects a leader")))
-    page.get_by_role("link", name="Services", exact=True).click()
-    expect(cards(page)).to_have_count(0)
+    expect(heading(page)).to_contain_text("scenarios for “split brain”")
+    page.get_by_role("link", name="Clear the search").click()
+    page.get_by_role("link", name="Consensus", exact=True).click()
+    page.get_by_role("link", name="tolerates traitors").click()
+    expect(heading(page)).to_contain_text("protocols for “tolerates traitors” in Consensus")
+    page.locator(".start").click()
+    assert page.url.endswith(preset("two-phase-commit", "blocked").text)
+
+
+@pytest.mark.parametrize(("width", "height"), [(1366, 768), (1920, 1080), (3840, 2160)])
+def test_all_protocols_fit_the_first_screen(page: Page, width: int, height: int):
+    page.set_viewport_size({"width": width, "height": height})
+    page.goto("/")
+    expect(page.locator(".families")).to_be_in_viewport(ratio=0.99)
+
+
+@pytest.mark.parametrize(("width", "scheme"), [(360, "light"), (1024, "dark")])
+def test_every_state_is_accessible_and_fits_the_width(
+    person: Callable[..., Page], accessible: Callable[[Page], None], width: int, scheme: str
+):
+    page = person(viewport={"width": width, "height": 740}, color_scheme=scheme)
+    for address in ("/", "/?q=exactly+once", "/?q=" + "x" * 100):
+        page.goto(address)
+        assert page.evaluate("document.documentElement.scrollWidth") <= width
+        accessible(page)
+    expect(heading(page)).to_be_in_viewport()

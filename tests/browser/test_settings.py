@@ -122,7 +122,7 @@ def test_a_link_with_the_digest_of_an_older_release_opens_without_a_warning(page
 
 def test_from_the_catalogue_to_a_run_and_back(page: Page):
     page.goto("/")
-    cards = page.locator("#protocols .card")
+    cards = page.locator("#protocols .family li")
     expect(cards).to_have_count(len(catalogue()))
     stage = Stage(page)
     page.get_by_role("link", name=re.compile("Byzantine generals")).first.click()

@@ -65,7 +65,7 @@ def test_without_javascript_there_is_the_command_and_the_scenarios(
     expect(words).to_contain_text("parley run 'bully/?n=5&")
     expect(page.locator("#transport")).to_be_hidden()
     page.goto("/")
-    expect(page.get_by_role("heading", name="Bully election")).to_be_visible()
+    expect(page.get_by_role("link", name="Bully election", exact=True)).to_be_visible()
 
 
 def test_the_header_never_lies_on_itself(page: Page):

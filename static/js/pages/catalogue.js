@@ -1,76 +1,94 @@
-// The catalogue page: filters the protocols by family and by search words without reloading, and
-// keeps the address up to date.
-import { foundText, matches, partialMatches, readSearch, searchAddress } from "../text/catalogue-search.js";
-import { byId, el, fill, inputById, set, setText, show } from "../ui/dom.js";
+// The front page: shows the server's search results while the visitor types, and keeps the address
+// up to date. Without this script, the form and the links load the same addresses as whole pages.
+import { byId, el, inputById, set, setText } from "../ui/dom.js";
 
-const main = byId("catalogue");
-const page = byId("protocols");
-const links = /** @type {HTMLElement[]} */ ([...main.querySelectorAll("#families a")]);
-const input = inputById("wish");
-const sections = /** @type {HTMLElement[]} */ ([...page.querySelectorAll("section")]);
-const all = /** @type {HTMLElement[]} */ ([...page.querySelectorAll(".card")]);
-const wordsOf = (/** @type {HTMLElement} */ card) => card.dataset.words ?? "";
-let family = readSearch(location.search).family;
+const TYPING_PAUSE_MS = 120;
+const FAILED = "The search failed. Check your connection, then search again.";
 
-/** Shows what is wished for, and counts it. */
-function sift() {
-  const wish = input.value;
-  let count = 0;
-  for (const section of sections) {
-    const mine = family === "" || section.dataset.family === family;
-    const shown = all.filter((card) => mine && section.contains(card) && matches(wordsOf(card), wish));
-    for (const card of all) if (section.contains(card)) show(card, shown.includes(card));
-    show(section, shown.length > 0);
-    count += shown.length;
+const form = byId("search");
+const input = inputById("query");
+const results = byId("protocols");
+const script = byId("htmx");
+const touchScreen = matchMedia("(pointer: coarse)");
+/** Settles with htmx, or with undefined if it cannot be loaded. @type {Promise<any>} */
+const htmxLoaded = new Promise((resolve) => {
+  for (const type of ["load", "error"]) {
+    script.addEventListener(type, () => resolve(/** @type {any} */ (window).htmx));
   }
-  for (const link of links) {
-    set(link, {
-      "aria-current": (link.dataset.family ?? "") === family ? "true" : null,
-      href: searchAddress(link.dataset.family ?? "", wish),
-    });
-  }
-  show(byId("nothing"), count === 0);
-  if (count === 0) offer(wish);
-  setText(byId("found"), foundText(count, wish));
-}
-
-/** Where nothing is left: what there would be for less. @param {string} wish */
-function offer(wish) {
-  const some = partialMatches(all.map(wordsOf), wish).map(([word, count]) => [word, `${word} (${count})`]);
-  fill(byId("nothing-near"), ...[["", "all protocols"], ...some].map(([word, text]) =>
-    el("li", {}, el("a", { href: searchAddress("", word), "data-wish": word }, text))));
-}
-
-/** @param {string} chosen @param {string} wish */
-function choose(chosen, wish) {
-  family = chosen;
-  input.value = wish;
-  sift();
-  history.pushState(null, "", searchAddress(family, wish));
-}
-
-/** @param {MouseEvent} event */
-const elsewhere = (event) => event.ctrlKey || event.metaKey || event.shiftKey || event.button !== 0;
-
-main.addEventListener("click", (event) => {
-  const link = /** @type {Element} */ (event.target).closest("a");
-  if (!(link instanceof HTMLElement) || elsewhere(event)) return;
-  const { family: chosen, wish } = link.dataset;
-  if (chosen === undefined && wish === undefined) return;
-  event.preventDefault();
-  if (chosen !== undefined) return choose(chosen, input.value);
-  choose("", wish ?? "");
-  if (page.contains(link)) page.focus(); // it is gone
 });
-byId("finder").addEventListener("submit", (event) => event.preventDefault());
+let requestedSearch = location.search;
+let requests = 0;
+let typingTimer = 0;
+
+/** Visitors who never search do not load htmx. */
+const loadHtmx = () => set(script, { src: script.dataset.src });
+
+/** @param {string} address @returns {Promise<Element[]>} nothing if the request fails */
+async function requestResults(address) {
+  loadHtmx();
+  const htmx = await htmxLoaded;
+  if (!htmx) location.reload(); // the address already has the search
+  // Each answer gets an element of its own, so that a late answer cannot replace a newer one.
+  const target = document.body.appendChild(el("div", { hidden: true }));
+  await htmx?.ajax("GET", address, { source: target, target });
+  target.remove();
+  return [...target.children];
+}
+
+/** Shows the results that belong to the page's address. */
+async function showResults() {
+  clearTimeout(typingTimer);
+  requestedSearch = location.search;
+  requests += 1;
+  const request = requests;
+  const sections = await requestResults(`/${requestedSearch}`);
+  if (request !== requests) return;
+  if (sections.length === 0) sections.push(el("section", { class: "found" }, el("h2", {}, FAILED)));
+  results.replaceChildren(...sections);
+  setText(byId("announcement"), results.querySelector("h2")?.textContent ?? "");
+}
+
+function searchTyped() {
+  const q = input.value.trim();
+  const address = q ? `/?${new URLSearchParams({ q })}` : "/";
+  // Back leads to the list of all protocols, not through every letter.
+  if (q && !location.search) history.pushState(null, "", address);
+  else history.replaceState(null, "", address);
+  return showResults();
+}
+
+function searchAddress() {
+  input.value = new URLSearchParams(location.search).get("q") ?? "";
+  return showResults();
+}
+
+function focusResults() {
+  results.focus({ preventScroll: true });
+  results.querySelector("h2")?.scrollIntoView({ block: "nearest" });
+}
+
+input.addEventListener("focus", loadHtmx);
 input.addEventListener("input", () => {
-  sift();
-  history.replaceState(null, "", searchAddress(family, input.value));
+  clearTimeout(typingTimer);
+  typingTimer = window.setTimeout(searchTyped, TYPING_PAUSE_MS);
+  if (touchScreen.matches) form.scrollIntoView(); // the keyboard would cover the results
 });
-globalThis.addEventListener("popstate", () => {
-  const wished = readSearch(location.search);
-  family = wished.family;
-  input.value = wished.wish;
-  sift();
+form.addEventListener("submit", async (event) => {
+  event.preventDefault();
+  await searchTyped();
+  if (touchScreen.matches) focusResults(); // closes the keyboard
 });
-sift();
+byId("catalogue").addEventListener("click", async (event) => {
+  const link = /** @type {Element} */ (event.target).closest("a[data-search]");
+  if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+  event.preventDefault();
+  history.pushState(null, "", link.getAttribute("href"));
+  if (link.id === "clear") input.focus();
+  await searchAddress();
+  if (document.activeElement !== input) focusResults();
+});
+window.addEventListener("popstate", () => {
+  if (location.search !== requestedSearch) searchAddress();
+});
+// The visitor may have typed before this script ran.
+if (input.value !== input.defaultValue) searchTyped();

@@ -1,29 +1,31 @@
-"""Which protocols the catalogue's search finds."""
+"""Which protocols and scenarios the front page's search finds."""
 
 from __future__ import annotations
 
 import pytest
-from django.test import Client
+from hypothesis import given
+from hypothesis import strategies as st
 
-from playground.pages.catalogue_cards import FAMILIES
-from playground.pages.catalogue_search import (
-    AIMS,
-    QUERY_MAX,
-    Aim,
-    matches,
-    partial_matches,
-    search_words,
-    stems,
-)
+from playground.pages.catalogue_query import MEANINGS, PHRASES
+from playground.pages.catalogue_search import build_index, nearest_searches, search
+from playground.pages.catalogue_vocabulary import REQUIREMENTS, SYNONYMS, Requirement
+from playground.pages.catalogue_words import stems
 from protocols import catalogue, describe
 
+DESCRIPTIONS = [describe(slug) for slug in catalogue()]
+INDEX = build_index(DESCRIPTIONS)
 
-def found(wish: str) -> set[str]:
-    return {slug for slug in catalogue() if matches(search_words(describe(slug)), wish)}
+
+def found(query: str) -> set[str]:
+    return {about["slug"] for about in search(INDEX, query).protocols}
+
+
+def scenarios(query: str) -> list[str]:
+    return [f"{about['slug']}/{one['name']}" for about, one in search(INDEX, query).scenarios]
 
 
 @pytest.mark.parametrize(
-    ("wish", "some", "others"),
+    ("query", "some", "others"),
     [
         ("tolerates traitors", "byzantine-generals", "bully"),
         ("needs synchrony", "two-generals", "payments"),
@@ -38,70 +40,109 @@ def found(wish: str) -> set[str]:
         ("traitors, consensus", "pbft", "byzantine-generals"),
     ],
 )
-def test_a_wish_finds_what_grants_it(wish: str, some: str, others: str) -> None:
-    assert some in found(wish)
-    assert others not in found(wish)
+def test_a_requirement_finds_the_protocols_that_meet_it(query: str, some: str, others: str) -> None:
+    assert some in found(query)
+    assert others not in found(query)
 
 
-@pytest.mark.parametrize("aim", AIMS, ids=lambda aim: aim.words)
-def test_what_is_offered_is_granted_by_those_that_declare_it_and_no_others(aim: Aim) -> None:
-    declared = {slug for slug in catalogue() if aim.met(describe(slug))}
+@pytest.mark.parametrize("wanted", REQUIREMENTS, ids=lambda one: one.label)
+def test_only_declarations_meet_a_requirement(wanted: Requirement) -> None:
+    declared = {about["slug"] for about in DESCRIPTIONS if wanted.met(about)}
     assert declared
-    assert found(aim.words) == declared
-    assert all(found(word) == declared for word in aim.others.split())
+    for phrase in (wanted.label, *wanted.phrases.split(", ")):
+        assert found(phrase) == declared, phrase
 
 
-def test_where_nothing_is_left_each_word_is_offered_that_finds_something() -> None:
-    known = [search_words(describe(slug)) for slug in catalogue()]
-    assert partial_matches(known, "traitors with tokens xyzzy") == {
-        "traitors": len(found("traitors")),
-        "tokens": len(found("tokens")),
-    }
+def test_a_fault_finds_scenarios_unless_it_must_be_tolerated() -> None:
+    assert "three-phase-commit/cut" in scenarios("partition")
+    assert scenarios("survives a partition") == []
 
 
-def test_an_empty_wish_is_granted_by_all_and_nonsense_by_none() -> None:
+@pytest.mark.parametrize(
+    ("query", "scenario"),
+    [
+        ("2PC", "two-phase-commit/blocked"),
+        ("double charge", "payments/failover"),
+        ("how to prevent double charges", "payments/response-lost"),
+        ("split-brain", "raft/two-halves"),
+        ("exactly once", "payments/refund"),
+        ("lost update", "lease/no-fencing"),
+        ("2pc coordinator dies", "two-phase-commit/blocked"),
+        ("GC pause", "lease/sleeper"),
+        ("dueling proposers", "paxos/duel"),
+        ("How does Raft work?", "raft/elected"),
+        ("poison pill", "event-driven/poison"),
+    ],
+)
+def test_common_words_find_a_scenario_among_the_first_three(query: str, scenario: str) -> None:
+    assert scenario in scenarios(query)[:3]
+
+
+@pytest.mark.parametrize("about", DESCRIPTIONS, ids=lambda about: about["slug"])
+def test_every_protocol_and_scenario_is_found_by_its_title(about: dict) -> None:
+    assert search(INDEX, about["title"]).protocols[0]["slug"] == about["slug"]
+    for one in about["presets"]:
+        assert f"{about['slug']}/{one['name']}" in scenarios(one["title"]), one["title"]
+
+
+def test_every_synonym_has_one_meaning_and_finds_something() -> None:
+    for typed, meant in SYNONYMS.items():
+        for phrase in typed.split(", "):
+            assert ", ".join(MEANINGS[PHRASES[phrase]]) == meant, phrase
+            assert any(search(INDEX, phrase)), phrase
+
+
+def test_a_new_protocol_is_found_by_its_own_texts() -> None:
+    about = describe("gossip")
+    preset = about["presets"][0] | {"text": "The toll booth charges the driver twice."}
+    new = about | {"slug": "toll-road", "title": "Toll road", "presets": [preset]}
+    index = build_index([about, new])
+    assert search(index, "toll").protocols == [new]
+    assert search(index, "double billing").scenarios == [(new, preset)]
+
+
+@pytest.mark.parametrize(
+    ("begun", "whole"), [("split b", "split brain"), ("2p", "2pc"), ("tenderm", "tendermint")]
+)
+def test_an_unfinished_word_finds_the_same(begun: str, whole: str) -> None:
+    assert set(scenarios(begun)) == set(scenarios(whole)) != set()
+
+
+def test_essays_and_sources_count_only_where_nothing_else_matches() -> None:
+    assert found("Bracha") == {"reliable-broadcast"}
+    assert found("raft") == {"raft"}
+
+
+def test_versus_finds_both_sides() -> None:
+    assert found("2pc vs. 3pc") == {"two-phase-commit", "three-phase-commit"}
+
+
+@pytest.mark.parametrize(
+    ("query", "nearest"),
+    [
+        ("paxso", ["paxos"]),
+        ("dubble charge", ["double charge"]),
+        ("traitors with tokens xyzzy", ["traitors", "tokens"]),
+        ("xyzzy", []),
+        ("日本", []),
+    ],
+)
+def test_without_results_the_nearest_words_are_offered(query: str, nearest: list[str]) -> None:
+    assert not any(search(INDEX, query))
+    assert nearest_searches(INDEX, query) == nearest
+
+
+@given(st.text(max_size=30) | st.text("acelprstv .…(*\\", max_size=12))
+def test_whatever_is_offered_has_results(query: str) -> None:
+    if not any(search(INDEX, query)):
+        assert all(any(search(INDEX, one)) for one in nearest_searches(INDEX, query))
+
+
+def test_a_search_without_terms_finds_all_protocols() -> None:
     assert found("") == found("the of") == set(catalogue())
-    assert found("xyzzy") == set()
 
 
 def test_words_are_compared_without_their_endings() -> None:
-    assert stems("Elects a leader; crashes, losses, bus") == [
-        *("elect", "leader", "crash", "losse", "bus")
-    ]
-    assert stems("No clock, or without a clock") == ["noclock", "noclock"]
-
-
-def test_the_page_filters_without_a_script() -> None:
-    page = Client(headers={"host": "localhost"}).get("/", {"q": "tolerates traitors"})
-    slugs = {card["slug"] for card in page.context["cards"]}
-    assert "byzantine-generals" in slugs
-    assert "bully" not in slugs
-    text = page.content.decode()
-    assert text.count('<li class="card"') == len(catalogue()), "the others are only hidden"
-    assert f"{len(slugs)} protocols for “tolerates traitors”" in text
-
-
-def test_an_empty_shelf_says_what_to_try() -> None:
-    page = Client(headers={"host": "localhost"}).get("/?family=Election&q=tolerates+traitors")
-    assert page.context["cards"] == []
-    assert page.context["near"] == {"traitors": len(found("traitors"))}
-    assert '<a href="/?q=traitors" data-wish="traitors">' in page.content.decode()
-
-
-def test_a_hostile_wish_is_cut_and_escaped() -> None:
-    page = Client(headers={"host": "localhost"}).get("/", {"q": "<script>" + "x" * 10_000})
-    assert page.status_code == 200
-    assert len(page.context["wish"]) == QUERY_MAX
-    assert "<script>x" not in page.content.decode()
-
-
-def test_every_family_has_a_heading_and_says_what_it_is_for() -> None:
-    page = Client(headers={"host": "localhost"}).get("/")
-    declared = {describe(slug)["family"] for slug in catalogue()}
-    assert [group["family"] for group in page.context["groups"]] == [
-        name for name in FAMILIES if name in declared
-    ]
-    for group in page.context["groups"]:
-        assert f">{group['family']}</h2>" in page.content.decode()
-        assert group["purpose"]
-        assert not group["hidden"]
+    assert stems("Elected, crashes, dropped, retries") == stems("election crash drop retry")
+    assert stems("Lamport's naïve clocks") == stems("lamport naive clock")
+    assert stems("blocked") != stems("blocks")

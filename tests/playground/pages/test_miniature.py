@@ -1,37 +1,35 @@
-"""The small pictures in the catalogue show the run that their card opens."""
+"""The small diagram on the front page shows how its run begins."""
 
 from __future__ import annotations
 
 import pytest
-from django.conf import settings
 
-from playground.pages.miniature import ARROWS_MAX, HEIGHT, STEPS, WIDTH, miniature
-from protocols import Run, catalogue, describe, parse
+from playground.pages.miniature import HEIGHT_PX, WIDTH_PX, miniature
+from protocols import Run, Scenario, catalogue, describe, parse, preset
+
+
+def drawn(scenario: Scenario) -> dict:
+    run = Run(scenario)
+    run.finish()
+    return miniature(run)
 
 
 @pytest.mark.parametrize("slug", catalogue())
-def test_a_first_preset_has_a_picture_that_fits(slug: str) -> None:
-    run = Run(parse(describe(slug)["presets"][0]["query"]))
-    picture = miniature(run)
-    sent = run.report()["counts"]["sent"]
-    assert len(picture["arrows"]) == min(sent, ARROWS_MAX) > 0
-    assert all(0 <= arrow["x"] <= WIDTH for arrow in picture["arrows"])
-    assert all(0 <= arrow["y"] <= HEIGHT for arrow in picture["arrows"])
-    assert f"{len(picture['lanes'])} nodes" in picture["label"]
-    assert all(0 <= one["begin"] <= one["end"] <= STEPS for one in picture["arrows"])
-    sheet = (settings.BASE_DIR / "static/css/catalogue-cards.css").read_text("utf-8")
-    assert all(f".mini-{way}{step} " in sheet for way in "be" for step in range(STEPS + 1))
+def test_the_arrows_of_a_first_preset_fit(slug: str) -> None:
+    arrows = drawn(parse(describe(slug)["presets"][0]["query"]))["arrows"]
+    points = [arrow[key] for arrow in arrows for key in ("start", "end", "label_at")]
+    assert points
+    assert all(0 <= x <= WIDTH_PX and 0 <= y <= HEIGHT_PX for x, y in points)
 
 
-def test_lies_losses_and_traitors_show() -> None:
-    text = "byzantine-generals/?n=4&m=1&do=traitor:2:flip&do=drop:3~1.Order"
-    picture = miniature(Run(parse(text)))
-    fates = [arrow["fate"] for arrow in picture["arrows"]]
-    assert fates.count("lie") == 2
-    assert fates.count("dropped") == 1
-    assert [lane["traitor"] for lane in picture["lanes"]] == [False, False, True, False]
+def test_it_shows_labels_dropped_messages_and_crashes() -> None:
+    picture = drawn(preset("two-phase-commit", "blocked"))
+    arrows = [(arrow["label"], arrow["dropped"]) for arrow in picture["arrows"]]
+    assert arrows == [("Prepare", False)] * 3 + [("yes", True)] * 3
+    assert [lane["title"] for lane in picture["lanes"] if lane["crash_y"]] == ["Coordinator"]
 
 
 def test_a_run_without_messages_has_lifelines_only() -> None:
     picture = miniature(Run(parse("bully/?n=3")))
     assert len(picture["lanes"]) == 3
+    assert picture["arrows"] == []

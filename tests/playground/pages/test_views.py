@@ -98,15 +98,6 @@ def test_every_challenge_is_a_link_on_its_page_and_beside_its_stage(web: Client)
         assert all(link in page and link in beside for link in links)
 
 
-def test_the_catalogue_is_filtered_by_family(web: Client) -> None:
-    cards = web.get("/").context["cards"]
-    family = cards[0]["family"]
-    some = web.get("/", {"family": family}).context
-    assert some["family"] == family
-    assert {card["family"] for card in some["cards"]} == {family}
-    assert web.get("/?family=nonsense").context["cards"] == list(cards)
-
-
 @pytest.mark.parametrize("slug", catalogue())
 def test_a_bare_address_opens_on_the_first_preset(slug: str, web: Client) -> None:
     answer = web.get(f"/{slug}/")
@@ -120,7 +111,6 @@ def test_a_bare_address_opens_on_the_first_preset(slug: str, web: Client) -> Non
 
 
 def test_no_page_simulates_the_visitors_run(web: Client, monkeypatch: pytest.MonkeyPatch) -> None:
-    web.get("/")  # the catalogue's miniatures are drawn once per process
     monkeypatch.setattr(Run, "extend", None)
     for address in (f"/{ORDERS}/?n=7&m=2", f"/{ORDERS}/?n=99", f"/{ORDERS}/parameters/?n=5"):
         assert web.get(address).status_code < 500
@@ -181,16 +171,6 @@ def test_pages_are_compressed(web: Client) -> None:
     answer = web.get("/", headers={"accept-encoding": "gzip"})
     assert answer["Content-Encoding"] == "gzip"
     assert len(answer.content) < len(web.get("/").content) / 2
-
-
-def test_a_protocol_that_breaks_does_not_take_the_catalogue_down(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    def broken(*_: object) -> None:
-        raise ZeroDivisionError
-
-    monkeypatch.setattr(Run, "extend", broken)
-    assert catalogue_cards._miniature(first_scenario(ORDERS)) is None
 
 
 def test_a_foreign_host_name_is_refused_with_the_remedy(web: Client) -> None:

@@ -1,0 +1,91 @@
+"""The front page: a search, a scenario to start with, and all protocols by family."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import Any, Final
+
+from django.core.paginator import Paginator
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.http import require_safe
+from django.views.decorators.vary import vary_on_headers
+
+from playground.pages.catalogue_cards import FAMILIES, cards, description, families
+from playground.pages.catalogue_runs import result_of, starting_scenario
+from playground.pages.catalogue_search import Index, build_index, nearest_searches, search
+from playground.pages.catalogue_vocabulary import EXAMPLES, REQUIREMENTS
+from playground.pages.catalogue_words import stems
+from playground.pages.compare_link import opens_on, pairs
+from protocols import __version__, glossary
+
+QUERY_MAX: Final = 100
+"""characters of a query; the rest is ignored"""
+SCENARIOS_PER_PAGE: Final = 12
+"""also the most presets that one search simulates"""
+
+
+@require_safe
+@vary_on_headers("HX-Request")
+def catalogue(request: HttpRequest) -> HttpResponse:
+    """`?q=` searches, `?family=` keeps to one family, `?page=` shows further scenarios.
+
+    While the visitor types, htmx asks for the same address and gets only the results.
+    """
+    query = " ".join(request.GET.get("q", "")[:QUERY_MAX].split())
+    chosen = request.GET.get("family", "")
+    family = chosen if chosen in families() else ""
+    context: dict[str, Any] = {
+        "query": query,
+        "family": family,
+        "purpose": FAMILIES.get(family, ""),
+        "families": families(),
+        "protocol_count": len(cards()),
+        "requirements": [one.label for one in REQUIREMENTS],
+        "pairs": _pairs(),
+    }
+    if query or family:
+        context |= _results(query, family, request.GET.get("page"))
+    if "HX-Request" in request.headers:
+        results = render(request, "_partials/catalogue-results.html", context)
+        results["Cache-Control"] = "no-store"  # or Back may show this part instead of the page
+        return results
+    context |= {
+        "examples": EXAMPLES,
+        "query_max": QUERY_MAX,
+        "start": starting_scenario(),
+        "version": __version__,
+    }
+    return render(request, "catalogue.html", context)
+
+
+def _results(query: str, family: str, page_number: str | None) -> dict[str, Any]:
+    found = search(_index(), query, family)
+    definitions = [term for term in glossary.TERMS if stems(term.name) == stems(query)]
+    if not any(found):
+        return {"nearest": nearest_searches(_index(), query), "definitions": definitions}
+    slugs = [about["slug"] for about in found.protocols]
+    page = Paginator(found.scenarios, SCENARIOS_PER_PAGE).get_page(page_number)
+    return {
+        "cards": [cards()[slug] for slug in slugs],
+        "page": page,
+        "scenarios": [
+            {"protocol": about, "preset": preset, "result": result_of(preset["query"])}
+            for about, preset in page
+        ],
+        "definitions": definitions,
+        "pairs": [p for p in _pairs() if p["left"]["slug"] in slugs or p["right"]["slug"] in slugs],
+    }
+
+
+@cache
+def _index() -> Index:
+    return build_index(map(description, cards()))
+
+
+@cache
+def _pairs() -> tuple[dict[str, Any], ...]:
+    return tuple(
+        {"left": cards()[left], "right": cards()[right], "fault": opens_on(left, right)["title"]}
+        for left, right in pairs()
+    )

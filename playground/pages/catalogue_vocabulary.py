@@ -1,0 +1,192 @@
+"""What the words of a search mean: the field's terms for them, or what a protocol must declare.
+
+Nothing here lists protocols or scenarios. A new protocol is found by its texts and declarations.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from typing import Any, Final, NamedTuple
+
+EXAMPLES: Final = ("2pc", "double charge", "split brain", "lost update")
+"""the searches that the page suggests below its field"""
+
+SYNONYMS: Final = {
+    # Abbreviations and other names
+    "2pc, 2 phase commit, xa": "two-phase commit",
+    "3pc, 3 phase commit, non-blocking commit": "three-phase commit",
+    "2 generals, coordinated attack, two armies": "two generals",
+    "bft": "byzantine, may lie",
+    "smr, state machine replication, replicated log, log replication, atomic broadcast,"
+    " total order broadcast": ("total order, state machine"),
+    "flp, randomized, randomness": "coin, random",
+    "mutex, distributed lock, semaphore, one lock": "mutual exclusion, critical section",
+    "leader election, elects a leader": "election",
+    "master, master slave, active passive, standby": "primary, backup",
+    "leaderless, multi master, multi leader": "read your writes, merge",
+    "blockchain, crypto, cryptocurrency": "block, miner",
+    "pow, proof of work, mining, bitcoin": "miner, most work",
+    "pos, proof of stake": "validator",
+    "epidemic, rumor, rumour": "gossip, anti-entropy",
+    "checkpoint, global state": "snapshot",
+    "lamport clock, logical clock, logical time": "timestamp, vector clock",
+    "causality, happens before, happened before, vector clock, version vector": "causal",
+    "wal, write-ahead log, fsync, persistence": "disk, durability, before logging",
+    "db": "database",
+    "dlq, dead letter, dead letter queue, poison message, poison pill": (
+        "dead-letter, fails to process"
+    ),
+    "ttl, expiry, expiration": "expires",
+    "lww, last write wins, last writer wins": "merge, unique timestamps",
+    # Faults
+    "traitor, liar, lie, malicious, adversary": "traitor, lie, forge",
+    "equivocate, equivocation": "two-faced, lie, two blocks",
+    "netsplit, network split, network partition, network failure, cap, cap theorem": "partition",
+    "failure, outage, downtime, dies, dead, kill, goes down, node failure": "crash, down",
+    "reboot, recovery, recover": "restart",
+    "lost message, message loss, packet loss, lossy, unreliable network": "dropped",
+    "latency, lag, delay, straggler": "slow, delayed, late",
+    "gc, gc pause, garbage collection, process pause, stop the world, freeze, zombie": "paused",
+    "out of order, reorder": "overtakes, out of order, wrong order",
+    "clock skew, clock drift": "lease … expires",
+    "timeout, time out": "timeout, times out",
+    # What goes wrong
+    "double charge, double payment, double billing, duplicate charge, duplicate payment,"
+    " charged twice, pay twice, paid twice, overcharge": (
+        "charge … twice, charge … again, charge … once, charge … as well,"
+        " charged at both, pays twice, once charge"
+    ),
+    "split brain, splitbrain, dual leader, multiple leaders, two masters, two primaries": (
+        "two leaders, both lead, two lock holders, two tokens, each side, election safety"
+    ),
+    "lost update, lost write, write conflict": (
+        "lost update, update … is lost, overwrites, late write"
+    ),
+    "data loss, lose data": "durability, update … is lost, still lost, lost events",
+    "stale read, stale data, outdated, replication lag, read after write": (
+        "stale, old value, older value, read your writes, monotonic reads"
+    ),
+    "deadlock, stuck, hang": (
+        "deadlock, blocked, waits forever, waits for ever, wait for each other"
+    ),
+    "in doubt, uncertain": "blocked",
+    "livelock, dueling proposers, duelling proposers": "duel, pre-empt, split vote",
+    "starve, starvation, fairness, unfair": "starvation, waits forever, waits for ever",
+    "race, race condition, concurrency, conflict": "concurrent, at the same time",
+    "inconsistent, inconsistency, diverge, disagree": "divergence, different values, differ",
+    "double booking, overbooking, oversell, inventory": "overselling, stock",
+    "double spend, 51 attack, majority attack, reorg": (
+        "double spend, spent twice, reorganisation, secret chain"
+    ),
+    "false positive": "declares … dead, not dead, accuracy",
+    "spof, single point of failure": "coordinator crashes, leader crashes, primary crashes",
+    "retry storm, thundering herd, cascading failure, exponential backoff": (
+        "backoff, circuit breaker"
+    ),
+    # Guarantees and remedies
+    "exactly once, exactly once delivery, exactly once semantics, at most once, idempotent,"
+    " idempotence, idempotency, dedup, dedupe, deduplication": (
+        "exactly once, at most once, only once, idempotency, duplicate effects, charge … once,"
+        " applies … twice"
+    ),
+    "at least once, at least once delivery, redelivery, duplicate, duplicate message": (
+        "duplicate, arrives twice, delivers … again"
+    ),
+    "retry, resend, retransmit": "retry, repeats, sends … again",
+    "acid, all or nothing, distributed transaction": "atomicity, atomic commit, transaction",
+    "saga, rollback, roll back, undo, compensating transaction": "saga, compensate, refund",
+    "dual write, transactional outbox, cdc, change data capture": "outbox",
+    "linearizability, linearizable, strong consistency": "linearizable, monotonic reads",
+    "eventual consistency, eventually consistent": "eventual consistency, convergence",
+    "failover, high availability, availability": "failover, takes over, new leader, view change",
+    "failure detector, failure detection, health check, keepalive, membership": (
+        "heartbeat, ping, suspect"
+    ),
+    "conflict resolution, collaborative editing, offline": "merge",
+    "microservices": "services",
+    "orchestration, orchestrator": "workflow, saga",
+    # Products, by the technique that they are known for
+    "kafka, rabbitmq, sqs, pubsub, pub sub, publish subscribe, message queue, event bus": "broker",
+    "etcd, consul, kubernetes": "raft",
+    "zookeeper, zab, chubby": "stable leader, lock service",
+    "redlock, redis lock": "lease, fencing token",
+    "dynamo, dynamodb, cassandra, riak": "read your writes, anti-entropy",
+    "temporal, cadence, step functions": "workflow",
+    "stripe, paypal, credit card, billing, checkout": "payment",
+}
+"""what people type → what the texts say; commas separate phrases, “…” stands for a few words"""
+
+REQUIRING: Final = "tolerates tolerant tolerance survives withstands bears despite needs stays safe"
+"""words that ask for protocols with a guarantee, not for scenarios with a fault"""
+
+Condition = Callable[[dict[str, Any]], bool]
+
+
+class Requirement(NamedTuple):
+    """A filter that the page offers, other phrases for it, and whether a description meets it.
+
+    Only declarations count: a text that mentions a crash does not say that a crash is tolerated.
+    """
+
+    label: str
+    phrases: str
+    met: Condition
+
+
+def _tolerates(fault: str) -> Condition:
+    return lambda about: about["budget"].get(fault, 0) != 0
+
+
+def _is(key: str, value: str) -> Condition:
+    return lambda about: bool(about[key] == value)
+
+
+def _guarantees(*titles: str) -> Condition:
+    """Whether a property that must hold has one of these words in its textbook name."""
+    named = re.compile("|".join(titles), re.IGNORECASE)
+    return lambda about: any(
+        named.search(one["title"]) for one in about["properties"] if one["type"] != "witness"
+    )
+
+
+REQUIREMENTS: Final = (
+    Requirement(
+        "tolerates crashes", "fault, failure, failing, dies, dead, down", _tolerates("crash")
+    ),
+    Requirement(
+        "tolerates lost messages",
+        "loss, message loss, packet loss, lossy, drop, dropped messages",
+        _tolerates("drop"),
+    ),
+    Requirement("tolerates partitions", "network partition, netsplit", _tolerates("partition")),
+    Requirement(
+        "tolerates traitors",
+        "byzantine, byzantine fault, byzantine failure, bft, liar, lie, malicious",
+        _tolerates("traitor"),
+    ),
+    Requirement(
+        "tolerates any delay",
+        "async, asynchronous, asynchrony, no clock",
+        _is("timing", "asynchronous"),
+    ),
+    Requirement("needs synchrony", "synchronous, rounds", _is("timing", "synchronous")),
+    Requirement(
+        "elects a leader",
+        "election, leader election, leads",
+        _guarantees("unique leader", "election safety"),
+    ),
+    Requirement(
+        "mutual exclusion",
+        "lock, one lock, mutex, critical section",
+        _is("family", "Mutual exclusion"),
+    ),
+    Requirement(
+        "exactly once",
+        "idempotent, idempotency, twice, duplicates",
+        _guarantees("most-once", "exactly-once", "no duplicate"),
+    ),
+    Requirement(
+        "all or nothing", "atomic, transaction", _guarantees("atomicity", "commit validity")
+    ),
+)
