@@ -9,7 +9,8 @@ from django.urls import path, re_path
 from playground.lab.consumer import LabSocket
 from playground.monitoring import health
 from playground.monitoring.metrics import metrics
-from playground.pages import catalogue_page, compare, errors, views
+from playground.pages import compare, errors, views
+from playground.pages.catalogue.view import catalogue
 from playground.rooms import views as room_views
 from playground.rooms.consumer import RoomSocket
 from playground.run_socket.consumer import RunSocket
@@ -17,7 +18,7 @@ from playground.wire.consumer import refuse
 from playground.wire.run_shapes import WIRE_VERSION
 
 urlpatterns = [
-    path("", catalogue_page.catalogue, name="catalogue"),
+    path("", catalogue, name="catalogue"),
     path("healthz", health.healthz, {"wire": WIRE_VERSION}, name="healthz"),
     path("readyz", health.readyz, name="readyz"),
     path("metrics", metrics, name="metrics"),

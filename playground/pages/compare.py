@@ -10,7 +10,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from playground.pages.catalogue_cards import description
+from playground.pages.catalogue.cards import description
 from playground.pages.compare_link import (
     BOTH,
     SIDES,

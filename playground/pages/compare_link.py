@@ -14,7 +14,7 @@ from itertools import combinations
 from typing import Any, Final, NamedTuple
 from urllib.parse import quote, unquote_plus
 
-from playground.pages.catalogue_cards import description
+from playground.pages.catalogue.cards import description
 from playground.pages.forms import WORLD
 from playground.pages.link_repair import Problem
 from protocols import Scenario, catalogue, errors, limits, parse

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any, Final, NamedTuple
 
-from playground.pages.catalogue_cards import description
+from playground.pages.catalogue.cards import description
 from protocols import catalogue, glossary
 from protocols.glossary import Term
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 from typing import Any
 
-from playground.pages.catalogue_cards import FAMILIES
+from playground.pages.catalogue.cards import FAMILIES
 from protocols import catalogue, get
 
 

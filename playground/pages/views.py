@@ -13,7 +13,7 @@ from django.templatetags.static import static
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
-from playground.pages.catalogue_cards import challenges_by_level, description, first_scenario
+from playground.pages.catalogue.cards import challenges_by_level, description, first_scenario
 from playground.pages.compare_link import partners
 from playground.pages.errors import problem_page
 from playground.pages.essay_sources import split_source

@@ -6,8 +6,8 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Final, NamedTuple
 
-from playground.pages.catalogue_vocabulary import REQUIREMENTS, REQUIRING, SYNONYMS, Requirement
-from playground.pages.catalogue_words import pattern, stem, stems, words
+from playground.pages.catalogue.stemming import pattern, stem, stems, words
+from playground.pages.catalogue.synonyms import REQUIREMENTS, REQUIRING, SYNONYMS, Requirement
 
 WORDS_MAX: Final = 8
 """words of a search that count; it bounds the time of one request"""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from playground.pages.miniature import HEIGHT_PX, WIDTH_PX, miniature
+from playground.pages.catalogue.miniature import HEIGHT_PX, WIDTH_PX, miniature
 from protocols import Run, Scenario, catalogue, describe, parse, preset
 
 

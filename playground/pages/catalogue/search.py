@@ -12,14 +12,14 @@ from difflib import get_close_matches
 from itertools import islice
 from typing import Any, Final, NamedTuple
 
-from playground.pages.catalogue_query import (
+from playground.pages.catalogue.search_terms import (
     PHRASES,
     WORDS_MAX,
     Term,
     asks_for_guarantee,
     read_terms,
 )
-from playground.pages.catalogue_words import pattern, searchable, stems, words
+from playground.pages.catalogue.stemming import pattern, searchable, stems, words
 from protocols import glossary
 
 VERSUS: Final = re.compile(r" (?:vs\.?|versus)(?: |$)", re.IGNORECASE)

@@ -6,10 +6,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from playground.pages.catalogue_query import MEANINGS, PHRASES
-from playground.pages.catalogue_search import build_index, nearest_searches, search
-from playground.pages.catalogue_vocabulary import REQUIREMENTS, SYNONYMS, Requirement
-from playground.pages.catalogue_words import stems
+from playground.pages.catalogue.search import build_index, nearest_searches, search
+from playground.pages.catalogue.search_terms import MEANINGS, PHRASES
+from playground.pages.catalogue.stemming import stems
+from playground.pages.catalogue.synonyms import REQUIREMENTS, SYNONYMS, Requirement
 from protocols import catalogue, describe
 
 DESCRIPTIONS = [describe(slug) for slug in catalogue()]

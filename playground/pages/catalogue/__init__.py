@@ -1,0 +1,1 @@
+"""The front page: the list of protocols, the search, and the scenario to start with."""
