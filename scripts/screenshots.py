@@ -1,6 +1,6 @@
-"""Pictures of the stage, for eyes: ./dev screenshots [--all | --readme]
+"""Pictures of the stage: ./dev screenshots [--all | --readme]
 
-Eight stages that differ most, light and dark, wide and on a phone, into var/screenshots/. With
+Ten protocols that differ most, light and dark, in four windows, into var/screenshots/. With
 --all: every page and panel besides. With --readme: the README's two, into static/img/.
 """
 
@@ -27,8 +27,12 @@ from protocols import preset  # noqa: E402
 from tests.chromium import launched  # noqa: E402
 from tests.serving import Site, static_root  # noqa: E402
 
-WIDE: ViewportSize = {"width": 1440, "height": 900}
-PHONE: ViewportSize = {"width": 390, "height": 844}
+WINDOWS: dict[str, ViewportSize] = {
+    "laptop": {"width": 1366, "height": 768},
+    "desktop": {"width": 1920, "height": 1080},
+    "phone": {"width": 390, "height": 844},
+    "phone-sideways": {"width": 844, "height": 390},
+}
 GENERALS = "byzantine-generals"
 MERE_DROP = preset(GENERALS, "mere-drop").text
 
@@ -37,20 +41,20 @@ class Shot(NamedTuple):
     name: str
     text: str
     act: Callable[[Page], object] = Page.title
-    sizes: tuple[str, ...] = ("wide", "phone")
+    sizes: tuple[str, ...] = tuple(WINDOWS)
 
 
-def menu(node: str) -> Callable[[Page], object]:
+def select(node: str) -> Callable[[Page], object]:
     return lambda page: page.locator(f'.dg-node[data-id="{node}"]').click()
 
 
 def form(page: Page) -> None:
-    menu("2")(page)
-    page.locator("#menu [data-action=traitor]").click()
+    select("2")(page)
+    page.locator("#actions [data-action=traitor]").click()
 
 
-def sheet(name: str) -> Callable[[Page], object]:
-    return lambda page: page.locator(".sheet-button", has_text=name).click()
+def menu_item(item: str) -> Callable[[Page], object]:
+    return lambda page: page.locator(item).first.dispatch_event("click")
 
 
 def no_spoilers(page: Page) -> None:
@@ -64,7 +68,9 @@ def key(name: str) -> Callable[[Page], object]:
 
 STAGES = [
     Shot("mere-drop", MERE_DROP),
-    Shot("seven", preset(GENERALS, "seven-generals").text, key("6")),
+    Shot("blocked", preset("two-phase-commit", "blocked").text),
+    Shot("raft", "raft/"),
+    Shot("pbft", "pbft/"),
     Shot("last-lost", preset("two-generals", "last-lost").text),
     Shot("partition", preset("bully", "partition").text),
     Shot("gossip", preset("gossip", "half-a-call").text),
@@ -74,18 +80,18 @@ STAGES = [
 ]
 BESIDES = [
     Shot("catalogue", ""),
-    Shot("beginning", MERE_DROP, key("Home"), ("wide",)),
-    Shot("no-spoilers", MERE_DROP, no_spoilers, ("wide",)),
+    Shot("seven", preset(GENERALS, "seven-generals").text, key("6")),
+    Shot("beginning", MERE_DROP, key("Home"), ("laptop",)),
+    Shot("no-spoilers", MERE_DROP, no_spoilers, ("laptop",)),
     Shot("eight", "bully/?n=8&seed=3&do=request:1:elect@0"),
-    Shot("ten", f"{GENERALS}/?n=10&m=3&seed=1", sizes=("wide",)),
-    Shot("menu", MERE_DROP, menu("2")),
-    Shot("menu-form", MERE_DROP, form),
-    Shot("help", MERE_DROP, key("?"), ("wide",)),
-    Shot("about", MERE_DROP, lambda page: page.locator("#about-open").click()),
-    Shot("transcript", MERE_DROP, lambda page: page.locator("#tab-transcript").click(), ("wide",)),
-    Shot("sheet-scenario", MERE_DROP, sheet("Scenario"), ("phone",)),
-    Shot("sheet-inspect", MERE_DROP, sheet("Inspect"), ("phone",)),
-    Shot("sheet-transcript", MERE_DROP, sheet("Transcript"), ("phone",)),
+    Shot("ten", f"{GENERALS}/?n=10&m=3&seed=1", sizes=("laptop",)),
+    Shot("node", MERE_DROP, select("2")),
+    Shot("node-form", MERE_DROP, form),
+    Shot("help", MERE_DROP, key("?"), ("laptop",)),
+    Shot("about", MERE_DROP, menu_item("#about-open")),
+    Shot("log", MERE_DROP, menu_item("[data-tab=tab-log]")),
+    Shot("scenarios", MERE_DROP, menu_item("#scenario-open")),
+    Shot("sheet", MERE_DROP, menu_item("#sheet-open"), ("phone",)),
     Shot("bad-link", f"{GENERALS}/?n=44&do=drop:9~1.Order"),
     Shot("not-found", "byzantine-majors/"),
 ]
@@ -116,21 +122,20 @@ def gallery(browser: Browser, site: Site, shots: list[Shot]) -> None:
 def readme(browser: Browser, site: Site) -> None:
     for scheme in ("light", "dark"):
         target = ROOT / "static" / "img" / f"stage-{scheme}.png"
-        take(browser, site, Shot("readme", MERE_DROP), "wide", scheme, target)
+        take(browser, site, Shot("readme", MERE_DROP), "laptop", scheme, target)
 
 
 def take(
     browser: Browser, site: Site, shot: Shot, size: str, scheme: str, target: Path
 ) -> None:  # fmt: skip
-    phone = size == "phone"
+    phone = size.startswith("phone")
     person = browser.new_context(
-        viewport=PHONE if phone else WIDE,
+        viewport=WINDOWS[size],
         has_touch=phone,
         is_mobile=phone,
         color_scheme=scheme,  # type: ignore[arg-type]
         reduced_motion="reduce",
     )
-    person.add_init_script("localStorage.setItem('parley.first-hint', 'seen')")
     page = person.new_page()
     page.goto(site.url + shot.text)
     if page.locator("#stage").count():

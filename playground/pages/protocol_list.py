@@ -1,19 +1,80 @@
-"""The protocols by family, for the menu of the top bar."""
+"""What the catalogue's page shows: a card for each protocol, and the list of challenges."""
 
 from __future__ import annotations
 
 from functools import cache
-from typing import Any
+from typing import Any, Final
 
-from playground.pages.catalogue.cards import FAMILIES
-from protocols import catalogue, get
+from playground.monitoring.bug_log import logger
+from protocols import catalogue, describe, mistakes, parse
+
+FAMILIES: Final = {
+    "Agreement": "Nodes reach the same decision, although nodes lie or messages are lost.",
+    "Election": "Nodes choose one node as their leader.",
+    "Consensus": "Servers agree on one value or one log, and never change that decision.",
+    "Atomic commit": "Either all databases commit a transaction, or all abort it.",
+    "Replication": "Several servers keep copies of the same data.",
+    "Mutual exclusion": "At most one node at a time enters the critical section.",
+    "Services": "An order or a payment takes effect once, although services fail.",
+    "Time and order": "Nodes order events without a common clock.",
+    "Dissemination": "Nodes spread an update until every node has it.",
+}
+"""what the protocols of a family are for, in the order of the page; others stand behind them"""
+
+LEVELS: Final = {
+    "easy": "You need one fault at the right moment.",
+    "middling": "You need to know which assumption the protocol relies on.",
+    "hard": "You need to combine several faults.",
+}
+"""what the challenges of a level take, in the order of their page"""
 
 
 @cache
-def protocols_by_family() -> list[dict[str, Any]]:
-    """Each family with its protocols, in the order of the front page."""
+def description(slug: str) -> dict[str, Any]:
+    """`describe(slug)`, cached: protocols do not change while the process runs."""
+    return describe(slug)
+
+
+@cache
+def cards() -> dict[str, dict[str, str]]:
+    """A card for each slug, in the catalogue's order. Logs the mistakes in those left out."""
+    for mistake in mistakes().values():
+        logger.error("A protocol is not offered. %s", mistake.sentence)
+    return {slug: _card(slug) for slug in catalogue()}
+
+
+def families() -> dict[str, list[dict[str, str]]]:
+    """The families that have a protocol, each with its cards, in the order of the page."""
     found: dict[str, list[dict[str, str]]] = {name: [] for name in FAMILIES}
-    for slug in catalogue():
-        protocol = get(slug)
-        found.setdefault(protocol.family, []).append({"slug": slug, "title": protocol.title})
-    return [{"family": name, "protocols": some} for name, some in found.items() if some]
+    for card in cards().values():
+        found.setdefault(card["family"], []).append(card)
+    return {name: some for name, some in found.items() if some}
+
+
+@cache
+def challenges_by_level() -> list[dict[str, Any]]:
+    """All challenges in the catalogue's order, under the headings of their levels."""
+    every = [
+        {**one, "protocol": about["title"]}
+        for about in map(description, catalogue())
+        for one in about["challenges"]
+    ]
+    return [
+        {"level": level, "about": about, "challenges": [c for c in every if c["level"] == level]}
+        for level, about in LEVELS.items()
+    ]
+
+
+def first_scenario(slug: str) -> str:
+    """The run at an address without a query: the first preset, else all defaults."""
+    presets = description(slug)["presets"]
+    return presets[0]["query"] if presets else parse(f"{slug}/?").text
+
+
+def _card(slug: str) -> dict[str, str]:
+    about = description(slug)
+    return {
+        **{key: about[key] for key in ("slug", "title", "subtitle", "family", "tolerates")},
+        "href": f"/{first_scenario(slug)}",
+        "timing": about["timing"].replace("-", " "),
+    }
