@@ -73,6 +73,7 @@ SERVER: dict[str, tuple[str, ...]] = {
     "playground.simulation": (*BASE, "playground.wire"),
     "playground.run_socket": (*BASE, *RUNS),
     "playground.pages": (*BASE, "playground.wire", "playground.simulation"),
+    "playground.pages.catalogue": (*BASE, "playground.pages"),
     "playground.lab": (*BASE, "playground.security", "playground.wire"),
     "playground.rooms.model": (*BASE, "playground.wire"),
     "playground.rooms.storage": (*BASE, "playground.models", "playground.rooms.model"),

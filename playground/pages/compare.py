@@ -10,7 +10,6 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from playground.pages.catalogue.cards import description
 from playground.pages.compare_link import (
     BOTH,
     SIDES,
@@ -21,6 +20,7 @@ from playground.pages.compare_link import (
     read_pair,
     shared_accidents,
 )
+from playground.pages.protocol_list import description
 from playground.pages.views import unknown
 from protocols import catalogue, header
 

@@ -14,9 +14,9 @@ from itertools import combinations
 from typing import Any, Final, NamedTuple
 from urllib.parse import quote, unquote_plus
 
-from playground.pages.catalogue.cards import description
 from playground.pages.forms import WORLD
 from playground.pages.link_repair import Problem
+from playground.pages.protocol_list import description
 from protocols import Scenario, catalogue, errors, limits, parse
 
 SIDES: Final = ("left", "right")

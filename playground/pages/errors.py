@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.http import HttpRequest, HttpResponse
 from django.template.loader import render_to_string
 
-from playground.pages.catalogue.cards import cards
+from playground.pages.protocol_list import cards
 
 
 def problem_page(status: int, title: str, sentence: str, hint: str = "") -> HttpResponse:

@@ -12,7 +12,7 @@ from typing import Any, Final
 import msgspec
 
 from playground.monitoring.bug_log import log_bug
-from playground.pages.catalogue.cards import description
+from playground.pages.protocol_list import description
 from playground.wire.frames import trace_frame
 from protocols import Run, parse
 from protocols.stage import RunStream, StartedRun

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any, Final, NamedTuple
 
-from playground.pages.catalogue.cards import description
+from playground.pages.protocol_list import description
 from protocols import catalogue, glossary
 from protocols.glossary import Term
 
@@ -37,18 +37,6 @@ def glossary_entries() -> tuple[Entry, ...]:
             used[term].append((slug, about["title"]))
     ordered = sorted(glossary.TERMS, key=lambda term: (term.name.lower(), term.context.lower()))
     return tuple(Entry(term, tuple(used[term])) for term in ordered)
-
-
-@cache
-def terms_of_presets(slug: str) -> dict[str, list[Term]]:
-    """For each preset the terms that its text uses. A preset's card is a link, so it cannot explain
-    them itself.
-    """
-    known = glossary.terms_of(slug)
-    return {
-        one["name"]: glossary.mentions(f"{one['text']}\n{one['hint']}", known)
-        for one in description(slug)["presets"]
-    }
 
 
 def _sentences(part: Any) -> Iterator[str]:

@@ -13,15 +13,19 @@ from django.templatetags.static import static
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
-from playground.pages.catalogue.cards import challenges_by_level, description, first_scenario
 from playground.pages.compare_link import partners
 from playground.pages.errors import problem_page
 from playground.pages.essay_sources import split_source
 from playground.pages.first_frame import first_frame
 from playground.pages.forms import ScenarioForm, form_of
-from playground.pages.glossary import glossary_entries, terms_of_presets
+from playground.pages.glossary import glossary_entries
 from playground.pages.link_repair import Problem, nearest_scenario
-from playground.pages.protocol_list import protocols_by_family
+from playground.pages.protocol_list import (
+    challenges_by_level,
+    description,
+    families,
+    first_scenario,
+)
 from protocols import Scenario, header, mistakes, parse
 from protocols import catalogue as slugs
 
@@ -58,7 +62,7 @@ def on_stage(scenario: Scenario) -> dict[str, Any]:
     slug = scenario.text.partition("/")[0]
     return _about(slug) | {
         "title_of_run": title_of_run(scenario.text),
-        "families": protocols_by_family(),
+        "families": families(),
         "scenario": scenario.text,
         "header": header(scenario),
         "form": form_of(scenario, description(slug)),
@@ -72,7 +76,7 @@ def title_of_run(text: str) -> str:
     """
     about = description(text.partition("/")[0])
     found = (one["title"] for one in about["presets"] if one["query"] == text)
-    return f"{next(found, 'Your own run')} · {about['title']} · Parley"
+    return f"{next(found, 'Custom scenario')} · {about['title']} · Parley"
 
 
 @require_safe
@@ -105,13 +109,11 @@ def favicon(request: HttpRequest) -> HttpResponseRedirect:
 def _about(slug: str) -> dict[str, Any]:
     about = description(slug)
     beside = [description(other) for other in partners(slug)]
-    presets = [one | {"terms": terms_of_presets(slug)[one["name"]]} for one in about["presets"]]
     return {
         "slug": slug,
         "description": about,
         "title": about["title"],
         "beside": beside,
-        "presets": presets,
         "sources": [split_source(text) for text in about["sources"]],
     }
 

@@ -64,6 +64,7 @@ from protocols.kernel import (
     Node,
     Preset,
     Protocol,
+    Reason,
     Seat,
     Status,
     View,
@@ -306,7 +307,7 @@ class Storage(Node["Lease"]):
         """{self} stores the value {value} from {sender}."""
         if write.token < self.newest and not self.mutated("no-fencing"):
             seen = f"{self.title} has already seen the higher fencing token {self.newest}"
-            why = f"the write has fencing token {write.token}, but {seen}"
+            why: str = Reason(f"the write has fencing token {write.token}, but {seen}", "newest")
             self.narrate(
                 f"{self.title} rejects the value {write.value} from {self.name_of(sender)}."
             )

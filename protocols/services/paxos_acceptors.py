@@ -13,6 +13,7 @@ from protocols.kernel import (
     Message,
     Node,
     Protocol,
+    Reason,
     Status,
     durable,
     ghost,
@@ -227,7 +228,7 @@ def why_refuse(acceptor: str, promised: int, ballot: int) -> str:
     """Why an acceptor refuses a ballot, in words."""
     if promised > ballot:
         promise = f"{acceptor} has promised to ignore all ballots below {promised}"
-        return f"{promise}, so {acceptor} refuses ballot {ballot}"
+        return Reason(f"{promise}, so {acceptor} refuses ballot {ballot}", "promised")
     return f"{acceptor} has already promised ballot {promised} and promises no ballot twice"
 
 

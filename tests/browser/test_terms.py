@@ -130,7 +130,7 @@ def test_a_tap_shows_it_on_a_phone(person: Callable[..., Page], accessible: Call
     stage = Stage(person(**PHONE)).open(DUEL)
     page, shown = stage.page, stage.text()
     page.locator("#sheet-open").tap()
-    for word in ("ballot", "chosen"):
+    for word in ("chosen", "ballot"):  # upwards: a definition covers the words below its term
         one = term(page, "#scenario-text", word)
         one.tap()
         beside(page, one)

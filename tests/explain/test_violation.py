@@ -40,7 +40,7 @@ def test_who_waits_for_ever_says_for_what():
     *_, one, two, wrong = story(f"{TWO_PHASE}&do=crash:c@2", "everybody_learns")
     assert one == "Site 1 waits for the decision from Coordinator, Site 2."
     assert two.startswith("Site 2 waits for the decision")
-    assert wrong.startswith("Site 1 and Site 2 are running but undecided.")
+    assert wrong.startswith("Sites 1 and 2 voted yes and are blocked.")
 
 
 @pytest.mark.parametrize(

@@ -316,7 +316,9 @@ def test_nobody_watches_the_leader():
     assert status(one)["all_follow"] == "violated"
     assert status(one)["one_leader"] == "holds"
     reason = next(p["reason"] for p in one.report()["properties"] if p["name"] == "all_follow")
-    assert reason.startswith("Node 5 is the highest live node, but 5 nodes follow Node 6.")
+    assert reason.startswith(
+        "Node 5 is the highest live node, but Nodes 1, 2, 3, 4 and 5 follow Node 6."
+    )
     assert "follow Node 6." in reason
 
 

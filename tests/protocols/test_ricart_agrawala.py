@@ -131,10 +131,8 @@ def test_the_statuses_of_a_node_and_the_result():
         "in the critical section, timestamp 3",
         "idle",
     ]
-    assert (
-        headline(whole) == "Node 0, Node 1 and Node 2 have entered one at a time. Node 1 was last."
-    )
+    assert headline(whole) == "Nodes 0, 1 and 2 have entered one at a time. Node 1 was last."
     assert (
         headline(cut_off)
-        == "Node 0 is in the critical section. Node 1 and Node 2 are still waiting to enter."
+        == "Node 0 is in the critical section. Nodes 1 and 2 are still waiting to enter."
     )

@@ -130,5 +130,5 @@ def test_the_statuses_of_a_node_and_the_result():
     assert headline(whole) == "Node 2 has the token, and no node is left waiting for it."
     assert (
         headline(cut_off)
-        == "Node 0 is in the critical section. Node 1 and Node 2 are still waiting to enter."
+        == "Node 0 is in the critical section. Nodes 1 and 2 are still waiting to enter."
     )

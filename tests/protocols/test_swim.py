@@ -178,4 +178,4 @@ def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "rumour"), opened(SLUG, "rumour", until=14)
     assert head_texts(whole, "a") == ["no suspects", "suspecting, Member C", "no suspects"]
     assert headline(whole) == "Member C refuted a suspicion, and no member is suspected any more."
-    assert headline(cut_off) == "Member C is suspected by Member A and Member B."
+    assert headline(cut_off) == "Member C is suspected by Members A and B."

@@ -10,8 +10,8 @@ from functools import cache
 from typing import Any, Final
 
 from playground.monitoring.bug_log import log_bug
-from playground.pages.catalogue.cards import description
 from playground.pages.catalogue.miniature import miniature
+from playground.pages.protocol_list import description
 from protocols import Run, catalogue, parse
 
 STARTING_PROTOCOL: Final = "two-phase-commit"

@@ -57,12 +57,11 @@ function outcomes({ changes }) {
     ...properties.map(({ title, sentence, value, was }) => row(title, value, was, sentence)),
     ...nodes.flatMap(({ title, status }) => (status ? [row(title, ...status)] : [])),
   ];
-  const details = [
-    ...nodes.flatMap(({ title, fields }) => fields.map(({ field, value, was }) =>
-      row(`${title} ${field}`, value, was))),
-    ...counts.map(({ word, value, was }) => row(word, String(value), String(was))),
-  ];
-  return [rows, details];
+  const details = nodes.flatMap(({ title, fields }) => fields.map(({ field, value, was }) =>
+    row(`${title} ${field}`, value, was)));
+  const costs = counts.map(({ word, value, was }) => row(word, String(value), String(was)));
+  // Where the outcome is the same, the costs are what the change has led to.
+  return rows.length > 0 ? [rows, [...details, ...costs]] : [costs, details];
 }
 
 /** @param {HTMLElement[]} rows @param {string} other what the other run is called */

@@ -133,7 +133,7 @@ function silence(words) {
   if (words.length === 0) {
     return { name: "or", label: "Says", type: "choice", value: "nothing", choices: [nothing] };
   }
-  const choices = [{ value: "", label: "these values" }, nothing];
+  const choices = [{ value: "", label: "what is chosen above" }, nothing];
   return { name: "or", label: "Says", type: "choice", value: "", choices };
 }
 

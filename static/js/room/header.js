@@ -68,7 +68,7 @@ const SMALL = "button button-small";
 
 /** @param {Place} place */
 const overHands = ({ over }) =>
-  (over ? [el("a", { class: SMALL, href: "/join/" }, "Join a room")] : []);
+  (over ? [el("a", { class: SMALL, href: "/join/" }, "Join a class")] : []);
 
 /** @param {Place} place @param {Hands} hands */
 function hostHands({ crowd, state, known, me }, { gather, desk, ask, takeBack }) {

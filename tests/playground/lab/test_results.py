@@ -146,7 +146,7 @@ async def test_who_goes_away_is_replaced_but_not_for_ever(jobs: Jobs) -> None:
     asked = ask(jobs, "a")
     for _ in range(lab_limits.begun_max):
         await jobs.results.abandon(await sent(jobs))
-    with pytest.raises(errors.Refused, match="went away"):
+    with pytest.raises(errors.Refused, match="No worker finished"):
         await asked
 
 

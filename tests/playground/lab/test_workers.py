@@ -126,5 +126,5 @@ async def test_whoever_dies_at_work_is_replaced_and_the_last_one_missed(
         (at_it,) = (one for one in some if one.children())
         await asyncio.to_thread(at_it.end, number)
         some.remove(at_it)
-    with pytest.raises(errors.Refused, match="Nobody is there"):
+    with pytest.raises(errors.Refused, match="No worker"):
         await asked

@@ -15,10 +15,9 @@ from django.urls import URLPattern, get_resolver
 from hypothesis import given
 from hypothesis import strategies as st
 
-from playground.pages import views
-from playground.pages.catalogue import cards
-from playground.pages.catalogue.cards import first_scenario
+from playground.pages import protocol_list, views
 from playground.pages.link_repair import ATTEMPTS_MAX, nearest_scenario
+from playground.pages.protocol_list import first_scenario
 from protocols import Run, catalogue, parse
 
 ORDERS = "byzantine-generals"
@@ -93,7 +92,7 @@ def test_every_challenge_is_a_link_on_its_page_and_beside_its_stage(web: Client)
     for slug in catalogue():
         links = [
             f'href="/{html.escape(c["link"])}"'
-            for c in cards.description(slug)["challenges"]
+            for c in protocol_list.description(slug)["challenges"]
         ]
         beside = web.get(f"/{slug}/").content.decode() if links else ""
         assert all(link in page and link in beside for link in links)

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from playground import socket_limits
-from playground.pages.catalogue.cards import first_scenario
+from playground.pages.protocol_list import first_scenario
 from protocols import catalogue, parse
 from protocols.stage import RunStream
 from protocols.stage.stream import FIRST_EVENTS

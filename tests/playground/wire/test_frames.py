@@ -13,7 +13,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from playground import socket_limits
-from playground.pages.catalogue.cards import first_scenario
+from playground.pages.protocol_list import first_scenario
 from playground.wire import frames, protocol_shapes, run_shapes
 from playground.wire.frames import id_of, read_command, write
 from protocols import KINDS, catalogue, describe, errors, header, parse

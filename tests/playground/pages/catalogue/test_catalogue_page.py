@@ -9,9 +9,9 @@ import pytest
 from django.test import Client
 
 from playground.pages.catalogue import preset_results
-from playground.pages.catalogue.cards import FAMILIES
 from playground.pages.catalogue.preset_results import result_of, starting_scenario
 from playground.pages.catalogue.view import QUERY_MAX, SCENARIOS_PER_PAGE
+from playground.pages.protocol_list import FAMILIES
 from protocols import Run, catalogue, describe, preset
 
 
