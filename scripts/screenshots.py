@@ -139,8 +139,7 @@ def take(
     page = person.new_page()
     page.goto(site.url + shot.text)
     if page.locator("#stage").count():
-        expect(page.locator("#place")).to_contain_text(" of ", timeout=60_000)
-        expect(page.locator("#place")).not_to_contain_text("…", timeout=120_000)
+        expect(page.locator("#place")).to_contain_text(" of ", timeout=120_000)
         expect(page.locator("#loading")).to_be_hidden()
     shot.act(page)
     target.parent.mkdir(parents=True, exist_ok=True)

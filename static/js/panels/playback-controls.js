@@ -52,7 +52,7 @@ function drawPlace({ trace, count }) {
   scrubber.parentElement?.style.setProperty("--done", String(length ? count / length : 0));
   scrubber.setAttribute("aria-valuetext", positionText(trace, count));
   const last = trace.events.at(-1)?.at ?? 0;
-  setText(byId("place"), `Tick ${trace.events[count - 1]?.at ?? 0} of ${last}${trace.done ? "" : "…"}`);
+  setText(byId("place"), `Tick ${trace.events[count - 1]?.at ?? 0}${trace.done ? ` of ${last}` : ""}`);
   byId("step-back").toggleAttribute("disabled", count === 0);
   byId("to-start").toggleAttribute("disabled", count === 0);
   byId("step-on").toggleAttribute("disabled", count >= length);
