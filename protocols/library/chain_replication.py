@@ -67,9 +67,9 @@ replicate the master with Paxos or Raft.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from itertools import pairwise
-from typing import ClassVar
+from typing import ClassVar, Final
 
 from protocols.kernel import (
     Action,
@@ -81,6 +81,7 @@ from protocols.kernel import (
     Network,
     Node,
     Preset,
+    Protocol,
     Seat,
     Status,
     Timing,
@@ -93,6 +94,7 @@ from protocols.kernel import (
     listed,
     liveness,
     param,
+    quantity,
     request,
     safety,
     started,
@@ -100,16 +102,6 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services.accidents import accidents_of
-from protocols.services.chain_master import (
-    MASTER,
-    SERVERS_MAX,
-    Alive,
-    Chain,
-    ChainProtocol,
-    Master,
-    MonitoredServer,
-    chain_in_words,
-)
 from protocols.services.client_updates import (
     AboutUpdate,
     applied_in_words,
@@ -126,6 +118,15 @@ UP = f"{PAPER}, §3: Acks travel back along the chain from the tail to the head"
 REPAIR = f"{PAPER}, §3: a predecessor resends updates without an Ack to its new successor"
 QUERY = "query"
 IS_DONE = "is done"  # ends the result of a client's update, but not that of a query
+MASTER: Final = "m"
+MASTER_RULE: Final = (
+    "van Renesse & Schneider 2004, §3: a master detects crashed servers and changes the chain"
+)
+SERVERS_MAX: Final = 6
+SERVER_TIMERS: Final = tuple(f"watch_{i}" for i in range(1, SERVERS_MAX + 1))
+SERVER_TIMER_TITLE: Final = (
+    "heartbeat timeout (S{timer[6]})"  # character 6 of “watch 1” is the number
+)
 
 
 class Update(AboutUpdate, label="Update {entry}", tint="entry", says="Please apply {update}"):
@@ -170,7 +171,84 @@ class Answer(Message, label="Answer {last}"):
         return f"The last update was {update_in_words(self.last, name_of)}"
 
 
-class Server(MonitoredServer["ChainReplication"]):
+class Alive(Message, says="I am alive"):
+    """A server's heartbeat: the server regularly tells the master that it is alive."""
+
+
+class Chain(Message, label="Chain {servers}"):
+    """The master tells all servers and clients which servers form the chain now."""
+
+    number: int
+    servers: tuple[str, ...]
+
+    def in_words(self, name_of: Callable[[str], str]) -> str:
+        """The new chain, from head to tail."""
+        return f"The chain is now {chain_in_words(self.servers, name_of)}"
+
+
+# The master never errs where servers fail by crashing and delays are bounded: a server without a
+# heartbeat for `patience` ticks has then crashed. With longer delays the master may remove a server
+# that is alive.
+class Master(Node["ChainReplication"]):
+    """Detects crashed servers, and tells all servers and clients the new chain."""
+
+    chips: ClassVar[tuple[str, ...]] = ("chain",)
+    chain: list[str] = []
+    number: int = 0
+
+    @started
+    def come_up(self) -> None:
+        """{self} starts to watch the servers of the chain."""
+        self.chain = list(self.protocol.servers)
+        for server in self.chain:
+            self._watch(server)
+
+    @upon(Alive)
+    def note(self, sender: str, alive: Alive) -> None:
+        """{self} receives a heartbeat from {sender}."""
+        if sender in self.chain:
+            self._watch(sender)
+
+    @timeout(*SERVER_TIMERS, title=SERVER_TIMER_TITLE)
+    def take_out(self, timer: str) -> None:
+        """{self} removes a server without a heartbeat from the chain."""
+        server = f"s{timer.partition('_')[2]}"
+        name = self.name_of(server)
+        silent = f"{name} has sent no heartbeat for {self.protocol.patience} ticks"
+        if len(self.chain) == 1:
+            self.narrate(f"{self.title} keeps {name} in the chain: {name} is the last server.")
+            return
+        self.chain.remove(server)
+        self.number += 1
+        self.because(silent, MASTER_RULE)
+        self.narrate(f"{self.title} removes {name} from the chain.")
+        self.broadcast(Chain(self.number, tuple(self.chain)), silent, MASTER_RULE)
+
+    def shown_as(self) -> Status:
+        return Status("watching", quantity(len(self.chain), "server"))
+
+    def _watch(self, server: str) -> None:
+        patience = self.protocol.patience
+        why = f"{self.name_of(server)} counts as crashed after {patience} ticks without a heartbeat"
+        self.set_timer(f"watch_{server[1:]}", patience, why=why)
+
+
+class MonitoredServer(Node["ChainReplication"]):
+    """Sends heartbeats to the master."""
+
+    @timeout("alive", title="heartbeat timer")
+    def heartbeat_is_due(self) -> None:
+        """{self} sends a heartbeat to the master."""
+        self.send_heartbeat()
+
+    def send_heartbeat(self) -> None:
+        """Sends a heartbeat and sets the timer for the next one."""
+        why = f"every server sends a heartbeat every {self.protocol.beat} ticks"
+        self.send(MASTER, Alive(), why, MASTER_RULE)
+        self.set_timer("alive", self.protocol.beat, why=why)
+
+
+class Server(MonitoredServer):
     """Applies updates and forwards them along the chain."""
 
     chips: ClassVar[tuple[str, ...]] = ("sent", "chain")
@@ -413,7 +491,7 @@ class Client(Node["ChainReplication"]):
         self.cancel_timer("again", why=f"{self.title} has received its reply")
 
 
-class ChainReplication(ChainProtocol):
+class ChainReplication(Protocol):
     """One chain of servers, its master, and the clients."""
 
     title = "Chain replication"
@@ -460,6 +538,20 @@ class ChainReplication(ChainProtocol):
     def servers(self) -> tuple[str, ...]:
         """s1, the head at first, to sn, the tail."""
         return tuple(f"s{i}" for i in range(1, self.n + 1))
+
+    @property
+    def delay(self) -> int:
+        """The longest delay, in ticks, with which every heartbeat arrives before the timeout."""
+        return self.patience - self.beat
+
+    def check(self) -> str | None:
+        """A heartbeat takes at least one tick to arrive."""
+        if self.patience > self.beat:
+            return None
+        return (
+            f"The heartbeat timeout (patience={self.patience}) must be longer than the "
+            f"heartbeat interval (beat={self.beat})."
+        )
 
     def seats(self) -> list[Seat]:
         """Clients, the chain from head to tail, the master."""
@@ -665,3 +757,8 @@ def _told(server: Server) -> str:
 
 def _s(subjects: list[str]) -> str:
     return "s" if len(subjects) == 1 else ""
+
+
+def chain_in_words(servers: Sequence[str], name_of: Callable[[str], str]) -> str:
+    """The titles of the servers from head to tail: “S1, S2, S3”."""
+    return ", ".join(map(name_of, servers))

@@ -75,8 +75,8 @@ again.
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import ClassVar
+from collections.abc import Callable, Iterator, Sequence
+from typing import ClassVar, Final
 
 from protocols.kernel import (
     Action,
@@ -84,15 +84,20 @@ from protocols.kernel import (
     Fault,
     Lasting,
     Message,
+    Mutation,
+    Node,
     Preset,
     Protocol,
     Seat,
     Status,
     Timing,
     View,
+    Violation,
     Waits,
     durable,
     faults,
+    formula,
+    ghost,
     listed,
     liveness,
     param,
@@ -103,7 +108,7 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services import paxos_ballots, paxos_log, quorums
+from protocols.services import paxos_ballots, quorums
 from protocols.services.headlines import all_or_named, listed_or_counted
 from protocols.services.paxos_acceptors import (
     ABANDON,
@@ -122,13 +127,13 @@ from protocols.services.paxos_acceptors import (
     why_refuse,
 )
 from protocols.services.paxos_ballots import Vote
-from protocols.services.paxos_log import IN_ORDER, SlotReplica
 
 RULE = "Lamport 2001, §3"
 PHASE_1 = f"{RULE}: a new leader runs phase 1 only once, for many slots"
 PHASE_2 = f"{RULE}: a leader runs only phase 2 for each new command"
 FINISH = f"{RULE}: a new leader proposes the accepted commands again"
 FILL = f"{RULE}: a new leader fills empty slots with no-op commands"
+IN_ORDER: Final = "Lamport 2001, §3: a replica executes the commands in the order of their slots"
 NO_OP = "no-op"
 IDLE, ASKING, LEADING = "idle", "asking", "leading"
 # The beginnings of several presets.
@@ -207,7 +212,51 @@ class Commit(
     value: str
 
 
-class Replica(SlotReplica["MultiPaxos"]):
+class SlotReplica(Node["MultiPaxos"]):
+    """Votes in slots and saves its votes to disk; executes the chosen values in order."""
+
+    executed: list[str] = []
+    chosen: dict[int, str] = {}
+    accepted: dict[int, Vote] = durable({})
+    asked: dict[int, list[Vote]] = ghost({})
+    votes: dict[int, list[Vote]] = ghost({})
+    learnt: dict[int, str] = ghost({})
+
+    def known(self) -> int:
+        """The last slot up to which this replica knows every chosen value."""
+        return next(slot - 1 for slot in range(1, len(self.chosen) + 2) if slot not in self.chosen)
+
+    def accept(self, ballot: int, slot: int, value: str) -> None:
+        self.accepted[slot] = (ballot, value)
+        voted = self.votes.setdefault(slot, [])
+        voted += [] if (ballot, value) in voted else [(ballot, value)]
+
+    def learn(self, slot: int, value: str) -> None:
+        if slot in self.chosen:
+            self.because(
+                f"{self.title} already knows that command {value} is chosen in slot {slot}"
+            )
+            return
+        self.chosen[slot] = value
+        self.learnt.setdefault(slot, value)
+        before = len(self.executed)
+        if self.mutated("skips-holes"):
+            self.executed.append(value)
+        while len(self.executed) < self.known() and not self.mutated("skips-holes"):
+            self.executed.append(self.chosen[len(self.executed) + 1])
+        done, unknown = commands_in_words(self.executed[before:]), self.known() + 1
+        if not done:
+            why = f"{self.title} does not know the command of slot {unknown} yet"
+            self.because(f"{why}, so the command of slot {slot} has to wait", IN_ORDER)
+        elif unknown < slot:
+            unknowing = f"without knowing the command of slot {unknown}"
+            self.because(f"{self.title} executes {done} of slot {slot} {unknowing}")
+        else:
+            why = f"{self.title} now knows all commands up to slot {unknown - 1}"
+            self.because(f"{why}, so {self.title} executes {done}", IN_ORDER)
+
+
+class Replica(SlotReplica):
     """Accepts commands and executes the chosen ones; one replica leads and proposes commands."""
 
     chips: ClassVar[tuple[str, ...]] = ("phase", "executed")
@@ -483,8 +532,23 @@ class MultiPaxos(Protocol):
         "leader's next Accept message says what is chosen.",
     )  # fmt: skip
 
-    mutations = paxos_log.MISTAKES
-    cost = paxos_log.cost("do=request:r1:submit:command=a@0")
+    mutations = {
+        **{
+            name: paxos_ballots.MISTAKES[name]
+            for name in ("ignores-accepted", "skips-promise", "forgets-promise")
+        },
+        "skips-holes": Mutation(
+            "A replica executes chosen commands without waiting for earlier slots",
+            "Slots can be chosen out of order, so replicas can execute commands in "
+            "different orders.",
+            ("same_order",),
+        ),
+    }
+    cost = formula(
+        "messages sent", "4(n−1), and n−1 Commits", source="Lamport 2001",
+        given="do=request:r1:submit:command=a@0",
+        about="One replica becomes the leader and gets one command chosen",
+    )(lambda one: (4 + one.commits) * (one.n - 1))  # fmt: skip
 
     @property
     def majority(self) -> int:
@@ -517,7 +581,7 @@ class MultiPaxos(Protocol):
     )
     def agreement(self, view: View) -> str | None:
         """Chosen means: a majority has accepted the value in one ballot."""
-        return paxos_log.two_values(list(view.each(Replica)), self.majority)
+        return _two_values(list(view.each(Replica)), self.majority)
 
     @safety(
         "If a command is chosen in a slot, every higher ballot proposes this command there",
@@ -525,19 +589,19 @@ class MultiPaxos(Protocol):
     )
     def chosen_stays(self, view: View) -> str | None:
         """Agreement follows from this invariant."""
-        return paxos_log.replaced_choice(list(view.each(Replica)), self.majority)
+        return _replaced_choice(list(view.each(Replica)), self.majority)
 
     @safety(
         "At most one command is proposed for each slot in one ballot", title="One value per ballot"
     )
     def one_value_a_ballot(self, view: View) -> str | None:
         """The leader of a ballot uses each slot for one command only."""
-        return paxos_log.ballot_with_two_values(list(view.each(Replica)))
+        return _ballot_with_two_values(list(view.each(Replica)))
 
     @safety("All replicas execute the same commands in the same order", title="Total order")
     def same_order(self, view: View) -> str | None:
         """Of any two replicas, one may have executed more commands than the other."""
-        return paxos_log.out_of_order(list(view.each(Replica)))
+        return _out_of_order(list(view.each(Replica)))
 
     @liveness("The leader eventually executes every command that it proposes", title="Termination")
     def done(self, view: View) -> str | None:
@@ -662,3 +726,75 @@ class MultiPaxos(Protocol):
                 ("same_order", 'r1.executed=["a", "b"]')),
         ),
     )  # fmt: skip
+
+
+# The rules for ballots (`paxos_ballots.py`) hold in each slot, and the properties check all slots.
+Replicas = list[SlotReplica]
+
+
+def _two_values(keepers: Replicas, majority: int) -> str | None:
+    """Agreement: at most one value is chosen in each slot, and no replica learns another value."""
+    for slot in _slots(keepers):
+        found = {
+            value: f"was chosen in ballot {b}" for b, value in _chosen(keepers, slot, majority)
+        }
+        for one in keepers:
+            if slot in one.learnt:
+                found.setdefault(one.learnt[slot], f"was learned by {one.title}")
+        if len(found) > 1:
+            said = " and ".join(f"command {value} {how}" for value, how in sorted(found.items()))
+            return f"In slot {slot}, {said}."
+    return None
+
+
+def _replaced_choice(keepers: Replicas, majority: int) -> str | None:
+    """Stability: every ballot after a value is chosen in a slot proposes the same value there."""
+    for slot in _slots(keepers):
+        if found := paxos_ballots.replaced_choice(
+            _chosen(keepers, slot, majority), _asked(keepers, slot)
+        ):
+            (ballot, value), who, (later, other) = found
+            rival = next(one.title for one in keepers if one.id == who)
+            said = f"In slot {slot}, command {value} was chosen in ballot {ballot}, "
+            said += f"but {rival} proposes command {other} in ballot {later}."
+            return Violation(said, f"{who}.accepted")
+    return None
+
+
+def _ballot_with_two_values(keepers: Replicas) -> str | None:
+    """At most one value is proposed for each slot in one ballot."""
+    for slot in _slots(keepers):
+        if found := paxos_ballots.ballot_with_two_values(_asked(keepers, slot)):
+            return "In slot {}, ballot {} proposes both command {} and command {}.".format(
+                slot, *found
+            )
+    return None
+
+
+def _out_of_order(keepers: Replicas) -> str | None:
+    """Total order: of any two replicas, one has executed all that the other has, in that order."""
+    longest = max(keepers, key=lambda one: len(one.executed))
+    for one in keepers:
+        if one.executed != longest.executed[: len(one.executed)]:
+            mine, theirs = (commands_in_words(each.executed) for each in (one, longest))
+            said = f"{one.title} has executed {mine}, but {longest.title} has executed {theirs}."
+            return Violation(said, f"{one.id}.executed", f"{longest.id}.executed")
+    return None
+
+
+def commands_in_words(values: Sequence[str]) -> str:
+    """`command a`, `commands a, b`; nothing if there is none."""
+    return f"command{'s' if len(values) > 1 else ''} {', '.join(values)}" if values else ""
+
+
+def _slots(keepers: Replicas) -> list[int]:
+    return sorted({slot for one in keepers for slot in (*one.votes, *one.learnt)})
+
+
+def _asked(keepers: Replicas, slot: int) -> Iterator[tuple[str, Vote]]:
+    return ((one.id, vote) for one in keepers for vote in one.asked.get(slot, []))
+
+
+def _chosen(keepers: Replicas, slot: int, majority: int) -> list[Vote]:
+    """Every value that a majority has accepted in one ballot, at any time."""
+    return paxos_ballots.chosen_votes((one.votes.get(slot, []) for one in keepers), majority)

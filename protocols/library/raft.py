@@ -92,47 +92,51 @@ timeouts of its followers. Raft does not tolerate Byzantine servers, which send 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from typing import ClassVar
+from collections import Counter
+from collections.abc import Callable, Iterable, Sequence
+from itertools import combinations
+from typing import ClassVar, Final
 
 from protocols.kernel import (
     Action,
     Budget,
     Fault,
+    Lasting,
     Message,
     Mutation,
+    Node,
     Preset,
+    Protocol,
+    Reason,
     Seat,
+    Status,
     Timing,
     View,
+    Violation,
     Waits,
     choice,
+    durable,
     faults,
     formula,
+    ghost,
     listed,
     liveness,
     param,
+    recovered,
     request,
     safety,
+    started,
     timeout,
     upon,
     witness,
 )
-from protocols.services import quorums, raft_election, raft_replica
+from protocols.services import quorums
 from protocols.services.accidents import accidents_of
 from protocols.services.headlines import all_or_named, listed_or_counted
-from protocols.services.raft_election import (
-    CANDIDATE,
-    LEADER,
-    PAPER,
-    RECOGNISED,
-    STALE,
-    RequestVote,
-    Voter,
-    VoteReply,
-)
 from protocols.services.replicated_log import (
     common_prefix,
+    disagreement,
+    first_mismatch,
     has_entry,
     last_term,
     term_at,
@@ -140,6 +144,16 @@ from protocols.services.replicated_log import (
 )
 from protocols.services.wording import with_verb
 
+FOLLOWER, CANDIDATE, LEADER = "follower", "candidate", "leader"
+PAPER: Final = "Ongaro & Ousterhout 2014"
+TIMED_OUT: Final = f"{PAPER}, §5.2: a server without a leader starts an election after its timeout"
+ELECTION: Final = f"{PAPER}, §5.2: a candidate with votes from a majority in one term is elected"
+ONE_VOTE: Final = f"{PAPER}, §5.2: a server votes for at most one candidate in a term"
+RECOGNISED: Final = f"{PAPER}, §5.2: a server follows the leader of its current term"
+STALE: Final = f"{PAPER}, §5.1: a server rejects requests from terms before its own term"
+NEWER_TERM: Final = f"{PAPER}, §5.1: a server that learns of a higher term becomes a follower"
+UP_TO_DATE: Final = f"{PAPER}, §5.4.1: a server refuses a candidate with a less up-to-date log"
+GRANTED: Final = f"{PAPER}, §5.2 and §5.4.1: one vote in a term, for a log that is up to date"
 MISSING = f"{PAPER}, §5.3: a follower rejects new entries if it lacks the entry before them"
 MATCHING = f"{PAPER}, §5.3: by its answer, a follower confirms that its log matches the leader's"
 NEW_ENTRY = f"{PAPER}, §5.3: the leader sends each new entry to all followers"
@@ -151,6 +165,14 @@ FIGURE_7 = ("1114455666", "111445566", "1114", "11144556666", "111445566677", "1
             "11122233333")  # fmt: skip
 # The initial logs: the current term, and the terms of the entries of s1, s2 and so on.
 LOGS = {"empty": (0, ()), "figure-7": (7, FIGURE_7), "left-over": (1, ("1",))}
+
+# The searches for these mistakes start here. Heartbeats are rare, so that runs are short. Every
+# server is asked for the same command, so that the servers are alike: the search may then let the
+# requests arrive at any time.
+SMALL_QUERY: Final = "n=3&t=30&h=29"
+ASKED_QUERY: Final = SMALL_QUERY + "".join(
+    f"&do=request:s{i}:submit:command=a@0" for i in (1, 2, 3)
+)
 
 # Figure 8 (a) to (c): S1 leads term 2 and copies 2b to S2. S5 leads term 3 and copies 3c to nobody.
 # S1 leads term 4 and copies 2b to S3.
@@ -184,6 +206,51 @@ LEFT_OVER_ENTRY = (
     "do=fire:s3.election@2&do=cut:s2,s3/s1,s4,s5@7&do=request:s3:submit:command=b@8"
     "&do=fire:s1.election.2@11&do=request:s1:submit:command=c@14&do=heal@18"
 )
+VOTER_RESTARTS: Final = (
+    "do=fire:s1.election@2&do=drop:s1~s3.RequestVote&do=drop:s1~s3.AppendEntries&do=crash:s2@5"
+    "&do=recover:s2@6&do=fire:s3.election@7"
+)
+COPIED_VOTE: Final = (
+    "do=fire:s1.election@2&do=fire:s3.election@2&do=drop:s1~s4.RequestVote"
+    "&do=drop:s1~s5.RequestVote&do=drop:s3~s2.RequestVote&do=copy:s2~s1.VoteReply:1"
+)
+LATE_VOTE: Final = (
+    "do=cut:s1/s3@0&do=fire:s1.election@2&do=fire:s1.election.2@3&do=drop:s1~s2.RequestVote.2"
+    "&do=fire:s3.election@3&do=fire:s3.election.2@4&do=heal@8"
+)
+TWO_HALVES: Final = "do=cut:s1,s2/s3,s4@0&do=fire:s1.election@2&do=fire:s3.election@2&do=heal@8"
+LONG_OLD_LOG: Final = (
+    "do=fire:s1.election@2&do=cut:s1/s2,s3@6&do=request:s1:submit:command=a@7"
+    "&do=request:s1:submit:command=b@8&do=request:s1:submit:command=c@9&do=fire:s2.election.3@8"
+    "&do=request:s2:submit:command=d@12&do=crash:s2@16&do=heal@17&do=fire:s1.election.3@25"
+    "&do=request:s1:submit:command=e@29"
+)
+
+
+class RequestVote(
+    Message,
+    label="RequestVote {term}",
+    tint="term",
+    says="Do you vote for me in term {term}?",
+):
+    """A candidate asks another server for its vote, and says with which entry its log ends."""
+
+    term: int
+    last_index: int
+    last_term: int
+
+
+class VoteReply(Message, label="{granted}", tint="granted"):
+    """A server tells a candidate whether it votes for the candidate."""
+
+    term: int
+    granted: bool
+
+    def in_words(self, name_of: Callable[[str], str]) -> str:
+        """The term of a refusal is the voter's own, which may be higher than the candidate's."""
+        if self.granted:
+            return f"I vote for you in term {self.term}"
+        return f"I do not vote for you; my current term is {self.term}"
 
 
 class AppendEntries(Message, label="AppendEntries {entries}", tint="term"):
@@ -227,7 +294,205 @@ class AppendReply(Message, label="{success} {at}", tint="success"):
         return matching if self.at else f"I accept you as the leader of term {self.term}"
 
 
-class Server(Voter["Raft"]):
+class Replica(Node["Raft"]):
+    """Stores the log on disk, and knows up to which index the log is committed."""
+
+    log: list[str] = durable([])
+    commit: int = 0
+    led: list[int] = ghost([])  # the terms in which this replica was elected
+    written: list[str] = ghost([])  # its log according to its latest time as the leader
+    applied: dict[int, str] = ghost({})  # index -> the first entry applied there, and the term then
+
+    def elected(self, term: int) -> None:
+        """Records, for the properties, that this replica was elected with its present log."""
+        self.led.append(term)
+        self.written = list(self.log)
+
+    def append(self, entry: str) -> None:
+        """Appends a new entry as the leader."""
+        self.log.append(entry)
+        self.written.append(entry)
+
+    def commit_to(self, index: int, term: int) -> None:
+        """Applies the entries up to `index` in order; `term` is the current term."""
+        for at in range(self.commit + 1, index + 1):
+            self.applied.setdefault(at, f"{self.log[at - 1]}@{term}")
+        self.commit = max(self.commit, index)
+
+    def ever_applied(self) -> list[str]:
+        """The entries that this replica has applied, also before a crash, in order."""
+        return [entry for _, _, entry, _ in sorted(_applied([self]))]
+
+
+class Voter(Replica):
+    """Is a follower, a candidate or a leader; its term and its vote survive a crash."""
+
+    alike: ClassVar[bool] = True
+    role: str = FOLLOWER
+    leader: str | None = None
+    term: int = durable(0)
+    voted_for: str | None = durable(None)
+    votes: list[str] = []
+
+    @started
+    def come_up(self) -> None:
+        """{self} starts as a follower in term {term}."""
+        self._wait_for_leader()
+
+    @recovered
+    def come_back(self) -> None:
+        """{self} restarts as a follower and reads its log and its term, {term}, from disk."""
+        if self.mutated("forgets-vote"):
+            self.voted_for = None
+        self._wait_for_leader()
+
+    @timeout("election", title="election timeout")
+    def start_election(self) -> None:
+        """{self} hears from no leader and becomes a candidate in term {term}."""
+        before, again = self.term, self.role == CANDIDATE
+        self.term, self.voted_for, self.votes = self.term + 1, self.id, [self.id]
+        self.role, self.leader = CANDIDATE, None
+        why = f"{self.title} heard from no leader before its election timeout fired"
+        if again:
+            why = f"{self.title} did not win the election for term {before} in time"
+        self.because(why, TIMED_OUT)
+        needed, half = self.protocol.majority, self.mutated("half-is-enough")
+        votes = f"needs {needed} of {self.protocol.n} votes to lead term {self.term}"
+        why = f"{self.title} has voted for itself and {votes}"
+        why += ", because the deliberate bug makes half of the votes enough" if half else ""
+        ask = RequestVote(self.term, len(self.log), last_term(self.log))
+        self.broadcast(ask, why, "" if half else ELECTION)
+        self.restart_timeout(
+            f"{self.title} starts another election if no candidate wins term {self.term}"
+        )
+
+    @upon(RequestVote)
+    def consider(self, sender: str, ask: RequestVote) -> None:
+        """{self} answers the vote request of {sender}."""
+        self.note_term(ask.term)
+        candidate, again = self.name_of(sender), self.voted_for == sender
+        objection, rule = self._reason_to_refuse(sender, ask)
+        verb = "refuses to vote for" if objection else "votes for"
+        self.narrate(f"{self.title} {verb} {candidate} in term {ask.term}.")
+        if not objection:
+            self.voted_for = sender
+            self.restart_timeout(f"{self.title} gives {candidate} time to win the election")
+        why = objection or self._reason_to_agree(candidate, again=again)
+        self.because(why, rule)
+        self.send(sender, VoteReply(self.term, not objection), why, rule)
+
+    @upon(VoteReply)
+    def count(self, sender: str, reply: VoteReply) -> None:
+        """{self} receives the vote of {sender}."""
+        voter = self.name_of(sender)
+        if not reply.granted:
+            self.narrate(f"{self.title} learns that {voter} refuses to vote for {self.title}.")
+        deposed = reply.term > self.term
+        self.note_term(reply.term)
+        late = reply.term < self.term and not self.mutated("counts-old-votes")
+        if self.role != CANDIDATE or late:
+            if not deposed:
+                self.narrate(f"{self.title} ignores a late answer from {voter}.")
+                self.because(f"{self.title} is no longer a candidate in term {reply.term}")
+            return
+        if reply.granted and (sender not in self.votes or self.mutated("counts-copies")):
+            self.votes.append(sender)
+        needed = self.protocol.majority
+        voters = listed("itself" if one == self.id else self.name_of(one) for one in self.votes)
+        have = f"{self.title} has {len(self.votes)} of {self.protocol.n} votes"
+        wins = (
+            "which is enough to win" if len(self.votes) >= needed else f"but needs {needed} votes"
+        )
+        sound = len(set(self.votes)) == len(self.votes) and 2 * needed > self.protocol.n
+        rule = ELECTION if sound and reply.term == self.term else ""
+        self.because(f"{have} in term {self.term}, from {voters}, {wins}", rule)
+        if len(self.votes) >= needed:
+            self.role, self.leader = LEADER, self.id
+            self.elected(self.term)
+            self.narrate(
+                f"{self.title} wins the election and becomes the leader of term {self.term}."
+            )
+            self.cancel_timer(
+                "election", why=f"{self.title} is now the leader and needs no election timeout"
+            )
+            self.lead()
+
+    def shown_as(self) -> Status:
+        """The role and the term; the bar of a candidate counts its votes."""
+        term = f"term {self.term}"
+        if self.role == CANDIDATE:
+            votes = f"has {len(self.votes)} of {self.protocol.majority} required votes"
+            return Status(CANDIDATE, term, Lasting.WAITING, votes)
+        if self.role == LEADER:
+            return Status(LEADER, term, Lasting.HOLDING, f"elected for {term}")
+        return Status(FOLLOWER, term)
+
+    def lead(self) -> None:
+        """What a new leader does first."""
+        raise NotImplementedError
+
+    def stopped_leading(self) -> None:
+        """What a leader cleans up when it becomes a follower."""
+
+    def restart_timeout(self, why: str) -> None:
+        """Restarts the election timeout.
+
+        Only a vote that was granted and a message from the current leader may do that.
+        """
+        self.set_timer("election", self.protocol.t, 2 * self.protocol.t, why)
+
+    def note_term(self, term: int) -> None:
+        """Reads the term of a message: a higher one than its own makes the server a follower."""
+        if term > self.term:
+            self.term, self.voted_for = term, None
+            self.because(f"{self.title} learns that term {term} has started", NEWER_TERM)
+            self._become_follower(None)
+
+    def accept_leader(self, leader: str) -> None:
+        """Follows the leader of the current term."""
+        if (self.role, self.leader) != (FOLLOWER, leader):
+            self._become_follower(leader)
+        self.restart_timeout(f"{self.title} has just heard from the leader, {self.name_of(leader)}")
+
+    def _wait_for_leader(self) -> None:
+        self.restart_timeout(f"{self.title} starts an election if it hears from no leader in time")
+
+    def _become_follower(self, leader: str | None) -> None:
+        deposed = self.role == LEADER
+        self.role, self.leader, self.votes = FOLLOWER, leader, []
+        if deposed:
+            self.stopped_leading()
+            self.restart_timeout(f"{self.title} is no longer the leader and waits for a new one")
+
+    def _reason_to_refuse(self, sender: str, ask: RequestVote) -> tuple[str, str]:
+        """Why this server refuses its vote, or nothing, and the rule that decides."""
+        candidate = self.name_of(sender)
+        if ask.term < self.term:
+            said = f"{candidate} asks for a vote in term {ask.term}, but {self.title} is in term"
+            return Reason(f"{said} {self.term}", "term"), STALE
+        if self.voted_for not in (None, sender):
+            voted = "itself" if self.voted_for == self.id else self.name_of(self.voted_for or "")
+            said = f"{self.title} has already voted for {voted} in term {self.term}"
+            return Reason(said, "voted_for"), ONE_VOTE
+        mine, theirs = (last_term(self.log), len(self.log)), (ask.last_term, ask.last_index)
+        longest = self.mutated("longest-log")
+        newer = mine[::-1] > theirs[::-1] if longest else mine > theirs
+        if not newer:
+            return "", ONE_VOTE if longest else GRANTED
+        own_end = _ends(self.title, len(self.log), mine[0])
+        ends = f"{own_end}, but {_ends(candidate, ask.last_index, ask.last_term)}"
+        return f"{ends}, so {self.title} does not vote for {candidate}", UP_TO_DATE
+
+    def _reason_to_agree(self, candidate: str, *, again: bool) -> str:
+        """Why this server grants its vote."""
+        if again:
+            return f"{self.title} has already voted for {candidate} in term {self.term}"
+        quality = "long" if self.mutated("longest-log") else "up to date"
+        log = f"the log of {candidate} is at least as {quality} as the log of {self.title}"
+        return f"{self.title} has not voted in term {self.term} yet, and {log}"
+
+
+class Server(Voter):
     """Follows a leader, asks for votes as a candidate, or leads; stores a copy of the log."""
 
     chips: ClassVar[tuple[str, ...]] = ("role", "commit")
@@ -434,7 +699,7 @@ def _newest_leader(servers: Sequence[Server]) -> Server | None:
     return max((s for s in servers if s.role == LEADER), key=lambda s: s.term, default=None)
 
 
-class Raft(raft_election.ElectionProtocol):
+class Raft(Protocol):
     """Leader election and log replication, without membership changes and without snapshots."""
 
     title = "Raft"
@@ -470,19 +735,56 @@ class Raft(raft_election.ElectionProtocol):
         "commits-old-terms": Mutation(
             "A leader counts copies of entries from earlier terms",
             "A later leader can overwrite such an entry, as Figure 8 of the Raft paper shows.",
-            ("leader_completeness", "state_machine_safety"), raft_election.ASKED_QUERY),
+            ("leader_completeness", "state_machine_safety"), ASKED_QUERY),
         "truncates-always": Mutation(
             "A follower shortens its log at every AppendEntries message",
             "A delayed message then deletes entries that the follower has already confirmed.",
             ("leader_completeness", "state_machine_safety"),
-            f"{raft_election.ASKED_QUERY}&do=request:s3:submit:command=c@0"),
+            f"{ASKED_QUERY}&do=request:s3:submit:command=c@0"),
         "answers-its-length": Mutation(
             "A follower confirms the length of its log, not the last matching index",
             "The leader then counts entries from an earlier leader as copies of its own entries.",
             ("leader_completeness", "state_machine_safety"),
-            f"{raft_election.SMALL_QUERY}&logs=left-over&fifo=1&do=request:s2:submit:command=b@0"),
-        **raft_election.MISTAKES,
+            f"{SMALL_QUERY}&logs=left-over&fifo=1&do=request:s2:submit:command=b@0"),
+        "forgets-vote": Mutation(
+            "A server does not save its vote to disk",
+            "A server that crashes and restarts can then vote twice in the same term.",
+            ("election_safety",),
+        ),
+        "counts-copies": Mutation(
+            "A candidate counts a duplicated vote twice",
+            "The network may deliver a vote twice, and one voter then counts as two voters.",
+            ("election_safety",),
+        ),
+        "counts-old-votes": Mutation(
+            "A candidate also counts votes from earlier terms",
+            "One voter then counts for two candidates in the same term.",
+            ("election_safety",),
+            SMALL_QUERY,
+        ),
+        "half-is-enough": Mutation(
+            "Half of the servers count as a majority",
+            "With 4 servers, two pairs of servers can each elect a leader for the same term.",
+            ("election_safety",),
+        ),
+        "longest-log": Mutation(
+            "A server compares only the lengths of the logs when it votes",
+            "A candidate with many uncommitted entries can then win and overwrite committed "
+            "entries.",
+            ("leader_completeness", "state_machine_safety"),
+            f"{ASKED_QUERY}&do=request:s1:submit:command=c@0",
+        ),
     }  # fmt: skip
+
+    @property
+    def majority(self) -> int:
+        """More than half of the servers."""
+        half = (self.n + 1) // 2
+        return half if self.mutated("half-is-enough") else quorums.majority(self.n)
+
+    def due_within(self) -> int:
+        """Split votes are rare, and several in a row are very unlikely."""
+        return 8 * self.t
 
     def seats(self) -> list[Seat]:
         """s1 to sn; with the logs of Figure 7, s1 is the leader at the top of the figure."""
@@ -546,12 +848,12 @@ class Raft(raft_election.ElectionProtocol):
     @safety("At most one leader is elected in a term", title="Election safety")
     def election_safety(self, view: View) -> str | None:
         """Covers all terms so far, and crashed servers too."""
-        return raft_replica.elected_twice(view.each(Server))
+        return _elected_twice(view.each(Server))
 
     @safety("A leader never overwrites or deletes entries of its log", title="Leader append-only")
     def leader_append_only(self, view: View) -> str | None:
         """A leader's log is the log that it was elected with, and what it has appended since."""
-        return raft_replica.changed_as_leader(s for s in view.each(Server) if s.role == LEADER)
+        return _changed_as_leader(s for s in view.each(Server) if s.role == LEADER)
 
     @safety(
         "If two logs have an entry with the same index and term, both logs are equal up to there",
@@ -559,7 +861,7 @@ class Raft(raft_election.ElectionProtocol):
     )
     def log_matching(self, view: View) -> str | None:
         """Compares every two logs, those of crashed servers too."""
-        return raft_replica.logs_that_differ(view.each(Server))
+        return _logs_that_differ(view.each(Server))
 
     @safety(
         "If an entry is committed in a term, the leaders of all higher terms have the entry",
@@ -568,7 +870,7 @@ class Raft(raft_election.ElectionProtocol):
     def leader_completeness(self, view: View) -> str | None:
         """Compares the logs of the live and the crashed leaders with every entry ever applied."""
         leaders = {s.id: s.term for s in view.each(Server) if s.role == LEADER}
-        return raft_replica.leader_without_entry(list(view.each(Server)), leaders)
+        return _leader_without_entry(list(view.each(Server)), leaders)
 
     @safety(
         "No two servers apply different entries at the same log index",
@@ -576,7 +878,7 @@ class Raft(raft_election.ElectionProtocol):
     )
     def state_machine_safety(self, view: View) -> str | None:
         """Covers every entry ever applied, also before a crash."""
-        return raft_replica.different_entries_applied(list(view.each(Server)))
+        return _different_entries_applied(list(view.each(Server)))
 
     @liveness(
         "Eventually all live servers follow one leader and have applied the leader's entries",
@@ -626,7 +928,7 @@ class Raft(raft_election.ElectionProtocol):
     )
     def split_vote(self, view: View) -> str | None:
         """Violates nothing: the next election timeout starts a new term."""
-        return raft_election.split_vote(list(view.each(Server)), view.up(Server), self.majority)
+        return _split_vote(list(view.each(Server)), view.up(Server), self.majority)
 
     presets = (
         Preset(
@@ -740,5 +1042,152 @@ class Raft(raft_election.ElectionProtocol):
             action=Action("Fix the bug", f"n=5&logs=left-over&{LEFT_OVER_ENTRY}",
                 ("leader_completeness", "state_machine_safety")),
         ),
-        *raft_election.PRESETS,
+        Preset(
+            "forgotten-vote", "A forgotten vote",
+            f"n=3&mutation=forgets-vote&{VOTER_RESTARTS}",
+            "S2 votes for S1, crashes and forgets its vote. After its restart, S2 also votes for "
+            "S3, and term 1 has two leaders.",
+            "Fix the bug: S2 remembers its vote for S1 and refuses to vote for S3 in term 1.",
+            action=Action("Fix the bug", f"n=3&{VOTER_RESTARTS}",
+                ("election_safety", "s2.voted_for=s1")),
+        ),
+        Preset(
+            "copied-vote", "One voter, two votes",
+            f"n=5&mutation=counts-copies&{COPIED_VOTE}",
+            "The network delivers the vote of S2 to S1 twice, and S1 counts the vote twice. S1 "
+            "therefore becomes a leader of term 1, although S3 wins the same term.",
+            "Fix the bug: S1 counts the vote of S2 once, and S3 is the only leader of term 1.",
+            action=Action("Fix the bug", f"n=5&{COPIED_VOTE}",
+                ("election_safety", "s1.led=[]", "s3.led=[1]")),
+        ),
+        Preset(
+            "old-vote", "A vote from the previous term",
+            f"n=3&mutation=counts-old-votes&{LATE_VOTE}",
+            "S2 votes for S1 in term 1, but S1 is already a candidate in term 2 and counts the "
+            "late vote there. S2 also votes for S3 in term 2, so term 2 has two leaders.",
+            "Fix the bug: S1 ignores the vote from term 1, and S3 is the only leader of term 2.",
+            action=Action("Fix the bug", f"n=3&{LATE_VOTE}",
+                ("election_safety", "s1.led=[]", "s3.led=[2]")),
+        ),
+        Preset(
+            "two-halves", "Two halves, two leaders",
+            f"n=4&mutation=half-is-enough&{TWO_HALVES}",
+            "A network partition leaves two of four servers on each side. Here, half of the "
+            "servers count as a majority, so each side elects a leader for term 1.",
+            "Fix the bug: a leader then needs three votes, so no leader is elected until the "
+            "partition heals.",
+            action=Action("Fix the bug", f"n=4&{TWO_HALVES}", ("election_safety", "split_vote")),
+        ),
+        Preset(
+            "longest-log", "The longest log wins",
+            f"n=3&t=40&h=10&mutation=longest-log&{LONG_OLD_LOG}",
+            "Here, servers vote for the longest log. S2 and S3 have committed one entry. S1 has "
+            "three uncommitted entries, but wins the vote of S3 and overwrites the committed "
+            "entry.",
+            "Fix the bug: S3 refuses to vote for S1, because the last entry of S3 has a higher "
+            "term.",
+            action=Action("Fix the bug", f"n=3&t=40&h=10&{LONG_OLD_LOG}",
+                ("leader_completeness", "s1.led=[1]", "s3.log~2d")),
+        ),
     )  # fmt: skip
+
+
+# The safety properties are those of Figure 3. They also read the disks of crashed servers, and the
+# entries that a server applied before it crashed.
+Replicas = Iterable[Replica]
+Applied = tuple[str, int, str, int]
+
+
+def _elected_twice(replicas: Replicas) -> str | None:
+    """Election safety: at most one leader is elected in a term."""
+    for one, other in combinations(replicas, 2):
+        if both := sorted({*one.led} & {*other.led}):
+            said = f"{one.title} and {other.title} were both elected leader of term {both[0]}."
+            return Violation(said, f"{one.id}.led", f"{other.id}.led")
+    return None
+
+
+def _changed_as_leader(leaders: Replicas) -> str | None:
+    """Leader append-only: a leader never overwrites or deletes entries of its log."""
+    found = next((one for one in leaders if one.log != one.written), None)
+    return (
+        Violation(
+            f"{found.title} is the leader and has changed or deleted an entry of its own log.",
+            found.id,
+        )
+        if found
+        else None
+    )
+
+
+def _logs_that_differ(replicas: Replicas) -> str | None:
+    """Log matching: two logs with an entry of the same index and term are equal up to there."""
+    for one, other in combinations(replicas, 2):
+        if at := first_mismatch(one.log, other.log):
+            theirs = f"{one.log[at - 1]} on {one.title}, but {other.log[at - 1]} on {other.title}"
+            said = f"The entry at log index {at} is {theirs}."
+            return Violation(said, f"{one.id}.log", f"{other.id}.log")
+    return None
+
+
+def _leader_without_entry(replicas: list[Replica], leaders: dict[str, int]) -> str | None:
+    """Leader completeness: the leader of every term after an entry's commit has that entry.
+
+    `leaders` gives the term of each leader. What counts is the term in which the entry was
+    committed, not the term of the entry itself.
+    """
+    applied = list(_applied(replicas))
+    for one in (one for one in replicas if one.id in leaders):
+        for who, at, entry, since in applied:
+            if since < leaders[one.id] and one.log[at - 1 : at] != [entry]:
+                said = f"Entry {entry} at log index {at} was committed in term {since}, but "
+                said += f"{one.title}, the leader of term {leaders[one.id]}, does not have it."
+                return Violation(said, f"{who}.commit", f"{one.id}.led")
+    return None
+
+
+def _different_entries_applied(replicas: list[Replica]) -> str | None:
+    """State machine safety: no two replicas apply different entries at one index."""
+    past = [(who, at, entry) for who, at, entry, _ in _applied(replicas)]
+    now = [(one.id, i, e) for one in replicas for i, e in enumerate(one.log[: one.commit], 1)]
+    found = disagreement([*past, *now])
+    if found is None:
+        return None
+    at, one, other = found
+    titles = {replica.id: replica.title for replica in replicas}
+    said = f"{titles[one]} and {titles[other]} have applied different entries at log index {at}."
+    if one == other:
+        said = f"{titles[one]} has applied two different entries at log index {at}."
+    return Violation(said, f"{one}.commit", f"{other}.commit")
+
+
+def _applied(replicas: Replicas) -> Iterable[Applied]:
+    """Every entry ever applied: the replica, the index, the entry, and the replica's term then."""
+    for one in replicas:
+        for at, said in one.applied.items():
+            entry, _, since = said.partition("@")
+            yield one.id, at, entry, int(since)
+
+
+def _split_vote(voters: Sequence[Voter], up: Sequence[Voter], majority: int) -> str | None:
+    """Says how the votes of the latest term are split; None where a candidate can still win.
+
+    §5.2 of the paper: the votes are split so that no candidate obtains a majority. This is certain
+    as soon as all live servers have voted. It is no split vote if so few servers have voted that
+    even all their votes together would elect nobody.
+    """
+    term = max(one.term for one in voters)
+    if any(one.term < term or one.voted_for is None for one in up):
+        return None
+    titles = {one.id: one.title for one in voters}
+    cast = Counter(titles[one.voted_for] for one in voters if one.term == term and one.voted_for)
+    if sum(cast.values()) < majority or max(cast.values()) >= majority:
+        return None
+    votes = listed(f"{count} for {candidate}" for candidate, count in sorted(cast.items()))
+    return f"The votes in term {term} are {votes}; {majority} votes would win."
+
+
+def _ends(server: str, index: int, term: int) -> str:
+    """How a log ends, in words."""
+    end = f"ends at index {index}, term {term}" if index else "is empty"
+    return f"the log of {server} {end}"

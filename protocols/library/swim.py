@@ -64,6 +64,7 @@ of all pings to live members cause a suspicion.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
+from typing import Final, NamedTuple
 
 from protocols.kernel import (
     Action,
@@ -98,16 +99,13 @@ from protocols.kernel import (
     witness,
 )
 from protocols.services.headlines import named_or_counted
-from protocols.services.membership import (
-    ALIVE,
-    DEAD,
-    SUSPECT,
-    VERBS,
-    MemberStatus,
-    Updates,
-    detection,
-)
 
+ALIVE, SUSPECT, DEAD = "alive", "suspect", "dead"
+VERBS: Final = {
+    ALIVE: "considers {} alive",
+    SUSPECT: "suspects {}",
+    DEAD: "declares {} dead",
+}
 RANDOM, ROUND_ROBIN = "random", "round-robin"
 IDS = "abcdefghijklmnopqrst"
 ONE_PERIOD = "period=12&until=12&do=choose:a.target:f"  # A pings F, the others ping A
@@ -123,6 +121,42 @@ LATER = (
     "suspected wins over alive; dead always wins"
 )
 OWN = f"{PAPER}, §4.2: only a member itself increments its incarnation number"
+
+
+class MemberStatus(NamedTuple):
+    """The status of a member, and the incarnation of the member to which the status belongs."""
+
+    status: str
+    incarnation: int = 0
+
+    def overrides(self, other: MemberStatus) -> bool:
+        """Whether this update overrides the other one (§4.2 of the paper).
+
+        Dead always wins; otherwise the higher incarnation wins; with equal incarnations, suspect
+        wins over alive.
+        """
+        if DEAD in (self.status, other.status):
+            return other.status != DEAD
+        mine, theirs = ((one.incarnation, one.status == SUSPECT) for one in (self, other))
+        return mine > theirs
+
+    def __str__(self) -> str:
+        return f"{self.status} {self.incarnation}"
+
+    def in_words(self) -> str:
+        """For a sentence: “suspected (incarnation 0)”."""
+        if self.status == DEAD:
+            return "dead"
+        return (
+            f"{'suspected' if self.status == SUSPECT else 'alive'} (incarnation {self.incarnation})"
+        )
+
+    def body(self) -> str:
+        """The form that JSON output shows."""
+        return str(self)
+
+
+Updates = dict[str, MemberStatus]
 
 
 class Ping(Message, label="Ping: {news}"):
@@ -474,7 +508,14 @@ class Swim(Protocol):
         """One Ping; then for each helper a request, a Ping, an Ack and the forwarded Ack."""
         return 1 + 4 * self.k + 2 * 5
 
-    found = detection
+    @formula(
+        "suspicion", "1/(1 − (1 − 1/(n−1))ⁿ⁻¹) periods", unit="tick of", exact=False,
+        source="Das, Gupta, Motivala 2002", about="One member has crashed",
+        given="k=0&order=random&period=12&until=72&do=crash:a@0",
+    )  # fmt: skip
+    def detection(self) -> float:
+        """The mean tick of the first suspicion: the first ping, then one unanswered period."""
+        return mean_first_ping(self.starts[1:], self.period) + self.period
 
     @safety("A member that has never crashed is never declared dead", title="Accuracy")
     def accuracy(self, view: View) -> str | None:
@@ -659,3 +700,15 @@ class Swim(Protocol):
                 ("answered", "a.doubts~b")),
         ),
     )  # fmt: skip
+
+
+def mean_first_ping(starts: list[int], period: int) -> float:
+    """The mean tick at which a crashed member is pinged for the first time (§3.1 of the paper).
+
+    `starts` are the ticks at which the live members begin their first periods, in order. In every
+    period, each of them pings one of the other members at random; there are len(starts) others.
+    """
+    miss = 1 - 1 / len(starts)
+    hit = 1 - miss ** len(starts)  # in one period; it takes 1 / hit periods on average
+    turn = sum(miss**i / len(starts) * tick for i, tick in enumerate(starts)) / hit
+    return turn + period * (1 / hit - 1)

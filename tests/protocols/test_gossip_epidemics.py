@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 import protocols
-from protocols.services.gossip_rounds import mean_rounds
+from protocols.library.gossip import mean_rounds
 from tests.protocols.reading import inside, sends, sent, status
 
 SLUG = "gossip"

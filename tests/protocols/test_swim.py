@@ -7,7 +7,7 @@ from math import sqrt
 import pytest
 
 import protocols
-from protocols.services.membership import ALIVE, DEAD, SUSPECT, MemberStatus, mean_first_ping
+from protocols.library.swim import ALIVE, DEAD, SUSPECT, MemberStatus, mean_first_ping
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sends, state, status
 from tests.protocols.shown import head_texts, headline
