@@ -2,10 +2,10 @@
 python -m benchmarks.playground_with_models --fd N
 """
 
-import protocols
 from benchmarks.models.heartbeats import Heartbeats
+from protocols import loader
 
-protocols._shelf()[Heartbeats.slug()] = Heartbeats
+loader._shelf()[Heartbeats.slug()] = Heartbeats
 
 from playground.server import main  # noqa: E402
 

@@ -1,7 +1,7 @@
 """Which folder of Python may import which others. tests/test_house.py applies the tables.
 
 Imports go one way: a folder stands below every row that names it. A module directly in protocols/
-(cards, playing, glossary) is a row of its own; `protocols` is the public interface, that is
+(cards, playing, glossary, loader) is a row of its own; `protocols` is the public interface, that is
 protocols/__init__.py. The files directly in playground/ may import all of its folders, unless they
 have a row of their own. An import under TYPE_CHECKING counts like any other.
 """
@@ -50,10 +50,8 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.classroom": (*KERNEL, *RUN),
     "protocols.cards": KERNEL,
     "protocols.playing": (*KERNEL, *RUN, "protocols.cards"),
-    "protocols": (
-        *(*KERNEL, *RUN, *GAME),
-        *("protocols.glossary", "protocols.challenges", "protocols.library"),
-    ),
+    "protocols.loader": (*KERNEL, *RUN, "protocols.challenges", "protocols.library"),
+    "protocols": (*KERNEL, *RUN, *GAME, "protocols.glossary", "protocols.loader"),
     "protocols.analysis": (*KERNEL, *RUN, "protocols.explain", "protocols"),
     "protocols.cli": (*KERNEL, *RUN, "protocols.analysis", "protocols"),
     "protocols.__main__": (*KERNEL, "protocols.analysis", "protocols.cli", "protocols"),

@@ -6,10 +6,12 @@ from protocols.kernel.authoring.formula import Formula, formula
 from protocols.kernel.authoring.handler import on_round, recovered, request, started, timeout, upon
 from protocols.kernel.authoring.message import Message, among, signed, whole
 from protocols.kernel.authoring.mutation import Mutation
-from protocols.kernel.authoring.node import Lasting, Node, Reason, Status, Waits, durable, ghost
+from protocols.kernel.authoring.node import Node, Reason, durable, ghost
+from protocols.kernel.authoring.node_status import Lasting, Status, Waits
 from protocols.kernel.authoring.parameter import choice, decimal, param, switch
+from protocols.kernel.authoring.preset import Accident, Action, Preset
 from protocols.kernel.authoring.property import View, Violation, liveness, safety, witness
-from protocols.kernel.authoring.protocol import Accident, Action, Network, Preset, Protocol
+from protocols.kernel.authoring.protocol import Network, Protocol
 from protocols.kernel.authoring.seat import Seat
 from protocols.kernel.authoring.strategy import Lie, Strategy, strategy
 from protocols.kernel.common.wording import listed, quantity

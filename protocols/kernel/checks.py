@@ -22,7 +22,8 @@ from protocols.kernel.authoring.message import Domain, Message
 from protocols.kernel.authoring.mutation import Mutation
 from protocols.kernel.authoring.node import CONTEXT, Durable, Ghost, Node
 from protocols.kernel.authoring.parameter import Parameter
-from protocols.kernel.authoring.protocol import Accident, Network, Preset, Protocol
+from protocols.kernel.authoring.preset import Accident, Preset
+from protocols.kernel.authoring.protocol import Network, Protocol
 from protocols.kernel.authoring.seat import Seat
 from protocols.kernel.authoring.strategy import Strategy
 from protocols.kernel.common.author_lines import place_of, source

@@ -7,11 +7,11 @@ the kernel freezes the result. So results can be cached and shared by all runs a
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterable
-from enum import StrEnum
 from typing import Any, ClassVar, Generic, NamedTuple, Self, TypeVar, cast
 
 from protocols.kernel.authoring.handler import Handlers, collect
 from protocols.kernel.authoring.message import Message
+from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.common.errors import Misdeclared
 from protocols.kernel.common.values import freeze, thaw
 
@@ -54,37 +54,6 @@ class NodeField(NamedTuple):
     default: Hashable
     durable: bool
     ghost: bool = False
-
-
-class Waits(NamedTuple):
-    """What a node waits for, with the numbers (“1 more of 3 votes”), and from which nodes.
-
-    It counts as the same wait while only the numbers in `what` change.
-    """
-
-    what: str
-    of: tuple[str, ...] = ()
-
-
-class Lasting(StrEnum):
-    """Why a status is drawn as a bar on the node's lifeline for as long as it lasts."""
-
-    WAITING = "waiting"  # the node cannot go on alone: in doubt, blocked, without a majority
-    HOLDING = "holding"  # the node has what others may want: leadership, a lock, the token
-
-
-class Status(NamedTuple):
-    """What a node is at the moment: the page shows it in the head of its lifeline.
-
-    `name` is the role or phase (“leader”, “in doubt”), `detail` what distinguishes two of them
-    (“term 2”). With `lasts`, the page also draws a bar on the lifeline until the name changes, with
-    the `reason` (“waits for the Coordinator”).
-    """
-
-    name: str
-    detail: str = ""
-    lasts: Lasting | None = None
-    reason: str = ""
 
 
 class Reason(str):

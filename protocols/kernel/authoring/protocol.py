@@ -13,6 +13,7 @@ from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.mutation import MUTATION, NONE, Mutation, parameter_for
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.parameter import RESERVED, Parameter
+from protocols.kernel.authoring.preset import Accident, Preset
 from protocols.kernel.authoring.property import Property, View
 from protocols.kernel.authoring.seat import Place, Seat
 from protocols.kernel.authoring.strategy import GENERAL, Strategy
@@ -28,68 +29,6 @@ class Network(NamedTuple):
     hi: int = 1
     loss: str = "0"
     fifo: bool = False
-
-
-class Action(NamedTuple):
-    """The change that a scenario suggests: a button with this label performs it.
-
-    `label` names what the button does (“Restart the Coordinator”), `query` is a link's query of the
-    changed run; one that begins with `&` continues the scenario's own. `leads_to` lists what the
-    changed run must show; a test compares it:
-
-    - `agreement`: the property holds at the end, or the situation has occurred,
-    - `not agreement`: the property is violated, or the situation has not occurred,
-    - `s1.role=leader`: the value of a node's field at the end,
-    - `s1.log~b`: what the text of such a value contains,
-    - `sent=8`: the number of messages.
-    """
-
-    label: str
-    query: str
-    leads_to: tuple[str, ...]
-
-
-class Preset(NamedTuple):
-    """A scenario to open. `query` is a link's query; the result of the run is not written here.
-
-    `text` says what to watch, `hint` suggests a first change, and `action` performs it. `name` is
-    its id in links and on the command line. `beside` names a preset of the same protocol to compare
-    with: the page shows that run as the original, and which nodes cannot distinguish the two. `at`
-    is the tick at whose end the preset opens; without it, the page opens at the first violation or
-    at the end of the run.
-    """
-
-    name: str
-    title: str
-    query: str
-    text: str
-    hint: str = ""
-    beside: str = ""
-    at: int = 0
-    action: Action | None = None
-
-    def changed_query(self) -> str:
-        """The query of the run that the suggested change leads to; without one, its own."""
-        if self.action is None:
-            return self.query
-        continues = self.action.query.startswith("&")
-        return (self.query + self.action.query if continues else self.action.query).lstrip("&")
-
-
-class Accident(NamedTuple):
-    """A named fault scenario: `do` lists the interventions that cause it in this protocol.
-
-    Protocols with the same purpose use the same names, so that a page can apply the same fault to
-    two protocols. `look` says what to watch then, and `at` from which tick on; 0 leaves that to the
-    page. `given` lists the parameters that show it best, as a link writes them: `n=3&m=1`.
-    """
-
-    name: str
-    title: str
-    do: tuple[str, ...]
-    look: str = ""
-    given: str = ""
-    at: int = 0
 
 
 class Protocol:

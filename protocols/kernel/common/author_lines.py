@@ -18,7 +18,7 @@ from protocols.kernel.common.errors import Misdeclared, ProtocolMistake
 
 KERNEL: Final = __file__.rpartition("common")[0]
 ROOT: Final = KERNEL.rpartition("protocols")[0]
-LOADER: Final = f"{ROOT}protocols/__init__.py"
+ENTRY_FILES: Final = (f"{ROOT}protocols/__init__.py", f"{ROOT}protocols/loader.py")
 STANDARD: Final = ast.__file__.rpartition("ast")[0]
 NOT_IMPORTED: Final = re.compile(r"cannot import name '(\w+)' from '([\w.]+)'")
 WHERE_IMPORTED: Final = re.compile(r" \([^()]*\.py\)$")
@@ -142,7 +142,7 @@ def _is_authors(code: CodeType) -> bool:
     """Neither the kernel nor the standard library."""
     file = code.co_filename
     standard = file.startswith(STANDARD) and "site-packages" not in file
-    return not (standard or file.startswith((KERNEL, "<")) or file == LOADER)
+    return not (standard or file.startswith((KERNEL, "<")) or file in ENTRY_FILES)
 
 
 def _in_words(error: BaseException, frame: FrameType, context: str) -> str:

@@ -11,7 +11,8 @@ from operator import attrgetter
 from typing import Any, NamedTuple
 
 from protocols.kernel.authoring.handler import Stimulus
-from protocols.kernel.authoring.node import Effect, Node, State, Status, Toss, Waits
+from protocols.kernel.authoring.node import Effect, Node, State, Toss
+from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import Nature, Property, View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.author_lines import file_of, first_line, mistake_in

@@ -11,7 +11,8 @@ import re
 from collections.abc import Sequence
 from typing import Any, Final
 
-from protocols.kernel.authoring.node import Node, Reason, State, Status, Waits
+from protocols.kernel.authoring.node import Node, Reason, State
+from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import Violation
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event

@@ -11,7 +11,8 @@ from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.mutation import MUTATION
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.parameter import Parameter
-from protocols.kernel.authoring.protocol import Preset, Protocol
+from protocols.kernel.authoring.preset import Preset
+from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.authoring.strategy import Strategy
 from protocols.kernel.common.errors import Misdeclared

@@ -13,12 +13,11 @@ from protocols.kernel.authoring.mutation import MUTATION, NONE
 from protocols.kernel.authoring.protocol import Network, Protocol
 from protocols.kernel.common.errors import (
     LimitReached,
-    NotEnabled,
 )
-from protocols.kernel.common.limits import interventions_max, text_max_chars
+from protocols.kernel.common.limits import text_max_chars
 from protocols.kernel.scenario.intervention import Intervention
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
-from protocols.kernel.scenario.validation import contradiction, legal
+from protocols.kernel.scenario.validation import legal, legal_together
 
 
 class Scenario(NamedTuple):
@@ -101,13 +100,7 @@ class Scenario(NamedTuple):
         return self._with([legal(self.protocol, one) for one in wanted])
 
     def _with(self, wanted: list[Intervention]) -> Scenario:
-        # By their text: a delay and a deliver of equal content are equal tuples, yet two things.
-        do = {str(one): one for one in wanted}
-        if len(do) > interventions_max:
-            raise LimitReached(f"{len(do)} interventions.", f"At most {interventions_max}.")
-        if problem := contradiction(do[text] for text in sorted(do)):
-            raise NotEnabled(problem, "Remove one of the two first.")
-        changed = self._replace(do=tuple(do[text] for text in sorted(do)))
+        changed = self._replace(do=legal_together(wanted))
         if len(changed.text) > text_max_chars:
             raise LimitReached("The scenario's text is too long.", f"At most {text_max_chars}.")
         return changed

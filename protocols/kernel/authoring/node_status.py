@@ -1,0 +1,37 @@
+"""What a node tells the page about itself: its status, and what it waits for."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+from typing import NamedTuple
+
+
+class Waits(NamedTuple):
+    """What a node waits for, with the numbers (“1 more of 3 votes”), and from which nodes.
+
+    It counts as the same wait while only the numbers in `what` change.
+    """
+
+    what: str
+    of: tuple[str, ...] = ()
+
+
+class Lasting(StrEnum):
+    """Why a status is drawn as a bar on the node's lifeline for as long as it lasts."""
+
+    WAITING = "waiting"  # the node cannot go on alone: in doubt, blocked, without a majority
+    HOLDING = "holding"  # the node has what others may want: leadership, a lock, the token
+
+
+class Status(NamedTuple):
+    """What a node is at the moment: the page shows it in the head of its lifeline.
+
+    `name` is the role or phase (“leader”, “in doubt”), `detail` what distinguishes two of them
+    (“term 2”). With `lasts`, the page also draws a bar on the lifeline until the name changes, with
+    the `reason` (“waits for the Coordinator”).
+    """
+
+    name: str
+    detail: str = ""
+    lasts: Lasting | None = None
+    reason: str = ""

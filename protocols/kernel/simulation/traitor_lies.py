@@ -1,0 +1,49 @@
+"""What a traitor sends in place of an honest message: the user's lie, or its strategy's."""
+
+from __future__ import annotations
+
+from protocols.kernel.authoring.message import Message, lies
+from protocols.kernel.authoring.node import Send
+from protocols.kernel.authoring.strategy import Lie
+from protocols.kernel.common.author_lines import first_line
+from protocols.kernel.common.errors import ProtocolMistake
+from protocols.kernel.scenario.intervention import NOTHING, print_args
+from protocols.kernel.scenario.validation import lie_value
+from protocols.kernel.simulation.live_run import LiveRun
+
+
+def sent_by_traitor(live: LiveRun, node: str, name: str, send: Send) -> Message | None:
+    """What the traitor really sends: what the user chose, otherwise what its strategy returns."""
+    message = send.message
+    if name in live.schedule.says:
+        fields = live.schedule.says[name]
+        if fields is None or {key for key, _ in fields} <= set(lies(message, node)):
+            return _by_hand(live, name, message)
+    place = live.places[node]
+    self_view = place.thawed(live.machine.state(live.world.states[node]), None)
+    strategy = live.scenario.protocol.strategies()[live.world.traitors[node]]
+    index = live.places[send.to].number
+    try:
+        said = strategy.forge(Lie(message, send.to, index, self_view, (live.seed, name)))
+    except Exception as error:
+        live.raise_bug(f"in the strategy {strategy.name}", error)
+    if said is not None and said != message and _forged(message, said, node):
+        wrong = f"The strategy {strategy.name} forges {said!r} in place of {message!r}."
+        live.raise_bug("", ProtocolMistake(wrong, *first_line(strategy.forge)))
+    return said
+
+
+def _by_hand(live: LiveRun, name: str, message: Message) -> Message | None:
+    fields = live.schedule.says[name]
+    written = NOTHING if fields is None else print_args(fields)
+    live.world.effective.add(f"say:{name}:{written}")
+    kind = type(message)
+    lie = {key: lie_value(kind, key, value) for key, value in fields or ()}
+    return None if fields is None else message.but(**lie)
+
+
+def _forged(honest: Message, said: Message, node: str) -> bool:
+    """Whether a lie changes what its sender cannot: a signature, or a field without a domain."""
+    pairs = zip(honest.pairs(), said.pairs(), strict=True)
+    changed = {name for (name, old), (_, new) in pairs if old != new}
+    return type(honest) is not type(said) or not changed <= set(lies(honest, node))
