@@ -22,8 +22,8 @@ from protocols.kernel.common import errors, limits
 from protocols.kernel.common.errors import Malformed, Refused
 from protocols.kernel.measure import Measure, measure
 from protocols.kernel.reporting.clocks import clocks, happened_before, lamport
-from protocols.kernel.reporting.description import header
 from protocols.kernel.reporting.indistinguishability import SameView, same_view
+from protocols.kernel.reporting.protocol_json import header
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.scenario.link_parser import salvage as _salvage
@@ -32,9 +32,9 @@ from protocols.kernel.search.counterexample.counterexample import Found
 from protocols.kernel.search.counterexample.shrink import shrink
 from protocols.kernel.search.exhaustive.search import Exploration, explore
 from protocols.kernel.search.find import Finding, Progress, find
+from protocols.kernel.search.mutation_setting import Setting
+from protocols.kernel.search.mutation_setting import setting as _setting
 from protocols.kernel.search.random_walk.walk import Wandering, wander
-from protocols.kernel.search.starting_point import Setting
-from protocols.kernel.search.starting_point import setting as _setting
 from protocols.kernel.simulation.event import KINDS, Event
 from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.loader import catalogue, challenges_of, describe, get, mistakes

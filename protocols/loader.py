@@ -13,10 +13,10 @@ from typing import Any, NamedTuple
 from protocols import challenges, library
 from protocols.kernel.authoring.challenge import Challenge
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.checks import check, check_links, protocol_in
 from protocols.kernel.common.author_lines import mistake_in, shown
 from protocols.kernel.common.errors import Malformed, Misdeclared, ProtocolMistake, Refused
-from protocols.kernel.reporting.description import describe as _describe
+from protocols.kernel.declaration_checks import check, check_links, protocol_in
+from protocols.kernel.reporting.protocol_json import describe as _describe
 
 NEAR_MAX = 4  # names of protocols in an answer to somebody who has mistyped one
 

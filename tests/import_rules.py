@@ -22,7 +22,7 @@ METHODS = (
     "protocols.kernel.search.macro_steps",
 )
 KERNEL = (*SEARCH, *METHODS, "protocols.kernel.search", "protocols.kernel.reporting")
-RUN = ("protocols.kernel.checks", "protocols.kernel.run", "protocols.kernel.measure")
+RUN = ("protocols.kernel.declaration_checks", "protocols.kernel.run", "protocols.kernel.measure")
 GAME = ("protocols.cards", "protocols.playing", "protocols.classroom", "protocols.explain")
 
 MAY_IMPORT: dict[str, tuple[str, ...]] = {
@@ -37,7 +37,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.search.random_walk": SEARCH,
     "protocols.kernel.search.macro_steps": SEARCH,
     "protocols.kernel.search": (*SEARCH, *METHODS),
-    "protocols.kernel.checks": (*AUTHORING, "protocols.kernel.scenario"),
+    "protocols.kernel.declaration_checks": (*AUTHORING, "protocols.kernel.scenario"),
     "protocols.kernel.run": (*SIMULATION, "protocols.kernel.reporting"),
     "protocols.kernel.measure": (*SIMULATION, "protocols.kernel.run"),
     "protocols.kernel": AUTHORING,  # what a protocol file may use

@@ -12,7 +12,7 @@ import protocols
 from protocols.cli.measure_output import SEEDS
 from protocols.cli.search_arguments import Search, count_of, faults_of, seconds_of, setting_for
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
-from protocols.kernel.search.starting_point import without_faults
+from protocols.kernel.search.mutation_setting import without_faults
 
 USAGE: Final = {
     "list": "list [--format text|json]",

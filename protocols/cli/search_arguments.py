@@ -16,7 +16,7 @@ from protocols.kernel.authoring.fault import COUNTED
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.errors import Malformed, Refused
-from protocols.kernel.search.starting_point import Setting, without_faults
+from protocols.kernel.search.mutation_setting import Setting, without_faults
 
 TRAITOR, CRASH, RECOVER = protocols.Fault.TRAITOR, protocols.Fault.CRASH, protocols.Fault.RECOVER
 FAULTS_MAX: Final = 9

@@ -13,13 +13,13 @@ from typing import Any, Final
 from protocols.kernel.common.limits import snapshots_max, ticks_max
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.reporting.annotations import Annotations
-from protocols.kernel.reporting.report import report
+from protocols.kernel.reporting.run_report import report
 from protocols.kernel.reporting.sentences import EventNarrator
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event, canonical_with_end
 from protocols.kernel.simulation.simulation import Simulation
-from protocols.kernel.simulation.snapshot import World
+from protocols.kernel.simulation.world_state import World
 
 SNAPSHOT_EVERY: Final = 64
 Snapshot = tuple[int, World]

@@ -107,7 +107,7 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import quorums
-from protocols.services.accidents import accidents_of
+from protocols.services.shared_accidents import accidents_of
 
 PAPER = "Attiya, Bar-Noy & Dolev 1995"
 ASK = f"{PAPER}: a client asks all servers and takes the newest answer of a majority"

@@ -112,8 +112,8 @@ from protocols.kernel import (
     upon,
     witness,
 )
-from protocols.services.headlines import nodes_with_verb
-from protocols.services.leader_election import LEADING, election_result
+from protocols.services.election_result import LEADING, election_result
+from protocols.services.shortened_lists import nodes_with_verb
 
 SOURCE = "Garcia-Molina 1982, textbook form"
 ASK = f"{SOURCE}: a node that holds an election asks all nodes with higher ids"

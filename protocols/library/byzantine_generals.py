@@ -115,8 +115,8 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import generals
-from protocols.services.accidents import accidents_of
 from protocols.services.generals import ATTACK, COMMANDER, RETREAT, GeneralsProtocol
+from protocols.services.shared_accidents import accidents_of
 
 PAPER = "Lamport, Shostak & Pease 1982, algorithm OM(m)"
 SEND = f"{PAPER}, step 1: the commander sends his value to every lieutenant"

@@ -113,8 +113,8 @@ from protocols.kernel import (
     upon,
     witness,
 )
-from protocols.services.headlines import nodes_with_verb
-from protocols.services.wording import quantity_with_verb
+from protocols.services.shortened_lists import nodes_with_verb
+from protocols.services.verb_agreement import quantity_with_verb
 
 STAMP = (
     "Birman, Schiper & Stephenson 1991: the sender counts its broadcast and sends its vector along"

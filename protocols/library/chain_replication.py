@@ -101,7 +101,6 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services.accidents import accidents_of
 from protocols.services.client_updates import (
     AboutUpdate,
     applied_in_words,
@@ -109,7 +108,8 @@ from protocols.services.client_updates import (
     update_in_words,
     value_of,
 )
-from protocols.services.wording import quantity_or_no
+from protocols.services.shared_accidents import accidents_of
+from protocols.services.verb_agreement import quantity_or_no
 
 PAPER = "van Renesse & Schneider 2004"
 DOWN = f"{PAPER}, §3: updates travel along the chain from the head to the tail"

@@ -103,7 +103,7 @@ from protocols.kernel import (
     upon,
     witness,
 )
-from protocols.services.wording import with_verb
+from protocols.services.verb_agreement import with_verb
 
 MONEY = 100  # coins in every account at first
 LATE = 4  # ticks by which the deliberate bug delays the Markers

@@ -108,15 +108,15 @@ from protocols.kernel import (
     upon,
     witness,
 )
-from protocols.services.accidents import accidents_of
-from protocols.services.idempotence import ONCE
-from protocols.services.side_effects import (
+from protocols.services.idempotence_reason import ONCE
+from protocols.services.shared_accidents import accidents_of
+from protocols.services.side_effect_texts import (
     effect_status,
     payment_in_words,
     payment_status,
     repeated_effect,
 )
-from protocols.services.wording import quantity_or_no
+from protocols.services.verb_agreement import quantity_or_no
 
 STEPS = "Richardson 2018, choreography-based saga: the event of one service starts the next step"
 UNDO = "Garcia-Molina & Salem 1987: if a step fails, the earlier steps are compensated in reverse"

@@ -103,13 +103,13 @@ from protocols.kernel import (
 )
 from protocols.kernel import Status as NodeStatus  # Status is a message of this protocol
 from protocols.services import workflow_history, workflow_messages
-from protocols.services.side_effects import (
+from protocols.services.side_effect_texts import (
     effect_status,
     payment_in_words,
     payment_status,
     repeated_effect,
 )
-from protocols.services.wording import quantity_or_no
+from protocols.services.verb_agreement import quantity_or_no
 from protocols.services.workflow_history import Activity, HistoryEvent
 from protocols.services.workflow_messages import WorkflowProtocol
 from protocols.services.workflow_nodes import Client, Service, Worker

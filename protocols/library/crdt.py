@@ -98,7 +98,7 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services.wording import quantity_with_verb
+from protocols.services.verb_agreement import quantity_with_verb
 
 G_COUNTER, PN_COUNTER, OR_SET = "g-counter", "pn-counter", "or-set"
 APART, ALIKE, EMPTY = "apart", "alike", "empty"

@@ -122,14 +122,14 @@ from protocols.kernel import (
     witness,
 )
 from protocols.services import workflow_history, workflow_messages
-from protocols.services.accidents import accidents_of
-from protocols.services.side_effects import (
+from protocols.services.shared_accidents import accidents_of
+from protocols.services.side_effect_texts import (
     effect_status,
     payment_in_words,
     payment_status,
     repeated_effect,
 )
-from protocols.services.wording import quantity_or_no
+from protocols.services.verb_agreement import quantity_or_no
 from protocols.services.workflow_messages import WorkflowProtocol
 from protocols.services.workflow_nodes import Client, Service, Worker
 from protocols.services.workflow_server import Server

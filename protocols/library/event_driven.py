@@ -95,7 +95,7 @@ from protocols.kernel import (
 from protocols.services import message_broker, publish_subscribe
 from protocols.services.message_broker import Worker
 from protocols.services.publish_subscribe import CALL, QUEUE
-from protocols.services.wording import quantity_or_no
+from protocols.services.verb_agreement import quantity_or_no
 
 TOMB = "tombstone: a service remembers a deletion and ignores later events about the deleted user"
 

@@ -111,12 +111,12 @@ from protocols.kernel import (
 )
 from protocols.services import byzantine_replication, quorums
 from protocols.services.byzantine_replication import Executor
-from protocols.services.headlines import (
-    still_missing,
-)
 from protocols.services.replicated_log import last_term as view_of
 from protocols.services.replicated_log import term_of
-from protocols.services.wording import quantity_with_verb
+from protocols.services.shortened_lists import (
+    still_missing,
+)
+from protocols.services.verb_agreement import quantity_with_verb
 
 PAPER = "Yin et al. 2019"
 SAFE = (

@@ -84,8 +84,8 @@ from protocols.kernel import (
     upon,
     witness,
 )
-from protocols.services.accidents import accidents_of
-from protocols.services.wording import with_verb
+from protocols.services.shared_accidents import accidents_of
+from protocols.services.verb_agreement import with_verb
 
 LOCKING = "Kleppmann 2016: write only with the lock, and release the lock afterwards"
 GRANT = "Kleppmann 2016: the lock service gives the lock to only one client at a time"

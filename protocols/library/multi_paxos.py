@@ -109,7 +109,6 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import paxos_ballots, quorums
-from protocols.services.headlines import all_or_named, listed_or_counted
 from protocols.services.paxos_acceptors import (
     ABANDON,
     CHOSEN,
@@ -127,6 +126,7 @@ from protocols.services.paxos_acceptors import (
     why_refuse,
 )
 from protocols.services.paxos_ballots import Vote
+from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
 RULE = "Lamport 2001, §3"
 PHASE_1 = f"{RULE}: a new leader runs phase 1 only once, for many slots"

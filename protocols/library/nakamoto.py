@@ -103,7 +103,7 @@ from protocols.kernel import (
     upon,
     witness,
 )
-from protocols.services.headlines import nodes_with_verb
+from protocols.services.shortened_lists import nodes_with_verb
 
 NONE, DOUBLE, SELFISH = "none", "double-spend", "selfish"
 ATTACKER, SHOP = "x", "shop"

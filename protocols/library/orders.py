@@ -97,9 +97,9 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import saga
-from protocols.services.idempotence import ONCE
+from protocols.services.idempotence_reason import ONCE
 from protocols.services.saga import BARE, CONFIRMED, ENDS, FAILED, PENDING, UNDO, Orchestrator
-from protocols.services.wording import quantity_or_no
+from protocols.services.verb_agreement import quantity_or_no
 
 ROUTE = "Richardson 2018, API gateway: clients reach all services through one entry point"
 REPLY = "Richardson 2018, saga: a service does its step and sends the orchestrator the result"

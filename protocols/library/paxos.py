@@ -100,7 +100,6 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import paxos_ballots, quorums
-from protocols.services.accidents import accidents_of
 from protocols.services.paxos_acceptors import (
     ABANDON,
     CHOSEN,
@@ -120,7 +119,8 @@ from protocols.services.paxos_acceptors import (
     why_abandon,
 )
 from protocols.services.paxos_ballots import Vote
-from protocols.services.wording import with_verb
+from protocols.services.shared_accidents import accidents_of
+from protocols.services.verb_agreement import with_verb
 
 PREPARE = f"{PAPER}, §2.2, phase 1a: a proposer starts a ballot with a new ballot number"
 ADOPT = f"{PAPER}, §2.2, phase 2a: a proposer adopts the value accepted in the highest ballot"

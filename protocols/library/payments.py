@@ -112,12 +112,12 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services.idempotence import ONCE
+from protocols.services.idempotence_reason import ONCE
 from protocols.services.service_calls import NodeWithBreakers, RepeatingClient, ServiceCalls
-from protocols.services.side_effects import (
+from protocols.services.side_effect_texts import (
     how_often,
 )
-from protocols.services.wording import with_verb
+from protocols.services.verb_agreement import with_verb
 
 KEY = "IETF Idempotency-Key draft: a new request gets a new key, a retry sends the same key"
 REPLAY = "Stripe, Idempotent Requests: the first result is stored and repeated for the same key"

@@ -102,7 +102,7 @@ from protocols.services.byzantine_replication import (
     Reply,
     Request,
 )
-from protocols.services.wording import quantity_with_verb
+from protocols.services.verb_agreement import quantity_with_verb
 
 PAPER = "Castro & Liskov 1999"
 ASSIGN = f"{PAPER}, §4.2: the primary assigns a sequence number to each request"

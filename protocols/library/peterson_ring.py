@@ -102,8 +102,8 @@ from protocols.kernel import (
     started,
     upon,
 )
-from protocols.services.accidents import accidents_of
-from protocols.services.leader_election import LEADING, election_result, without_leader
+from protocols.services.election_result import LEADING, election_result, without_leader
+from protocols.services.shared_accidents import accidents_of
 
 PAPER = "Peterson 1982"
 START = f"{PAPER}: an active node starts each phase by sending its number"

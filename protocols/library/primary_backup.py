@@ -92,7 +92,6 @@ from protocols.kernel import (
     upon,
 )
 from protocols.kernel import request as asked_for
-from protocols.services.accidents import accidents_of
 from protocols.services.client_updates import (
     AboutUpdate,
     applied_in_words,
@@ -100,7 +99,8 @@ from protocols.services.client_updates import (
     update_in_words,
     value_of,
 )
-from protocols.services.wording import quantity_or_no
+from protocols.services.shared_accidents import accidents_of
+from protocols.services.verb_agreement import quantity_or_no
 
 SAFE = "Alsberg & Day 1976: the client gets a reply only after both servers have the update"
 ASKS_PRIMARY = "Budhiraja et al. 1993: a client sends its requests to the primary that it knows"

@@ -89,7 +89,7 @@ from protocols.kernel import (
     safety,
     upon,
 )
-from protocols.services.accidents import accidents_of
+from protocols.services.shared_accidents import accidents_of
 
 WRITE = "Gifford 1979: a write ends when a write quorum has stored the value"
 READ = "Gifford 1979: a read collects the answers of a read quorum and returns the newest value"

@@ -131,8 +131,6 @@ from protocols.kernel import (
     witness,
 )
 from protocols.services import quorums
-from protocols.services.accidents import accidents_of
-from protocols.services.headlines import all_or_named, listed_or_counted
 from protocols.services.replicated_log import (
     common_prefix,
     disagreement,
@@ -142,7 +140,9 @@ from protocols.services.replicated_log import (
     term_at,
     with_entries,
 )
-from protocols.services.wording import with_verb
+from protocols.services.shared_accidents import accidents_of
+from protocols.services.shortened_lists import all_or_named, listed_or_counted
+from protocols.services.verb_agreement import with_verb
 
 FOLLOWER, CANDIDATE, LEADER = "follower", "candidate", "leader"
 PAPER: Final = "Ongaro & Ousterhout 2014"

@@ -93,12 +93,12 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import quorums
-from protocols.services.headlines import (
+from protocols.services.shortened_lists import (
     all_or_named,
     still_missing,
 )
+from protocols.services.verb_agreement import quantity_with_verb
 from protocols.services.vote_count import Votes, add_vote, most_votes
-from protocols.services.wording import quantity_with_verb
 
 A, B = "a", "b"
 SENDER = "0"

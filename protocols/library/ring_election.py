@@ -116,9 +116,9 @@ from protocols.kernel import (
     switch,
     upon,
 )
-from protocols.services.accidents import accidents_of
-from protocols.services.headlines import named_or_counted
-from protocols.services.leader_election import LEADING, election_result, without_leader
+from protocols.services.election_result import LEADING, election_result, without_leader
+from protocols.services.shared_accidents import accidents_of
+from protocols.services.shortened_lists import named_or_counted
 
 CR, HS = "chang-roberts", "hirschberg-sinclair"
 PAPER = "Chang, Roberts 1979"

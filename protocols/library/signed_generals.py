@@ -91,8 +91,8 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import generals
-from protocols.services.accidents import accidents_of
 from protocols.services.generals import ATTACK, COMMANDER, RETREAT, GeneralsProtocol
+from protocols.services.shared_accidents import accidents_of
 
 PAPER = "Lamport, Shostak & Pease 1982, algorithm SM(m)"
 SEND = f"{PAPER}, step 1: the commander signs his value and sends it to every lieutenant"

@@ -86,7 +86,7 @@ from protocols.services.critical_section import (
     Requester,
     section_status,
 )
-from protocols.services.headlines import nodes_with_verb
+from protocols.services.shortened_lists import nodes_with_verb
 
 PAPER = "Suzuki, Kasami 1985"
 ASK = f"{PAPER}: without the token, send a numbered request to every other node"

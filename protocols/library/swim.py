@@ -98,7 +98,7 @@ from protocols.kernel import (
     upon,
     witness,
 )
-from protocols.services.headlines import named_or_counted
+from protocols.services.shortened_lists import named_or_counted
 
 ALIVE, SUSPECT, DEAD = "alive", "suspect", "dead"
 VERBS: Final = {

@@ -94,7 +94,7 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import quorums
-from protocols.services.headlines import (
+from protocols.services.shortened_lists import (
     all_or_named,
     listed_or_counted,
     still_missing,

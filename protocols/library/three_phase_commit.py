@@ -113,7 +113,7 @@ from protocols.services.atomic_commitment import (
     Site,
     Vote,
 )
-from protocols.services.wording import with_verb
+from protocols.services.verb_agreement import with_verb
 
 SKEEN = "Skeen 1981"
 VOTING = f"{SKEEN}, phase 1: every participant votes, and a single no vote aborts"

@@ -93,7 +93,6 @@ from protocols.kernel import (
     upon,
     witness,
 )
-from protocols.services.accidents import accidents_of
 from protocols.services.critical_section import (
     INSIDE,
     OUTSIDE,
@@ -103,7 +102,8 @@ from protocols.services.critical_section import (
     still_waiting,
     unfinished_requests,
 )
-from protocols.services.headlines import NAMED_NODES_MAX
+from protocols.services.shared_accidents import accidents_of
+from protocols.services.shortened_lists import NAMED_NODES_MAX
 
 RING = "Le Lann 1977: enter only with the token, then pass the token on"
 ANEW = "Le Lann 1977: create a new token if the token stays away for longer than a round"

@@ -96,7 +96,7 @@ from protocols.kernel import (
     upon,
     witness,
 )
-from protocols.services.headlines import nodes_with_verb
+from protocols.services.shortened_lists import nodes_with_verb
 
 ATTACK = "attack"
 HOLD = "hold"

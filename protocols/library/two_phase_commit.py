@@ -118,7 +118,7 @@ from protocols.services.atomic_commitment import (
     Site,
     Vote,
 )
-from protocols.services.wording import with_verb
+from protocols.services.verb_agreement import with_verb
 
 GRAY = "Gray 1978"
 ASKING = f"{GRAY}, phase 1: the coordinator asks every participant whether it can commit"

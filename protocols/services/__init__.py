@@ -14,7 +14,7 @@ Consensus and replication:
 Mutual exclusion and elections:
 
 - `critical_section`: nodes that request the critical section.
-- `leader_election`: the status of a leader, and the result of an election.
+- `election_result`: the status of a leader, and the result of an election.
 
 Services:
 
@@ -24,14 +24,14 @@ Services:
   their broker.
 - `workflow_history`, `workflow_messages`, `workflow_server`, `workflow_nodes`: durable execution,
   the history and its replay, the messages, the server, and the client, worker and services.
-- `idempotence`: why a receiver ignores repeated requests.
+- `idempotence_reason`: why a receiver ignores repeated requests.
 
 Texts:
 
-- `accidents`: one accident for several protocols, to compare them.
-- `headlines`: short forms of long lists, for the result of a run.
-- `side_effects`: how often a service has charged, reserved or shipped.
-- `wording`: names and numbers with their verbs.
+- `shared_accidents`: one accident for several protocols, to compare them.
+- `shortened_lists`: short forms of long lists, for the result of a run.
+- `side_effect_texts`: how often a service has charged, reserved or shipped.
+- `verb_agreement`: names and numbers with their verbs.
 
 These modules import the kernel, and the kernel imports none of them.
 """

@@ -22,7 +22,7 @@ from protocols.kernel import (
     param,
     safety,
 )
-from protocols.services.headlines import all_or_named, nodes_with_verb
+from protocols.services.shortened_lists import all_or_named, nodes_with_verb
 
 P = TypeVar("P")
 COORDINATOR: Final = "c"

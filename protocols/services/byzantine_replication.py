@@ -27,7 +27,7 @@ from protocols.kernel import (
     whole,
 )
 from protocols.services import quorums
-from protocols.services.headlines import all_or_named, listed_or_counted
+from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
 A = TypeVar("A", bound=Protocol)
 P = TypeVar("P", bound="ReplicatedService")

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
 from protocols.kernel import Message, listed
-from protocols.services.wording import quantity_or_no, with_verb
+from protocols.services.verb_agreement import quantity_or_no, with_verb
 
 NAMED_UPDATES_MAX: Final = 4  # a result counts the updates of a longer log
 

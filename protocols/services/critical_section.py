@@ -25,7 +25,7 @@ from protocols.kernel import (
     safety,
     timeout,
 )
-from protocols.services.headlines import named_or_counted, nodes_with_verb
+from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 P = TypeVar("P", bound="MutualExclusionProtocol")
 OUTSIDE: Final = "outside"

@@ -17,7 +17,7 @@ from protocols.kernel import (
     liveness,
     safety,
 )
-from protocols.services.headlines import all_or_named, nodes_with_verb
+from protocols.services.shortened_lists import all_or_named, nodes_with_verb
 
 ATTACK: Final = "attack"
 RETREAT: Final = "retreat"

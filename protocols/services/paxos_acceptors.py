@@ -22,7 +22,7 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services.paxos_ballots import Vote
-from protocols.services.wording import with_verb
+from protocols.services.verb_agreement import with_verb
 
 PAPER: Final = "Lamport 2001"
 PROMISE: Final = (

@@ -23,7 +23,7 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services.idempotence import ONCE
+from protocols.services.idempotence_reason import ONCE
 
 OUTBOX: Final = "Richardson 2018, transactional outbox: one transaction stores row and event"
 RELAY: Final = "Richardson 2018, transactional outbox: stored events are published until confirmed"

@@ -22,7 +22,7 @@ from collections.abc import Callable
 from typing import Any, Final
 
 from protocols.kernel import Lasting, Message, Status, durable, quantity, upon
-from protocols.services.idempotence import ONCE
+from protocols.services.idempotence_reason import ONCE
 from protocols.services.service_calls import NodeWithBreakers
 
 SAGA: Final = "Richardson 2018, saga: a sequence of local transactions, one in each service"

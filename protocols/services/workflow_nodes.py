@@ -18,7 +18,7 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import workflow_history
-from protocols.services.idempotence import ONCE
+from protocols.services.idempotence_reason import ONCE
 from protocols.services.workflow_messages import (
     BEATS,
     NEVER_DONE,

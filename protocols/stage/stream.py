@@ -9,7 +9,7 @@ from collections.abc import Callable
 from hashlib import sha256
 from typing import Any, Final, NamedTuple
 
-from protocols.kernel.reporting.description import header
+from protocols.kernel.reporting.protocol_json import header
 from protocols.kernel.run import Run
 from protocols.stage.diff import Claim, Entry, Held, RunDiff
 from protocols.stage.digests import continued_digest

@@ -8,12 +8,12 @@ from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.handler import Recovered
 from protocols.kernel.scenario.intervention import Crash, Cut, Heal, Hold, Pause, Recover, Traitor
 from protocols.kernel.simulation.crash import crash
-from protocols.kernel.simulation.effects import perform
 from protocols.kernel.simulation.event import Event
+from protocols.kernel.simulation.handler_effects import perform
 from protocols.kernel.simulation.live_run import LiveRun
 from protocols.kernel.simulation.network import heal, hold, partition, resume
 from protocols.kernel.simulation.schedule import Environment, Resume
-from protocols.kernel.simulation.snapshot import Pair
+from protocols.kernel.simulation.world_state import Pair
 
 
 def apply_intervention(live: LiveRun, one: Environment) -> None:

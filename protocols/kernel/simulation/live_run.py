@@ -16,7 +16,7 @@ from protocols.kernel.execution.state_machine import StateMachine, Step
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.schedule import Schedule, schedule
-from protocols.kernel.simulation.snapshot import Pair, World
+from protocols.kernel.simulation.world_state import Pair, World
 
 # The order of what happens within one tick.
 ENVIRONMENT: Final = 0

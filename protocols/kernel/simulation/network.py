@@ -16,8 +16,8 @@ from protocols.kernel.common.randomness import keyed
 from protocols.kernel.common.values import new_tuple
 from protocols.kernel.simulation.event import Event, record
 from protocols.kernel.simulation.live_run import DELIVERY, LiveRun
-from protocols.kernel.simulation.snapshot import Flight, Pair
 from protocols.kernel.simulation.traitor_lies import sent_by_traitor
+from protocols.kernel.simulation.world_state import Flight, Pair
 
 
 def send_message(live: LiveRun, node: str, send: Send, cause: str) -> str:

@@ -14,9 +14,15 @@ from typing import Any
 from protocols.kernel.execution.state_machine import StateMachine, machine_for
 from protocols.kernel.scenario.intervention import Request
 from protocols.kernel.scenario.scenario import Scenario
-from protocols.kernel.simulation.effects import begin_round, deliver, fire, make_request, start
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.faults import apply_intervention
+from protocols.kernel.simulation.handler_effects import (
+    begin_round,
+    deliver,
+    fire,
+    make_request,
+    start,
+)
 from protocols.kernel.simulation.live_run import (
     DELIVERY,
     ENVIRONMENT,
@@ -31,7 +37,7 @@ from protocols.kernel.simulation.property_check import (
     check_properties,
     goal_reached,
 )
-from protocols.kernel.simulation.snapshot import World
+from protocols.kernel.simulation.world_state import World
 
 
 class Simulation:

@@ -8,7 +8,7 @@ from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.node import CancelTimer, SetTimer
 from protocols.kernel.simulation.event import Event, record
 from protocols.kernel.simulation.live_run import TIMER, LiveRun, numbered
-from protocols.kernel.simulation.snapshot import Pair
+from protocols.kernel.simulation.world_state import Pair
 
 
 def set_timer(live: LiveRun, node: str, timer: SetTimer, cause: str) -> None:

@@ -18,7 +18,7 @@ from protocols.kernel import (
     safety,
     upon,
 )
-from protocols.kernel.reporting.description import describe, header
+from protocols.kernel.reporting.protocol_json import describe, header
 from protocols.kernel.scenario.link_parser import parse_scenario
 
 

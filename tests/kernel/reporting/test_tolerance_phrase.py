@@ -4,7 +4,7 @@ import pytest
 
 from protocols import catalogue, describe
 from protocols.kernel import Budget, Fault, faults
-from protocols.kernel.reporting.tolerance import tolerance
+from protocols.kernel.reporting.tolerance_phrase import tolerance
 from tests.kernel.toys import Office
 
 

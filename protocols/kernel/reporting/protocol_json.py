@@ -18,7 +18,7 @@ from protocols.kernel.authoring.strategy import Strategy
 from protocols.kernel.common.errors import Misdeclared
 from protocols.kernel.common.values import plain
 from protocols.kernel.reporting.sentences import intervention_sentence
-from protocols.kernel.reporting.tolerance import tolerance
+from protocols.kernel.reporting.tolerance_phrase import tolerance
 from protocols.kernel.scenario.intervention import kind_of
 from protocols.kernel.scenario.link_parser import Find, parse_scenario
 from protocols.kernel.scenario.scenario import Scenario

@@ -15,8 +15,8 @@ from protocols.kernel.simulation.crash import appeared, crash
 from protocols.kernel.simulation.event import Event, record
 from protocols.kernel.simulation.live_run import ROUND, START, TIMER, LiveRun
 from protocols.kernel.simulation.network import dropped_by, send_message, wait
-from protocols.kernel.simulation.snapshot import Flight, Letter
 from protocols.kernel.simulation.timers import cancel_timer, set_timer, timer_name
+from protocols.kernel.simulation.world_state import Flight, Letter
 
 NOTHING: Final = Step(0, (), (), "", "", "")
 

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from protocols.kernel import Lasting, Node, Status, View, Violation
-from protocols.services.headlines import nodes_with_verb
+from protocols.services.shortened_lists import nodes_with_verb
 
 LEADING: Final = Status("leader", lasts=Lasting.HOLDING, reason="considers itself elected")
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from protocols.services.wording import quantity_or_no, quantity_with_verb, with_verb
+from protocols.services.verb_agreement import quantity_or_no, quantity_with_verb, with_verb
 
 
 @pytest.mark.parametrize(
