@@ -14,12 +14,25 @@ from playground.bundle import join_modules, join_sheets
 # The entry points. Each is joined with all that it imports into one file. Those scripts that no
 # template names are loaded by another script when they are first needed.
 SCRIPTS = (
-    *("pages/stage", "pages/compare", "pages/catalogue", "pages/challenges"),
-    *("interventions/traitor/panel", "map/map", "lab/measure", "lab/attack", "glossary/mark-terms"),
-    *("challenges/challenge", "challenges/create-dialog", "room/open-room", "room/room"),
-    *("room/polls/polls", "room/polls/create", "room/game/game", "room/game/setup"),
+    "pages/stage",
+    "pages/compare",
+    "pages/catalogue",
+    "pages/challenges",
+    "interventions/traitor/panel",
+    "map/map",
+    "lab/statistics-tab",
+    "lab/counterexample-tab",
+    "glossary/mark-terms",
+    "challenges/progress-and-hints",
+    "challenges/create-dialog",
+    "room/open-room",
+    "room/enter-room",
+    "room/polls/voting-and-host-buttons",
+    "room/polls/ask-dialog",
+    "room/game/card-or-board",
+    "room/game/start-dialog",
 )
-SHEETS = ("stage", "compare", "classroom", "glossary", "challenges", "catalogue", "plain")
+SHEETS = ("stage", "compare", "room", "glossary", "challenges", "catalogue", "plain")
 JOINED = {f"js/{name}.js": (join_modules, name) for name in SCRIPTS}
 JOINED |= {f"css/{name}.css": (join_sheets, name) for name in SHEETS}
 COMMENT = re.compile(r"\s*(//|/?\*)")

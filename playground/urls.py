@@ -9,7 +9,7 @@ from django.urls import path, re_path
 from playground.lab.consumer import LabSocket
 from playground.monitoring import health
 from playground.monitoring.metrics import metrics
-from playground.pages import compare, errors, views
+from playground.pages import compare, errors, stage
 from playground.pages.catalogue.view import catalogue
 from playground.rooms import views as room_views
 from playground.rooms.consumer import RoomSocket
@@ -22,9 +22,9 @@ urlpatterns = [
     path("healthz", health.healthz, {"wire": WIRE_VERSION}, name="healthz"),
     path("readyz", health.readyz, name="readyz"),
     path("metrics", metrics, name="metrics"),
-    path("favicon.ico", views.favicon, name="favicon"),
-    path("challenges/", views.challenges, name="challenges"),
-    path("glossary/", views.glossary, name="glossary"),
+    path("favicon.ico", stage.favicon, name="favicon"),
+    path("challenges/", stage.challenges, name="challenges"),
+    path("glossary/", stage.glossary, name="glossary"),
     path("compare/<slug:left>/<slug:right>/", compare.compare, name="compare"),
     path("compare/<slug:left>/<slug:right>/pair/", compare.pair, name="pair"),
     path("privacy/", room_views.privacy, name="privacy"),
@@ -32,8 +32,8 @@ urlpatterns = [
     path("j/<str:code>", room_views.viewer, name="viewer"),
     path("room/<str:code>/host", room_views.host, name="host"),
     path("room/<str:code>/screen", room_views.screen, name="screen"),
-    path("<slug:slug>/", views.stage, name="stage"),
-    path("<slug:slug>/parameters/", views.parameters, name="parameters"),
+    path("<slug:slug>/", stage.stage, name="stage"),
+    path("<slug:slug>/parameters/", stage.parameters, name="parameters"),
 ]
 sockets = [
     path("ws/room/", RoomSocket.as_asgi()),

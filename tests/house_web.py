@@ -218,6 +218,6 @@ WEB_RULES: dict[Rule, tuple[str, str]] = {  # with an example of what each must 
     plain_modules: ("static/js/store.js", "import { a } from 'https://x.example/a.js';"),
     server_blind: ("static/js/panels/help.js", "await fetch('/healthz');"),
     safe_markup: ("templates/stage.html", "<p>\n<b style='x'>{{ title|safe }}</b>"),
-    safe_pages: ("playground/pages/views.py", "mark_safe(title)"),
+    safe_pages: ("playground/pages/stage.py", "mark_safe(title)"),
     own_styles: ("static/css/base.css", '@import "https://x.example/x.css";'),
 }

@@ -69,7 +69,7 @@ def test_what_is_right_is_left_alone(rule: Rule, name: str, text: str):
         ("run/state.js", "../ui/dom.js"),
         ("diagram/layout/arrows.js", "../draw/arrows.js"),
         ("ui/dom.js", "../pages/stage.js"),
-        ("panels/help.js", "../room/room.js"),
+        ("panels/help.js", "../room/enter-room.js"),
     ],
 )
 def test_the_folders_of_scripts_import_one_way(name: str, target: str):
@@ -114,8 +114,8 @@ def test_literals_are_set_aside():
         ("protocols/library/raft.py", "protocols.kernel.common.values"),
         ("protocols/library/raft.py", "protocols.catalogue"),
         ("protocols/__init__.py", "protocols.cli.arguments"),
-        ("playground/wire/frames.py", "playground.pages.views"),
-        ("playground/pages/views.py", "playground.rooms.views"),
+        ("playground/wire/frames.py", "playground.pages.stage"),
+        ("playground/pages/stage.py", "playground.rooms.views"),
         ("playground/rooms/model/state.py", "playground.rooms.storage.store"),
         ("playground/rooms/live/hub.py", "playground.rooms.consumer"),
         ("playground/lab/jobs.py", "playground.urls"),

@@ -11,8 +11,8 @@ from channels.exceptions import StopConsumer
 from msgspec import UNSET, Raw
 
 from playground.lab import lab_limits
-from playground.lab.command_line import arguments_for
 from playground.lab.frames import LabBegun, LabCommand, LabDone, read_command, write
+from playground.lab.job_arguments import arguments_for
 from playground.lab.jobs import Jobs, the_jobs
 from playground.lab.run_job import FAILED
 from playground.monitoring.bug_log import log_bug

@@ -21,7 +21,7 @@ from playground.pages.compare_link import (
     shared_accidents,
 )
 from playground.pages.protocol_list import description
-from playground.pages.views import unknown
+from playground.pages.stage import unknown
 from protocols import catalogue, header
 
 

@@ -14,8 +14,8 @@ from itertools import combinations
 from typing import Any, Final, NamedTuple
 from urllib.parse import quote, unquote_plus
 
-from playground.pages.forms import WORLD
 from playground.pages.link_repair import Problem
+from playground.pages.parameter_form import WORLD
 from playground.pages.protocol_list import description
 from protocols import Scenario, catalogue, errors, limits, parse
 

@@ -12,7 +12,7 @@ def problem_page(status: int, title: str, sentence: str, hint: str = "") -> Http
     """An error page. It needs no request, so it can be shown after any failure."""
     links = cards().values()
     context = {"status": status, "title": title, "sentence": sentence, "hint": hint, "links": links}
-    return HttpResponse(render_to_string("problem.html", context), status=status)
+    return HttpResponse(render_to_string("error.html", context), status=status)
 
 
 def bad_request(request: HttpRequest, exception: Exception | None = None) -> HttpResponse:

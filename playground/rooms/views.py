@@ -16,7 +16,7 @@ from django.urls import reverse
 from django.views.decorators.http import require_safe
 
 from playground.pages.errors import problem_page
-from playground.pages.views import on_stage
+from playground.pages.stage import on_stage
 from playground.rooms.consumer import RoomSocket
 from playground.rooms.live.process_hub import the_hub
 from playground.rooms.model import access_codes

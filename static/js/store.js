@@ -29,7 +29,7 @@
  * @property {boolean} fresh the person has not changed this run yet
  * @property {boolean} canUndo
  * @property {boolean} canRedo
- * @property {import("./branches/branch-list.js").Branches} branches the runs made from this starting point
+ * @property {import("./branches/remembered-runs.js").Branches} branches the runs made from this starting point
  * @property {boolean} compared whether the original and the changed run are offered side by side
  * @property {"ticks" | "events"} rows what has a line of its own in the diagram
  * @property {ReadonlySet<number>} unfolded stretches of the run that are not folded

@@ -30,7 +30,7 @@ class Point(NamedTuple):
 
 
 def miniature(run: Run) -> dict[str, Any]:
-    """What `_partials/mini.html` draws: the ticks of the first messages that arrive."""
+    """What `catalogue-miniature.html` draws: the ticks of the first messages that arrive."""
     nodes = header(run.scenario)["nodes"]
     spacing = (WIDTH_PX - LEFT_PX - RIGHT_PX) // max(len(nodes) - 1, 1)
     xs = {node["id"]: LEFT_PX + spacing * place for place, node in enumerate(nodes)}

@@ -13,7 +13,7 @@ from time import time
 from playground.rooms.live.change_log import append_due
 from playground.rooms.live.hub import Hub
 from playground.rooms.live.live_room import LiveRoom
-from playground.rooms.model import game, room_limits
+from playground.rooms.model import game_moves, room_limits
 from playground.rooms.model.commands import Decision
 from playground.rooms.model.refusals import Busy
 from protocols import errors
@@ -42,7 +42,7 @@ async def _late(hub: Hub, room: LiveRoom) -> None:
     at = play.at
 
     def decided() -> Decision | None:
-        body = game.act_by_rule(room.play, at)
+        body = game_moves.act_by_rule(room.play, at)
         return Decision("late", body) if body else None
 
     await append_due(hub, room, f"late:{play.number}:{at}:{len(play.settled)}", decided)

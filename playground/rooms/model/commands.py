@@ -13,9 +13,9 @@ from typing import Any, Final, NamedTuple
 import msgspec
 from msgspec import UNSET
 
-from playground.rooms.model import game, polls, room_limits
+from playground.rooms.model import game_moves, polls, room_limits
 from playground.rooms.model.frames import PlayheadSet, RoomCommand
-from playground.rooms.model.game import GameState
+from playground.rooms.model.game_moves import GameState
 from playground.rooms.model.refusals import REMOVED, NotAllowed, no_room
 from playground.rooms.model.state import Power, RoomState, Seated
 from protocols import errors, parse
@@ -114,7 +114,7 @@ def decide(state: RoomState, asked: Request, play: GameState | None = None) -> D
     if state.revision >= room_limits.changes_max and asked.name != "takeback":
         most = f"A room holds {room_limits.changes_max} changes."
         raise errors.LimitReached(most, "Open another room.")
-    game.forbid_leaving(play, asked.name)
+    game_moves.forbid_leaving(play, asked.name)
     played = asked.name in GAME
     decided = _of_game(state, asked, play) if played else _deciders[asked.name](state, asked)
     polls.forbid_leaving(state, *decided)
@@ -195,17 +195,17 @@ def _phase(state: RoomState, asked: Request) -> Decision:
 def _of_game(state: RoomState, asked: Request, play: GameState | None) -> Decision:
     match asked.name:
         case "play":
-            return Decision("play", game.begin_game(state, play, asked.wanted, asked.chance))
+            return Decision("play", game_moves.begin_game(state, play, asked.wanted, asked.chance))
         case "act":
-            return Decision("act", game.act(play, asked.seat.number, asked.wanted))
+            return Decision("act", game_moves.act(play, asked.seat.number, asked.wanted))
         case "cast":
-            return Decision("cast", game.assign_node(play, asked.wanted))
+            return Decision("cast", game_moves.assign_node(play, asked.wanted))
         case "nudge":
-            return Decision("late", game.act_by_rule_now(play, asked.wanted))
+            return Decision("late", game_moves.act_by_rule_now(play, asked.wanted))
         case "unmask":
-            return Decision("unmask", game.reveal_game(play))
+            return Decision("unmask", game_moves.reveal_game(play))
         case _:
-            return Decision("endgame", game.end_game(play))
+            return Decision("endgame", game_moves.end_game(play))
 
 
 def _somebody_else(state: RoomState, asked: Request) -> Seated:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from playground.rooms.model.game import GameState, frontier_of, nodes_to_act
+from playground.rooms.model.game_moves import GameState, frontier_of, nodes_to_act
 from playground.rooms.model.game_shapes import (
     RoomCardAsk,
     RoomGame,

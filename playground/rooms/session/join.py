@@ -12,7 +12,7 @@ from playground.rooms.model.frames import RoomCreated, RoomJoin, RoomLater, writ
 from playground.rooms.model.refusals import NoRoom, no_room
 from playground.rooms.session.member import Member
 from playground.rooms.session.rate_limits import TOO_MANY_CODES, TOO_MANY_ROOMS, JoinLimits
-from playground.rooms.session.seats import take_seat
+from playground.rooms.session.rights_on_join import take_seat
 from playground.rooms.storage import store
 from protocols import errors, parse
 

@@ -24,16 +24,16 @@ from playground.rooms.model.frames import (
     RoomWelcome,
     write,
 )
-from playground.rooms.model.game import GameState
 from playground.rooms.model.game_masked_run import masked_name
+from playground.rooms.model.game_moves import GameState
 from playground.rooms.model.game_player_view import view_of_game
 from playground.rooms.model.refusals import REMOVED
 from playground.rooms.model.state import Kind
 from playground.rooms.session import poll_requests
 from playground.rooms.session.change_subscription import ChangeSubscription
 from playground.rooms.session.rate_limits import TOO_FAST
+from playground.rooms.session.rights_on_join import TakenSeat
 from playground.rooms.session.run_subscription import RunSubscription
-from playground.rooms.session.seats import TakenSeat
 from playground.rooms.storage import store
 from playground.security.token_bucket import TokenBucket
 from playground.wire.frames import WIRE_VERSION, Ack

@@ -1,6 +1,6 @@
 // The actions of the selected thing: what can be done as buttons, each with its fields, and below
 // them what cannot be done now, with the reason.
-import { createFields } from "./menu-fields.js";
+import { createFields } from "./action-fields.js";
 import { button, el, fill, focused } from "../ui/dom.js";
 import { keyName } from "../ui/keyboard-layouts.js";
 

@@ -1,5 +1,5 @@
 // The page of all challenges: marks those that were solved in this browser, and counts them.
-import { markSolved } from "../challenges/solved.js";
+import { markSolved } from "../challenges/remember-solved.js";
 import { byId, setText } from "../ui/dom.js";
 
 const page = byId("challenges");

@@ -1,6 +1,6 @@
 // Loads the parts of the stage that few people need when they are first used: the search,
 // statistics, rooms and challenges.
-import { markSolved } from "../challenges/solved.js";
+import { markSolved } from "../challenges/remember-solved.js";
 import { byId } from "../ui/dom.js";
 
 /**
@@ -21,8 +21,8 @@ import { byId } from "../ui/dom.js";
 
 /** @type {{[tab: string]: (stage: Stage) => Promise<void>}} */
 const TABS = {
-  "tab-statistics": async (stage) => (await import("../lab/measure.js")).createMeasure(stage),
-  "tab-counterexample": async (stage) => (await import("../lab/attack.js")).createAttack(stage),
+  "tab-statistics": async (stage) => (await import("../lab/statistics-tab.js")).createMeasure(stage),
+  "tab-counterexample": async (stage) => (await import("../lab/counterexample-tab.js")).createAttack(stage),
 };
 
 /** @param {Stage} stage @param {import("../room/stage-in-room.js").InRoom} inRoom
@@ -40,7 +40,7 @@ export function loadLazily(stage, inRoom) {
 
 /** @param {Stage} stage @param {import("../room/stage-in-room.js").InRoom} inRoom */
 async function enter(stage, inRoom) {
-  const { enterRoom } = await import("../room/room.js");
+  const { enterRoom } = await import("../room/enter-room.js");
   enterRoom(stage, inRoom);
 }
 
@@ -57,6 +57,6 @@ function alone(stage) {
   store.watch(["aim"], async ({ aim }) => {
     if (!aim || begun) return;
     begun = true;
-    (await import("../challenges/challenge.js")).createChallenge(stage);
+    (await import("../challenges/progress-and-hints.js")).createChallenge(stage);
   });
 }

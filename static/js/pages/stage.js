@@ -1,7 +1,7 @@
 // The stage: creates the state of the page, the run, the diagram and the panels around it.
 import { NO_COMPARISON } from "../branches/compare-with-original.js";
-import { createBranches } from "../branches/branches.js";
-import { NO_BRANCHES } from "../branches/run-list.js";
+import { createBranches } from "../branches/start.js";
+import { NO_BRANCHES } from "../branches/compare-menu.js";
 import { createStageSocket } from "../connection/stage-socket.js";
 import { createStatus } from "../connection/status.js";
 import { printPages } from "../diagram/print-pages.js";
@@ -16,13 +16,13 @@ import { createSelectedPanel } from "../panels/explanation/selected.js";
 import { createFullScreen } from "../panels/full-screen.js";
 import { createHelp } from "../panels/help.js";
 import { createNarration } from "../panels/narration.js";
-import { createNextStep } from "../panels/next-step.js";
+import { createNextStep } from "../panels/suggested-change.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createSelectionActions, isInDiagram } from "../panels/selection-actions.js";
-import { createSetup } from "../panels/setup.js";
+import { createSetup } from "../panels/parameter-form.js";
 import { listenToKeys, stageShortcuts } from "../panels/shortcuts.js";
 import { createSidePanel } from "../panels/side-panel.js";
-import { createTranscript } from "../panels/transcript.js";
+import { createTranscript } from "../panels/log.js";
 import { createUndoButtons } from "../panels/undo-buttons.js";
 import { createAxisOption, createCausalityOptions, createFoldOption } from "../panels/view-options.js";
 import { addressOf, createHistory } from "../player/history.js";

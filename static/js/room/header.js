@@ -1,6 +1,6 @@
 // The strip above the stage in a room: the code of the room, the person's part in it, and what that
 // person can do.
-import { crowdWords, exploredRuns } from "./audience.js";
+import { crowdWords, exploredRuns } from "./audience-texts.js";
 import { isOpen, isPlayed } from "./state.js";
 import { button, byId, el, fill, focused, setText } from "../ui/dom.js";
 import { CLOSE_CODES } from "../wire.js";

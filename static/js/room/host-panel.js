@@ -1,5 +1,5 @@
 // The host's panel: how to join, who is here, what they would like to show, and closing the room.
-import { crowdWords, exploredRuns, peoplePresent, peopleText } from "./audience.js";
+import { crowdWords, exploredRuns, peoplePresent, peopleText } from "./audience-texts.js";
 import { isPlayed } from "./state.js";
 import { confirmThen } from "../ui/confirm-dialog.js";
 import { button, byId, dialogById, el, fill, inputById, set, setText, show } from "../ui/dom.js";
@@ -26,7 +26,7 @@ export function createHostPanel(parts) {
   let then = null;
   /** @type {Place["crowd"] | null} */
   let asked = null;
-  /** @type {ReturnType<typeof import("./game/setup.js").createGameSetup> | null} */
+  /** @type {ReturnType<typeof import("./game/start-dialog.js").createGameSetup> | null} */
   let setup = null;
 
   /** @param {"secret" | "cohost"} which @param {"host" | "screen"} page */
@@ -59,7 +59,7 @@ export function createHostPanel(parts) {
   inputById("room-together").addEventListener("change", () =>
     socket.command({ mode: inputById("room-together").checked ? "follow" : "explore" }));
   byId("room-play").addEventListener("click", async () => {
-    const { createGameSetup } = await import("./game/setup.js");
+    const { createGameSetup } = await import("./game/start-dialog.js");
     setup ??= createGameSetup({ stage, place, socket });
     dialog.close();
     setup.open();

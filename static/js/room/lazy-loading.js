@@ -2,7 +2,7 @@
 
 /** @param {import("./types.js").PollParts} parts */
 export function loadPollsLazily(parts) {
-  const polls = lazily(async () => (await import("./polls/polls.js")).createPolls(parts));
+  const polls = lazily(async () => (await import("./polls/voting-and-host-buttons.js")).createPolls(parts));
   return {
     draw: () => {
       if (polls.isLoading() || parts.place.state?.question) void polls.get().then(({ draw }) => draw());
@@ -18,7 +18,7 @@ export function loadPollsLazily(parts) {
 
 /** @param {import("./types.js").Parts} parts */
 export function loadGameLazily(parts) {
-  const game = lazily(async () => (await import("./game/game.js")).createGame(parts));
+  const game = lazily(async () => (await import("./game/card-or-board.js")).createGame(parts));
   return {
     draw: () => {
       if (game.isLoading() || parts.place.game) void game.get().then(({ draw }) => draw());

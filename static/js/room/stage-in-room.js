@@ -1,5 +1,5 @@
 // What is different on a stage in a room from the start: its address, its history, and who may
-// control it. Everything else is loaded later (room.js).
+// control it. Everything else is loaded later (enter-room.js).
 import { addressOf, memoryHistory } from "../player/history.js";
 import { byId } from "../ui/dom.js";
 

@@ -3,8 +3,8 @@ import { afterEach, beforeEach, mock, test } from "node:test";
 
 import {
   included, MOST_BRANCHES, removed, startAt, validBranches, visit,
-} from "../../../static/js/branches/branch-list.js";
-import { presetToCompare } from "../../../static/js/branches/branches.js";
+} from "../../../static/js/branches/remembered-runs.js";
+import { presetToCompare } from "../../../static/js/branches/start.js";
 import { loadRun } from "../../../static/js/branches/load-run.js";
 import { addressOf } from "../../../static/js/player/history.js";
 import { readOther, sameMomentIn, writeFragment } from "../../../static/js/player/playhead.js";

@@ -3,9 +3,9 @@ import { afterEach, beforeEach, mock, test } from "node:test";
 
 import { memoryHistory } from "../../../static/js/player/history.js";
 import { PACE } from "../../../static/js/player/playback.js";
-import { crowdWords, exploredRuns, peoplePresent } from "../../../static/js/room/audience.js";
+import { crowdWords, exploredRuns, peoplePresent } from "../../../static/js/room/audience-texts.js";
 import { updateFor } from "../../../static/js/room/lead-and-follow.js";
-import { changedByOthers } from "../../../static/js/room/room.js";
+import { changedByOthers } from "../../../static/js/room/enter-room.js";
 import { createRoomSocket } from "../../../static/js/room/socket.js";
 import { caughtUp, foldRoom } from "../../../static/js/room/state.js";
 import { readSecrets, withKeysFirst } from "../../../static/js/room/tokens.js";

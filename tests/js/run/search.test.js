@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { listedBefore } from "../../../static/js/panels/transcript.js";
+import { listedBefore } from "../../../static/js/panels/log.js";
 import { buildIndex, findEvents, nextHit } from "../../../static/js/run/search.js";
 import { load } from "../runs.js";
 

@@ -9,7 +9,7 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.test import Client
 
-from playground.pages import protocol_list, views
+from playground.pages import protocol_list, stage
 from playground.pages.essay_sources import split_source
 from playground.pages.glossary import glossary_entries
 from protocols import glossary
@@ -84,7 +84,7 @@ def test_a_source_ends_in_its_address(entry: str, text: str, address: str) -> No
 
 def test_a_source_with_an_address_is_a_link(web: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     about = {**protocol_list.description("raft"), "sources": [f"{PAPER} {ADDRESS}", "A <book>."]}
-    monkeypatch.setattr(views, "description", lambda slug: about)
+    monkeypatch.setattr(stage, "description", lambda slug: about)
     page = web.get("/raft/").content.decode()
     dialog = page[page.index('class="sources"') :]
     assert f'<li><a href="{ADDRESS}" target="_blank" rel="noreferrer">{PAPER}</a></li>' in dialog

@@ -15,7 +15,7 @@ from django.urls import URLPattern, get_resolver
 from hypothesis import given
 from hypothesis import strategies as st
 
-from playground.pages import protocol_list, views
+from playground.pages import protocol_list, stage
 from playground.pages.link_repair import ATTEMPTS_MAX, nearest_scenario
 from playground.pages.protocol_list import first_scenario
 from protocols import Run, catalogue, parse
@@ -184,7 +184,7 @@ def test_our_own_failure_shows_no_trace(web: Client, monkeypatch: pytest.MonkeyP
     def broken(*_: object, **__: object) -> None:
         raise RuntimeError("the secret is 42")
 
-    monkeypatch.setattr(views, "nearest_scenario", broken)
+    monkeypatch.setattr(stage, "nearest_scenario", broken)
     answer = web.get(f"/{ORDERS}/?n=4")
     assert answer.status_code == 500
     assert b"42" not in answer.content

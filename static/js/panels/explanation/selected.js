@@ -1,6 +1,6 @@
 // The selected thing in the side panel: what it is, why it happened, what the node knew, and what the
 // person can do.
-import { subjectOf, stateOfSubject } from "./subject.js";
+import { subjectOf, stateOfSubject } from "./selected-texts.js";
 import { chainOf, mainCause, reasonOf, selectionOf } from "./reasons.js";
 import { clockText } from "../../diagram/draw/clock-labels.js";
 import { drawActions, keyInActions } from "../../interventions/action-list.js";

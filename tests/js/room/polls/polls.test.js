@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { isForElement } from "../../../../static/js/panels/shortcuts.js";
-import { readQuestion } from "../../../../static/js/room/polls/create.js";
+import { readQuestion } from "../../../../static/js/room/polls/ask-dialog.js";
 import {
   heldVotes, letter, openVote, stanceText, votedWords,
-} from "../../../../static/js/room/polls/text.js";
+} from "../../../../static/js/room/polls/status-texts.js";
 
 /** @type {any} */
 const QUESTION = {

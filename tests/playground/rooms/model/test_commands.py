@@ -7,7 +7,7 @@ import pytest
 from playground.rooms.model import room_limits
 from playground.rooms.model.commands import ALLOWED, CHANGING, GAME, Request, check_powers, decide
 from playground.rooms.model.frames import ROOM_COMMANDS, PlayheadSet, RoomCommand, RoomShow
-from playground.rooms.model.game import GameState
+from playground.rooms.model.game_moves import GameState
 from playground.rooms.model.game_shapes import RoomAct, RoomCast, RoomPlay
 from playground.rooms.model.poll_shapes import RoomAsk, RoomPhase
 from playground.rooms.model.refusals import NoRoom, NotAllowed

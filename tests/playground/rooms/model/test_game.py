@@ -10,11 +10,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from playground.rooms.live.run_cache import RunCache
-from playground.rooms.model import game, room_limits
+from playground.rooms.model import game_moves, room_limits
 from playground.rooms.model.commands import Decision, Request, decide
 from playground.rooms.model.frames import PlayheadSet, RoomCommand, write
-from playground.rooms.model.game import GameState, fold_game, frontier_of, public_change
 from playground.rooms.model.game_masked_run import masked_name, masked_run
+from playground.rooms.model.game_moves import GameState, fold_game, frontier_of, public_change
 from playground.rooms.model.game_player_view import view_of_game
 from playground.rooms.model.game_shapes import RoomAct, RoomCast, RoomPlay
 from playground.rooms.model.state import RoomChange, RoomState, Seated, fold
@@ -188,10 +188,12 @@ def test_who_is_late_acts_by_the_rule_once():
     play = table.game
     assert not play.due(play.since + 19_999)
     assert play.due(play.since + 20_000)
-    body = game.act_by_rule(play, 0)
+    body = game_moves.act_by_rule(play, 0)
     assert body
     table.write(Decision("late", body))
-    assert game.act_by_rule(table.play, 0) is None, "whoever comes second has nothing to write"
+    assert game_moves.act_by_rule(table.play, 0) is None, (
+        "whoever comes second has nothing to write"
+    )
     assert set(frontier_of(table.game.game).turns) == {"1", "2", "3"}
     table.do(HOST, "nudge", "2")
     assert set(frontier_of(table.game.game).turns) == {"1", "3"}

@@ -1,6 +1,6 @@
 // The dialog in which the host creates a question: one about this moment of the run, or one in the
 // host's own words with two to six options.
-import { letter } from "./text.js";
+import { letter } from "./status-texts.js";
 import { button, byId, el, fill, icon, saveAs } from "../../ui/dom.js";
 
 /** @typedef {import("../../wire.js").RoomIdea} Idea */

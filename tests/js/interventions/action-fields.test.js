@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { valuesOf } from "../../../static/js/interventions/menu-fields.js";
+import { valuesOf } from "../../../static/js/interventions/action-fields.js";
 
 test("several chosen nodes are one value with commas", () => {
   const data = new FormData();

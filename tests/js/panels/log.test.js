@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { PAGE, pageOf } from "../../../static/js/panels/transcript.js";
+import { PAGE, pageOf } from "../../../static/js/panels/log.js";
 
 test("the transcript is turned by pages", () => {
   assert.equal(pageOf(0, 500), 0);

@@ -1,7 +1,7 @@
 // The tab that searches for a counterexample: the fewest faults that violate a property. The result
 // is a scenario like any other. The server searches in another process, so the stage keeps working.
 import { createLabSocket } from "../connection/lab-socket.js";
-import { createAttackForm, faultChoices, progressText, readForm, shrunkText } from "./attack-form.js";
+import { createAttackForm, faultChoices, progressText, readForm, shrunkText } from "./counterexample-form.js";
 import { button, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("../connection/lab-socket.js").Attack} Attack */

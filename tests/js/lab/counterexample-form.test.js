@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { faultChoices, progressText } from "../../../static/js/lab/attack-form.js";
+import { faultChoices, progressText } from "../../../static/js/lab/counterexample-form.js";
 
 const values = (menu, tolerated = {}) =>
   Object.fromEntries(faultChoices(menu, tolerated).map(({ kind, value }) => [kind, value]));

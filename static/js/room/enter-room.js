@@ -1,6 +1,6 @@
 // The stage in a room: connects the stage, the room's socket and the panels, as the person's part
 // (host, viewer or screen) requires.
-import { NOBODY } from "./audience.js";
+import { NOBODY } from "./audience-texts.js";
 import { createRoomHeader, whyClosed } from "./header.js";
 import { createHostPanel } from "./host-panel.js";
 import { loadGameLazily, loadPollsLazily } from "./lazy-loading.js";
@@ -8,7 +8,7 @@ import { createFollower, createLeader, shownIn } from "./lead-and-follow.js";
 import { createRoomRun } from "./run.js";
 import { createRoomSocket } from "./socket.js";
 import { isPlayed } from "./state.js";
-import { createStudent } from "./student.js";
+import { createStudent } from "./viewer.js";
 import { createTokens, readSecrets } from "./tokens.js";
 import { byId, set } from "../ui/dom.js";
 

@@ -1,7 +1,7 @@
 // The game in a room, in which people play the nodes of a protocol: a card for each player, a board
 // for everybody else.
 import { createBoard } from "./board.js";
-import { createCard } from "./card.js";
+import { createCard } from "./player-card.js";
 import { timeLeftText } from "./text.js";
 import { byId, el, set, setText } from "../../ui/dom.js";
 

@@ -2,7 +2,7 @@
 // one page of a long run is in the document.
 import { foldsOf, listedSeqs, NO_FOLDS } from "../diagram/layout/folds.js";
 import { toneOf, withoutTag } from "./narration.js";
-import { createTranscriptSearch } from "./transcript-search.js";
+import { createTranscriptSearch } from "./log-search.js";
 import { countAt } from "../player/playback.js";
 import { stretchWords } from "../run/repetitions.js";
 import { button, byId, el, fill, set, setText, show } from "../ui/dom.js";

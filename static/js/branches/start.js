@@ -2,7 +2,7 @@
 // runs, and the panel that says what changed.
 import { createComparison } from "./compare-with-original.js";
 import { loadRun } from "./load-run.js";
-import { createRunList, NO_BRANCHES } from "./run-list.js";
+import { createRunList, NO_BRANCHES } from "./compare-menu.js";
 import { createWhatChangedPanel } from "./what-changed-panel.js";
 import { readOther } from "../player/playhead.js";
 

@@ -1,12 +1,12 @@
 // The runs that were made from one starting point, in the menu “Compare”, and the key that switches
 // between the last two.
-import { included, removed, startAt, validBranches, visit } from "./branch-list.js";
+import { included, removed, startAt, validBranches, visit } from "./remembered-runs.js";
 import { branchName, differences } from "../text/run-names.js";
 import { button, byId, el, fill, icon, recallInTab, rememberInTab, show } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").Store} Store */
 /** @typedef {import("../store.js").State} State */
-/** @typedef {import("./branch-list.js").Branches} Branches */
+/** @typedef {import("./remembered-runs.js").Branches} Branches */
 /**
  * @typedef {object} Hands
  * @property {(text: string) => void} go to another run

@@ -1,9 +1,9 @@
 // The panel of a question in a room: the text, the options, and at the end the answer and the
 // votes.
-import { heldVotes, letter, openVote, phaseTitle, stanceText, votedWords, votesWords } from "./text.js";
+import { heldVotes, letter, openVote, phaseTitle, stanceText, votedWords, votesWords } from "./status-texts.js";
 import { el, fill, set, setText } from "../../ui/dom.js";
 
-/** @typedef {import("./text.js").Question} Question */
+/** @typedef {import("./status-texts.js").Question} Question */
 
 /**
  * @typedef {object} Asked

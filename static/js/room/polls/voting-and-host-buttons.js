@@ -1,12 +1,12 @@
 // Questions in a room ("What happens next?"): the panel for everybody, a viewer's vote, and the
 // host's buttons.
-import { createPollPanel, histogram } from "./panel.js";
-import { openVote } from "./text.js";
+import { createPollPanel, histogram } from "./options-and-histogram.js";
+import { openVote } from "./status-texts.js";
 import { isOpen } from "../state.js";
 import { confirmThen } from "../../ui/confirm-dialog.js";
 import { button, byId, el, recallInTab, rememberInTab, set } from "../../ui/dom.js";
 
-/** @typedef {import("./text.js").Question} Question */
+/** @typedef {import("./status-texts.js").Question} Question */
 /** @typedef {import("../socket.js").Told} Told */
 /** @typedef {import("../types.js").PollParts} Parts */
 
@@ -118,7 +118,7 @@ export function createPolls({ stage, place, socket, reins, put }) {
     socket.command({ phase: { question: number, to } });
   }
 
-  /** @type {ReturnType<typeof import("./create.js").createPollDialog> | null} */
+  /** @type {ReturnType<typeof import("./ask-dialog.js").createPollDialog> | null} */
   let desk = null;
   let heard = place.told.ballot;
 
@@ -141,7 +141,7 @@ export function createPolls({ stage, place, socket, reins, put }) {
   }
 
   async function open() {
-    const { createPollDialog } = await import("./create.js");
+    const { createPollDialog } = await import("./ask-dialog.js");
     desk ??= createPollDialog({ stage, place, socket, put });
     desk.open();
   }

@@ -4,7 +4,7 @@ import {
   challengeKey, challengeResult, readChallenge, solvedText, taskText, whyUnsolved, withoutFaults,
 } from "./link.js";
 import { createChallengePanel } from "./panel.js";
-import { isSolved, markCurrent, markSolved, rememberSolved } from "./solved.js";
+import { isSolved, markCurrent, markSolved, rememberSolved } from "./remember-solved.js";
 import { createLabSocket } from "../connection/lab-socket.js";
 import { SEARCHED } from "../text/format.js";
 import { comparableStart } from "../text/run-names.js";

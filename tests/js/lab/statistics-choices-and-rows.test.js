@@ -1,7 +1,7 @@
 // Measuring: what can walk, the rows of a measure, the spreadsheet.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { csvOf, keysOf, rowsOf, subjects, walks } from "../../../static/js/lab/sweep.js";
+import { csvOf, keysOf, rowsOf, subjects, walks } from "../../../static/js/lab/statistics-choices-and-rows.js";
 
 const one = (/** @type {object} */ more) => ({ name: "messages sent", unit: "messages", runs: 3,
   mean: 4.33333, min: 4, p50: 4, p95: 5, max: 5, theory: null, ...more });

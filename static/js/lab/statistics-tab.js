@@ -1,11 +1,11 @@
 // The tab for statistics: many runs of this scenario while one parameter changes, beside what
 // theory says. The server simulates them in another process, so the stage keeps working.
 import { createLabSocket } from "../connection/lab-socket.js";
-import { COLUMNS, csvOf, keysOf, rowsOf, subjects, walks } from "./sweep.js";
+import { COLUMNS, csvOf, keysOf, rowsOf, subjects, walks } from "./statistics-choices-and-rows.js";
 import { button, byId, el, fill, inputById, set, setText, show } from "../ui/dom.js";
 
-/** @typedef {import("./sweep.js").Point} Point */
-/** @typedef {import("./sweep.js").Sweep} Sweep */
+/** @typedef {import("./statistics-choices-and-rows.js").Point} Point */
+/** @typedef {import("./statistics-choices-and-rows.js").Sweep} Sweep */
 
 /** @param {{store: import("../store.js").Store, origin: string}} stage */
 export function createMeasure({ store, origin }) {
@@ -24,7 +24,7 @@ export function createMeasure({ store, origin }) {
     over: (sentence, bad) => end(sentence || `${sweep?.seeds ?? 0} runs per value.`, bad),
   });
 
-  /** @param {import("./sweep.js").Line} came */
+  /** @param {import("./statistics-choices-and-rows.js").Line} came */
   function take(came) {
     if ("point" in came) {
       points.push(came.point);

@@ -17,9 +17,9 @@ from playground.pages.compare_link import partners
 from playground.pages.errors import problem_page
 from playground.pages.essay_sources import split_source
 from playground.pages.first_frame import first_frame
-from playground.pages.forms import ScenarioForm, form_of
 from playground.pages.glossary import glossary_entries
 from playground.pages.link_repair import Problem, nearest_scenario
+from playground.pages.parameter_form import ScenarioForm, form_of
 from playground.pages.protocol_list import (
     challenges_by_level,
     description,
@@ -96,7 +96,7 @@ def parameters(request: HttpRequest, slug: str) -> HttpResponse:
         "scenario": scenario.text if scenario else "",
         "problem": problem and problem._asdict(),
     }
-    return render(request, "_partials/parameters.html", context)
+    return render(request, "_partials/parameter-form.html", context)
 
 
 @require_safe
