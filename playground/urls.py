@@ -9,7 +9,7 @@ from django.urls import path, re_path
 from playground.lab.consumer import LabSocket
 from playground.monitoring import health
 from playground.monitoring.metrics import metrics
-from playground.pages import compare, errors, stage
+from playground.pages import challenges, compare, errors, favicon, glossary, stage
 from playground.pages.catalogue.view import catalogue
 from playground.rooms import views as room_views
 from playground.rooms.consumer import RoomSocket
@@ -22,9 +22,9 @@ urlpatterns = [
     path("healthz", health.healthz, {"wire": WIRE_VERSION}, name="healthz"),
     path("readyz", health.readyz, name="readyz"),
     path("metrics", metrics, name="metrics"),
-    path("favicon.ico", stage.favicon, name="favicon"),
-    path("challenges/", stage.challenges, name="challenges"),
-    path("glossary/", stage.glossary, name="glossary"),
+    path("favicon.ico", favicon.favicon, name="favicon"),
+    path("challenges/", challenges.challenges, name="challenges"),
+    path("glossary/", glossary.glossary_page, name="glossary"),
     path("compare/<slug:left>/<slug:right>/", compare.compare, name="compare"),
     path("compare/<slug:left>/<slug:right>/pair/", compare.pair, name="pair"),
     path("privacy/", room_views.privacy, name="privacy"),

@@ -20,8 +20,8 @@ from playground.pages.compare_link import (
     read_pair,
     shared_accidents,
 )
+from playground.pages.errors import unknown
 from playground.pages.protocol_list import description
-from playground.pages.stage import unknown
 from protocols import catalogue, header
 
 

@@ -6,6 +6,7 @@ from django.http import HttpRequest, HttpResponse
 from django.template.loader import render_to_string
 
 from playground.pages.protocol_list import cards
+from protocols import mistakes
 
 
 def problem_page(status: int, title: str, sentence: str, hint: str = "") -> HttpResponse:
@@ -58,3 +59,18 @@ def server_error(request: HttpRequest) -> HttpResponse:
         )
     except Exception:
         return HttpResponse("Something broke on our side.", status=500, content_type="text/plain")
+
+
+def unknown(slug: str) -> HttpResponse:
+    """The error page for an unknown protocol, or for one whose file has a mistake, with the list of
+    those that can be opened.
+    """
+    if mistake := mistakes().get(slug):
+        hint = "Correct the file and restart the server. You can open these protocols:"
+        return problem_page(500, "This protocol has a mistake", mistake.sentence, hint)
+    return problem_page(
+        404,
+        "There is no such protocol",
+        f"No protocol is called “{slug[:60]}”.",
+        "You can open these protocols:",
+    )

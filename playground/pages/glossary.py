@@ -6,6 +6,10 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any, Final, NamedTuple
 
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.http import require_safe
+
 from playground.pages.protocol_list import description
 from protocols import catalogue, glossary
 from protocols.glossary import Term
@@ -50,3 +54,11 @@ def _sentences(part: Any) -> Iterator[str]:
         case list() | tuple():
             for value in part:
                 yield from _sentences(value)
+
+
+@require_safe
+def glossary_page(request: HttpRequest) -> HttpResponse:
+    """All technical terms with their definitions; the panels link to each of them."""
+    return render(
+        request, "glossary.html", {"entries": glossary_entries(), "everywhere": len(catalogue())}
+    )

@@ -1,4 +1,4 @@
-"""What the catalogue's page shows: a card for each protocol, and the list of challenges."""
+"""The protocols that the pages offer: their descriptions, cards and families."""
 
 from __future__ import annotations
 
@@ -21,13 +21,6 @@ FAMILIES: Final = {
 }
 """what the protocols of a family are for, in the order of the page; others stand behind them"""
 
-LEVELS: Final = {
-    "easy": "You need one fault at the right moment.",
-    "middling": "You need to know which assumption the protocol relies on.",
-    "hard": "You need to combine several faults.",
-}
-"""what the challenges of a level take, in the order of their page"""
-
 
 @cache
 def description(slug: str) -> dict[str, Any]:
@@ -49,20 +42,6 @@ def families() -> dict[str, list[dict[str, str]]]:
     for card in cards().values():
         found.setdefault(card["family"], []).append(card)
     return {name: some for name, some in found.items() if some}
-
-
-@cache
-def challenges_by_level() -> list[dict[str, Any]]:
-    """All challenges in the catalogue's order, under the headings of their levels."""
-    every = [
-        {**one, "protocol": about["title"]}
-        for about in map(description, catalogue())
-        for one in about["challenges"]
-    ]
-    return [
-        {"level": level, "about": about, "challenges": [c for c in every if c["level"] == level]}
-        for level, about in LEVELS.items()
-    ]
 
 
 def first_scenario(slug: str) -> str:

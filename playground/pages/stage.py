@@ -1,4 +1,4 @@
-"""The pages of a run, of the challenges and of the glossary.
+"""The page of a run, and the answers to its parameter form.
 
 No page simulates a visitor's run: the socket does.
 """
@@ -7,43 +7,19 @@ from __future__ import annotations
 
 from typing import Any
 
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.templatetags.static import static
-from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
 from playground.pages.compare_link import partners
-from playground.pages.errors import problem_page
+from playground.pages.errors import unknown
 from playground.pages.essay_sources import split_source
 from playground.pages.first_frame import first_frame
-from playground.pages.glossary import glossary_entries
 from playground.pages.link_repair import Problem, nearest_scenario
 from playground.pages.parameter_form import ScenarioForm, form_of
-from playground.pages.protocol_list import (
-    challenges_by_level,
-    description,
-    families,
-    first_scenario,
-)
-from protocols import Scenario, header, mistakes, parse
+from playground.pages.protocol_list import description, families, first_scenario
+from protocols import Scenario, header, parse
 from protocols import catalogue as slugs
-
-
-@require_safe
-def challenges(request: HttpRequest) -> HttpResponse:
-    """All challenges as links, the easy ones first. The page's script ticks those that
-    are solved.
-    """
-    return render(request, "challenges.html", {"levels": challenges_by_level()})
-
-
-@require_safe
-def glossary(request: HttpRequest) -> HttpResponse:
-    """All technical terms with their definitions; the panels link to each of them."""
-    return render(
-        request, "glossary.html", {"entries": glossary_entries(), "everywhere": len(slugs())}
-    )
 
 
 @require_safe
@@ -99,13 +75,6 @@ def parameters(request: HttpRequest, slug: str) -> HttpResponse:
     return render(request, "_partials/parameter-form.html", context)
 
 
-@require_safe
-@cache_control(max_age=86_400)
-def favicon(request: HttpRequest) -> HttpResponseRedirect:
-    """Browsers ask for this address before they have read the page that names the icon."""
-    return HttpResponseRedirect(static("favicon.svg"))
-
-
 def _about(slug: str) -> dict[str, Any]:
     about = description(slug)
     beside = [description(other) for other in partners(slug)]
@@ -136,18 +105,3 @@ def _judged(form: ScenarioForm) -> tuple[Scenario | None, Problem | None]:
         form.add_error(None, f"{problem.sentence} {problem.hint}".strip())
         return None, None
     return scenario, problem
-
-
-def unknown(slug: str) -> HttpResponse:
-    """The error page for an unknown protocol, or for one whose file has a mistake, with the list of
-    those that can be opened.
-    """
-    if mistake := mistakes().get(slug):
-        hint = "Correct the file and restart the server. You can open these protocols:"
-        return problem_page(500, "This protocol has a mistake", mistake.sentence, hint)
-    return problem_page(
-        404,
-        "There is no such protocol",
-        f"No protocol is called “{slug[:60]}”.",
-        "You can open these protocols:",
-    )

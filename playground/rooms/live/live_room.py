@@ -16,7 +16,7 @@ import msgspec
 
 from playground.rooms.model import room_limits
 from playground.rooms.model.frames import changes_text, write
-from playground.rooms.model.game_moves import GameState, fold_game, public_change
+from playground.rooms.model.game_state import GameState, fold_game, public_change
 from playground.rooms.model.poll_shapes import RoomPoll
 from playground.rooms.model.presence import RoomCrowd, count_viewers
 from playground.rooms.model.state import Kind, RoomChange, RoomState, fold

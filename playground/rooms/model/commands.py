@@ -1,4 +1,4 @@
-"""Who may give which command, and the change that it writes into the log.
+"""The change that each command writes into the log.
 
 Deciding has no side effects: the same state, seat and command give the same change or refusal in
 any process. It is repeated when another process was first to write.
@@ -7,64 +7,26 @@ any process. It is repeated when another process was first to write.
 from __future__ import annotations
 
 from collections.abc import Callable
-from collections.abc import Set as AbstractSet
 from typing import Any, Final, NamedTuple
 
 import msgspec
 from msgspec import UNSET
 
-from playground.rooms.model import game_moves, polls, room_limits
+from playground.rooms.model import (
+    game_moves,
+    game_node_assignment,
+    game_start_and_end,
+    polls,
+    room_limits,
+)
 from playground.rooms.model.frames import PlayheadSet, RoomCommand
-from playground.rooms.model.game_moves import GameState
+from playground.rooms.model.game_state import GameState
+from playground.rooms.model.permissions import (
+    check_powers,
+)
 from playground.rooms.model.refusals import REMOVED, NotAllowed, no_room
-from playground.rooms.model.state import Power, RoomState, Seated
+from playground.rooms.model.state import RoomState, Seated
 from protocols import errors, parse
-
-ALL: Final[frozenset[Power]] = frozenset({"host", "cohost", "viewer"})
-HOSTS: Final[frozenset[Power]] = frozenset({"host", "cohost"})
-HOST: Final[frozenset[Power]] = frozenset({"host"})
-VIEWER: Final[frozenset[Power]] = frozenset({"viewer"})
-CREATOR: Final[frozenset[Power]] = frozenset({"creator"})
-"""Whoever created the room, also while somebody else is host: what ends the room, what makes or
-voids its secret links, and taking the role back."""
-
-ALLOWED: Final[dict[str, frozenset[Power]]] = {
-    "seen": ALL,
-    "ping": ALL,
-    "explore": ALL,
-    "follow": ALL,
-    "people": HOSTS,
-    "show": HOSTS,
-    "add": HOSTS,
-    "remove": HOSTS,
-    "playhead": HOSTS,
-    "mode": HOSTS,
-    "gather": HOSTS,
-    "lock": HOSTS,
-    "unseat": HOSTS,
-    "questions": HOSTS,
-    "ask": HOSTS,
-    "phase": HOSTS,
-    "tally": HOSTS,
-    "results": HOSTS,
-    "vote": VIEWER,
-    "ballot": VIEWER,
-    "handover": HOST,
-    "takeback": CREATOR,
-    "relink": CREATOR,
-    "close": CREATOR,
-    "delete": CREATOR,
-    "act": ALL,
-    "play": HOSTS,
-    "cast": HOSTS,
-    "nudge": HOSTS,
-    "unmask": HOSTS,
-    "endgame": HOSTS,
-}
-"""`join` and `create` are not here: who asks for them has no role yet."""
-
-
-HOST_MAY: Final = "Only the host of the room can do this."
 
 
 class Decision(NamedTuple):
@@ -93,17 +55,6 @@ class Request(NamedTuple):
         return getattr(self.command, self.name)
 
 
-def check_powers(powers: AbstractSet[Power], name: str) -> None:
-    """Raises NotAllowed unless ALLOWED lists the command for one of these powers."""
-    allowed = ALLOWED.get(name, frozenset())
-    if allowed.isdisjoint(powers):
-        who = f"A {min(powers - CREATOR)}" if powers else "Somebody who has not joined"
-        may = (
-            "Only the person who created the room can do this." if allowed == CREATOR else HOST_MAY
-        )
-        raise NotAllowed(f"{who} may not do this: {name}.", may)
-
-
 def decide(state: RoomState, asked: Request, play: GameState | None = None) -> Decision:
     """The change that the command makes in this state and game. Raises errors.Refused."""
     check_powers(state.powers_of(asked.seat), asked.name)
@@ -114,7 +65,7 @@ def decide(state: RoomState, asked: Request, play: GameState | None = None) -> D
     if state.revision >= room_limits.changes_max and asked.name != "takeback":
         most = f"A room holds {room_limits.changes_max} changes."
         raise errors.LimitReached(most, "Open another room.")
-    game_moves.forbid_leaving(play, asked.name)
+    game_start_and_end.forbid_leaving(play, asked.name)
     played = asked.name in GAME
     decided = _of_game(state, asked, play) if played else _deciders[asked.name](state, asked)
     polls.forbid_leaving(state, *decided)
@@ -195,17 +146,19 @@ def _phase(state: RoomState, asked: Request) -> Decision:
 def _of_game(state: RoomState, asked: Request, play: GameState | None) -> Decision:
     match asked.name:
         case "play":
-            return Decision("play", game_moves.begin_game(state, play, asked.wanted, asked.chance))
+            return Decision(
+                "play", game_start_and_end.begin_game(state, play, asked.wanted, asked.chance)
+            )
         case "act":
             return Decision("act", game_moves.act(play, asked.seat.number, asked.wanted))
         case "cast":
-            return Decision("cast", game_moves.assign_node(play, asked.wanted))
+            return Decision("cast", game_node_assignment.assign_node(play, asked.wanted))
         case "nudge":
             return Decision("late", game_moves.act_by_rule_now(play, asked.wanted))
         case "unmask":
-            return Decision("unmask", game_moves.reveal_game(play))
+            return Decision("unmask", game_start_and_end.reveal_game(play))
         case _:
-            return Decision("endgame", game_moves.end_game(play))
+            return Decision("endgame", game_start_and_end.end_game(play))
 
 
 def _somebody_else(state: RoomState, asked: Request) -> Seated:

@@ -10,7 +10,7 @@ from __future__ import annotations
 import json
 from typing import Final
 
-from playground.rooms.model.game_moves import GameState, frontier_of
+from playground.rooms.model.game_state import GameState, frontier_of
 from protocols import Run, Sight, masked, parse
 from protocols.playing import Game
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Final
 
-from playground.rooms.model.game_moves import GameState, frontier_of, nodes_to_act
 from playground.rooms.model.game_shapes import (
     RoomCardAsk,
     RoomGame,
@@ -13,6 +12,7 @@ from playground.rooms.model.game_shapes import (
     RoomPart,
     RoomPlayer,
 )
+from playground.rooms.model.game_state import GameState, frontier_of, nodes_to_act
 from playground.rooms.model.pseudonyms import pseudonym
 from protocols import playing
 from protocols.cards import Ask

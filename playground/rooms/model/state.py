@@ -152,7 +152,7 @@ def _handover(state: RoomState, change: RoomChange) -> dict[str, Any]:
 
 
 def _began(state: RoomState, change: RoomChange) -> dict[str, Any]:
-    """A game begins: the state has what everybody may know of it, `game.py` the rest."""
+    """A game begins: the state has what everybody may know of it, `game_state.py` the rest."""
     now = change.revision
     shown = {"scenario": str(change.body["scenario"]), "game": now, "gathered": now}
     return {**shown, "question": None, **_further(state, change)}

@@ -12,7 +12,7 @@ from playground.rooms.live.change_log import append
 from playground.rooms.live.hub import Hub
 from playground.rooms.live.live_room import LiveRoom, Waker
 from playground.rooms.model import room_limits
-from playground.rooms.model.commands import ABOUT_A_SEAT, CHANGING, Request, check_powers
+from playground.rooms.model.commands import ABOUT_A_SEAT, CHANGING, Request
 from playground.rooms.model.frames import (
     LIMITS,
     RoomCommand,
@@ -25,8 +25,9 @@ from playground.rooms.model.frames import (
     write,
 )
 from playground.rooms.model.game_masked_run import masked_name
-from playground.rooms.model.game_moves import GameState
 from playground.rooms.model.game_player_view import view_of_game
+from playground.rooms.model.game_state import GameState
+from playground.rooms.model.permissions import check_powers
 from playground.rooms.model.refusals import REMOVED
 from playground.rooms.model.state import Kind
 from playground.rooms.session import poll_requests

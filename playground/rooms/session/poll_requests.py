@@ -19,7 +19,7 @@ from playground.rooms.model.poll_shapes import (
 from playground.rooms.model.polls import check_vote, vote_closed
 from playground.rooms.model.refusals import REMOVED, no_room
 from playground.rooms.storage import votes
-from playground.rooms.storage.votes_csv import csv_table
+from playground.rooms.storage.votes_csv import csv_file_name, csv_table
 from playground.simulation.simulation_thread import perform, simulate
 from protocols import Question, Run, errors, parse, questions
 
@@ -41,7 +41,7 @@ async def answer(hub: Hub, room: LiveRoom, seat: int, name: str, command: RoomCo
         case "tally":
             return write(tally=await _tally(hub, room, command.id))
     found = await _results(hub, room)
-    file = f"questions-{room.row.code}.csv"
+    file = csv_file_name(room.row.code)
     return write(results=RoomResults(command.id, file, csv_table(found)))
 
 

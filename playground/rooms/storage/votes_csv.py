@@ -14,6 +14,11 @@ DANGEROUS: Final = ("=", "+", "-", "@", "\t", "\r", "\n")
 """Where a cell begins so, a spreadsheet may take it for a formula."""
 
 
+def csv_file_name(code: str) -> str:
+    """The name under which the host saves the results of the room with this code."""
+    return f"questions-{code}.csv"
+
+
 def csv_table(results: Iterable[Result]) -> str:
     """One row for each option: the votes of both rounds, and how voters changed their choice."""
     some = list(results)

@@ -5,10 +5,11 @@ from typing import Any
 import pytest
 
 from playground.rooms.model import room_limits
-from playground.rooms.model.commands import ALLOWED, CHANGING, GAME, Request, check_powers, decide
+from playground.rooms.model.commands import CHANGING, GAME, Request, decide
 from playground.rooms.model.frames import ROOM_COMMANDS, PlayheadSet, RoomCommand, RoomShow
-from playground.rooms.model.game_moves import GameState
 from playground.rooms.model.game_shapes import RoomAct, RoomCast, RoomPlay
+from playground.rooms.model.game_state import GameState
+from playground.rooms.model.permissions import ALLOWED, check_powers
 from playground.rooms.model.poll_shapes import RoomAsk, RoomPhase
 from playground.rooms.model.refusals import NoRoom, NotAllowed
 from playground.rooms.model.state import RoomChange, RoomState, Seated, fold

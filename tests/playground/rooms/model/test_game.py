@@ -14,9 +14,9 @@ from playground.rooms.model import game_moves, room_limits
 from playground.rooms.model.commands import Decision, Request, decide
 from playground.rooms.model.frames import PlayheadSet, RoomCommand, write
 from playground.rooms.model.game_masked_run import masked_name, masked_run
-from playground.rooms.model.game_moves import GameState, fold_game, frontier_of, public_change
 from playground.rooms.model.game_player_view import view_of_game
 from playground.rooms.model.game_shapes import RoomAct, RoomCast, RoomPlay
+from playground.rooms.model.game_state import GameState, fold_game, frontier_of, public_change
 from playground.rooms.model.state import RoomChange, RoomState, Seated, fold
 from playground.rooms.session.run_subscription import RunSubscription
 from playground.simulation.shared_runs import BROKEN

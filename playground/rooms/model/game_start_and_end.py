@@ -1,0 +1,68 @@
+"""Begins, reveals and ends a game, and keeps the room on its run in between."""
+
+from __future__ import annotations
+
+from random import Random
+from typing import Any, Final
+
+from playground.rooms.model import room_limits
+from playground.rooms.model.game_node_assignment import hand_out_nodes
+from playground.rooms.model.game_shapes import RoomPlay
+from playground.rooms.model.game_state import (
+    NO_GAME,
+    GameState,
+    paused_at,
+    progress_of,
+)
+from playground.rooms.model.polls import OPEN, WAIT, is_open
+from playground.rooms.model.state import RoomState
+from protocols import Scenario, errors, parse, playing
+
+GOES_ON: Final = errors.NotEnabled("A game is on.", "Reveal it, or end it, first.")
+
+
+def forbid_leaving(play: GameState | None, kind: str) -> None:
+    """Raises NotEnabled for a command that would show something else during a game."""
+    if play and not play.unmasked and kind in ("show", "add", "remove", "playhead", "ask"):
+        raise GOES_ON
+
+
+def begin_game(
+    state: RoomState, play: GameState | None, wanted: RoomPlay, chance: int
+) -> dict[str, Any]:
+    """The change that begins a game. Raises errors.Refused."""
+    if play and not play.unmasked:
+        raise GOES_ON
+    if is_open(state):
+        raise errors.NotEnabled(OPEN, WAIT)
+    base = parse(state.scenario)
+    _playable(base)
+    luck = Random(chance)  # noqa: S311 - `chance` is the system's own randomness
+    cast, liars = hand_out_nodes(base, wanted, luck)
+    game = playing.begin(base, cast, liars)
+    about = {"timeout": wanted.timeout, "blind": wanted.blind, "cast": cast}
+    known = playing.begin(base, cast, ()).scenario.text
+    return {**about, "scenario": known, **progress_of(game)}
+
+
+def _playable(scenario: Scenario) -> None:
+    run = playing.apart(scenario)
+    run.extend(room_limits.game_events_max)
+    if not run.done:
+        most = f"At most {room_limits.game_events_max} events can be played by hand."
+        raise errors.LimitReached("This run is too long to be played.", most)
+
+
+def reveal_game(play: GameState | None) -> dict[str, Any]:
+    """The change that ends a game and shows its run to all. Raises NotEnabled."""
+    if play is None or play.unmasked:
+        raise NO_GAME
+    count = len(playing.apart(parse(play.scenario)).finish().events)
+    return {"scenario": play.scenario, "playhead": paused_at(count)}
+
+
+def end_game(play: GameState | None) -> dict[str, Any]:
+    """The change that ends a game without showing its run. Raises NotEnabled if there is none."""
+    if play is None:
+        raise NO_GAME
+    return {}
