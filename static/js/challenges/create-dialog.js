@@ -1,6 +1,7 @@
 // The dialog that makes a challenge out of a run that violates a property: a link that asks others
 // to do the same.
-import { MOST_FAULTS, taskText, withoutFaults, writeChallenge } from "./link.js";
+import { MOST_FAULTS, withoutFaults, writeChallenge } from "./link.js";
+import { taskText } from "./task-and-result-texts.js";
 import { faultsWord } from "../text/format.js";
 import { button, byId, el, fill, set } from "../ui/dom.js";
 import { absoluteLink, copyText } from "../ui/share.js";

@@ -3,7 +3,7 @@ import { faultsWord } from "../text/format.js";
 import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("./link.js").Challenge} Challenge */
-/** @typedef {import("./link.js").Standing} Standing */
+/** @typedef {import("./check-solution.js").Standing} Standing */
 /** @typedef {{text: string}} Step */
 /** @typedef {{head: string, title: string, text: string, asks: boolean, locked: boolean}} Task */
 /** @typedef {"hint" | "solution" | "impossible" | "again" | "leave"} Act */

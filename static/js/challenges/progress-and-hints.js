@@ -1,8 +1,8 @@
 // A challenge on the stage. The server's report of each run says whether it is solved. For hints,
 // and for whether a solution with fewer faults exists, the server searches for a counterexample.
-import {
-  challengeKey, challengeResult, readChallenge, solvedText, taskText, whyUnsolved, withoutFaults,
-} from "./link.js";
+import { challengeResult } from "./check-solution.js";
+import { challengeKey, readChallenge, withoutFaults } from "./link.js";
+import { solvedText, taskText, whyUnsolved } from "./task-and-result-texts.js";
 import { createChallengePanel } from "./panel.js";
 import { isSolved, markCurrent, markSolved, rememberSolved } from "./remember-solved.js";
 import { createLabSocket } from "../connection/lab-socket.js";

@@ -19,7 +19,9 @@ import { createNarration } from "../panels/narration.js";
 import { createNextStep } from "../panels/suggested-change.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createSelectionActions, isInDiagram } from "../panels/selection-actions.js";
-import { createSetup } from "../panels/parameter-form.js";
+import { createParameterForm } from "../panels/parameter-form.js";
+import { createPrintedParameters } from "../panels/printed-parameters.js";
+import { createScenarioList } from "../panels/scenario-list.js";
 import { listenToKeys, stageShortcuts } from "../panels/shortcuts.js";
 import { createSidePanel } from "../panels/side-panel.js";
 import { createTranscript } from "../panels/log.js";
@@ -146,7 +148,9 @@ const drawer = createDrawer(side.close);
 createDropDowns(document.body);
 createPlaybackControls(store, player);
 createNarration(store);
-createSetup(store, { open: openRun, change: (text) => openChanged(text, false) });
+createScenarioList(store, openRun);
+createPrintedParameters(store);
+createParameterForm(store, (text) => openChanged(text, false));
 createOverview(store, {
   select: hands.take, visit, open: openChanged,
   remove: (text) => session.act({ add: null, remove: [text] }),

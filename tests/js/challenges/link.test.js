@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import {
-  challengeKey, challengeResult, readChallenge, solvedText, whyUnsolved, withoutFaults,
-  writeChallenge,
-} from "../../../static/js/challenges/link.js";
+import { challengeResult } from "../../../static/js/challenges/check-solution.js";
+import { challengeKey, readChallenge, withoutFaults, writeChallenge } from "../../../static/js/challenges/link.js";
+import { solvedText, whyUnsolved } from "../../../static/js/challenges/task-and-result-texts.js";
 
 const KNOWN = { properties: [{ name: "agreement" }], menu: ["drop", "crash"] };
 const START = "x/?n=3&do=request:1:want@0&seed=1";

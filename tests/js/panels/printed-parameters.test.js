@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { parameterTexts } from "../../../static/js/panels/parameter-form.js";
+import { parameterTexts } from "../../../static/js/panels/printed-parameters.js";
 import { presetOf } from "../../../static/js/text/run-names.js";
 
 test("a printed page names few parameters all, and of many those that were changed", () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { isForElement } from "../../../../static/js/panels/shortcuts.js";
-import { readQuestion } from "../../../../static/js/room/polls/ask-dialog.js";
+import { readQuestion } from "../../../../static/js/room/polls/own-question-form.js";
 import {
   heldVotes, letter, openVote, stanceText, votedWords,
 } from "../../../../static/js/room/polls/status-texts.js";

@@ -1,0 +1,40 @@
+// Decides whether a run solves a challenge.
+import { isRequest } from "./link.js";
+import { countFaults } from "../text/format.js";
+import { interventionsOf } from "../text/run-names.js";
+
+/** @typedef {import("./link.js").Challenge} Challenge */
+/** @typedef {{reached: boolean, used: {[kind: string]: number}, faults: number, wrong: string[]}} Standing */
+
+/** What each node is asked for, in its order, whenever that is. @param {string} text */
+const asked = (text) => interventionsOf(text).filter(isRequest)
+  .map((one) => ({ one, node: one.split(":")[1], what: one.split("@")[0], at: Number(one.split("@")[1]) }))
+  .sort((a, b) => compare(a.node, b.node) || a.at - b.at || compare(a.one, b.one))
+  .map(({ what }) => what);
+
+/** @param {string} a @param {string} b */
+const compare = (a, b) => (a < b ? -1 : Number(a > b));
+
+/** @param {number} [most] */
+const limit = (most) => (most ? `${most} ${most === 1 ? "is" : "are"}` : "none is");
+
+/** How a run stands that has ended.
+ * @param {Challenge} challenge @param {string} start the run that it began with
+ * @param {string} text the run on the stage @param {import("../wire.js").Report} report
+ * @returns {Standing} */
+export function challengeResult({ goal, allowed }, start, text, { properties, budget }) {
+  const free = ["nodes", ...budget.at_will];
+  const used = Object.fromEntries(Object.entries(budget.used).filter(([kind]) => !free.includes(kind)));
+  const wrong = Object.entries(used).filter(([kind, count]) => count > (allowed[kind] ?? 0))
+    .map(([kind, count]) => `${countFaults(kind, count)}, where ${limit(allowed[kind])} allowed`);
+  const [before, now] = [asked(start), asked(text)];
+  if (String(before) !== String(now)) {
+    wrong.push("the requests to the nodes were changed");
+  }
+  const status = properties.find(({ name }) => name === goal)?.status;
+  return {
+    used, wrong,
+    reached: status === "violated" || status === "witnessed",
+    faults: Object.values(used).reduce((sum, count) => sum + count, 0),
+  };
+}

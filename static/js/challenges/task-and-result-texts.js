@@ -1,0 +1,29 @@
+// What a challenge says: its task, why a run does not solve it, and how well it was solved.
+import { plural } from "../text/format.js";
+
+/** @typedef {import("./check-solution.js").Standing} Standing */
+
+/** What is said of a run that solves nothing; null where it does.
+ * @param {Standing} standing @param {{shown: boolean, fresh: boolean}} run the search's own, or one
+ *   that was opened and not touched */
+export function whyUnsolved({ reached, wrong }, { shown, fresh }) {
+  if (wrong.length > 0) return `Not allowed here: ${wrong.join("; ")}. Press Undo, or remove it under “Faults and changes”.`;
+  if (!reached) return "";
+  if (shown) return "That is how the search does it. Press “Start again” and try it yourself.";
+  return fresh ? "This run does it already. Press “Start again” and try it yourself." : null;
+}
+
+/** What is to be done, where nobody has put it into words.
+ * @param {import("../wire.js").PropertyDescription} property */
+export const taskText = ({ type, sentence }) =>
+  (type === "witness" ? `Make this happen: “${sentence}”` : `Break “${sentence}”`);
+
+/** What is said when it is done, and what the search knows of it.
+ * @param {number} faults @param {{found: {faults: number} | null, clean: number} | null} answer */
+export function solvedText(faults, answer) {
+  if (faults === 0) return "Solved, and nothing had to go wrong.";
+  const how = `Solved with ${plural(faults, "fault")}`;
+  if (!answer) return `${how}.`;
+  if (answer.found && answer.found.faults < faults) return `${how}. There is a solution with fewer.`;
+  return answer.clean >= faults ? `${how}: no solution needs fewer.` : `${how}. The search found no solution with fewer.`;
+}

@@ -1,0 +1,24 @@
+// The button with which the host saves the results of all questions as a CSV file.
+import { button, el, saveAs } from "../../ui/dom.js";
+
+/** By which spreadsheets know that the file is UTF-8. */
+const MARK = "\ufeff";
+
+/** @param {Pick<import("../types.js").PollParts, "place" | "socket">} parts */
+export function createSaveResults({ place, socket }) {
+  const root = el("p", { class: "small muted ask-results" },
+    button({ class: "button button-small", "data-key": "results" },
+      () => socket.command({ results: true }), "Save all results (.csv)"),
+    " Every question of this room with its counts. No names.");
+  let asked = "";
+
+  /** Saves each file that the server sends once. */
+  function told() {
+    const { results } = place.told;
+    if (!results || results.id === asked) return;
+    asked = results.id;
+    saveAs(results.file, `${MARK}${results.text}`, "text/csv");
+  }
+
+  return { root, told };
+}
