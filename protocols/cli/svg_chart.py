@@ -62,7 +62,7 @@ def _bar(row: Any) -> tuple[float, float]:
 
 
 def in_words(name: str, unit: str) -> str:
-    """A measure in words, such as “messages sent”; the same as `saidOf` in `lab/sweep.js`."""
+    """A measure in words, such as “messages sent”; the same as `saidOf` in `lab/`."""
     words = name.replace("_", " ")
     return words if unit.rstrip("s") in words else f"{unit} {words}"
 

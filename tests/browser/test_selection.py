@@ -51,3 +51,9 @@ def test_it_works_without_popovers_and_on_a_cyrillic_keyboard(page):
     undo = {"key": "я", "code": "KeyZ", "ctrlKey": True}
     stage.after(lambda: page.dispatch_event("body", "keydown", undo))
     assert f"drop:{REFUSAL}" not in stage.changes()
+
+
+def test_a_timer_that_was_set_again_is_offered_once(page):
+    stage = Stage(page).open(SPLIT)
+    stage.seize("s4")
+    expect(stage.menu.get_by_role("button", name="Trigger the election timeout")).to_have_count(1)

@@ -4,6 +4,7 @@ import {
   withUndo,
 } from "./intervention.js";
 import { isolate } from "./partition-actions.js";
+import { timersOf } from "../node-state/waiting.js";
 import { formatValue, nodeTitle } from "../text/format.js";
 import { timerTitle } from "../text/titles.js";
 
@@ -146,9 +147,7 @@ function argumentField({ name, choices }) {
  * @param {string} id @param {View} view @returns {Action[]} */
 function timers(id, { trace, story, description, count, next }) {
   if (whyNoSuchFault(description, "timer")) return [];
-  const mine = story.timers.filter((timer) => timer.node === id);
-  const set = mine.filter(({ seq, end }) => isDuring({ fromSeq: seq, toSeq: end }, count));
-  return set.slice(-SHOWN_TIMERS).map(({ name, due }) => ({
+  return timersOf(story, id, count).slice(-SHOWN_TIMERS).map(({ name, due }) => ({
     id: `fire-${name}`, label: `Trigger the ${timerTitle(description, trace.header?.nodes ?? [], name)} now`,
     help: `set for tick ${due}`, change: additionOf(`fire:${name}@${next}`),
   }));

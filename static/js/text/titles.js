@@ -23,7 +23,7 @@ export function timerTitle(description, nodes, timer) {
 
 /** What a node is at a moment: “leader, term 2”, “down”.
  * @param {{up: boolean, paused: boolean, traitor: string | null,
- *   status: import("../wire.js").Status | null} | undefined} node */
+ *   status?: import("../wire.js").Status | null} | undefined} node */
 export function statusText(node) {
   if (!node) return "not started";
   if (!node.up) return "down";

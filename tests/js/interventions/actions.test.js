@@ -29,8 +29,8 @@ test("deliver now is for what is in flight at the playhead, one tick on", () => 
   assert.equal(deliver.reason, undefined);
   assert.equal(deliver.change({}).add, "deliver:1~2.Order@1");
   assert.match(find(message("1~2.Order"), viewAt(END), "deliver").reason ?? "", /delivered at tick 3/);
-  assert.match(find(message("2~1.Order"), flying, "deliver").reason ?? "", /is sent at 3/);
-  assert.match(find(message("1~2.Order"), viewAt(8), "deliver").reason ?? "", /at 3 anyway/);
+  assert.match(find(message("2~1.Order"), flying, "deliver").reason ?? "", /is sent at tick 3/);
+  assert.match(find(message("1~2.Order"), viewAt(8), "deliver").reason ?? "", /at tick 3 anyway/);
 });
 
 test("what is lost already says who took it", () => {
@@ -89,7 +89,7 @@ test("nothing that has been seen changes: a change begins at the next tick", () 
   assert.equal(find(node("1"), viewAt(0), "crash").change({}).add, "crash:1@0");
   assert.equal(find(node("1"), viewAt(1), "crash").change({}).add, "crash:1@1");
   assert.match(describeSelected(node("1"), viewAt(END)).text, /after the last event/);
-  assert.match(find(node("1"), viewAt(END), "crash").help ?? "", /after the last event/);
+  assert.match(find(node("1"), viewAt(END), "crash").help ?? "", /at tick 8/);
   assert.equal(find(node("1"), viewAt(8), "crash").help, undefined);
   assert.equal(describeSelected(node("1"), viewAt(8)).text, "Takes effect at tick 3.");
   assert.match(find(node("1"), viewAt(END, [], {}, 7), "crash").reason ?? "", /stops at tick 7/);
@@ -135,7 +135,7 @@ test("the menu says what is in hand and what became of it", () => {
   const told = describeSelected(message("2~1.Order"), viewAt(END));
   assert.equal(told.title, "1.2: retreat (lie)");
   assert.equal(told.text, "Node 2 → Node 1, sent at tick 3, delivered at tick 7");
-  assert.match(describeSelected(message("1~3.Order"), viewAt(END)).text, /lost at 4 \(crash\)/);
+  assert.match(describeSelected(message("1~3.Order"), viewAt(END)).text, /dropped at tick 4/);
 });
 
 test("the coins around the playhead can be turned, and tossed again", () => {
