@@ -51,7 +51,7 @@ export function bestTick(runs, at) {
 export function createSharedPlayhead({ move, playing }) {
   /** @type {Ruler} */
   let ruler = {
-    ticks: [], starts: [], ends: [], start: new Map(), breaks: [], marks: [], height: 0,
+    ticks: [], starts: [], ends: [], start: new Map(), marks: [], height: 0,
   };
   /** @type {number[]} */
   let places = [];

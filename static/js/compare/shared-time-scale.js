@@ -8,9 +8,8 @@
  * @typedef {{at: number, y: number, extent: number}} Stretch the events of one tick in one picture
  */
 
-import {
-  bottom, BREAK_TICKS, emptyScale, extendScale, gapHeight, LINE, TOP,
-} from "../diagram/layout/time-scale.js";
+import { tickGap, TOP } from "../diagram/layout/line-per-tick.js";
+import { bottom, emptyScale, extendScale } from "../diagram/layout/time-scale.js";
 import { chipFields, chipTexts } from "../node-state/chips.js";
 
 /** @typedef {{trace: import("../types.js").Trace,
@@ -26,13 +25,13 @@ function measured({ trace, description }) {
 }
 
 /** @param {Scale} scale @returns {Stretch[]} */
-function stretches({ events, y }) {
+function stretches({ events, y, times }) {
   /** @type {Stretch[]} */
   const found = [];
   events.forEach(({ at }, seq) => {
     const last = found[found.length - 1];
-    if (last?.at === at) last.extent = y[seq] - last.y;
-    else found.push({ at, y: y[seq], extent: 0 });
+    if (last?.at === at) last.extent = times[seq] - last.y;
+    else found.push({ at, y: y[seq], extent: times[seq] - y[seq] });
   });
   return found;
 }
@@ -43,7 +42,7 @@ function joined(scales) {
   const ticks = [...new Set(sides.flat().map(({ at }) => at))].sort((a, b) => a - b);
   /** @type {Ruler} */
   const ruler = {
-    ticks, starts: [], ends: [], start: new Map(), breaks: [], marks: [], height: 0,
+    ticks, starts: [], ends: [], start: new Map(), marks: [], height: 0,
   };
   const passed = sides.map(() => /** @type {Stretch|null} */ (null));
   const next = sides.map(() => 0);
@@ -74,11 +73,9 @@ function advance(ruler, at, here, passed) {
   const gap = index > 0 ? at - ticks[index - 1] : 0;
   const own = here.map((stretch, n) => (stretch ? top(ruler, passed[n]) + stretch.y
     - (passed[n]?.y ?? TOP) : 0));
-  const y = Math.max(before === undefined ? 0 : before + gapHeight(gap), ...own);
+  const y = Math.max(before === undefined ? 0 : before + tickGap(gap), ...own);
   starts.push(y);
   ends.push(y + Math.max(...here.map((stretch) => stretch?.extent ?? 0)));
   ruler.start.set(at, y);
-  if (gap >= BREAK_TICKS) ruler.breaks.push({ y: (before + y) / 2, ticks: gap });
-  const last = ruler.marks[ruler.marks.length - 1];
-  if (!last || y - last.y >= LINE) ruler.marks.push({ y, at });
+  ruler.marks.push({ y, at, quiet: Math.max(gap - 1, 0), from: before ?? 0 });
 }

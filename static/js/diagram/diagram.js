@@ -32,15 +32,17 @@ import { drawCausality } from "./draw/causality.js";
 import { drawView, movingParts } from "./draw/draw.js";
 import { animateEvents } from "./draw/event-animations.js";
 import { listenToFolds } from "./draw/folds.js";
+import { currentEvent } from "./draw/highlights.js";
 import { createLayers } from "./draw/layers.js";
-import { drawPaper } from "./draw/paper.js";
+import { sizePaper } from "./draw/paper.js";
 import { createPlayheadAnimation } from "./draw/playhead-animation.js";
 import { listenToPointer } from "./input/click-and-scrub.js";
 import { drawHandles } from "./input/drag-handles.js";
 import { createDragging } from "./input/drag.js";
 import { layout, nowAt } from "./layout/layout.js";
 import { blankView } from "./layout/view.js";
-import { anchorOf, elementOf, nearest, seqOf } from "./lookup.js";
+import { anchorOf, elementOf, nearest } from "./lookup.js";
+import { isPrinted } from "./print.js";
 import { createViewport } from "./viewport.js";
 import { countAt } from "../player/playback.js";
 import { shiftOf } from "../run/causal-steps.js";
@@ -56,24 +58,30 @@ export function createDiagram(root, callbacks = {}) {
   const eye = createViewport(frame, () => draw(), () => measureUp(), callbacks.led);
   const measure = textMeasure(FONT);
   const view = blankView();
-  let marks = layout(view.trace, view.story, { width: 0, measure });
+  let marks = layout(view.trace, view.story, { ...view, width: 0, measure });
   let hovered = /** @type {string|null} */ (null);
+  /** What the diagram is moving the focus to. */
+  let focusing = /** @type {Selection|null} */ (null);
   const ended = new AbortController();
 
-  const now = () => view.spot?.place ?? nowAt(marks.scale, view.count, view.fraction);
+  const now = () => view.spot?.place ?? nowAt(marks.scale.times, view.count, view.fraction);
   const present = () => (view.rate > 0 ? motion.present() : now());
   const anchor = (/** @type {Selection} */ selection) => anchorOf(frame, selection);
 
   function measureUp() {
-    const settings = { ...view, width: eye.width(), measure, narrowest: callbacks.narrowest };
+    const printed = isPrinted(root);
+    const width = printed ? frame.scroller.clientWidth || marks.settings.width : eye.width();
+    const settings = { ...view, width, printed, measure, narrowest: callbacks.narrowest };
     marks = layout(view.trace, view.story, settings, marks);
   }
 
   /** @param {number} at where the playhead is */
   function draw(at = present()) {
-    const pinned = view.selection?.type === "message" ? view.selection.name : null;
-    const range = eye.range();
-    drawView(frame, marks, view, range, { pinned, hovered, focused: focused(), now: at });
+    const range = marks.settings.printed ? { from: 0, to: Infinity } : eye.range();
+    drawView(frame, marks, view, range, {
+      pinned: messageOf(view.selection), cause: messageOf(view.cause), hovered, now: at,
+      focused: messageOf(focusing) ?? focused(), current: marks.events[currentEvent(view)]?.message ?? null,
+    });
     if (callbacks.onAim) drawHandles(frame, marks, view, range);
     drawCausality(frame, marks, view, hovered, range);
     move(at);
@@ -89,17 +97,17 @@ export function createDiagram(root, callbacks = {}) {
     const moved = next.count !== undefined && next.count !== before && view.rate === 0;
     Object.assign(view, Object.fromEntries(known), moved ? { fraction: 0 } : {});
     if (!view.trace.header) return; // the page would have to lay itself out for nothing
-    const { y } = marks.scale;
-    const turned = next.steps !== undefined;
+    const { times } = marks.scale;
+    const turned = view.steps !== marks.settings.steps || view.rows !== marks.settings.rows;
     if (turned || next.trace || next.story || next.description || next.ruler || next.unfolded) {
       measureUp();
     }
     if (view.count !== before) {
-      drawPaper(frame, marks, view);
+      sizePaper(frame, marks, view);
       eye.reveal(now(), view.rate); // now, or all would be drawn where nobody looks
     }
     draw();
-    if (turned) eye.shift(shiftOf(y, marks.scale.y, view.count, eye.sight()));
+    if (turned) eye.shift(shiftOf(times, marks.scale.times, view.count, eye.sight()));
     animateEvents(frame, marks, before, view.count);
   }
 
@@ -109,17 +117,24 @@ export function createDiagram(root, callbacks = {}) {
     const turned = count !== before || rate !== view.rate || spot?.tick !== view.spot?.tick;
     const shifted = spot?.place !== view.spot?.place;
     Object.assign(view, { count, fraction, rate, spot: spot ?? null });
-    (turned ? draw : move)(now());
+    // Scrolling comes first, or a jump would draw the old place and then the new one.
     if (turned || shifted || rate > 0) eye.reveal(now(), rate);
+    (turned ? draw : move)(now());
     animateEvents(frame, marks, before, count);
   }
 
-  /** @param {Selection} selection */
+  /** Moves only the focus: neither the selection nor the paper. @param {Selection} selection */
   function focus(selection) {
-    if (selection.type !== "node") eye.show(marks.scale.y[seqOf(view.story, selection)] ?? 0);
-    if (selection.type === "message") view.selection = selection;
+    focusing = selection;
     draw();
-    elementOf(frame, selection)?.focus({ preventScroll: true });
+    (selection.type === "event" ? root : elementOf(frame, selection))?.focus({ preventScroll: true });
+    focusing = null;
+  }
+
+  /** @param {number} tick */
+  function selectTick(tick) {
+    const seq = marks.events.findIndex(({ at }) => at === tick);
+    if (seq >= 0) callbacks.onSelect?.({ type: "event", seq });
   }
 
   /** @param {number} step */
@@ -128,6 +143,7 @@ export function createDiagram(root, callbacks = {}) {
     const at = view.story.messages.findIndex(({ name }) => name === from);
     const next = view.story.messages[at + step];
     if (!next || (!view.spoilers && next.sent >= view.count)) return;
+    eye.show(marks.scale.y[next.sent]);
     focus({ type: "message", name: next.name });
     callbacks.onSelect?.({ type: "message", name: next.name });
   }
@@ -143,19 +159,21 @@ export function createDiagram(root, callbacks = {}) {
 
   listenToFolds(frame.folds, (from) => callbacks.onFold?.(from), ended.signal);
   listenToPointer(frame, {
-    drag, anchor, rove, hover,
+    drag, anchor, rove, hover, selectTick,
+    selectViolation: (seq) => callbacks.onSelect?.({ type: "property", name: marks.events[seq].property ?? "" }),
+    movesFocus: () => focusing !== null,
     band: (seq, rect) => callbacks.onBand?.(seq, rect),
     select: (selection) => callbacks.onSelect?.(selection),
     open: (selection, rect) => callbacks.onOpen?.(selection, rect),
     part: (left, right, rect) => callbacks.onGap?.(left, right, currentTick(view), rect),
-    scrub: (y) => callbacks.onScrub?.(countAt(marks.scale.y, y), y),
+    scrub: (y) => callbacks.onScrub?.(countAt(marks.scale.times, y), y),
     nearest: (x, y) => nearest(marks, x, y),
   }, ended.signal);
 
   return {
     update,
     move: advance,
-    times: () => marks.scale.y,
+    times: () => marks.scale.times,
     focus, anchor,
     destroy() {
       ended.abort();
@@ -165,6 +183,9 @@ export function createDiagram(root, callbacks = {}) {
     },
   };
 }
+
+/** @param {Selection|null} selection */
+const messageOf = (selection) => (selection?.type === "message" ? selection.name : null);
 
 /** The message that has the focus: it stays drawn. */
 const focused = () => document.activeElement?.getAttribute("data-name") ?? null;

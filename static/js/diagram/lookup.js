@@ -28,7 +28,7 @@ export function nearest(marks, x, y) {
 export function elementOf(frame, selection) {
   const found = selection.type === "node" ? elementByKey(frame.nodes, selection.id)
     : selection.type === "message" ? elementByKey(frame.layers.arrows, `message ${selection.name}`)
-      : undefined;
+      : selection.type === "event" ? elementByKey(frame.layers.highlights, "selected") : undefined;
   return /** @type {HTMLElement|SVGElement|undefined} */ (found);
 }
 
@@ -39,9 +39,3 @@ export function anchorOf(frame, selection) {
     ? elementByKey(frame.layers.labels, `message ${selection.name}`)?.getBoundingClientRect() : undefined;
   return label?.width ? label : elementOf(frame, selection)?.getBoundingClientRect() ?? null;
 }
-
-/** The event at which something selected starts. @param {import("../types.js").Story} story
- * @param {Selection} selection */
-export const seqOf = (story, selection) =>
-  (selection.type === "event" ? selection.seq
-    : selection.type === "message" ? story.byName.get(selection.name)?.sent ?? 0 : 0);

@@ -14,6 +14,8 @@ const STRIPS = 2;
 const MARGIN = 0.5;
 /** Less than this beyond the edge is empty paper. */
 const SLIGHT = 12;
+/** The flag of the playhead reaches so far below it. */
+const FLAG_PX = 20;
 
 /** @param {Frame} frame @param {() => void} redraw @param {() => void} remeasure on a new width
  * @param {boolean} [led] something else brings the playhead into sight */
@@ -24,7 +26,6 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   /** @type {number | null} how far it is scrolled; null: to be asked again */
   let scrolled = null;
   let follows = true;
-  let beyond = 0;
   const ended = new AbortController();
   const on = (/** @type {string} */ type, /** @type {() => void} */ listener) =>
     scroller.addEventListener(type, listener, { signal: ended.signal, passive: true });
@@ -47,14 +48,10 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   /** To ask in the middle of drawing would make the browser lay out the page at once. */
   const top = () => (scrolled ??= scroller.scrollTop);
 
-  /** Says how much of the paper lies beyond the right edge of what is in sight. */
+  /** Says whether the paper goes on beyond the right edge of what is in sight. */
   function edge() {
     const { scrollWidth, clientWidth, scrollLeft } = scroller;
-    const now = Math.max(Math.round(scrollWidth - clientWidth - scrollLeft), 0);
-    if (now === beyond) return; // to tell it costs the style of everything on the paper
-    beyond = now;
-    scroller.style.setProperty("--beyond", `${beyond}px`);
-    root.toggleAttribute("data-more", beyond > SLIGHT);
+    root.toggleAttribute("data-more", scrollWidth - clientWidth - scrollLeft > SLIGHT);
   }
 
   /** What is to be drawn, as places on the paper. */
@@ -65,7 +62,8 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   }
 
   const look = () => {
-    if (wanted().from !== drawn.from) redraw();
+    const { from, to } = wanted();
+    if (from !== drawn.from || to !== drawn.to) redraw();
   };
 
   /** @param {number} y @param {boolean} smooth */
@@ -89,8 +87,9 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     if (rate === 0) follows = true;
     if (!follows || led) return;
     if (rate > FAST) scrollTo(now - high() * 0.6, false);
-    else if (y > high() * 0.82) scrollTo(now - high() * 0.3, true);
-    else if (y < 0) scrollTo(now - high() * 0.3, rate > 0);
+    else if (rate > 0 && (y < 0 || y > high() * 0.82)) scrollTo(now - high() * 0.3, true);
+    // At rest the user reads what led to the playhead, so most of the window shows the past.
+    else if (y < 0 || y > high() - FLAG_PX) scrollTo(now - high() * 0.8, false);
   }
 
   return {

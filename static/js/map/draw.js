@@ -72,8 +72,7 @@ export function drawNodes({ nodes }, view, places, state) {
   const chosen = selection?.type === "node" ? selection.id : null;
   const fields = chipFields(description, trace.header);
   const last = trace.events[count - 1];
-  const heads = headsOf(trace.header?.nodes ?? [], state,
-    description?.menu.includes("traitor") ?? false);
+  const heads = headsOf(trace.header?.nodes ?? [], state);
   const bodies = heads.map((head) => ({
     ...head, chip: chipOf(head.id, state.nodes[head.id]?.state, fields), fresh: last?.node === head.id,
   }));

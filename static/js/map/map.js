@@ -30,7 +30,7 @@ export function createMap(root, first, callbacks) {
   /** @type {Flight[]} */
   let flights = [];
 
-  const now = () => nowAt({ y: view.times }, view.count, view.fraction);
+  const now = () => nowAt(view.times, view.count, view.fraction);
   const move = () => motion.place(moversOf(), now(), view.rate);
 
   function settle() {

@@ -28,6 +28,19 @@ export function chipFields(description, header) {
 /** So many cells are still told apart on a chip. */
 const CELLS = 8;
 
+/** Field names that add nothing to a word such as “aborted” or “leader”. */
+const GENERIC = new Set(["state", "status", "role", "phase", "mode", "duty", "section", "news"]);
+
+/** @param {string} name @param {any} value */
+const isPhase = (name, value) => GENERIC.has(name) && typeof value === "string" && value !== "";
+
+/** Whether the status bar that begins at this event already says what the field does.
+ * @param {WireEvent} event @param {string} name */
+function repeatsBar({ status, state = {}, at }, name) {
+  if (!status?.lasts || status.since !== at) return false;
+  return isPhase(name, state[name]) || state[name] === status.name || status.name.split(" ").includes(name);
+}
+
 /** @typedef {{full: string, long: string, short: string[]}} Said */
 
 /** Where there is no room for all, what came last says more. @param {string[]} parts */
@@ -37,8 +50,8 @@ const endsOf = (parts) => parts.map((_, at) => `… ${parts.slice(at).join(", ")
 function plainly({ name }, value) {
   const title = name.replaceAll("_", " ");
   const text = labelValue(value) || NONE;
-  const long = text === NONE ? `no ${title}` : `${title} = ${text}`;
-  return { full: long, long, short: [`= ${text}`, text, ...endsOf(text.split(", "))] };
+  const long = text === NONE ? `no ${title}` : `${title}: ${text}`;
+  return { full: long, long: isPhase(name, value) ? text : long, short: [text, ...endsOf(text.split(", "))] };
 }
 
 /** @param {Chip} chip @param {any} value @returns {Said} */
@@ -67,8 +80,8 @@ function inOrder({ name }, value) {
   const entries = entriesOf(value).map((entry) => (listed ? labelValue(entry) : entry[0]));
   if (entries.length === 0) return { full: `no ${title}`, long: `no ${title}`, short: [NONE] };
   const text = entries.join(", ");
-  const short = listed ? [`= ${text}`, text, ...endsOf(entries)] : [`${title}: ${entries.length}`];
-  return { full: `${title} = ${text}`, long: `${title} = ${text}`, short };
+  const short = listed ? [text, ...endsOf(entries)] : [`${title}: ${entries.length}`];
+  return { full: `${title}: ${text}`, long: `${title}: ${text}`, short };
 }
 
 /** @type {{[hint: string]: (chip: Chip, value: any) => Said}} */
@@ -76,18 +89,19 @@ const SAID = {
   grid: inCells, history: counted, ledger: counted, list: counted, order: inOrder,
 };
 
-/** @param {WireEvent} event @param {Chips} fields @returns {Said[]} */
-function saidBy(event, fields) {
+/** @param {WireEvent} event @param {Chips} fields @param {(name: string) => boolean} [wanted]
+ * @returns {Said[]} */
+function saidBy(event, fields, wanted = () => true) {
   if (!event.state || event.kind === "node-started" || event.kind === "node-crashed") return [];
   const state = event.state;
-  const shown = (fields.get(event.node ?? "") ?? []).filter(({ name }) => name in state);
+  const shown = (fields.get(event.node ?? "") ?? []).filter(({ name }) => name in state && wanted(name));
   return shown.map((chip) => (SAID[chip.hint] ?? plainly)(chip, state[chip.name]));
 }
 
 /** What a chip says, from the long form to the shortest.
  * @param {WireEvent} event @param {Chips} fields @returns {string[]} */
 export function chipTexts(event, fields) {
-  const said = saidBy(event, fields);
+  const said = saidBy(event, fields, (name) => !repeatsBar(event, name));
   if (said.length === 0) return [];
   return [said.map(({ long }) => long).join(" · "), said[0].long, ...said[0].short];
 }

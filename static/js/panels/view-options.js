@@ -1,5 +1,5 @@
-// Two options of the view: whether the time axis shows ticks or causal steps, and which repetitive
-// stretches of the run are folded.
+// The options of the view: ticks or causal steps on the time axis, one line per tick or per event,
+// causes and clocks, and which repetitive stretches of the run are folded.
 import { nextClock } from "../diagram/draw/clock-labels.js";
 import { clockWords } from "../run/causal-steps.js";
 import { byId, recallInTab, rememberInTab, set, setText } from "../ui/dom.js";
@@ -7,10 +7,12 @@ import { byId, recallInTab, rememberInTab, set, setText } from "../ui/dom.js";
 /** @typedef {import("../store.js").Store} Store */
 
 const KEY = "parley.axis";
+const ROWS_KEY = "parley.rows";
 
 /**
  * @param {Store} store
- * @param {{diagram: {update: (view: {steps: boolean}) => void, times: () => number[]},
+ * @param {{diagram: {update: (view: {steps: boolean, rows: "ticks" | "events"}) => void,
+ *   times: () => number[]},
  *   playback: {setTimes: (times: number[], more?: {open: boolean}) => void}}} parts
  */
 export function createAxisOption(store, { diagram, playback }) {
@@ -18,10 +20,14 @@ export function createAxisOption(store, { diagram, playback }) {
   const turn = () => store.set({ axis: store.get().axis === "steps" ? "ticks" : "steps" });
   button.addEventListener("click", turn);
   store.set({ axis: recallInTab(KEY, "ticks") === "steps" ? "steps" : "ticks" });
-  store.watch(["axis"], ({ axis, trace }) => {
+  byId("rows").addEventListener("click", () => store.set({ rows: store.get().rows === "events" ? "ticks" : "events" }));
+  store.set({ rows: recallInTab(ROWS_KEY, "ticks") === "events" ? "events" : "ticks" });
+  store.watch(["axis", "rows"], ({ axis, rows, trace }) => {
+    rememberInTab(ROWS_KEY, rows);
+    set(byId("rows"), { "aria-pressed": String(rows === "events") });
     rememberInTab(KEY, axis);
     set(button, { "aria-pressed": String(axis === "steps") });
-    diagram.update({ steps: axis === "steps" });
+    diagram.update({ steps: axis === "steps", rows });
     playback.setTimes(diagram.times(), { open: !trace.done });
   });
   store.watch(["trace", "count", "axis"], (state) => setText(byId("clock"), clockWords(state)));

@@ -5,7 +5,7 @@
  * @typedef {import("../types.js").Trace} Trace
  * @typedef {import("../types.js").WireEvent} WireEvent
  * @typedef {{state: {[field: string]: any}, up: boolean, paused: boolean,
- *   traitor: string|null, waits?: import("../wire.js").Waiting|null,
+ *   downSince?: number, traitor: string|null, waits?: import("../wire.js").Waiting|null,
  *   status?: import("../wire.js").Status|null}} NodeState
  * @typedef {{status: string, seq: number|null, reason: string}} PropertyState
  * @typedef {object} State
@@ -104,7 +104,7 @@ const STEPS = {
   "message-duplicated": (state, event) => state.inFlight.add(event.message ?? ""),
   "message-delivered": (state, event) => state.inFlight.delete(event.message ?? ""),
   "message-dropped": (state, event) => state.inFlight.delete(event.message ?? ""),
-  "node-crashed": (_, __, node) => Object.assign(node, { up: false, paused: false }),
+  "node-crashed": (_, { at }, node) => Object.assign(node, { up: false, paused: false, downSince: at }),
   "node-recovered": (_, __, node) => Object.assign(node, { up: true }),
   "node-paused": (_, __, node) => Object.assign(node, { paused: true }),
   "node-resumed": (_, __, node) => Object.assign(node, { paused: false }),

@@ -8,11 +8,11 @@
  * @typedef {"future"|"flying"|"done"} Stage
  */
 
-import { CHIP_HEIGHT, noteAway } from "../layout/lifeline-marks.js";
+import { CHIP_HEIGHT, NOTE_AWAY_PX } from "../layout/lifeline-marks.js";
 import { html, setAttributes, svg } from "../../ui/svg.js";
 
 const TIP = 9;
-const TIP_HALF = 4.5;
+const TIP_HALF = 4;
 
 /** @param {{seq: number, end?: number|null, message?: {fate: string}}} thing
  * @param {number} count @returns {Stage} */
@@ -45,7 +45,7 @@ function tip(way) {
   return `M${px(way.x1)} ${px(way.y1)}L${corner(1)}L${corner(-1)}Z`;
 }
 
-const CROSS = "M-5.5 -5.5L5.5 5.5M5.5 -5.5L-5.5 5.5";
+const CROSS = "M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5";
 const BAR = "M0 -7V7";
 
 /** @param {Arrow} arrow */
@@ -88,6 +88,7 @@ export function makeLabel(arrow) {
   const word = arrow.label?.word;
   return svg("text", {
     class: "dg-label", "data-hue": arrow.hue, "data-lie": arrow.message.lie, "aria-hidden": "true",
+    "data-message": arrow.message.name,
   }, [svg("tspan", {}, [arrow.label?.text ?? ""]),
     ...(word ? [svg("tspan", { class: "dg-word" }, [` · ${word}`])] : [])]);
 }
@@ -117,7 +118,7 @@ const SHAPES = {
   "node-resumed": "M-4 -5L5 0L-4 5Z",
   "node-turned": "M-5 -6V7M-5 -6L6 -3L-5 1",
   "timer-set": "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0M0 -2.2V0H1.8",
-  "timer-fired": "M-5 0a5 5 0 1 0 10 0a5 5 0 1 0 -10 0M0 -3V0H2.4",
+  "timer-fired": "M-8 0a8 8 0 1 0 16 0a8 8 0 1 0 -16 0M0 -4V0L3 2",
   "request-made": "M-5 -5H2L7 0L2 5H-5Z",
   "coin-tossed": "M-5 0a5 5 0 1 0 10 0a5 5 0 1 0 -10 0",
 };
@@ -125,7 +126,7 @@ const SHAPES = {
 /** @param {Mark} mark */
 export function makeMark(mark) {
   return svg("g", {
-    class: "dg-mark", "data-kind": mark.kind, "data-empty": mark.empty,
+    class: "dg-mark", "data-kind": mark.kind, "data-empty": mark.empty, "data-event": mark.seq,
     transform: `translate(${px(mark.x)} ${px(mark.y)})`,
   }, [svg("g", {}, mark.kind === "chip" ? chip(mark) : note(mark))]);
 }
@@ -145,7 +146,7 @@ const note = (mark) => [
   svg("title", {}, [mark.title]),
   svg("path", { class: "dg-shape", d: SHAPES[mark.kind] ?? "" }),
   ...(mark.text ? [svg("text", {
-    class: "dg-note", x: mark.side * noteAway(mark.side), dy: "0.34em",
+    class: "dg-note", x: mark.side * NOTE_AWAY_PX, y: mark.dy, dy: "0.34em",
     "text-anchor": mark.side < 0 ? "end" : "start",
   }, [mark.text])] : []),
 ];

@@ -118,9 +118,9 @@ function core({ x0, y0, x1, y1 }) {
 }
 
 const ROWS = /** @type {const} */ ([
-  ["past", "M1 6H27", "led to it"],
-  ["future", "M1 3.5H27M1 8.5H27", "came of it"],
-  ["apart", "M1 6H27", "neither"],
+  ["past", "M1 6H27", "causes"],
+  ["future", "M1 3.5H27M1 8.5H27", "effects"],
+  ["apart", "M1 6H27", "concurrent"],
 ]);
 
 /** @param {Frame} frame @param {Cone|null} cone */
@@ -151,7 +151,7 @@ export function drawCausality(frame, marks, view, hovered, range) {
   drawClocks(frame, marks, view, range);
 }
 
-const RADIUS = 9;
+const RADIUS = 11;
 const ASIDE = 16;
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view */
@@ -168,10 +168,12 @@ function drawBracket({ layers }, marks, view) {
   });
 }
 
-/** The violation that is in hand, else the one at the playhead. @param {View} view */
-function violationAt({ story, selection, count }) {
-  const chosen = selection?.type === "event" ? selection.seq : -1;
-  return story.events[chosen]?.between ? chosen : count - 1;
+/** The selected violation, or that of the selected property; -1 if none shows. @param {View} view */
+function violationAt({ story, selection, count, spoilers }) {
+  const found = story.violations.find(({ seq, property }) =>
+    (selection?.type === "event" && selection.seq === seq)
+    || (selection?.type === "property" && selection.name === property));
+  return found && (spoilers || found.seq < count) ? found.seq : -1;
 }
 
 const makeEnd = () => svg("g", { class: "dg-bracket-end" }, [

@@ -14,7 +14,7 @@ import { clocksOf, vectorOf } from "../../run/clocks.js";
 import { reconcile, setAttributes, svg } from "../../ui/svg.js";
 
 const AWAY = 9;
-const LETTER = 6.7;
+const LETTER = 7.3;
 
 /** @type {Which[]} */
 const TURN = ["none", "lamport", "vector"];

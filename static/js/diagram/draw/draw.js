@@ -12,21 +12,20 @@
 import {
   makeArrow, makeCross, makeHead, makeLabel, makeMark, shapeArrow, shapeLabel, stageOf,
 } from "./arrows.js";
+import { drawAxis } from "./axis.js";
 import { makeBand, shapeBand } from "./bands.js";
 import { drawFolds } from "./folds.js";
 import { drawGhosts } from "./ghosts.js";
+import { drawHighlights } from "./highlights.js";
 import { drawPaper } from "./paper.js";
-import { bandsIn, laneEnd, ticksIn } from "../layout/bands.js";
-import { AXIS } from "../layout/lifelines.js";
+import { drawStatusBars } from "./status-bars.js";
+import { bandsIn, laneEnd } from "../layout/bands.js";
 import { visibleMarks } from "../layout/visible.js";
-import { flagOf } from "../../run/causal-steps.js";
 import { labelOf, messageName } from "../../text/format.js";
 import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
 /** Room between the last event and the now-line just after it (diagram.css knows it too). */
 const SETTLE = 5;
-/** The flag of the playhead hides a number this near, or half of it would look out. */
-const FLAG = 17;
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view
  * @param {{from: number, to: number}} range @param {Eyes} eyes */
@@ -40,7 +39,9 @@ export function drawView(frame, marks, view, range, eyes) {
   drawGhosts(frame, marks, view.previousRun, range.from, to);
   paintArrows(frame, arrows, view, eyes);
   paintMarks(frame, small, view);
-  paintAxis(frame, marks, view, range.from, to, eyes.now);
+  drawStatusBars(frame, marks, view, range.from, to, eyes.now);
+  drawHighlights(frame, marks, view);
+  drawAxis(frame, marks, view, range.from, to, eyes.now + SETTLE);
   drawFolds(frame.folds, marks, view, range.from, to);
 }
 
@@ -50,7 +51,7 @@ const SIGNS = new Set(["violation", "end"]);
 /** @param {Frame} frame @param {Marks} marks @param {View} view @param {number} from
  * @param {number} to */
 function paintBands({ layers }, marks, view, from, to) {
-  const page = { left: AXIS, right: marks.lanes.width };
+  const page = { left: marks.lanes.axis, right: marks.lanes.width };
   const bands = bandsIn(marks, view.story, from, to)
     .filter(({ seq }) => view.spoilers || seq < view.count);
   const layer = (/** @type {Element} */ parent, /** @type {(kind: string) => boolean} */ wanted) =>
@@ -73,7 +74,7 @@ const paintLanes = ({ layers }, marks) => reconcile(layers.lanes, marks.lanes.id
  * @param {Frame} frame @param {Arrow[]} crowd @param {number} beyond */
 function paintCrowd({ layers, more }, crowd, beyond) {
   write(more, beyond > 0
-    ? `${beyond.toLocaleString("en")} more arrows here are not drawn singly` : "");
+    ? `${beyond.toLocaleString("en")} more messages here are too dense to draw one by one` : "");
   const d = crowd.map(({ way }) => `M${way.x0} ${way.y0}L${way.x1} ${way.y1}`).join("");
   reconcile(layers.crowd, d ? [d] : [], () => "crowd", () => svg("path", { class: "dg-crowd" }),
     (path) => setAttributes(path, { d }));
@@ -91,7 +92,8 @@ function paintArrows({ layers }, arrows, view, eyes) {
     dress(group, arrow, view, eyes);
     setAttributes(group, { tabindex: arrow === tabbed ? 0 : -1 });
   });
-  const labelled = arrows.filter(({ label }) => label);
+  const pointedAt = [eyes.pinned, eyes.hovered, eyes.cause];
+  const labelled = arrows.filter(({ label, message }) => label && (!label.tight || pointedAt.includes(message.name)));
   reconcile(layers.labels, labelled, keyOf, makeLabel, (text, arrow) => {
     shapeLabel(text, arrow);
     setAttributes(text, lookOf(arrow, count, eyes));
@@ -113,6 +115,8 @@ const lookOf = (arrow, count, eyes) => ({
   "data-stage": stageOf(arrow, count),
   "data-chosen": arrow.message.name === eyes.pinned,
   "data-hover": arrow.message.name === eyes.hovered,
+  "data-cause": arrow.message.name === eyes.cause,
+  "data-current": arrow.message.name === eyes.current,
 });
 
 /** @type {WeakMap<Element, {message: object, sign: string}>} */
@@ -144,20 +148,7 @@ const paintMarks = ({ layers }, small, view) =>
     (element, mark) => setAttributes(element, {
       "data-stage": stageOf(mark, view.count),
       "data-chosen": view.selection?.type === "event" && view.selection.seq === mark.seq,
-    }), ({ kind, x, y, w, side, text }) => `${kind} ${x} ${y} ${w} ${side} ${text}`);
-
-/** @param {Frame} frame @param {Marks} marks @param {View} view
- * @param {number} from @param {number} to @param {number} now */
-function paintAxis({ ticks, pointer }, marks, view, from, to, now) {
-  const clear = ticksIn(marks, from, to).filter(({ y }) => Math.abs(y - now - SETTLE) > FLAG);
-  reconcile(ticks, clear, ({ at }) => String(at),
-    () => svg("text", { class: "dg-tick", x: AXIS - 14, dy: "0.34em" }),
-    (text, tick) => {
-      setAttributes(text, { y: tick.y });
-      write(text, String(tick.at));
-    });
-  write(pointer, String(flagOf(marks, view)));
-}
+    }), ({ kind, x, y, w, side, dy, text }) => `${kind} ${x} ${y} ${w} ${side} ${dy} ${text}`);
 
 /** Everything that moves with the playhead. @param {Frame} frame @param {Marks} marks
  * @param {number} count @returns {import("./playhead-animation.js").Mover[]} */

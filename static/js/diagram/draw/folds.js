@@ -6,7 +6,6 @@
  * @typedef {import("../../run/repetitions.js").Stretch} Stretch
  */
 
-import { AXIS } from "../layout/lifelines.js";
 import { FOLD } from "../layout/time-scale.js";
 import { stretchWords } from "../../run/repetitions.js";
 import { html, reconcile, setAttributes, write } from "../../ui/svg.js";
@@ -25,8 +24,8 @@ export function drawFolds(layer, marks, view, from, to) {
     const closed = folds.closed.includes(stretch);
     const { style } = /** @type {HTMLElement} */ (element);
     style.top = `${scale.y[stretch.from]}px`;
-    style.left = `${AXIS}px`;
-    style.width = closed ? `${marks.lanes.width - AXIS - 8}px` : "";
+    style.left = `${marks.lanes.axis}px`;
+    style.width = closed ? `${marks.lanes.width - marks.lanes.axis - 8}px` : "";
     const words = stretchWords(stretch, events);
     write(element, closed ? `▸ ${words}` : "▾ Fold");
     setAttributes(element, {

@@ -9,7 +9,6 @@
  */
 
 import { layoutDifference, layoutGhosts } from "../layout/ghosts.js";
-import { AXIS } from "../layout/lifelines.js";
 import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
 /** So many ghosts are drawn at once. */
@@ -60,10 +59,12 @@ function paintSplit(layer, marks, here) {
       svg("text", { class: "dg-split-text" }, [text])]),
   (group, { seq, text }) => {
     const [line, plate, words] = group.children;
-    const { x, y, w } = layoutDifference(marks, seq, text);
-    setAttributes(line, { d: `M${AXIS} ${y}H${marks.lanes.width}` });
-    setAttributes(plate, { x, y: y - 10, width: w, height: 20 });
-    setAttributes(words, { x: x + 9, y, dy: "0.34em" });
+    const { y, plate: at } = layoutDifference(marks, seq, text);
+    setAttributes(line, { d: `M${marks.lanes.axis} ${y}H${marks.lanes.width}` });
+    for (const part of [plate, words]) setAttributes(part, { display: at ? null : "none" });
+    if (!at) return;
+    setAttributes(plate, { x: at.x - at.w / 2, y: at.y - at.h / 2, width: at.w, height: at.h });
+    setAttributes(words, { x: at.x, y: at.y, dy: "0.34em", "text-anchor": "middle" });
   });
 }
 

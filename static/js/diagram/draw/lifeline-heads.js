@@ -6,26 +6,33 @@
  * @typedef {import("../../run/state.js").State} State
  * @typedef {import("../../types.js").HeaderNode} HeaderNode
  * @typedef {{id: string, title: string, initial: string, word: string, status: string,
- *   waits: string}} Head
+ *   detail: string, lasts: string, waits: string}} Head `detail` continues the `word`
  */
 
 import { waitsWord } from "../../node-state/waiting.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
-/** Between two heads; small ones have their gap button beside the disc, above the titles. */
-const MARGIN = { wide: 22, compact: 4 };
-const WIDEST = 190;
-const GAP_WIDTH = 28;
+/** Between two heads; compact ones have the gap button below them. */
+const MARGIN = { wide: 24, compact: 3 };
+/** Where lifelines are closer, the detail of a status has a line of its own. */
+const STACKED_PX = 130;
+const WIDEST = 208;
+const GAP_WIDTH = 24;
 
-/** The status of a node in one word, never by colour alone.
- * @param {import("../../run/state.js").NodeState|undefined} node @param {boolean} traitors whether the
- * protocol knows traitors @returns {{status: string, word: string}} */
-function statusOf(node, traitors) {
-  if (node && !node.up) return { status: "down", word: "down" };
-  if (node && node.traitor !== null) return { status: "traitor", word: "TRAITOR" };
-  if (node?.paused) return { status: "paused", word: "paused" };
-  return { status: "up", word: traitors ? "loyal" : "up" };
+/** The status of a node in words, never by colour alone.
+ * @param {import("../../run/state.js").NodeState|undefined} node */
+function statusOf(node) {
+  const fault = (/** @type {string} */ word, detail = "") => ({ status: word, word, detail, lasts: "" });
+  if (node && !node.up) return fault("down", `since tick ${node.downSince}`);
+  if (node && node.traitor !== null) return fault("traitor");
+  if (node?.paused) return fault("paused");
+  const { name = "up", detail = "", lasts = "" } = node?.status ?? {};
+  return { status: "up", word: name, detail, lasts };
 }
+
+/** “leader, term 2”, “down since tick 2”. @param {Head} head */
+const statusLine = ({ status, word, detail }) =>
+  [word, detail].filter(Boolean).join(status === "down" ? " " : ", ");
 
 const SHORT = 2;
 
@@ -42,12 +49,12 @@ export function initialsOf(nodes) {
   }));
 }
 
-/** @param {HeaderNode[]} nodes @param {State} state @param {boolean} traitors @returns {Head[]} */
-export function headsOf(nodes, state, traitors) {
+/** @param {HeaderNode[]} nodes @param {State} state @returns {Head[]} */
+export function headsOf(nodes, state) {
   const initials = initialsOf(nodes);
   return nodes.map(({ id, title }) => ({
     id, title: title || id, initial: initials.get(id) ?? id,
-    ...statusOf(state.nodes[id], traitors), waits: waitsWord(nodes, state.nodes[id]?.waits),
+    ...statusOf(state.nodes[id]), waits: waitsWord(nodes, state.nodes[id]?.waits),
   }));
 }
 
@@ -55,19 +62,21 @@ export function headsOf(nodes, state, traitors) {
 const makeHead = (head) => html("button", {
   type: "button", class: "dg-node", "data-id": head.id,
 }, [
-  html("span", { class: "dg-disc", "aria-hidden": "true" }, [head.initial]),
   html("span", { class: "dg-title" }), html("span", { class: "dg-status" }),
 ]);
 
 /** @param {Element} element @param {Head} head @param {Lanes} lanes @param {string|null} chosen */
 function updateHead(element, head, lanes, chosen) {
-  const [, title, word] = element.children;
+  const [title, status] = element.children;
   const width = Math.min(lanes.gap - MARGIN[lanes.heads], WIDEST);
   write(title, head.title);
-  write(word, head.word);
+  const line = statusLine(head);
+  const stacked = head.status === "down" ? head.word : `${head.word}\n${head.detail}`.trim();
+  write(status, lanes.gap < STACKED_PX ? stacked : line);
   setAttributes(element, {
-    "data-status": head.status, "aria-label": `${head.title}, node ${head.id}, ${head.word}`,
-    title: head.waits ? `${head.title}: ${head.waits}` : head.title, "data-chosen": chosen === head.id,
+    "data-status": head.status, "data-lasts": head.lasts || null, "data-chosen": chosen === head.id,
+    "aria-label": `${head.title}, node ${head.id}, ${line}`,
+    title: [`${head.title}: ${line}`, head.waits].filter(Boolean).join("\n"),
   });
   across(element, (lanes.x.get(head.id) ?? 0) - width / 2, width);
 }
@@ -84,8 +93,8 @@ function across(element, left, width) {
 /** @param {Gap} gap */
 const makeGap = ({ left, right }) => html("button", {
   type: "button", class: "dg-part", "data-grip": "gap", "data-left": left, "data-right": right,
-  "aria-label": `Part the network between ${left} and ${right}`,
-  title: `Part the network between ${left} and ${right}`,
+  "aria-label": `Partition the network between ${left} and ${right}`,
+  title: `Partition the network between ${left} and ${right}`,
 }, [svg("svg", { viewBox: "0 0 16 24", "aria-hidden": "true" }, [
   svg("path", { class: "dg-part-line", d: "M8 1V23" }),
   svg("path", { class: "dg-part-arms", d: "M5 8L1 12L5 16M11 8L15 12L11 16" }),

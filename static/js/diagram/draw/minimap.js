@@ -1,5 +1,5 @@
 /**
- * The minimap beside the diagram: the whole run, with a frame around the part in sight that can
+ * The minimap over the right edge of the diagram: the whole run, with a frame around the part in sight that can
  * be dragged.
  *
  * It is only for the mouse and the eye: the keyboard scrolls the diagram, and the transcript
@@ -66,7 +66,7 @@ export function createMinimap(root, stand, times) {
   function move() {
     const size = sizes();
     if (size.tall === 0 || size.paper === 0) return;
-    const at = nowAt({ y: times() }, stand.count, stand.fraction) / size.paper;
+    const at = nowAt(times(), stand.count, stand.fraction) / size.paper;
     const next = `${Math.round(at * size.tall)}px`;
     if (next !== now) strip.root.style.setProperty("--now", (now = next));
   }
@@ -85,7 +85,6 @@ export function createMinimap(root, stand, times) {
     later();
   });
   root.append(strip.root);
-  setAttributes(root, { "data-mini": true });
   for (const each of [scroller, paper, heads, strip.root]) observer.observe(each);
   scroller.addEventListener("scroll", () => {
     scrolled = scroller.scrollTop;

@@ -8,7 +8,6 @@
 
 import { drawHeads, headsOf } from "./lifeline-heads.js";
 import { layoutGhosts } from "../layout/ghosts.js";
-import { AXIS } from "../layout/lifelines.js";
 import { stateAt } from "../../run/messages-and-faults.js";
 import { setAttributes } from "../../ui/svg.js";
 
@@ -19,15 +18,15 @@ export function drawPaper(frame, marks, view) {
 }
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view */
-function sizePaper({ root, paper, sheet, front, heads, axis, ticks }, marks, view) {
+export function sizePaper({ root, paper, sheet, front, heads, axis, ticks }, marks, view) {
   const deep = view.previousRun?.shown ? layoutGhosts(marks, view.previousRun).bottom + 40 : 0;
   const size = { width: marks.lanes.width, height: Math.max(marks.height, deep) };
   for (const each of [sheet, front]) setAttributes(each, size);
-  setAttributes(ticks, { width: AXIS, height: size.height });
+  setAttributes(ticks, { width: marks.lanes.axis, height: size.height });
   for (const each of [paper, heads]) each.style.width = `${size.width}px`;
   for (const each of [paper, axis]) each.style.height = `${size.height}px`;
   setAttributes(root, {
-    "data-heads": marks.lanes.heads, "data-lines": marks.lanes.lines,
+    "data-heads": marks.lanes.heads, "data-tight-heads": marks.lanes.tight,
     "data-spoilers": view.spoilers ? "shown" : "hidden",
     "data-axis": marks.scale.steps ? "steps" : null,
     "data-blank": marks.lanes.ids.length === 0,
@@ -37,7 +36,6 @@ function sizePaper({ root, paper, sheet, front, heads, axis, ticks }, marks, vie
 /** @param {Frame} frame @param {Marks} marks @param {View} view */
 function paintHeads(frame, marks, view) {
   const state = stateAt(view.trace, view.count);
-  const traitors = view.description?.menu.includes("traitor") ?? false;
   const chosen = view.selection?.type === "node" ? view.selection.id : null;
-  drawHeads(frame, headsOf(view.trace.header?.nodes ?? [], state, traitors), marks.lanes, chosen);
+  drawHeads(frame, headsOf(view.trace.header?.nodes ?? [], state), marks.lanes, chosen);
 }

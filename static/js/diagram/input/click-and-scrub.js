@@ -1,13 +1,16 @@
 /**
  * Mouse, touch and keyboard on the diagram: click, long press, Enter and the arrow keys on a
- * mark; a drag on the time axis or on an empty place moves the playhead. Dragging arrows and
- * partitions is in drag.js.
+ * mark; a drag on the time axis or on an empty place moves the playhead, and a click on an empty
+ * place only deselects. Dragging arrows and partitions is in drag.js.
  *
  * @typedef {import("../../types.js").Selection} Selection
  * @typedef {object} Hands
  * @property {(selection: Selection|null) => void} select
  * @property {(selection: Selection, anchor: DOMRect) => void} open
  * @property {(left: string, right: string, anchor: DOMRect) => void} part
+ * @property {(tick: number) => void} selectTick
+ * @property {(seq: number) => void} selectViolation
+ * @property {() => boolean} movesFocus whether the diagram is moving the focus itself
  * @property {(y: number) => void} scrub a height on the paper
  * @property {(x: number, y: number) => string|null} nearest the message under a place on the paper
  * @property {(selection: Selection) => DOMRect|null} anchor where a menu for it belongs
@@ -19,10 +22,14 @@
 
 const PRESS_MS = 500;
 const STRAY = 8;
+const MESSAGE = "[data-name], [data-message]";
 
 /** @param {EventTarget|null} target @param {string} selector */
 const inside = (target, selector) =>
   /** @type {Element|null} */ (target)?.closest?.(selector) ?? null;
+
+/** @param {EventTarget|null} target @param {string} name of a data attribute on or around it */
+const dataOf = (target, name) => inside(target, `[data-${name}]`)?.getAttribute(`data-${name}`) ?? null;
 
 /** @param {PointerEvent|MouseEvent} event @param {Element} paper */
 function place(event, paper) {
@@ -39,6 +46,8 @@ const point = (event) => new DOMRect(event.clientX, event.clientY, 0, 0);
 function under(event, paper, hands) {
   const head = inside(event.target, ".dg-node");
   if (head) return { type: "node", id: head.getAttribute("data-id") ?? "" };
+  const labelled = dataOf(event.target, "message");
+  if (labelled !== null) return { type: "message", name: labelled };
   const mark = inside(event.target, "[data-name]");
   if (!mark) return null;
   const { x, y } = place(event, paper);
@@ -78,6 +87,29 @@ export function listenToPointer({ root, paper }, hands, signal) {
   on("pointerleave", () => hands.hover(null));
   on("contextmenu", (event) => (press.used() || drag.busy()) && event.preventDefault());
   on("keydown", (event) => key(event, hands));
+  // An element keeps the focus while its window is in the background; the return selects nothing.
+  let kept = /** @type {Element|null} */ (null);
+  on("focusout", () => { kept = document.activeElement; });
+  on("focusin", ({ target }) => {
+    if (target !== kept && !hands.movesFocus() && target.matches(":focus-visible")) selectFocused(target, hands);
+  });
+}
+
+/** @param {Element} target @param {Hands} hands */
+function selectFocused(target, hands) {
+  if (target.matches(".dg-arrow")) hands.select({ type: "message", name: dataOf(target, "name") ?? "" });
+  if (target.matches(".dg-node")) hands.select({ type: "node", id: dataOf(target, "id") ?? "" });
+  if (target.matches(".dg-edge")) band(target, hands);
+}
+
+/** A click on anything but a message, a node or a partition.
+ * @param {EventTarget|null} target @param {Hands} hands */
+function clickPaper(target, hands) {
+  const [tick, violation, seq] = ["tick", "violation", "event"].map((name) => dataOf(target, name));
+  if (tick !== null) hands.selectTick(Number(tick));
+  else if (violation !== null) hands.selectViolation(Number(violation));
+  else if (seq !== null) hands.select({ type: "event", seq: Number(seq) });
+  else if (inside(target, ".dg-scroll") && !inside(target, ".dg-axis")) hands.select(null);
 }
 
 /** @param {MouseEvent} event @param {Element} paper @param {Hands} hands */
@@ -87,9 +119,7 @@ function click(event, paper, hands) {
   const edge = inside(event.target, ".dg-edge");
   if (edge) return band(edge, hands);
   const selection = under(event, paper, hands);
-  if (!selection) {
-    return inside(event.target, ".dg-paper") ? hands.scrub(place(event, paper).y) : undefined;
-  }
+  if (!selection) return clickPaper(event.target, hands);
   hands.select(selection);
   const byKey = event.detail === 0 && event.clientX === 0;
   const rect = byKey ? inside(event.target, ".dg-node")?.getBoundingClientRect() : null;
@@ -139,24 +169,29 @@ function longPress(paper, hands) {
  * @param {Hands} hands */
 function startScrub(event, root, paper, hands) {
   const axis = inside(event.target, ".dg-axis");
-  const empty = inside(event.target, ".dg-paper") && !inside(event.target, "[data-name]");
+  const empty = inside(event.target, ".dg-paper") && !inside(event.target, MESSAGE);
   if (event.button !== 0 || !(axis || (empty && event.pointerType !== "touch"))) return;
   event.preventDefault();
-  root.setPointerCapture(event.pointerId);
-  const move = (/** @type {PointerEvent} */ next) => hands.scrub(place(next, paper).y);
+  // Only the bare axis scrubs at once: elsewhere the press may still become a click.
+  let scrubs = axis !== null && !inside(event.target, "[data-tick], .dg-pointer");
+  const move = (/** @type {PointerEvent} */ next) => {
+    scrubs ||= Math.abs(next.clientY - event.clientY) > STRAY;
+    if (!scrubs) return;
+    root.setPointerCapture(event.pointerId);
+    hands.scrub(place(next, paper).y);
+  };
   const ended = new AbortController();
-  const stop = () => ended.abort();
   root.addEventListener("pointermove", move, { signal: ended.signal });
-  root.addEventListener("pointerup", stop, { signal: ended.signal });
-  root.addEventListener("pointercancel", stop, { signal: ended.signal });
-  hands.select(null);
+  for (const end of ["pointerup", "pointercancel"]) {
+    root.ownerDocument.addEventListener(end, () => ended.abort(), { signal: ended.signal });
+  }
   move(event);
 }
 
 /** @param {PointerEvent} event @param {Element} paper @param {Hands} hands */
 function hover(event, paper, hands) {
   if (event.pointerType === "touch" || event.buttons) return;
-  const selection = inside(event.target, "[data-name]") ? under(event, paper, hands) : null;
+  const selection = inside(event.target, MESSAGE) ? under(event, paper, hands) : null;
   hands.hover(selection?.type === "message" ? selection.name : null);
 }
 

@@ -8,7 +8,7 @@
  * @typedef {{left: number, right: number}} Strips how wide the strip at each edge is
  */
 
-import { AXIS } from "../layout/lifelines.js";
+import { AXIS_PX } from "../layout/lifelines.js";
 import { countAt } from "../../player/playback.js";
 
 /** What is nearer than this to a height is at it. */
@@ -24,7 +24,7 @@ const NEAR = 44;
 const FASTEST = 16;
 
 /** The tick at a height on the paper. @param {Scale} scale @param {number} y */
-export function tickAt({ events, y: places }, y) {
+export function tickAt({ events, times: places }, y) {
   const last = countAt(places, y) - 1;
   if (last < 0) return events[0]?.at ?? 0;
   const { at } = events[last];
@@ -36,7 +36,7 @@ export function tickAt({ events, y: places }, y) {
 
 /** The height at which a tick stands: of all that it takes, what is nearest.
  * @param {Scale} scale @param {number} tick @param {number} near */
-export function heightOfTick({ events, y: places }, tick, near) {
+export function heightOfTick({ events, times: places }, tick, near) {
   const first = sought(events, tick);
   if (first === events.length) return beyond(events, places, tick);
   const after = sought(events, tick + 1);
@@ -73,7 +73,7 @@ export const aboveOrBelow = (y, mark) => (Math.abs(y - mark) < CLEAR ? 0 : Math.
 export function dropStrips({ left, right }, xs) {
   const width = (/** @type {number} */ edge, /** @type {number} */ most) =>
     Math.min(Math.max(Math.min(...xs.map((x) => Math.abs(x - edge))) - AWAY, SLIMMEST), most);
-  return { left: width(left, AXIS), right: width(right, WIDEST) };
+  return { left: width(left, AXIS_PX.wide), right: width(right, WIDEST) };
 }
 
 /** Whether a message let go here is lost: in a strip, or off the diagram but for its lower end,

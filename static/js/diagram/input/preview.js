@@ -21,7 +21,7 @@ import { html, setAttributes, svg, write } from "../../ui/svg.js";
 
 const CROSS = "M-7 -7L7 7M7 -7L-7 7";
 const RING = "M-6 0a6 6 0 1 0 12 0a6 6 0 1 0 -12 0";
-const LOSE = "Let go here to lose it";
+const LOSE = "Release here to drop the message";
 /** From the pointer to the words; a finger covers more. */
 const BESIDE = 18;
 const ABOVE = 46;

@@ -3,6 +3,7 @@
  *
  * @typedef {import("./marks.js").Marks} Marks
  * @typedef {import("./marks.js").Arrow} Arrow
+ * @typedef {{text: string, word: string}} Form what a label says of the message, and of its fate
  */
 
 import { box } from "./boxes.js";
@@ -12,11 +13,17 @@ import { fateWord, labelOf, shorten } from "../../text/format.js";
 /** A label waits until so many more events are known, to see what will cross it. */
 const AHEAD = 40;
 /** A shortened label stands so much clear of the lifelines. */
-const CLEAR = 22;
+const CLEAR = 8;
+/** The share of its arrow at which a label stands best: arrows of a fan are apart near their ends. */
+const WISH = { middle: 0.5, fan: 0.75, beyond: 2 };
+/** How many arrows may cross a label, in the first attempt and in the second. */
+const CROSSINGS = [1, 4];
+/** If so many arrows of a fan have no room for the label, the others are not tried. */
+const TRIED_ARROWS = 4;
 const VECTOR = / \[[\d, ]+\]/;
 
 /** Where a message died no label lies on its cross, though one may pass beside it. */
-const CROSS = 3;
+const CROSS = 10;
 
 /** @param {Marks} marks @param {Arrow} arrow */
 export function queueLabel({ unlabelled, ground }, arrow) {
@@ -33,40 +40,59 @@ export function addLabels(marks, done) {
   const ready = marks.unlabelled.filter(isReady);
   marks.unlabelled = marks.unlabelled.filter((arrow) => !isReady(arrow));
   ready.sort((a, b) => (a.end ?? Infinity) - (b.end ?? Infinity) || a.seq - b.seq);
-  for (const arrow of ready) arrow.label = label(marks, arrow);
+  for (const equal of equalMessages(marks, ready)) labelTogether(marks, equal);
 }
 
-/** Where there is no room the word why goes first, for the cross still stands; then a vector, and
- * what does not fit between two lifelines.
- * @param {Marks} marks @param {Arrow} arrow */
-function label(marks, arrow) {
-  const { description, measure } = marks.settings;
-  const word = fateWord(arrow.message);
+/** The cross on the lifeline of a crashed node or on a partition needs no word. @param {Arrow} arrow */
+const wordOf = ({ message }) =>
+  (message.by === "crash" || message.by === "partition" ? "" : fateWord(message));
+
+/** Groups the arrows that leave from one point and say the same.
+ * @param {Marks} marks @param {Arrow[]} arrows */
+function equalMessages({ settings }, arrows) {
+  /** @type {Map<string, Arrow[]>} */
+  const groups = new Map();
+  for (const arrow of arrows) {
+    const { message, y0 } = arrow;
+    const key = settings.printed || wordOf(arrow) ? arrow.key
+      : `${message.from} ${y0} ${labelOf(message, settings.description)}`;
+    groups.set(key, [...groups.get(key) ?? [], arrow]);
+  }
+  return groups.values();
+}
+
+/** Labels one of the equal messages, in the best form that has room. The others get a label of their
+ * own only where no arrow crosses it.
+ * @param {Marks} marks @param {Arrow[]} equal */
+function labelTogether(marks, equal) {
+  const forms = formsOf(marks, equal[0]);
+  const wish = equal[0].message.fate === "withheld" ? WISH.beyond : equal.length > 1 ? WISH.fan : WISH.middle;
+  /** @param {Arrow} arrow @param {Form} form @param {number} crossed */
+  const place = ({ way }, { text, word }, crossed) => {
+    const width = marks.settings.measure(word ? `${text} · ${word}` : text);
+    return { ...placeLabel(way, text, width, wish, marks.ground, crossed), word };
+  };
+  const labels = equal.map((arrow) => place(arrow, forms[0], 0));
+  const placeOne = (/** @type {Form} */ form, /** @type {number} */ crossed) =>
+    equal.slice(0, TRIED_ARROWS).some((arrow, index) => {
+      const label = place(arrow, form, crossed);
+      if (!label.tight) labels[index] = label;
+      return !label.tight;
+    });
+  const named = labels.some(({ tight }) => !tight)
+    || forms.some((form) => CROSSINGS.some((crossed) => placeOne(form, crossed)));
+  equal.forEach((arrow, index) => {
+    arrow.label = { ...labels[index], shared: named && labels[index].tight };
+  });
+}
+
+/** A label from its whole form to its shortest: without the word for its fate, for the cross still
+ * stands; then without a vector and what does not fit between two lifelines.
+ * @param {Marks} marks @param {Arrow} arrow @returns {Form[]} */
+function formsOf({ settings: { description, measure }, lanes }, arrow) {
+  const word = wordOf(arrow);
   const text = labelOf(arrow.message, description);
-  const at = wish(marks, arrow);
-  const whole = word ? `${text} · ${word}` : text;
-  const place = (/** @type {string} */ said, /** @type {string} */ all) =>
-    placeLabel(arrow.way, said, measure(all), at, marks.ground);
-  let placed = { ...place(text, whole), word };
-  if (placed.tight && word) placed = place(text, text);
-  if (!placed.tight) return placed;
-  const less = shorten(text.replace(VECTOR, ""), marks.lanes.gap - CLEAR, measure);
-  const small = less === text ? placed : place(less, less);
-  return small.tight ? placed : small;
-}
-
-/** Beyond a stub; near the receiver in a fan; else in the middle.
- * @param {Marks} marks @param {Arrow} arrow */
-function wish(marks, arrow) {
-  if (arrow.message.fate === "withheld") return 2;
-  return inFan(marks, arrow) ? 0.82 : 0.5;
-}
-
-/** Whether its sender sends another message at the same point. @param {Marks} marks
- * @param {Arrow} arrow */
-function inFan(marks, arrow) {
-  const { scale, events } = marks;
-  return [arrow.seq - 1, arrow.seq + 1].some((seq) =>
-    scale.y[seq] === arrow.y0 && events[seq].kind === "message-sent"
-    && events[seq].node === events[arrow.seq].node);
+  const less = shorten(text.replace(VECTOR, ""), lanes.gap - CLEAR, measure);
+  const plain = [...new Set([text, less])].map((one) => ({ text: one, word: "" }));
+  return word ? [{ text, word }, ...plain] : plain;
 }

@@ -10,11 +10,9 @@
 
 import { partitionLines } from "./lifelines.js";
 
-/** Room between an arrow and the lifelines. */
-const GAP = 3;
+/** Room between an arrow and the lifelines, enough for a status bar. */
+const GAP = 7;
 const STUB = 44;
-/** What is on its way when a run ends goes so far on, though a run beside it is longer. */
-const AFTER = 44;
 
 /** How much of the way a dropped message makes, by what took it. @type {{[by: string]: number}} */
 export const SHARE = { you: 0.55, loss: 0.7, partition: 0.6, crash: 1, late: 1 };
@@ -32,29 +30,25 @@ export function wayOf(message, lanes, scale, partitions, floor) {
   const to = lanes.x.get(message.to) ?? x0;
   const side = Math.sign(to - x0);
   const y0 = scale.y[message.sent];
-  if (side === 0) return { x0: x0 + 14, y0, x1: x0 + 14, y1: endOf(message, scale, floor) };
+  const y1 = message.end === null ? floor : scale.y[message.end];
+  if (side === 0) return { x0: x0 + 14, y0, x1: x0 + 14, y1 };
   if (message.fate === "withheld") return stub(x0, y0, side);
+  const stop = stopOf(message, lanes, partitions, x0, to);
   return {
     x0: x0 + GAP * side,
     y0,
-    x1: stopOf(message, lanes, partitions, x0, to) - GAP * side,
-    y1: Math.max(endOf(message, scale, floor), y0 + 6),
+    x1: stop === to ? to - GAP * side : stop,
+    y1: Math.max(y1, y0 + 6),
   };
 }
 
 /** @param {number} x0 @param {number} y0 @param {number} side */
 const stub = (x0, y0, side) => ({ x0: x0 + GAP * side, y0, x1: x0 + STUB * side, y1: y0 + 7 });
 
-/** @param {StoryMessage} message @param {Scale} scale @param {number} floor */
-function endOf({ end }, { y, ruler }, floor) {
-  if (end !== null) return y[end];
-  return ruler ? Math.min(floor, (y[y.length - 1] ?? 0) + AFTER) : floor;
-}
-
 /** @param {StoryMessage} message @param {Lanes} lanes @param {Partition[]} partitions
  * @param {number} x0 @param {number} to */
 function stopOf(message, lanes, partitions, x0, to) {
-  if (message.fate === "flying") return x0 + (to - x0) * 0.86;
+  if (message.fate === "flying") return x0 + (to - x0) * 0.6;
   if (message.fate !== "dropped") return to;
   const share = x0 + (to - x0) * (SHARE[message.by ?? ""] ?? 0.7);
   if (message.by !== "partition") return share;

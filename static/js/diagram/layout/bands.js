@@ -5,12 +5,42 @@
  * @typedef {import("../../types.js").Story} Story
  * @typedef {import("./marks.js").Marks} Marks
  * @typedef {{key: string, kind: string, y0: number, y1: number, text: string, seq: number,
- *   xs: number[], w: number}} Band xs: walls of a partition, or the lifeline of a span; w: of the
- *   words, where they stand on a plate
+ *   xs: number[], words?: Box}} Band xs: the walls of a partition, or the lifelines that it
+ *   concerns; words: where its text stands
+ * @typedef {import("./boxes.js").Box} Box
  */
 
+import { box } from "./boxes.js";
+import { occupy } from "./label-placement.js";
+import { SMALLER } from "./lifeline-marks.js";
 import { partitionLines } from "./lifelines.js";
+import { FOLD } from "./time-scale.js";
+import { conflictingEvents } from "../../run/causal-cone.js";
+import { shorten } from "../../text/format.js";
 import { violationTitle } from "../../text/titles.js";
+
+const TEXT_HEIGHT_PX = 14;
+/** Between the time axis and the title of a round or a partition. */
+const INDENT_PX = 16;
+/** `clear`: between a plate and the lifeline beside it; `raised`: above its line. */
+const PLATE_PX = { height: 22, padding: 10, clear: 14, raised: 17 };
+
+/** @param {Marks} marks @param {string} text */
+const widthOf = ({ settings }, text) => settings.measure(text) * SMALLER;
+
+/** The right edge of what is in sight before the user scrolls sideways. @param {Marks} marks */
+const rightEdge = ({ lanes, settings }) => Math.min(lanes.width, settings.width);
+
+/** The first of the texts that fits the page, else the last one cut short.
+ * @param {Marks} marks @param {string[]} texts @param {number} y */
+function caption(marks, texts, y) {
+  const left = marks.lanes.axis + INDENT_PX;
+  const room = rightEdge(marks) - left;
+  const text = texts.find((one) => widthOf(marks, one) <= room)
+    ?? shorten(texts[texts.length - 1], room, (one) => widthOf(marks, one));
+  const w = widthOf(marks, text);
+  return { text, words: box(left + w / 2, y, w, TEXT_HEIGHT_PX) };
+}
 
 /** How far down the lifelines go: to the end of the run, once it is known. @param {Marks} marks */
 export const laneEnd = ({ events, scale, height }) =>
@@ -27,28 +57,32 @@ const roundWord = (round, last) =>
 
 /** @param {Marks} marks @param {Story} story @returns {Band[]} */
 const rounds = (marks, story) => story.rounds.map(({ round, fromSeq, toSeq }) => ({
-  key: `round ${fromSeq}`, kind: "round", text: roundWord(round, marks.rounds),
-  seq: fromSeq, xs: [], w: 0,
-  y0: placeOf(marks, fromSeq) - 30,
-  y1: toSeq === null ? laneEnd(marks) + 12 : placeOf(marks, toSeq) - 40,
+  key: `round ${fromSeq}`, kind: "round", seq: fromSeq, xs: [],
+  ...caption(marks, [roundWord(round, marks.rounds)], placeOf(marks, fromSeq) - 13),
+  y0: placeOf(marks, fromSeq) - 24,
+  y1: toSeq === null ? laneEnd(marks) : placeOf(marks, toSeq) - 28,
 }));
 
-/** @param {string[][]} groups @param {boolean} oneway */
-const sides = (groups, oneway) =>
-  groups.map((group) => group.join(" ")).join(oneway ? " → " : "  |  ");
+/** @param {Marks} marks @param {import("../../types.js").Partition} partition */
+function partitionTexts({ nodes }, { kind, groups, oneway }) {
+  const name = kind === "cut" ? "Partition" : "Delayed until healed";
+  const titles = groups.map((group) => group.map((id) => nodes.find((node) => node.id === id)?.title ?? id));
+  return [titles, groups].map((sides) =>
+    `${name}: ${sides.map((side) => side.join(", ")).join(oneway ? " → " : " | ")}`);
+}
 
 /** @param {Marks} marks @param {Story} story @returns {Band[]} */
-const partitions = (marks, story) => story.partitions.map(
-  ({ kind, groups, oneway, fromSeq, toSeq }) => ({
-    key: `${kind} ${fromSeq}`, kind, seq: fromSeq, xs: partitionLines(marks.lanes, groups), w: 0,
-    text: `${kind === "cut" ? "Partition" : "Held"}: ${sides(groups, oneway)}`,
-    y0: placeOf(marks, fromSeq), y1: placeOf(marks, toSeq),
-  }));
+const partitions = (marks, story) => story.partitions.map((one) => ({
+  key: `${one.kind} ${one.fromSeq}`, kind: one.kind, seq: one.fromSeq,
+  xs: partitionLines(marks.lanes, one.groups),
+  ...caption(marks, partitionTexts(marks, one), placeOf(marks, one.fromSeq) + 12),
+  y0: placeOf(marks, one.fromSeq), y1: placeOf(marks, one.toSeq),
+}));
 
 /** @param {Marks} marks @param {Story} story @returns {Band[]} */
 const spans = (marks, story) => story.spans.map(({ node, type, fromSeq, fromAt, toSeq }) => ({
   key: `${type} ${node} ${fromSeq}`, kind: type, text: "", seq: fromSeq,
-  xs: [marks.lanes.x.get(node) ?? 0], w: 0,
+  xs: [marks.lanes.x.get(node) ?? 0],
   y0: type === "traitor" && fromAt === 0 ? 0 : placeOf(marks, fromSeq), y1: placeOf(marks, toSeq),
 }));
 
@@ -56,45 +90,64 @@ const spans = (marks, story) => story.spans.map(({ node, type, fromSeq, fromAt, 
 const violations = (marks, story) => story.violations.map(({ property, seq }) => {
   const text = violationTitle(marks.settings.description, property);
   const y = placeOf(marks, seq);
-  const w = marks.settings.measure(text) + 20;
-  return { key: `violation ${seq}`, kind: "violation", text, seq, xs: [], w, y0: y, y1: y };
+  const lifelines = conflictingEvents(story, seq).flatMap((at) => marks.lanes.x.get(story.events[at].node ?? "") ?? []);
+  const xs = [...new Set(lifelines)].sort((a, b) => a - b);
+  const words = plateOf(marks, xs, y, widthOf(marks, text) + 2 * PLATE_PX.padding);
+  return { key: `violation ${seq}`, kind: "violation", text, seq, xs, words, y0: y, y1: y };
 });
 
-/** Where words stand that should not lie on a lifeline. @param {Marks} marks */
-const firstGap = ({ lanes }) =>
-  (lanes.x.get(lanes.ids[0]) ?? 0) + (lanes.ids.length > 1 ? lanes.gap / 2 : 70);
+/** A plate stands in sight and covers none of the nodes concerned: between two of them, else beside
+ * them, else above their line. @param {Marks} marks @param {number[]} xs @param {number} y
+ * @param {number} w */
+function plateOf(marks, xs, y, w) {
+  const [left, right] = [marks.lanes.axis, rightEdge(marks)];
+  const reach = w / 2 + PLATE_PX.clear;
+  const away = Math.max(reach + 1, marks.lanes.gap / 2);
+  const middle = (left + right) / 2;
+  const x = [...xs.map((one) => one + away), ...xs.map((one) => one - away), middle].find((one) =>
+    one - w / 2 >= left && one + w / 2 <= right && xs.every((node) => Math.abs(node - one) >= reach));
+  return box(x ?? middle, x === undefined ? y - PLATE_PX.raised : y, w, PLATE_PX.height);
+}
 
 /** @type {{[reason: string]: string}} */
-const ENDINGS = { quiescence: "no message is on its way", horizon: "last tick",
+const ENDINGS = { quiescence: "no message is in flight", horizon: "this is the last tick to simulate",
   goal: "nothing new can follow" };
-
-/** How far the arrow of a message goes on that never arrives. */
-const FLYING = 32;
 
 /** Where none of these is, the protocol waits for somebody to want something. */
 const BUSY = new Set(["message-sent", "request-made", "timer-fired", "node-crashed"]);
 
-/** The words stand below what is still on its way. @param {Marks} marks @param {Story} story
- * @returns {Band[]} */
-function ending(marks, { messages }) {
+/** @param {Marks} marks @returns {Band[]} */
+function ending(marks) {
   const seq = marks.events.length - 1;
   const event = marks.events[seq];
   if (event?.kind !== "run-ended") return [];
   const reason = event.reason ?? "";
   const idle = !marks.events.some(({ kind }) => BUSY.has(kind));
-  const text = idle ? "Nobody has asked for anything yet: click a node."
-    : `End at ${event.at}: ${ENDINGS[reason] ?? reason.replace(":", " ")}`;
+  const ends = `The run ends at tick ${event.at}`;
+  const why = ENDINGS[reason] ?? reason.replace("limit:", "it reached the limit on ");
+  const texts = idle ? ["Select a node to make a request."] : [`${ends}: ${why}.`, `${ends}.`];
   const y = marks.scale.y[seq];
-  const xs = [...marks.lanes.x.values()];
-  const y1 = messages.some(({ fate }) => fate === "flying") ? y + FLYING : y;
-  return [{ key: "end", kind: "end", text, seq, w: 0, xs, y0: y, y1 }];
+  return [{ key: "end", kind: "end", seq, xs: [], ...caption(marks, texts, y + 22), y0: y, y1: y }];
 }
 
 /** @param {Marks} marks @returns {Band[]} */
 const breaks = (marks) => marks.scale.breaks.map(({ y, ticks }) => ({
-  key: `break ${y}`, kind: "break", text: `… ${ticks} ticks`, seq: 0, w: 0,
-  xs: [firstGap(marks)], y0: y - 13, y1: y + 13,
+  key: `break ${y}`, kind: "break", seq: 0, xs: [], ...caption(marks, [`${ticks} ticks later`], y),
+  y0: y - 13, y1: y + 13,
 }));
+
+/** Keeps labels off the texts of the bands, and off the folds, from an event on.
+ * @param {Marks} marks @param {Story} story @param {number} fromSeq */
+export function reserveBandTexts(marks, story, fromSeq) {
+  const { ground, scale, lanes, folds } = marks;
+  const from = scale.times[fromSeq - 1] ?? 0;
+  for (const { words, seq, y0 } of bandsIn(marks, story, from, Infinity)) {
+    if (words && (seq >= fromSeq || y0 > from)) occupy(ground, words);
+  }
+  for (const fold of folds.closed.filter((one) => one.from >= fromSeq)) {
+    occupy(ground, box(lanes.width / 2, scale.y[fold.from] + FOLD / 2, lanes.width, FOLD));
+  }
+}
 
 /**
  * The bands that touch a stretch of the page, the widest-reaching first.
@@ -108,4 +161,4 @@ export const bandsIn = (marks, story, from, to) =>
 /** The numbers of the axis that stand in a stretch of the page.
  * @param {Marks} marks @param {number} from @param {number} to */
 export const ticksIn = (marks, from, to) =>
-  marks.scale.ticks.filter(({ y }) => y >= from && y <= to);
+  marks.scale.ticks.filter((tick) => tick.y >= from && tick.from <= to);

@@ -7,13 +7,16 @@
  * @typedef {Map<string, number>} Hues
  */
 
-const HUES = 8;
+/** The tokens `--hue-N` in the order of their use. Hue 5 looks like the accent and is left out; hue 0
+ * resembles the bars of waiting nodes and comes late. */
+const PALETTE = [1, 2, 3, 4, 7, 0, 6];
+const HUES = PALETTE.length;
 
 /** @param {Description|null} description @returns {Hues} */
 export function assignHues(description) {
   const names = (description?.messages ?? []).flatMap((message) => {
     const tint = message.fields.find(({ name }) => name === message.tint);
-    return tint?.domain ? tint.domain.map(valueKey) : [kindKey(message.kind)];
+    return tint ? (tint.domain ?? []).map(valueKey) : [kindKey(message.kind)];
   });
   return new Map([...new Set(names)].map((name, index) => [name, index % HUES]));
 }
@@ -35,5 +38,5 @@ function mixed(text, taken) {
 export function hueOf(hues, description, kind, body) {
   const tint = description?.messages.find((message) => message.kind === kind)?.tint;
   const key = tint && tint in body ? valueKey(body[tint]) : kindKey(kind);
-  return hues.get(key) ?? mixed(key, hues.size);
+  return PALETTE[hues.get(key) ?? mixed(key, hues.size)];
 }

@@ -8,7 +8,7 @@
  * @typedef {{all: Stretch[], closed: Stretch[]}} Folds
  */
 
-import { chipFields, chipTexts } from "../../node-state/chips.js";
+import { chipFields, chipTitle } from "../../node-state/chips.js";
 import { sortOf } from "../../run/key-events.js";
 import { stretchAt, stretchesOf } from "../../run/repetitions.js";
 
@@ -32,7 +32,7 @@ function readAll({ events, header }, description) {
   if (held?.description === description) return held;
   const fields = chipFields(description, header);
   const all = stretchesOf(events, (event) =>
-    chipTexts(event, fields).length > 0 || sortOf(event) !== null);
+    chipTitle(event, fields) !== "" || sortOf(event) !== null);
   const read = { description, all };
   known.set(events, read);
   return read;

@@ -6,7 +6,6 @@
  * @typedef {import("../../types.js").WireEvent} WireEvent
  * @typedef {import("../../types.js").Past} Past
  * @typedef {import("./arrows.js").Way} Way
- * @typedef {import("./label-placement.js").Ground} Ground
  * @typedef {import("./label-placement.js").Label} Label
  * @typedef {import("./marks.js").Marks} Marks
  * @typedef {import("./time-scale.js").Scale} Scale
@@ -25,9 +24,8 @@
 
 import { wayOf } from "./arrows.js";
 import { box } from "./boxes.js";
-import { createHeightIndex } from "./height-index.js";
-import { isFree, placeLabel } from "./label-placement.js";
-import { AXIS } from "./lifelines.js";
+import { avoiding, isFree, placeLabel } from "./label-placement.js";
+import { groundWithBars } from "./status-bars.js";
 import { emptyScale, extendScale } from "./time-scale.js";
 import { labelOf } from "../../text/format.js";
 
@@ -36,6 +34,9 @@ const NAMED = 24;
 
 /** A ghost that would lie on the arrow that took its place stands a little lower. */
 const ASIDE = 6;
+/** How far a text may reach above and below the line that it belongs to. */
+const REACH_PX = 60;
+const PLATE_HEIGHT_PX = 20;
 
 /** @type {WeakMap<StoryMessage[], {scale: Scale, placed: GhostLayout}>} */
 const known = new WeakMap();
@@ -52,26 +53,24 @@ export function layoutGhosts(marks, previous) {
 }
 
 /** @param {Marks} marks @param {PreviousRun} previous @returns {GhostLayout} */
-function place(marks, { before, ghosts }) {
+function place(marks, { before, ghosts, split }) {
   const heights = heightsOf(marks.scale, before.trace.events);
   const placed = ghosts.filter(({ from, to }) => marks.lanes.x.has(from) && marks.lanes.x.has(to))
     .map((message) => ghostOf(marks, before, message, heights));
-  if (placed.length <= NAMED) name(marks, placed);
+  if (placed.length <= NAMED) name(marks, placed, split);
   return { ghosts: placed, bottom: placed.reduce((low, { y1 }) => Math.max(low, y1), 0) };
 }
 
 /** Words where there is room between those of the run now.
- * @param {Marks} marks @param {Ghost[]} ghosts */
-function name({ ground, settings }, ghosts) {
-  /** @type {Ground["boxes"]} */
-  const own = createHeightIndex(64);
-  const some = (/** @type {number} */ from, /** @type {number} */ to,
-    /** @type {(box: import("./boxes.js").Box) => boolean} */ test) =>
-    own.some(from, to, test) || ground.boxes.some(from, to, test);
+ * @param {Marks} marks @param {Ghost[]} ghosts @param {PreviousRun["split"]} split */
+function name(marks, ghosts, split) {
+  const { description, measure } = marks.settings;
+  const heights = ghosts.flatMap(({ y0, y1 }) => [y0 - REACH_PX, y1 + REACH_PX]);
+  const plate = split && layoutDifference(marks, split.seq, split.text).plate;
+  const ground = avoiding(groundWithBars(marks, Math.min(...heights), Math.max(...heights)), plate ? [plate] : []);
   for (const ghost of ghosts) {
-    const text = `was ${labelOf(ghost.message, settings.description)}`;
-    const boxes = { ...ground.boxes, add: own.add, some };
-    ghost.label = placeLabel(ghost.way, text, settings.measure(text), 0.6, { ...ground, boxes });
+    const text = `original: ${labelOf(ghost.message, description)}`;
+    ghost.label = placeLabel(ghost.way, text, measure(text), 0.6, ground, 1);
   }
 }
 
@@ -108,7 +107,7 @@ export function heightsOf(scale, before) {
   const { events, y } = scale;
   const ticks = ticksOf(events);
   const end = events.findLast(({ kind }) => kind !== "run-ended")?.at ?? 0;
-  const old = extendScale({ ...emptyScale(before), steps: scale.steps }, () => false).y;
+  const old = extendScale({ ...emptyScale(before), steps: scale.steps, rows: scale.rows }, () => false).y;
   const last = before.findLastIndex(({ at }) => at <= end);
   return (event, seq) => {
     if (event.at > end) return (y[y.length - 1] ?? 0) + 16 + old[seq] - (old[last] ?? 0);
@@ -146,7 +145,7 @@ const isSend = ({ kind }) => kind === "message-sent" || kind === "message-duplic
   || kind === "message-withheld";
 
 /** @param {Scale} scale @param {number} at a tick without events */
-function between({ events, y }, at) {
+function between({ events, times: y }, at) {
   const next = events.findIndex((event) => event.at > at);
   if (next < 0) return y[y.length - 1] ?? 0;
   const before = events[next - 1];
@@ -156,15 +155,19 @@ function between({ events, y }, at) {
 }
 
 /** The line of the first divergence: just above its event; its words where they lie on no others,
- * as far to the left as may be.
+ * as near and as far to the left as may be. Without room there is no plate.
  * @param {Marks} marks @param {number} seq @param {string} text */
-export function layoutDifference({ scale, lanes, ground, settings }, seq, text) {
-  const here = scale.y[seq] ?? scale.y[scale.y.length - 1] ?? 0;
-  const y = Math.max(here - Math.min(Math.max((here - (scale.y[seq - 1] ?? 0)) / 2, 8), 14), 13);
+export function layoutDifference(marks, seq, text) {
+  const { scale, lanes, settings } = marks;
+  const here = scale.y[seq] ?? scale.times.at(-1) ?? 0;
+  const y = Math.max(here - Math.min(Math.max((here - (scale.times[seq - 1] ?? 0)) / 2, 8), 14), 13);
   const w = settings.measure(text) * 0.94 + 18;
-  const edge = AXIS + 8;
-  for (let x = edge; x + w < Math.min(lanes.width, settings.width); x += 24) {
-    if (isFree(ground, box(x + w / 2, y, w, 22))) return { x, y, w };
+  const ground = groundWithBars(marks, y - REACH_PX, y + REACH_PX);
+  for (const middle of [y, y - 10, y + 10, y - 20, y + 20].filter((one) => one >= PLATE_HEIGHT_PX / 2)) {
+    for (let x = lanes.axis + 8; x + w < Math.min(lanes.width, settings.width); x += 24) {
+      const plate = box(x + w / 2, middle, w, PLATE_HEIGHT_PX);
+      if (isFree(ground, plate)) return { y, plate };
+    }
   }
-  return { x: edge, y, w };
+  return { y, plate: null };
 }

@@ -10,21 +10,21 @@
  * @typedef {import("./arrows.js").Way} Way
  * @typedef {import("./lifelines.js").Lanes} Lanes
  * @typedef {{text: string, x: number, y: number, angle: number, w: number, tight: boolean,
- *   word: string}} Label
+ *   word: string, shared?: boolean}} Label `shared`: the label of an equal message stands for it
  * @typedef {{box: Box, cost: number}} Place
- * @typedef {{boxes: import("./height-index.js").Shelves<Box>,
+ * @typedef {{boxes: Pick<import("./height-index.js").Shelves<Box>, "add"|"some">,
  *   lines: (y: number) => Way[], lanes: Lanes}} Ground
  */
 
 import { box, crosses, height, meet } from "./boxes.js";
-import { AXIS, lifelinesBetween } from "./lifelines.js";
+import { lifelinesBetween } from "./lifelines.js";
 
 const LABEL_HEIGHT = 15;
-const PAD = 8;
-const OFF = 10;
+const PAD = 6;
+const OFF = 9;
 /** Steeper arrows carry their label upright, on the line. */
-const STEEP = 0.42;
-const COST = { meets: 1000, line: 7, lane: 5, below: 1.2, away: 4 };
+const STEEP = 1;
+const COST = { line: 7, lane: 8, below: 1.2, away: 4 };
 const GOOD = 1.3;
 /** Across more lines than these a label says nothing. */
 const MOST_CROSSED = 3;
@@ -56,7 +56,7 @@ function spots(way, lanes, w, wish) {
   const found = likely(way, lanes, wish).flatMap(({ from, to }) => {
     const slack = (to - from - w) / 2;
     const middle = (from + to) / 2;
-    if (slack <= 4) return [0, 0.35, -0.35].map((share) => middle + share * (to - from));
+    if (slack <= 4) return [0, 0.15, -0.15, 0.35, -0.35].map((share) => middle + share * (to - from));
     return [0, 0.45, -0.45, 0.85, -0.85].map((share) => middle + slack * share);
   });
   return found.length > 0 ? found : [(way.x0 + way.x1) / 2];
@@ -70,7 +70,7 @@ function places(way, lanes, w, wish) {
   const steep = Math.abs(angle) > STEEP;
   const run = way.x1 - way.x0;
   const sides = steep ? [0] : [-1, 1];
-  return spots(way, lanes, w, wish).flatMap((x) => {
+  return spots(way, lanes, steep ? w : w * Math.cos(angle), wish).flatMap((x) => {
     const t = run ? (x - way.x0) / run : 0.5;
     return sides.map((side) => ({
       box: beside(way, t, angle, side, w, steep),
@@ -94,25 +94,28 @@ const top = (b) => b.y - height(b) / 2;
 /** @param {Box} b */
 const foot = (b) => b.y + height(b) / 2;
 
-/** @param {Ground} ground @param {Box} b @param {Way} own */
-function costHere(ground, b, own) {
+/** What a text costs at a place; infinite where it cannot stand.
+ * @param {Ground} ground @param {Box} b @param {Way|null} own the arrow that the text belongs to
+ * @param {number} [mostCrossed] */
+function costHere(ground, b, own, mostCrossed = MOST_CROSSED) {
   const half = (b.w / 2) * Math.cos(b.angle);
-  const inside = b.x - half >= AXIS - PAD / 2 && b.x + half <= ground.lanes.width && top(b) >= 0;
-  if (!inside || !isFree(ground, b)) return COST.meets;
+  const inside = b.x - half >= ground.lanes.axis && b.x + half <= ground.lanes.width && top(b) >= 0;
+  if (!inside || !isFree(ground, b)) return Infinity;
   let crossed = 0;
   for (const line of ground.lines(b.y)) {
     if (line !== own && crosses(line, b)) crossed += 1;
-    if (crossed > MOST_CROSSED) return COST.meets;
+    if (crossed > mostCrossed) return Infinity;
   }
   return COST.line * crossed + COST.lane * lifelinesBetween(ground.lanes, b.x - half, b.x + half).length;
 }
 
-/** @param {Ground} ground @param {Place[]} all @param {Way} own @returns {Place} */
-function cheapest(ground, all, own) {
+/** @param {Ground} ground @param {Place[]} all @param {Way|null} own @param {number} [mostCrossed]
+ * @returns {Place} */
+export function cheapest(ground, all, own, mostCrossed) {
   let best = { box: all[0].box, cost: Infinity };
   for (const place of all) {
     if (place.cost >= best.cost) break;
-    const cost = place.cost + costHere(ground, place.box, own);
+    const cost = place.cost + costHere(ground, place.box, own, mostCrossed);
     if (cost < best.cost) best = { box: place.box, cost };
     if (best.cost <= GOOD) break;
   }
@@ -132,13 +135,14 @@ const beyond = (way, w) => [0, 16, -16].map((dy) => ({
  * @param {number} width of the text
  * @param {number} wish the share of the way at which it would best stand; above 1: beyond it
  * @param {Ground} ground
+ * @param {number} [mostCrossed] how many other arrows may pass through the label
  * @returns {Label}
  */
-export function placeLabel(way, text, width, wish, ground) {
+export function placeLabel(way, text, width, wish, ground, mostCrossed) {
   const w = width + PAD;
   const all = wish > 1 ? beyond(way, w) : places(way, ground.lanes, w, wish);
-  const found = cheapest(ground, all, way);
-  const tight = found.cost >= COST.meets;
+  const found = cheapest(ground, all, way, mostCrossed);
+  const tight = found.cost === Infinity;
   if (!tight) ground.boxes.add(found.box, top(found.box), foot(found.box));
   return { text, x: found.box.x, y: found.box.y, angle: found.box.angle, w, tight, word: "" };
 }
@@ -149,3 +153,13 @@ export const occupy = (ground, b) => ground.boxes.add(b, top(b), foot(b));
 /** Whether nothing stands there yet. @param {Ground} ground @param {Box} b */
 export const isFree = (ground, b) =>
   !ground.boxes.some(top(b), foot(b), (other) => meet(b, other));
+
+/** The ground with more boxes on it. What is placed there leaves the given ground unchanged.
+ * @param {Ground} ground @param {Box[]} taken @returns {Ground} */
+export function avoiding(ground, taken) {
+  const own = [...taken];
+  return { ...ground, boxes: {
+    add: (one) => void own.push(one),
+    some: (from, to, test) => own.some(test) || ground.boxes.some(from, to, test),
+  } };
+}

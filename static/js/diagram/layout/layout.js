@@ -17,10 +17,11 @@
 
 import { addLabels, queueLabel } from "./arrow-labels.js";
 import { wayOf } from "./arrows.js";
+import { laneEnd, reserveBandTexts } from "./bands.js";
 import { assignHues, hueOf } from "./colours.js";
 import { foldOver, foldsOf, NO_FOLDS } from "./folds.js";
 import { createHeightIndex } from "./height-index.js";
-import { lifelineMarks } from "./lifeline-marks.js";
+import { lifelineMarks, placeNotes } from "./lifeline-marks.js";
 import { placeLanes } from "./lifelines.js";
 import { bottom, emptyScale, extendScale } from "./time-scale.js";
 import { chipFields, chipTexts } from "../../node-state/chips.js";
@@ -29,6 +30,8 @@ export { nowAt } from "./time-scale.js";
 
 /** In a thicket of lines a label looks at so many, no more. */
 const CROWD = 120;
+/** A line can cross a label whose middle is so far above or below the line's ends. */
+const LABEL_REACH_PX = 24;
 
 /** Whole runs that may come back: a person flips between two. @type {WeakMap<WireEvent[], Marks>} */
 const wholes = new WeakMap();
@@ -45,17 +48,22 @@ const guess = (text) => text.length * 7.1;
  */
 export function layout(trace, story, view, previous) {
   const settings = { description: null, measure: guess, ruler: null, ...view };
-  const folds = settings.ruler ? NO_FOLDS : foldsOf(trace, settings.description, settings.unfolded);
+  const folds = settings.ruler || settings.printed ? NO_FOLDS
+    : foldsOf(trace, settings.description, settings.unfolded);
   const known = previous && [previous, wholes.get(trace.events)].find((one) =>
     one && sameGround(one, trace, settings) && sameFolds(one.folds, folds));
   const marks = known ? { ...known } : blank(trace, settings, folds);
   const fields = chipFields(settings.description, trace.header);
   extendScale(marks.scale, (event) => chipTexts(event, fields).length > 0);
   marks.height = bottom(marks.scale);
-  addMarks(marks, fields);
+  reserveBandTexts(marks, story, marks.marked);
+  const added = addMarks(marks, fields);
   settle(marks, story, trace.done);
   addArrows(marks, story, trace.done);
+  // Where room is short, a message needs its label more than a timeout, which has its symbol.
+  placeNotes(marks, added.filter(({ kind }) => kind !== "timer-fired"));
   addLabels(marks, trace.done);
+  placeNotes(marks, added.filter(({ kind }) => kind === "timer-fired"));
   if (previous && trace.done) wholes.set(trace.events, marks);
   return marks;
 }
@@ -65,6 +73,7 @@ const sameGround = (marks, trace, settings) =>
   marks.events === trace.events && marks.marked <= trace.events.length
   && marks.settings.width === settings.width && marks.settings.description === settings.description
   && marks.settings.ruler === settings.ruler && marks.settings.steps === settings.steps
+  && marks.settings.rows === settings.rows && marks.settings.printed === settings.printed
   && marks.lanes.ids.join() === idsOf(trace).join();
 
 /** @param {import("./folds.js").Folds} one @param {import("./folds.js").Folds} other */
@@ -83,11 +92,11 @@ function blank(trace, settings, folds) {
   /** @type {Marks["shelves"]} */
   const shelves = createHeightIndex();
   /** @type {import("./height-index.js").Shelves<Way>} */
-  const ways = createHeightIndex();
+  const ways = createHeightIndex(128);
   return {
     events: trace.events, lanes, scale: {
       ...emptyScale(trace.events, settings.ruler, folds.closed),
-      steps: settings.steps && !settings.ruler ? lanes.ids : null,
+      steps: settings.steps && !settings.ruler ? lanes.ids : null, rows: settings.rows ?? "ticks",
     },
     height: 0, folds,
     byKey: new Map(), shelves, open: new Set(), unlabelled: [], read: 0, marked: 0, settings,
@@ -104,10 +113,13 @@ function add(marks, thing) {
 
 /** @param {Marks} marks @param {import("../../node-state/chips.js").Chips} fields */
 function addMarks(marks, fields) {
+  const added = [];
   for (; marks.marked < marks.events.length; marks.marked += 1) {
     if (foldOver(marks.folds.closed, marks.marked)) continue;
-    for (const mark of lifelineMarks(marks, marks.marked, fields)) add(marks, mark);
+    added.push(...lifelineMarks(marks, marks.marked, fields));
   }
+  for (const mark of added) add(marks, mark);
+  return added;
 }
 
 /** @param {Marks} marks @param {Story} story @param {boolean} done */
@@ -127,7 +139,7 @@ function addArrows(marks, story, done) {
 function arrowOf(marks, story, message, done) {
   const { description } = marks.settings;
   const shown = done ? message : { ...message, fate: arriving(message) };
-  const way = wayOf(shown, marks.lanes, marks.scale, story.partitions, marks.height - 20);
+  const way = wayOf(shown, marks.lanes, marks.scale, story.partitions, laneEnd(marks));
   return {
     type: "arrow", key: `message ${message.name}`,
     seq: message.sent, end: message.end, message, way, label: null,
@@ -153,7 +165,7 @@ function assigned(description) {
 /** @param {Marks} marks @param {Arrow} arrow */
 function finish(marks, arrow) {
   add(marks, arrow);
-  marks.ways.add(arrow.way, arrow.y0, arrow.y1);
+  marks.ways.add(arrow.way, arrow.y0 - LABEL_REACH_PX, arrow.y1 + LABEL_REACH_PX);
   queueLabel(marks, arrow);
 }
 

@@ -8,40 +8,39 @@
  */
 
 import { box } from "./boxes.js";
-import { isFree, occupy } from "./label-placement.js";
-import { AXIS } from "./lifelines.js";
+import { cheapest, occupy } from "./label-placement.js";
+import { hasSymbol } from "./line-per-tick.js";
 import { chipTexts, chipTitle } from "../../node-state/chips.js";
 import { labelValue, shorten } from "../../text/format.js";
-import { timerTitle, violationTitle } from "../../text/titles.js";
+import { timerTitle } from "../../text/titles.js";
 
-export const CHIP_HEIGHT = 22;
+export const CHIP_HEIGHT = 18;
 const CHIP_DROP = 20;
-/** How far a note stands from its lifeline: on the left is where a timer that is set has its mark.
- * @param {number} side */
-export const noteAway = (side) => (side < 0 ? 18 : 12);
-/** Notes are set smaller and lighter than the labels that the measure is made for. */
-const LIGHTER = 0.9;
-/** And chips a little smaller. */
-const SMALLER = 0.96;
+const CHIP_PADDING_PX = 7;
+/** How far a note stands from its lifeline. */
+export const NOTE_AWAY_PX = 14;
+const NOTE_HEIGHT_PX = 14;
+const SYMBOL_PX = 16;
+/** Where a note may stand, the best place first: beside its symbol, or above the arrows that leave. */
+const NOTE_PLACES = [0, -11].flatMap((dy) => [-1, 1].map((side) => ({ side, dy })));
+/** Chips and notes have 12 px; the measure is made for labels of 13 px. */
+export const SMALLER = 12 / 13;
 
 /** What stands beside the lifeline, for the kinds that have a mark.
  * @type {{[kind: string]: (event: WireEvent, marks: Marks) => string}} */
 const NOTES = {
-  "node-crashed": () => "crash",
+  "node-crashed": () => "crashes",
   "node-recovered": () => "restarts",
-  "node-paused": () => "pause",
-  "node-resumed": () => "continues",
-  "node-turned": (event) => (event.at > 0 ? "traitor" : ""),
+  "node-paused": () => "is paused",
+  "node-resumed": () => "resumes",
+  "node-turned": (event) => (event.at > 0 ? "starts lying" : ""),
   "timer-set": () => "",
   "timer-fired": (event, marks) => timerOf(event, marks),
   "request-made": ({ request, args = {} }) =>
     [request?.replaceAll("_", " "), ...Object.entries(args).map(([name, value]) =>
       (name === "to" ? `to ${labelValue(value)}` : labelValue(value)))].join(" "),
-  "coin-tossed": (event) => `coin ${labelValue(event.outcome)}`,
+  "coin-tossed": (event) => `random: ${labelValue(event.outcome)}`,
 };
-
-/** Notes that give way when there is no room beside their mark. */
-const MEEK = new Set(["timer-fired"]);
 
 /** @param {WireEvent} event @param {Marks} marks */
 const timerOf = ({ timer = "" }, { settings, nodes }) =>
@@ -61,63 +60,65 @@ export function lifelineMarks(marks, seq, fields) {
   const event = marks.events[seq];
   const x = marks.lanes.x.get(event.node ?? "");
   const y = marks.scale.y[seq];
-  if (x === undefined) reserve(marks, event, y);
   if (x === undefined) return [];
   const chip = chipTexts(event, fields);
   const made = chip.length > 0
     ? [chipMark(marks, seq, x, y, chip, chipTitle(event, fields))] : [];
-  if (event.kind in NOTES) made.push(noteMark(marks, seq, x, y));
+  const drawn = marks.scale.rows === "events" || hasSymbol(event);
+  if (drawn && event.kind in NOTES) made.push(noteMark(marks, seq, x, y));
   return made;
-}
-
-/** Keeps labels off the words of a partition and off the plate of a violation.
- * @param {Marks} marks @param {WireEvent} event @param {number} y */
-function reserve({ ground, lanes, settings }, event, y) {
-  const words = event.kind === "network-cut" || event.kind === "network-held";
-  const w = 90 + settings.measure((event.groups ?? []).flat().join(" "));
-  if (words) occupy(ground, box(AXIS + 20 + w / 2, y + 14, w, 18));
-  if (event.kind !== "property-violated") return;
-  const plate = settings.measure(violationTitle(settings.description, event.property ?? "")) + 20;
-  occupy(ground, box(lanes.width - 20 - plate / 2, y - 11, plate + 4, 24));
 }
 
 /** @param {Marks} marks @param {number} seq @param {number} x @param {number} y
  * @param {string[]} texts @param {string} title @returns {Mark} */
 function chipMark(marks, seq, x, y, texts, title) {
   const measure = (/** @type {string} */ each) => marks.settings.measure(each) * SMALLER;
-  const room = marks.lanes.gap - 20;
+  const room = marks.lanes.gap - 2 * CHIP_PADDING_PX - 2;
   const text = texts.find((each) => measure(each) <= room)
     ?? shorten(texts[texts.length - 1], room, measure);
-  const w = measure(text) + 18;
+  const w = measure(text) + 2 * CHIP_PADDING_PX;
   const middle = y + CHIP_DROP;
   occupy(marks.ground, box(x, middle, w + 4, CHIP_HEIGHT + 2));
   return {
-    type: "mark", key: `chip ${seq}`, seq, kind: "chip", x, y: middle, text, w, side: 0,
-    title, y0: y, y1: middle + CHIP_HEIGHT / 2, empty: /^no |^none$|^= none$/.test(text),
+    type: "mark", key: `chip ${seq}`, seq, kind: "chip", x, y: middle, text, w, side: 0, dy: 0,
+    title, y0: y, y1: middle + CHIP_HEIGHT / 2, empty: /^no |^none$/.test(text),
   };
 }
 
 /** @param {Marks} marks @param {number} seq @param {number} x @param {number} y @returns {Mark} */
 function noteMark(marks, seq, x, y) {
   const event = marks.events[seq];
-  const measure = (/** @type {string} */ each) => marks.settings.measure(each) * LIGHTER;
-  const text = shorten(NOTES[event.kind](event, marks), marks.lanes.gap - 20, measure);
-  const w = text ? measure(text) + 6 : 0;
-  const side = text ? sideFor(marks, x, y, w, MEEK.has(event.kind)) : 0;
+  if (hasSymbol(event)) occupy(marks.ground, box(x, y, SYMBOL_PX, SYMBOL_PX));
   const beside = event.kind === "timer-set" ? x - 10 : x;
   return {
-    type: "mark", key: `note ${seq}`, seq, kind: event.kind, x: beside, y, w, side,
-    text: side ? text : "", title: titleOf(event, marks), y0: y - 10, y1: y + 10, empty: false,
+    type: "mark", key: `note ${seq}`, seq, kind: event.kind, x: beside, y, w: 0, side: 0, dy: 0,
+    text: "", title: titleOf(event, marks), y0: y - 10, y1: y + 10, empty: false,
   };
 }
 
-/** Right of the lifeline, else left of it; 0 where a meek one finds neither free.
- * @param {Marks} marks @param {number} x @param {number} y @param {number} w
- * @param {boolean} meek */
-function sideFor(marks, x, y, w, meek) {
-  const at = (/** @type {number} */ side) => box(x + side * (noteAway(side) + w / 2), y, w, 16);
-  const sides = x + noteAway(1) + w > marks.lanes.width ? [-1] : [1, -1];
-  const side = sides.find((each) => isFree(marks.ground, at(each))) ?? (meek ? 0 : sides[0]);
-  if (side) occupy(marks.ground, at(side));
-  return side;
+/** Writes each note where it crosses the fewest arrows. Without room only its symbol shows.
+ * @param {Marks} marks @param {Mark[]} notes */
+export function placeNotes(marks, notes) {
+  const measure = (/** @type {string} */ each) => marks.settings.measure(each) * SMALLER;
+  for (const note of notes) {
+    const whole = NOTES[note.kind]?.(marks.events[note.seq], marks);
+    if (!whole) continue;
+    const short = note.kind === "timer-fired" ? whole.slice(whole.lastIndexOf(" ") + 1)
+      : shorten(whole, marks.lanes.gap - NOTE_AWAY_PX, measure);
+    const fits = note.kind !== "timer-fired" || measure(whole) <= marks.lanes.gap - NOTE_AWAY_PX;
+    (fits ? [whole, short] : [short]).some((text) => placeNote(marks, note, text, measure(text)));
+  }
+}
+
+/** @param {Marks} marks @param {Mark} note @param {string} text @param {number} w
+ * @returns {boolean} whether the text had room */
+function placeNote({ ground }, note, text, w) {
+  const places = NOTE_PLACES.map(({ side, dy }, cost) => ({
+    cost, box: box(note.x + side * (NOTE_AWAY_PX + w / 2), note.y + dy, w + 4, NOTE_HEIGHT_PX),
+  }));
+  const found = cheapest(ground, places, null, note.kind === "timer-fired" ? 1 : Infinity);
+  if (found.cost === Infinity) return false;
+  occupy(ground, found.box);
+  Object.assign(note, { text, w, side: Math.sign(found.box.x - note.x), dy: found.box.y - note.y });
+  return true;
 }

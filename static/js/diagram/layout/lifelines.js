@@ -4,39 +4,43 @@
  * @typedef {object} Lanes
  * @property {string[]} ids
  * @property {Map<string, number>} x
+ * @property {number} axis width of the time axis on the left
  * @property {number} start where the first one stands
  * @property {number} gap between two neighbours
  * @property {number} width of the whole paper
  * @property {"wide"|"compact"} heads
- * @property {1|2} lines the longest title takes under a compact head
+ * @property {boolean} tight whether the longest title is too wide for its head in bold
  */
 
-/** The time axis on the left. */
-export const AXIS = 52;
-const NARROWEST = 88;
-const WIDEST = 300;
-/** What a head needs beside its title: disc, padding, distance to the next head. */
-const BESIDE_TITLE = 98;
-/** Under a compact disc titles are smaller; this is what stands beside one there. */
-const SMALLER = 0.9;
-const BESIDE_SMALL = 12;
+export const AXIS_PX = { wide: 48, narrow: 34 };
+/** A diagram narrower than this has the narrow axis. */
+const PHONE_PX = 520;
+const NARROWEST = 80;
+const WIDEST = 380;
+/** From this distance of the lifelines on, a status has room on one line. */
+const WIDE_HEADS_PX = 180;
+/** Lifelines stand up to so much closer if that brings all of them into sight. */
+const SQUEEZE_PX = 10;
 
 /** @param {string[]} ids @param {number} width of what is in sight
  * @param {number} title width of the longest title @param {number} narrowest between neighbours
  * @returns {Lanes} */
 export function placeLanes(ids, width, title = 80, narrowest = NARROWEST) {
-  const room = Math.max(width - AXIS, 0);
-  const gap = Math.min(Math.max(Math.floor(room / Math.max(ids.length, 1)), narrowest), WIDEST);
+  const axis = width < PHONE_PX ? AXIS_PX.narrow : AXIS_PX.wide;
+  const room = Math.max(width - axis, 0);
+  const even = Math.floor(room / Math.max(ids.length, 1));
+  const gap = even >= narrowest - SQUEEZE_PX ? Math.min(even, WIDEST) : narrowest;
   const across = Math.max(gap * ids.length, room);
-  const start = Math.round(AXIS + (across - gap * (ids.length - 1)) / 2);
+  const start = Math.round(axis + (across - gap * (ids.length - 1)) / 2);
   return {
     ids,
     x: new Map(ids.map((id, index) => [id, start + gap * index])),
+    axis,
     start,
     gap,
-    width: AXIS + across,
-    heads: gap >= title + BESIDE_TITLE ? "wide" : "compact",
-    lines: gap >= title * SMALLER + BESIDE_SMALL ? 1 : 2,
+    width: axis + across,
+    heads: gap >= WIDE_HEADS_PX ? "wide" : "compact",
+    tight: title > gap,
   };
 }
 

@@ -10,8 +10,8 @@
  * @typedef {{type: "arrow", key: string, seq: number, end: number|null, message: StoryMessage,
  *   way: Way, hue: number, label: Label|null, y0: number, y1: number}} Arrow
  * @typedef {{type: "mark", key: string, seq: number, kind: string, x: number, y: number,
- *   text: string, w: number, side: number, title: string, empty: boolean, y0: number,
- *   y1: number}} Mark
+ *   text: string, w: number, side: number, dy: number, title: string, empty: boolean, y0: number,
+ *   y1: number}} Mark `side` and `dy`: where the text of a note stands
  * @typedef {Arrow|Mark} Thing
  * @typedef {object} Marks
  * @property {WireEvent[]} events
@@ -37,6 +37,8 @@
  * @property {import("./time-scale.js").Ruler|null} ruler
  * @property {ReadonlySet<number>} [unfolded] stretches that are not folded, by their first event
  * @property {boolean} [steps] whether the axis goes by causal step
+ * @property {"ticks"|"events"} [rows] what has a line of its own
+ * @property {boolean} [printed] on paper nothing is folded, left out or labelled together
  * @property {number} [narrowest] distance of two lifelines
  */
 export {};

@@ -15,9 +15,9 @@ import { sortOf } from "../../run/key-events.js";
 const ROWS = 160;
 const ROW_LEAST = 4;
 /** The columns: faults, messages, decisions. A violation goes across all. */
-const LEFT = 13;
-const RIGHT = 25;
-export const WIDTH = 36;
+const LEFT = 8;
+const RIGHT = 12;
+export const WIDTH = 20;
 /** A hand finds the frame however long the paper is. */
 const FRAME_LEAST = 16;
 /** Less than this out of sight is empty paper. */
@@ -25,8 +25,8 @@ const SLIGHT = 24;
 
 /** @type {[Sort, (y: number) => string][]} */
 const SHAPES = [
-  ["fault", (y) => `M3 ${y - 2.5}l5 5m0 -5l-5 5`],
-  ["decision", (y) => `M29 ${y}l2 2l3.5 -4.5`],
+  ["fault", (y) => `M2 ${y - 2}l4 4m0 -4l-4 4`],
+  ["decision", (y) => `M13 ${y}l2 2l3.5 -4.5`],
   ["violation", (y) => `M1 ${y}H${WIDTH - 1}`],
 ];
 

@@ -16,6 +16,8 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {number} fraction
  * @property {number} rate places per millisecond while playing
  * @property {Selection|null} selection
+ * @property {Selection|null} cause the message or event that explains the selection
+ * @property {"ticks"|"events"} rows what has a line of its own
  * @property {boolean} spoilers whether the future shows, ghosted
  * @property {ReadonlySet<number>} unfolded stretches that are not folded, by their first event
  * @property {import("./ghosts.js").PreviousRun|null} previousRun what the run before had otherwise
@@ -34,6 +36,6 @@ export function blankView() {
   return {
     trace, story: readStory(trace), description: null, count: 0, fraction: 0, rate: 0,
     selection: null, spoilers: true, unfolded: new Set(), previousRun: null, causality: false,
-    clocks: "none", steps: false, ruler: null, spot: null,
+    clocks: "none", steps: false, ruler: null, spot: null, cause: null, rows: "ticks",
   };
 }

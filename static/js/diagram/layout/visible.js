@@ -6,7 +6,7 @@
  * @typedef {import("./marks.js").Arrow} Arrow
  * @typedef {import("./marks.js").Thing} Thing
  * @typedef {{pinned: string|null, hovered: string|null, focused: string|null,
- *   now: number}} Eyes
+ *   cause: string|null, current: string|null, now: number}} Eyes
  * @typedef {{spoilers: boolean, count: number}} Playhead
  */
 
@@ -22,10 +22,12 @@ const bySeq = (a, b) => a.seq - b.seq;
 export function visibleMarks(marks, from, to, view, eyes) {
   const found = marks.shelves.find(from, to);
   for (const arrow of marks.open) if (arrow.y0 <= to && arrow.y1 >= from) found.add(arrow);
-  const kept = new Set([eyes.pinned, eyes.hovered, eyes.focused]);
+  const kept = new Set([eyes.pinned, eyes.hovered, eyes.focused, eyes.cause]);
   for (const name of kept) addNamed(marks, found, name);
   const shown = [...found].filter(({ seq }) => view.spoilers || seq < view.count).sort(bySeq);
-  return { ...thinned(shown.filter(isArrow), from, to, kept), small: shown.filter(isMark) };
+  const [arrows, small] = [shown.filter(isArrow), shown.filter(isMark)];
+  if (arrows.length <= ARROWS || marks.settings.printed) return { arrows, small, crowd: [], beyond: 0 };
+  return { ...thinned(arrows, from, to, kept), small };
 }
 
 /** @param {Thing} thing @returns {thing is Arrow} */
@@ -43,7 +45,6 @@ function addNamed(marks, found, name) {
 /** Where there are too many, those go first that start or end in sight.
  * @param {Arrow[]} arrows @param {number} from @param {number} to @param {Set<string|null>} kept */
 function thinned(arrows, from, to, kept) {
-  if (arrows.length <= ARROWS) return { arrows, crowd: [], beyond: 0 };
   const within = (/** @type {number} */ y) => y >= from && y <= to;
   const worth = (/** @type {Arrow} */ { message, y0, y1 }) =>
     (kept.has(message.name) ? 4 : 0) + Number(within(y0)) + Number(within(y1));

@@ -1,0 +1,47 @@
+/**
+ * Draws the time axis: a number for each tick with events, a short mark for each quiet tick, and the
+ * text of the playhead's flag.
+ *
+ * @typedef {import("../layout/time-scale.js").TickMark} TickMark
+ */
+
+import { ticksIn } from "../layout/bands.js";
+import { flagOf } from "../../run/causal-steps.js";
+import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";
+
+/** The flag hides a number this near, or half of the number would look out. */
+const FLAG_PX = 17;
+const MARK_PX = { numbered: 7, quiet: 4 };
+/** Closer marks would merge into a line, so a very long wait has fewer marks than ticks. */
+const CLOSEST_PX = 2;
+const TARGET_PX = 22;
+
+/** @param {import("./layers.js").Frame} frame @param {import("../layout/marks.js").Marks} marks
+ * @param {import("../layout/view.js").View} view
+ * @param {number} from @param {number} to @param {number} flag its height */
+export function drawAxis({ ticks, pointer }, marks, view, from, to, flag) {
+  const { axis } = marks.lanes;
+  const shown = ticksIn(marks, from, to).filter(({ y }) => view.spoilers || y <= to);
+  const isCovered = (/** @type {TickMark} */ { y }) => Math.abs(y - flag) <= FLAG_PX;
+  reconcile(ticks, shown, ({ at }) => String(at), (tick) => makeTick(tick, axis, !marks.scale.steps),
+    (group, tick) => setAttributes(group, { "data-covered": isCovered(tick) }),
+    (tick) => `${tick.y} ${tick.from} ${tick.quiet} ${axis} ${!marks.scale.steps}`);
+  // The flag takes over the number that it covers. At the end of a run it covers none.
+  const atEnd = view.trace.done && view.count >= marks.events.length - 1 && !view.spot && !marks.scale.steps;
+  write(pointer, atEnd && !shown.some(isCovered) ? "now" : String(flagOf(marks, view)));
+}
+
+/** @param {TickMark} tick @param {number} axis its width @param {boolean} selectable */
+function makeTick({ y, at, quiet, from }, axis, selectable) {
+  const length = Math.min(quiet, Math.floor((y - from) / CLOSEST_PX));
+  const marks = Array.from({ length }, (_, n) =>
+    `M${axis} ${(from + ((y - from) * (n + 1)) / (length + 1)).toFixed(1)}h${-MARK_PX.quiet}`);
+  return svg("g", {}, [
+    svg("path", { class: "dg-quiet-ticks", d: marks.join("") }),
+    svg("path", { class: "dg-tick-mark", d: `M${axis} ${y}h${-MARK_PX.numbered}` }),
+    svg("g", { "data-tick": selectable ? at : null }, [
+      svg("rect", { y: y - TARGET_PX / 2, width: axis - MARK_PX.numbered, height: TARGET_PX, rx: 4 }),
+      svg("text", { class: "dg-tick", x: axis - MARK_PX.numbered - 3, y, dy: "0.34em" }, [String(at)]),
+    ]),
+  ]);
+}
