@@ -111,7 +111,7 @@ export function drawDifferences(sides) {
   const names = sides.map(({ name }) => name);
   const properties = propertiesOf(sides).flatMap((one) => property(one, names));
   const groups = [
-    group("Nodes that both have", statesOf(sides).map(tableRow)),
+    group("Nodes in both runs", statesOf(sides).map(tableRow)),
     group("Properties", properties),
     group("The run so far", figuresOf(sides).map(tableRow)),
   ];
@@ -162,7 +162,7 @@ function property({ name, text, cells }, names) {
 function verdict(cell) {
   if (!cell) return ["–"];
   const { sort, word, comes } = cell;
-  const later = comes !== null && el("span", { class: "was" }, `decided at ${comes}`);
+  const later = comes !== null && el("span", { class: "was" }, `decided at tick ${comes}`);
   return [el("span", { class: `verdict ${sort}` }, icon(sort), " ", word), later || null];
 }
 

@@ -162,5 +162,5 @@ export function mostImportantEvent(events, count) {
 function since({ events, done }, count) {
   const at = events[count - 1]?.at ?? 0;
   return done && count >= events.length
-    ? `Nothing more happens after tick ${at}.` : `That was at tick ${at}.`;
+    ? `Nothing more happens after tick ${at}.` : `This happened at tick ${at}.`;
 }

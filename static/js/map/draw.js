@@ -31,7 +31,7 @@ export function createMapLayers(root) {
   ground.append(channels, walls);
   const lines = sheet("lines");
   const nodes = html("div", { class: "mp-nodes", role: "group", "aria-label": "Nodes" });
-  const dots = html("div", { class: "mp-dots", role: "group", "aria-label": "Messages under way" });
+  const dots = html("div", { class: "mp-dots", role: "group", "aria-label": "Messages in flight" });
   const more = html("p", { class: "mp-more" });
   root.classList.add("mp");
   root.replaceChildren(ground, lines, nodes, dots, more);

@@ -53,7 +53,7 @@ export function createMap(root, first, callbacks) {
     drawNodes(frame, view, places, state);
     drawFlights(frame, view, places, flights, chosen);
     write(frame.more, all.length > FLIGHTS
-      ? `${(all.length - FLIGHTS).toLocaleString("en")} more messages under way are not drawn singly`
+      ? `${(all.length - FLIGHTS).toLocaleString("en")} more messages in flight are not drawn`
       : "");
     move();
   }

@@ -25,7 +25,7 @@ import { createToasts } from "../ui/toast.js";
 /** @typedef {import("../interventions/intervention.js").Held} Held */
 /** @typedef {import("../compare/link.js").Side} Side */
 
-const SEEN = "Everybody who opens it sees both runs, at this tick.";
+const SEEN = "The link opens both runs at this tick.";
 const WRITE_MS = 250;
 
 const toast = createToasts(byId("toasts"));

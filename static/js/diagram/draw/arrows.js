@@ -8,7 +8,7 @@
  * @typedef {"future"|"flying"|"done"} Stage
  */
 
-import { CHIP_HEIGHT, NOTE_AWAY_PX } from "../layout/lifeline-marks.js";
+import { chipHeight, NOTE_AWAY_PX } from "../layout/lifeline-marks.js";
 import { html, setAttributes, svg } from "../../ui/svg.js";
 
 const TIP = 9;
@@ -135,10 +135,12 @@ export function makeMark(mark) {
 const chip = (mark) => [
   svg("title", {}, [mark.title]),
   svg("rect", {
-    class: "dg-pill", x: -mark.w / 2, y: -CHIP_HEIGHT / 2, width: mark.w, height: CHIP_HEIGHT,
-    rx: CHIP_HEIGHT / 2,
+    class: "dg-pill", x: -mark.w / 2, y: -chipHeight(mark.text) / 2, width: mark.w, height: chipHeight(mark.text),
+    rx: 9,
   }),
-  svg("text", { class: "dg-chip", dy: "0.34em" }, [mark.text]),
+  svg("text", { class: "dg-chip" }, mark.text.split("\n").map((line, index, { length }) => svg("tspan", {
+    class: index < length - 1 ? "dg-chip-name" : null, x: 0, y: `${index - (length - 1) / 2 + 0.34}em`,
+  }, [line]))),
 ];
 
 /** @param {Mark} mark */

@@ -23,9 +23,12 @@ export const makeBand = (band) => svg("g", { class: "dg-band", "data-kind": band
 
 /** @type {{[kind: string]: (band: Band) => SVGElement[]}} */
 const SHAPES = {
-  round: (band) => [rect("dg-round", 8), text(band, "dg-over")],
-  cut: (band) => [rect("dg-cut", 10), ...walls(band), text(band, "dg-words")],
-  hold: (band) => [rect("dg-hold", 10), ...walls(band), text(band, "dg-words")],
+  round: () => [rect("dg-round", 8)],
+  cut: (band) => [rect("dg-cut", 10), ...walls(band)],
+  hold: (band) => [rect("dg-hold", 10), ...walls(band)],
+  "round-title": (band) => [text(band, "dg-over")],
+  "cut-title": (band) => [text(band, "dg-words")],
+  "hold-title": (band) => [text(band, "dg-words")],
   down: () => [rect("dg-gap", 4), rect("dg-down", 4, HATCH)],
   paused: () => [rect("dg-gap", 4), rect("dg-paused", 4, HATCH_LIGHT)],
   traitor: () => [svg("path", { class: "dg-unlane" }), svg("path", { class: "dg-traitor" })],

@@ -46,14 +46,19 @@ export function drawView(frame, marks, view, range, eyes) {
 }
 
 const ON_GROUND = new Set(["round", "cut", "hold"]);
-const SIGNS = new Set(["violation", "end"]);
+const SIGNS = new Set(["violation", "end", "round-title", "cut-title", "hold-title"]);
+
+/** A round or a partition lies under the lifelines, and its title over them.
+ * @param {import("../layout/bands.js").Band} band */
+const withTitleApart = (band) => (ON_GROUND.has(band.kind)
+  ? [{ ...band, words: undefined }, { ...band, kind: `${band.kind}-title` }] : [band]);
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view @param {number} from
  * @param {number} to */
 function paintBands({ layers }, marks, view, from, to) {
   const page = { left: marks.lanes.axis, right: marks.lanes.width };
   const bands = bandsIn(marks, view.story, from, to)
-    .filter(({ seq }) => view.spoilers || seq < view.count);
+    .filter(({ seq }) => view.spoilers || seq < view.count).flatMap(withTitleApart);
   const layer = (/** @type {Element} */ parent, /** @type {(kind: string) => boolean} */ wanted) =>
     reconcile(parent, bands.filter(({ kind }) => wanted(kind)), ({ key }) => key, makeBand,
       (element, band) => {

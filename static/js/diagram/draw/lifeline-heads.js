@@ -16,7 +16,9 @@ import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 const MARGIN = { wide: 24, compact: 3 };
 /** Where lifelines are closer, the detail of a status has a line of its own. */
 const STACKED_PX = 130;
-const WIDEST = 208;
+const USUAL_PX = 190;
+/** Where lifelines are far apart, a head takes this share of their distance. */
+const SHARE = 0.8;
 const GAP_WIDTH = 24;
 
 /** The status of a node in words, never by colour alone.
@@ -68,7 +70,7 @@ const makeHead = (head) => html("button", {
 /** @param {Element} element @param {Head} head @param {Lanes} lanes @param {string|null} chosen */
 function updateHead(element, head, lanes, chosen) {
   const [title, status] = element.children;
-  const width = Math.min(lanes.gap - MARGIN[lanes.heads], WIDEST);
+  const width = Math.min(lanes.gap - MARGIN[lanes.heads], Math.max(USUAL_PX, Math.round(lanes.gap * SHARE)));
   write(title, head.title);
   const line = statusLine(head);
   const stacked = head.status === "down" ? head.word : `${head.word}\n${head.detail}`.trim();

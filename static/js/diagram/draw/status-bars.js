@@ -5,12 +5,13 @@
  * @typedef {import("../layout/marks.js").Marks} Marks
  * @typedef {import("../layout/view.js").View} View
  * @typedef {import("../layout/status-bars.js").Bar} Bar
- * @typedef {import("../layout/status-bars.js").BarLabel
- *   & {lines: import("../layout/status-bars.js").TextLine[]}} Written
+ * @typedef {import("../layout/status-bars.js").BarLabel} BarLabel
+ * @typedef {BarLabel & {lines: import("../layout/status-bars.js").TextLine[]}} Written
  */
 
 import { laneEnd } from "../layout/bands.js";
 import { barsIn, barTitle, labelsOf, linesOf, TEXT_LINE_PX } from "../layout/status-bars.js";
+import { countAt } from "../../player/playback.js";
 import { periodAt } from "../../run/lasting-statuses.js";
 import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
@@ -28,10 +29,17 @@ export function drawStatusBars({ layers }, marks, { count, spoilers }, from, to,
     setAttributes(path, { d: outline(bar, open ? laneEnd(marks) : bar.y1, open), "data-lasts": known.status.lasts });
     write(path.children[0], barTitle(known));
   });
-  const isPast = (/** @type {Written} */ { bar, box }) => bar.period.from < count && box.y - box.h / 2 <= now;
+  const isPast = (/** @type {BarLabel} */ { bar, box }) => bar.period.from < count && box.y - box.h / 2 <= now;
+  /** A label gives the reason that held at its own height. @param {BarLabel} label */
+  function written(label) {
+    const { bar: { period }, box } = label;
+    const seen = isPast(label) ? count : Infinity;
+    const above = Math.max(countAt(marks.scale.times, box.y), period.from + 1);
+    const { status } = periodAt(period, marks.events, Math.min(seen, above));
+    return { ...label, lines: linesOf(marks, label, { ...periodAt(period, marks.events, seen), status }) };
+  }
   const labels = bars.flatMap((bar) => labelsOf(marks, bar, from, to))
-    .map((label) => ({ ...label, lines: linesOf(marks, label, knownOf(label.bar)) }))
-    .filter((label) => spoilers || isPast(label));
+    .filter((label) => spoilers || isPast(label)).map(written);
   reconcile(layers.statuses, labels, ({ key }) => key, makeLabel,
     (group, label) => setAttributes(group, { "data-stage": isPast(label) ? "done" : "future" }),
     ({ box, lines }) => JSON.stringify([box, lines]));

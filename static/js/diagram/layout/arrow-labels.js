@@ -54,8 +54,9 @@ function equalMessages({ settings }, arrows) {
   const groups = new Map();
   for (const arrow of arrows) {
     const { message, y0 } = arrow;
-    const key = settings.printed || wordOf(arrow) ? arrow.key
-      : `${message.from} ${y0} ${labelOf(message, settings.description)}`;
+    const origin = message.fate === "withheld" ? message.sentAt : y0;
+    const key = settings.printed ? arrow.key
+      : `${message.from} ${origin} ${wordOf(arrow)} ${labelOf(message, settings.description)}`;
     groups.set(key, [...groups.get(key) ?? [], arrow]);
   }
   return groups.values();

@@ -22,9 +22,11 @@ import { lifelinesBetween } from "./lifelines.js";
 const LABEL_HEIGHT = 15;
 const PAD = 6;
 const OFF = 9;
+/** So many times as far from its arrow, a long label passes the symbols at both ends. */
+const FURTHER = 2.1;
 /** Steeper arrows carry their label upright, on the line. */
 const STEEP = 1;
-const COST = { line: 7, lane: 8, below: 1.2, away: 4 };
+const COST = { line: 7, lane: 8, below: 1.2, away: 4, further: 12 };
 const GOOD = 1.3;
 /** Across more lines than these a label says nothing. */
 const MOST_CROSSED = 3;
@@ -64,17 +66,19 @@ function spots(way, lanes, w, wish) {
 
 /** The boxes worth trying, with what each costs by itself; the wished share of the way first.
  * @param {Way} way @param {Lanes} lanes @param {number} w @param {number} wish
+ * @param {boolean} close whether only places right beside the arrow will do
  * @returns {Place[]} */
-function places(way, lanes, w, wish) {
+function places(way, lanes, w, wish, close) {
   const angle = slope(way);
   const steep = Math.abs(angle) > STEEP;
   const run = way.x1 - way.x0;
-  const sides = steep ? [0] : [-1, 1];
+  const sides = steep ? [0] : close ? [-1, 1] : [-1, 1, -FURTHER, FURTHER];
   return spots(way, lanes, steep ? w : w * Math.cos(angle), wish).flatMap((x) => {
     const t = run ? (x - way.x0) / run : 0.5;
     return sides.map((side) => ({
       box: beside(way, t, angle, side, w, steep),
-      cost: COST.away * Math.abs(t - wish) + (side > 0 ? COST.below : 0),
+      cost: COST.away * Math.abs(t - wish) + (side > 0 ? COST.below : 0)
+        + (Math.abs(side) > 1 ? COST.further : 0),
     }));
   }).sort((a, b) => a.cost - b.cost);
 }
@@ -138,9 +142,9 @@ const beyond = (way, w) => [0, 16, -16].map((dy) => ({
  * @param {number} [mostCrossed] how many other arrows may pass through the label
  * @returns {Label}
  */
-export function placeLabel(way, text, width, wish, ground, mostCrossed) {
+export function placeLabel(way, text, width, wish, ground, mostCrossed = MOST_CROSSED) {
   const w = width + PAD;
-  const all = wish > 1 ? beyond(way, w) : places(way, ground.lanes, w, wish);
+  const all = wish > 1 ? beyond(way, w) : places(way, ground.lanes, w, wish, mostCrossed <= 1);
   const found = cheapest(ground, all, way, mostCrossed);
   const tight = found.cost === Infinity;
   if (!tight) ground.boxes.add(found.box, top(found.box), foot(found.box));

@@ -14,9 +14,10 @@ import { chipTexts, chipTitle } from "../../node-state/chips.js";
 import { labelValue, shorten } from "../../text/format.js";
 import { timerTitle } from "../../text/titles.js";
 
-export const CHIP_HEIGHT = 18;
-const CHIP_DROP = 20;
-const CHIP_PADDING_PX = 7;
+/** @param {string} text of one line or two */
+export const chipHeight = (text) => (text.includes("\n") ? 27 : 18);
+const CHIP_DROP = 21;
+const CHIP_PADDING_PX = 6;
 /** How far a note stands from its lifeline. */
 export const NOTE_AWAY_PX = 14;
 const NOTE_HEIGHT_PX = 14;
@@ -74,14 +75,20 @@ export function lifelineMarks(marks, seq, fields) {
 function chipMark(marks, seq, x, y, texts, title) {
   const measure = (/** @type {string} */ each) => marks.settings.measure(each) * SMALLER;
   const room = marks.lanes.gap - 2 * CHIP_PADDING_PX - 2;
-  const text = texts.find((each) => measure(each) <= room)
-    ?? shorten(texts[texts.length - 1], room, measure);
-  const w = measure(text) + 2 * CHIP_PADDING_PX;
+  const widthOf = (/** @type {string} */ each) => Math.max(...each.split("\n").map(measure));
+  // A value says little without its name, so the name moves above it before it is left out. It is
+  // set lighter there, and may use the padding.
+  const [all, first, ...short] = texts;
+  const [, name, value] = /^(no(?= )|[^:]+(?=:)):? (.+)/.exec(first) ?? [];
+  const stacked = value && measure(value) <= room && measure(name) <= marks.lanes.gap - 2 ? `${name}\n${value}` : undefined;
+  const fits = (/** @type {string} */ each) => measure(each) <= room;
+  const text = [all, first].find(fits) ?? stacked ?? short.find(fits) ?? shorten(texts[texts.length - 1], room, measure);
+  const w = Math.min(widthOf(text), room) + 2 * CHIP_PADDING_PX;
   const middle = y + CHIP_DROP;
-  occupy(marks.ground, box(x, middle, w + 4, CHIP_HEIGHT + 2));
+  occupy(marks.ground, box(x, middle, w + 4, chipHeight(text) + 2));
   return {
     type: "mark", key: `chip ${seq}`, seq, kind: "chip", x, y: middle, text, w, side: 0, dy: 0,
-    title, y0: y, y1: middle + CHIP_HEIGHT / 2, empty: /^no |^none$/.test(text),
+    title, y0: y, y1: middle + chipHeight(text) / 2, empty: /^no\s|^none$/.test(text),
   };
 }
 

@@ -32,7 +32,7 @@ const REPEAT_PX = 480;
 const SEARCH_STEP_PX = 6;
 /** Kept free above and below a label if possible, so that a note is not read as its next line. */
 const AIR_PX = 9;
-const MOST_LINES = 5;
+const MOST_LINES = 4;
 /** What it costs, in the units of label-placement.js, to say less, and to stand on the right. */
 const COST = { shorter: 4, right: 2 };
 
@@ -123,11 +123,9 @@ function placeBarLabel(marks, bar, key, top, foot) {
   return best.label;
 }
 
-/** From the middle outwards. @param {number} from @param {number} to */
-function heightsBetween(from, to) {
-  const length = 2 * Math.floor((to - from) / 2 / SEARCH_STEP_PX) + 1;
-  return Array.from({ length }, (_, n) => (from + to) / 2 + Math.ceil(n / 2) * SEARCH_STEP_PX * (n % 2 ? -1 : 1));
-}
+/** From the top, so that the playhead reaches the label early. @param {number} from @param {number} to */
+const heightsBetween = (from, to) =>
+  Array.from({ length: Math.floor((to - from) / SEARCH_STEP_PX) + 1 }, (_, n) => from + n * SEARCH_STEP_PX);
 
 /** The room for everything that the label says while the playhead moves.
  * @param {Marks} marks @param {Period} period @param {Form} form @param {number} room */
