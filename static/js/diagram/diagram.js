@@ -34,7 +34,7 @@ import { animateEvents } from "./draw/event-animations.js";
 import { listenToFolds } from "./draw/folds.js";
 import { currentEvent } from "./draw/highlights.js";
 import { createLayers } from "./draw/layers.js";
-import { sizePaper } from "./draw/paper.js";
+import { paperHeight, sizePaper } from "./draw/paper.js";
 import { createPlayheadAnimation } from "./draw/playhead-animation.js";
 import { listenToPointer } from "./input/click-and-scrub.js";
 import { drawHandles } from "./input/drag-handles.js";
@@ -77,7 +77,7 @@ export function createDiagram(root, callbacks = {}) {
 
   /** @param {number} at where the playhead is */
   function draw(at = present()) {
-    const range = marks.settings.printed ? { from: 0, to: Infinity } : eye.range();
+    const range = marks.settings.printed ? { from: 0, to: paperHeight(marks, view) } : eye.range();
     drawView(frame, marks, view, range, {
       pinned: messageOf(view.selection), cause: messageOf(view.cause), hovered, now: at,
       focused: messageOf(focusing) ?? focused(), current: marks.events[currentEvent(view)]?.message ?? null,

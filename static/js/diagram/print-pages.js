@@ -5,9 +5,11 @@ import { printWhole } from "./print.js";
 import { byId, el, fill, set } from "../ui/dom.js";
 import { svg } from "../ui/svg.js";
 
-const HEADS = 62;
-const ALL = { ".dg-sheet": "print-ground", ".dg-front": "print-front", ".dg-said": "print-said",
-  ".dg-ticks": "print-ticks" };
+const HEADS = 34;
+/** What is printed, from bottom to top: the children of all layers but those of the pointer. */
+const DRAWN = ".dg-sheet:not(.dg-hold) > g:not(.dg-highlights) > *, .dg-ticks > *";
+/** Strokes reach so far beyond the box of their element. */
+const STROKE_PX = 4;
 
 /** @typedef {import("../store.js").State} State */
 
@@ -16,15 +18,13 @@ const ALL = { ".dg-sheet": "print-ground", ".dg-front": "print-front", ".dg-said
 export function printPages(page, redraw, link, now) {
   const root = byId("diagram");
   printWhole(page, redraw, link, [root], () => {
-    fill(byId("print-sheet"), heads(root), ...slices(root));
+    fill(byId("print-sheet"), heads(root), ...slices(root), ...unlabelled(root));
+    set(byId("print-sheet"), { "data-spoilers": root.getAttribute("data-spoilers") });
     fill(byId("print-properties"), ...properties(now()));
     fill(byId("print-changes"), ...changes(now()));
     fill(byId("print-outcome"), el("strong", {}, byId("place").textContent), " · ",
       ...[...byId("narration").childNodes].flatMap((node) => [node.textContent, " "]));
-  }, () => {
-    for (const what of Object.keys(ALL)) root.querySelector(what)?.classList.remove("dg");
-    fill(byId("print-sheet"));
-  });
+  }, () => fill(byId("print-sheet")));
 }
 
 /** @param {Element} root @param {string} what @param {string} name */
@@ -36,20 +36,33 @@ const size = (root, name) => Number(root.querySelector(".dg-sheet")?.getAttribut
 
 /** @param {Element} root */
 function slices(root) {
-  for (const [what, id] of Object.entries(ALL)) {
-    const layer = root.querySelector(what);
-    layer?.classList.add("dg"); // in a picture of its own it has no parent to be dressed by
-    if (layer) set(layer, { id });
-  }
+  const origin = root.querySelector(".dg-paper")?.getBoundingClientRect().top ?? 0;
+  const extentOf = (/** @type {Element} */ element) => {
+    const { top, bottom } = element.getBoundingClientRect();
+    return { element, top: top - origin - STROKE_PX, bottom: bottom - origin + STROKE_PX };
+  };
+  const drawn = [...root.querySelectorAll(DRAWN)].map(extentOf);
+  const hidden = root.querySelector('[data-spoilers="hidden"] .dg-now');
+  const height = hidden ? extentOf(hidden).bottom : size(root, "height");
   const rounds = numbers(root, '[data-kind="round"] > rect', "y").map((y) => y - 5);
   const breaks = numbers(root, '[data-kind="break"] > rect', "y");
   const ticks = numbers(root, ".dg-tick", "y");
   const width = size(root, "width");
   const piece = (/** @type {import("./layout/page-breaks.js").Slice} */ { from, to }) =>
-    row(picture(width, from, to - from, Object.values(ALL)
-      .map((id) => svg("use", { href: `#${id}` }))));
-  return pagesOf(size(root, "height"), [...rounds, ...breaks], ticks)
+    row(picture(width, from, to - from, drawn.filter(({ top, bottom }) => bottom > from && top < to)
+      .map(({ element }) => element.cloneNode(true))));
+  return pagesOf(height, [...rounds, ...breaks], ticks)
     .map((part) => el("tbody", {}, ...part.map(piece)));
+}
+
+/** On the screen, a label without room shows under the pointer; on paper its message is listed.
+ * @param {Element} root */
+function unlabelled(root) {
+  const labelled = new Set([...root.querySelectorAll(".dg-label")].map((one) => one.getAttribute("data-message")));
+  const missing = [...root.querySelectorAll(".dg-arrow")].filter((one) => !labelled.has(one.getAttribute("data-name")));
+  if (missing.length === 0) return [];
+  return [el("tbody", { class: "print-unlabelled" }, row(el("h2", { class: "over" }, "Arrows without room for a label")),
+    ...missing.map((one) => row(el("span", {}, one.getAttribute("aria-label")))))];
 }
 
 /** @param {Node} inside */
@@ -57,7 +70,7 @@ const row = (inside) => el("tr", {}, el("td", {}, inside));
 
 /** @param {number} width @param {number} from @param {number} high @param {Node[]} inside */
 function picture(width, from, high, inside) {
-  const root = svg("svg", { viewBox: `0 ${from} ${width} ${high}`, width, height: high });
+  const root = svg("svg", { class: "dg", viewBox: `0 ${from} ${width} ${high}`, width, height: high });
   root.append(...inside);
   return root;
 }
@@ -67,11 +80,10 @@ function heads(root) {
   const lanes = [...root.querySelectorAll(".dg-lane")].map((lane) =>
     Number(/^M([\d.]+)/.exec(lane.getAttribute("d") ?? "")?.[1] ?? 0));
   const words = [...root.querySelectorAll(".dg-node")].flatMap((node, index) => {
-    const [disc, title, status] = [...node.children].map((part) => part.textContent ?? "");
+    const [title, status] = [...node.children].map((part) => part.textContent ?? "");
     const x = lanes[index] ?? 0;
     const gap = (lanes[1] ?? Infinity) - (lanes[0] ?? 0);
-    return [svg("circle", { cx: x, cy: 16, r: 13 }), word("print-disc", x, 20, disc, 26),
-      word("print-title", x, 43, title, gap), word("", x, 57, status, gap)];
+    return [word("print-title", x, 13, title, gap), word("", x, 28, status.replace("\n", ", "), gap)];
   });
   return el("thead", {}, row(picture(size(root, "width"), 0, HEADS, words)));
 }

@@ -19,8 +19,7 @@ export function drawPaper(frame, marks, view) {
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view */
 export function sizePaper({ root, paper, sheet, front, heads, axis, ticks }, marks, view) {
-  const deep = view.previousRun?.shown ? layoutGhosts(marks, view.previousRun).bottom + 40 : 0;
-  const size = { width: marks.lanes.width, height: Math.max(marks.height, deep) };
+  const size = { width: marks.lanes.width, height: paperHeight(marks, view) };
   for (const each of [sheet, front]) setAttributes(each, size);
   setAttributes(ticks, { width: marks.lanes.axis, height: size.height });
   for (const each of [paper, heads]) each.style.width = `${size.width}px`;
@@ -38,4 +37,10 @@ function paintHeads(frame, marks, view) {
   const state = stateAt(view.trace, view.count);
   const chosen = view.selection?.type === "node" ? view.selection.id : null;
   drawHeads(frame, headsOf(view.trace.header?.nodes ?? [], state), marks.lanes, chosen);
+}
+
+/** The original run may be the longer one. @param {Marks} marks @param {View} view */
+export function paperHeight(marks, view) {
+  const deep = view.previousRun?.shown ? layoutGhosts(marks, view.previousRun).bottom + 40 : 0;
+  return Math.max(marks.height, deep);
 }
