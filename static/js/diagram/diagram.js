@@ -77,14 +77,24 @@ export function createDiagram(root, callbacks = {}) {
 
   /** @param {number} at where the playhead is */
   function draw(at = present()) {
-    const range = marks.settings.printed ? { from: 0, to: paperHeight(marks, view) } : eye.range();
+    if (marks.settings.printed) return drawForPrint(at);
+    const range = eye.range();
     drawView(frame, marks, view, range, {
       pinned: messageOf(view.selection), cause: messageOf(view.cause), hovered, now: at,
       focused: messageOf(focusing) ?? focused(), current: marks.events[currentEvent(view)]?.message ?? null,
+      jumping: eye.isJumping(),
     });
     if (callbacks.onAim) drawHandles(frame, marks, view, range);
     drawCausality(frame, marks, view, hovered, range);
     move(at);
+  }
+
+  /** Paper shows the finished run, unless the future is hidden. @param {number} at */
+  function drawForPrint(at) {
+    const range = { from: 0, to: paperHeight(marks, view) };
+    const shown = view.spoilers && !view.spot ? { ...view, count: marks.events.length } : view;
+    drawView(frame, marks, shown, range, { pinned: null, cause: null, hovered: null, focused: null, current: null, now: at });
+    drawCausality(frame, marks, view, null, range);
   }
 
   const move = (/** @type {number} */ at) =>
@@ -94,6 +104,8 @@ export function createDiagram(root, callbacks = {}) {
   function update(next) {
     const before = view.count;
     const known = Object.entries(next).filter(([, value]) => value !== undefined);
+    // Panels repeat what the diagram already knows; only a run may have grown in place.
+    if (!next.trace && known.every(([key, value]) => Reflect.get(view, key) === value)) return;
     const moved = next.count !== undefined && next.count !== before && view.rate === 0;
     Object.assign(view, Object.fromEntries(known), moved ? { fraction: 0 } : {});
     if (!view.trace.header) return; // the page would have to lay itself out for nothing

@@ -5,11 +5,9 @@ import { printWhole } from "./print.js";
 import { byId, el, fill, set } from "../ui/dom.js";
 import { svg } from "../ui/svg.js";
 
-const HEADS = 34;
+const HEADS = 20;
 /** What is printed, from bottom to top: the children of all layers but those of the pointer. */
 const DRAWN = ".dg-sheet:not(.dg-hold) > g:not(.dg-highlights) > *, .dg-ticks > *";
-/** Strokes reach so far beyond the box of their element. */
-const STROKE_PX = 4;
 
 /** @typedef {import("../store.js").State} State */
 
@@ -39,19 +37,19 @@ function slices(root) {
   const origin = root.querySelector(".dg-paper")?.getBoundingClientRect().top ?? 0;
   const extentOf = (/** @type {Element} */ element) => {
     const { top, bottom } = element.getBoundingClientRect();
-    return { element, top: top - origin - STROKE_PX, bottom: bottom - origin + STROKE_PX };
+    return { element, from: top - origin, to: bottom - origin };
   };
   const drawn = [...root.querySelectorAll(DRAWN)].map(extentOf);
   const hidden = root.querySelector('[data-spoilers="hidden"] .dg-now');
-  const height = hidden ? extentOf(hidden).bottom : size(root, "height");
+  const height = hidden ? extentOf(hidden).to : size(root, "height");
   const rounds = numbers(root, '[data-kind="round"] > rect', "y").map((y) => y - 5);
   const breaks = numbers(root, '[data-kind="break"] > rect', "y");
-  const ticks = numbers(root, ".dg-tick", "y");
+  const texts = [...root.querySelectorAll(".dg-paper text, .dg-pill")].map(extentOf);
   const width = size(root, "width");
   const piece = (/** @type {import("./layout/page-breaks.js").Slice} */ { from, to }) =>
-    row(picture(width, from, to - from, drawn.filter(({ top, bottom }) => bottom > from && top < to)
+    row(picture(width, from, to - from, drawn.filter((one) => one.to > from && one.from < to)
       .map(({ element }) => element.cloneNode(true))));
-  return pagesOf(height, [...rounds, ...breaks], ticks)
+  return pagesOf(height, [...rounds, ...breaks], texts)
     .map((part) => el("tbody", {}, ...part.map(piece)));
 }
 
@@ -75,24 +73,22 @@ function picture(width, from, high, inside) {
   return root;
 }
 
-/** The heads of the lifelines, once for every page. @param {Element} root */
+/** The titles of the lifelines, once for every page; no status holds for all pages.
+ * @param {Element} root */
 function heads(root) {
   const lanes = [...root.querySelectorAll(".dg-lane")].map((lane) =>
     Number(/^M([\d.]+)/.exec(lane.getAttribute("d") ?? "")?.[1] ?? 0));
-  const words = [...root.querySelectorAll(".dg-node")].flatMap((node, index) => {
-    const [title, status] = [...node.children].map((part) => part.textContent ?? "");
-    const x = lanes[index] ?? 0;
-    const gap = (lanes[1] ?? Infinity) - (lanes[0] ?? 0);
-    return [word("print-title", x, 13, title, gap), word("", x, 28, status.replace("\n", ", "), gap)];
-  });
+  const gap = (lanes[1] ?? Infinity) - (lanes[0] ?? 0);
+  const words = [...root.querySelectorAll(".dg-title")].map((title, index) =>
+    word(lanes[index] ?? 0, title.textContent ?? "", gap));
   return el("thead", {}, row(picture(size(root, "width"), 0, HEADS, words)));
 }
 
-/** Words that are too wide for their lane are drawn closer. @param {string} name
- * @param {number} x @param {number} y @param {string} text @param {number} room */
-function word(name, x, y, text, room) {
+/** Words that are too wide for their lane are drawn closer.
+ * @param {number} x @param {string} text @param {number} room */
+function word(x, text, room) {
   const wide = text.length * 7 > room - 6;
-  const node = svg("text", { class: name, x, y, "text-anchor": "middle",
+  const node = svg("text", { x, y: "1.1em", "text-anchor": "middle",
     textLength: wide ? room - 6 : null, lengthAdjust: "spacingAndGlyphs" });
   node.append(text);
   return node;

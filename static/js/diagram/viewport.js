@@ -14,6 +14,8 @@ const STRIPS = 2;
 const MARGIN = 0.5;
 /** Less than this beyond the edge is empty paper. */
 const SLIGHT = 12;
+/** After a jump, the surroundings are drawn only if no other jump follows within this time. */
+const SETTLED_MS = 150;
 /** The flag of the playhead reaches so far below it. */
 const FLAG_PX = 20;
 
@@ -25,6 +27,8 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   let tall = 0;
   /** @type {number | null} how far it is scrolled; null: to be asked again */
   let scrolled = null;
+  /** @type {ReturnType<typeof setTimeout> | undefined} runs while the paper is jumping */
+  let jumping;
   let follows = true;
   const ended = new AbortController();
   const on = (/** @type {string} */ type, /** @type {() => void} */ listener) =>
@@ -56,6 +60,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
 
   /** What is to be drawn, as places on the paper. */
   function wanted() {
+    if (jumping) return { from: top(), to: top() + high() };
     const strip = high() / STRIPS;
     const first = Math.floor(top() / strip);
     return { from: (first - MARGIN) * strip, to: (first + STRIPS + 1 + MARGIN) * strip };
@@ -72,6 +77,12 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     const behavior = smooth && near && !prefersLessMotion() ? "smooth" : "auto";
     scroller.scrollTo({ top: Math.max(y, 0), behavior });
     scrolled = null;
+    if (near) return;
+    clearTimeout(jumping);
+    jumping = setTimeout(() => {
+      jumping = undefined;
+      look();
+    }, SETTLED_MS);
   }
 
   on("scroll", edge);
@@ -95,6 +106,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   return {
     range: () => (drawn = wanted()),
     reveal,
+    isJumping: () => jumping !== undefined,
     width: () => (width ||= scroller.clientWidth),
     sight: () => ({ from: top(), to: top() + high() }),
     /** @param {number} by what is in sight was drawn elsewhere */
@@ -108,6 +120,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
       if (away < 40 || away > high() - 60) scrollTo(y - high() * 0.4, false);
     },
     close() {
+      clearTimeout(jumping);
       ended.abort();
       resized.disconnect();
     },

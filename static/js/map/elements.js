@@ -29,17 +29,18 @@ export function shapeNode(element, body, places, { chosen, tabbed }) {
   write(disc.children[1], SIGNS[body.status] ?? "");
   write(title, body.title);
   write(status, body.word);
-  write(chip, body.chip);
+  const more = body.chip === body.word ? body.detail : body.chip;
+  write(chip, more);
   const { x, y } = places.at.get(body.id) ?? { x: 0, y: 0 };
   const { style } = /** @type {HTMLElement} */ (element);
   style.left = `${x.toFixed(1)}px`;
   const above = y < places.middle;
   style.top = `${(above ? y + places.r : y - places.r).toFixed(1)}px`;
   setAttributes(element, {
-    "data-above": above,
+    "data-above": above, "data-lasts": body.lasts || null,
     "data-status": body.status, "data-chosen": chosen, "data-now": body.fresh,
     tabindex: tabbed ? 0 : -1, title: body.title,
-    "aria-label": [body.title, `node ${body.id}`, body.word, body.chip].filter(Boolean).join(", "),
+    "aria-label": [body.title, `node ${body.id}`, body.word, more].filter(Boolean).join(", "),
   });
 }
 

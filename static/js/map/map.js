@@ -106,6 +106,9 @@ function takeHold(root, { nodes, dots }, { onSelect, onOpen }) {
   });
   for (const row of [nodes, dots]) {
     row.addEventListener("keydown", (event) => walk(event, [...row.children], onSelect));
+    // Tab is released on the element that it has moved the focus to.
+    row.addEventListener("keyup", ({ key, target }) =>
+      key === "Tab" && onSelect(selectionOf(/** @type {Element} */ (target))));
   }
 }
 

@@ -55,7 +55,7 @@ export function makeArrow(arrow) {
     class: "dg-arrow", role: "button", tabindex: -1, "data-name": message.name,
   }, [
     svg("path", { class: "dg-hit" }), svg("path", { class: "dg-line" }),
-    svg("path", { class: "dg-tip" }), svg("path", { class: "dg-twin" }),
+    svg("path", { class: "dg-tip" }), ...message.copy ? [svg("path", { class: "dg-twin" })] : [],
   ]);
 }
 
@@ -68,7 +68,7 @@ export function shapeArrow(group, arrow) {
   setAttributes(hit, { d });
   setAttributes(line, { d });
   setAttributes(head, { d: fate === "delivered" ? tip(arrow.way) : "" });
-  setAttributes(twin, { d: copy ? origin(arrow.way) : "" });
+  if (twin) setAttributes(twin, { d: origin(arrow.way) });
 }
 
 /** A copy starts with a ring, so that it is told from its original. @param {Arrow["way"]} way */
@@ -89,7 +89,7 @@ export function makeLabel(arrow) {
   return svg("text", {
     class: "dg-label", "data-hue": arrow.hue, "data-lie": arrow.message.lie, "aria-hidden": "true",
     "data-message": arrow.message.name,
-  }, [svg("tspan", {}, [arrow.label?.text ?? ""]),
+  }, [arrow.label?.text ?? "",
     ...(word ? [svg("tspan", { class: "dg-word" }, [` · ${word}`])] : [])]);
 }
 

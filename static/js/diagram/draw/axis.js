@@ -40,7 +40,9 @@ function makeTick({ y, at, quiet, from }, axis, selectable) {
     svg("path", { class: "dg-quiet-ticks", d: marks.join("") }),
     svg("path", { class: "dg-tick-mark", d: `M${axis} ${y}h${-MARK_PX.numbered}` }),
     svg("g", { "data-tick": selectable ? at : null }, [
-      svg("rect", { y: y - TARGET_PX / 2, width: axis - MARK_PX.numbered, height: TARGET_PX, rx: 4 }),
+      svg("rect", {
+        class: "dg-tick-target", y: y - TARGET_PX / 2, width: axis - MARK_PX.numbered, height: TARGET_PX, rx: 4,
+      }),
       svg("text", { class: "dg-tick", x: axis - MARK_PX.numbered - 3, y, dy: "0.34em" }, [String(at)]),
     ]),
   ]);

@@ -17,6 +17,7 @@ import { makeBand, shapeBand } from "./bands.js";
 import { drawFolds } from "./folds.js";
 import { drawGhosts } from "./ghosts.js";
 import { drawHighlights } from "./highlights.js";
+import { isDrawn } from "./memory.js";
 import { drawPaper } from "./paper.js";
 import { drawStatusBars } from "./status-bars.js";
 import { bandsIn, laneEnd } from "../layout/bands.js";
@@ -34,7 +35,7 @@ export function drawView(frame, marks, view, range, eyes) {
   const { arrows, crowd, beyond, small } = visibleMarks(marks, range.from, to, view, eyes);
   drawPaper(frame, marks, view);
   paintBands(frame, marks, view, range.from, to);
-  paintLanes(frame, marks);
+  if (!isDrawn(frame.layers.lanes, marks.lanes, laneEnd(marks))) paintLanes(frame, marks);
   paintCrowd(frame, crowd, beyond);
   drawGhosts(frame, marks, view.previousRun, range.from, to);
   paintArrows(frame, arrows, view, eyes);
@@ -93,15 +94,18 @@ function paintArrows({ layers }, arrows, view, eyes) {
   const { count } = view;
   const tabbed = tabStop(arrows, view, eyes);
   reconcile(layers.arrows, arrows, keyOf, makeArrow, (group, arrow) => {
+    const look = lookOf(arrow, count, eyes);
+    if (isDrawn(group, arrow.way, arrow === tabbed, view.spoilers, ...Object.values(look))) return;
     shapeArrow(group, arrow);
-    dress(group, arrow, view, eyes);
-    setAttributes(group, { tabindex: arrow === tabbed ? 0 : -1 });
+    setAttributes(group, { ...look, tabindex: arrow === tabbed ? 0 : -1, "aria-label": spokenName(arrow, view) });
   });
   const pointedAt = [eyes.pinned, eyes.hovered, eyes.cause];
   const labelled = arrows.filter(({ label, message }) => label && (!label.tight || pointedAt.includes(message.name)));
   reconcile(layers.labels, labelled, keyOf, makeLabel, (text, arrow) => {
+    const look = lookOf(arrow, count, eyes);
+    if (isDrawn(text, arrow.label, ...Object.values(look))) return;
     shapeLabel(text, arrow);
-    setAttributes(text, lookOf(arrow, count, eyes));
+    setAttributes(text, look);
   }, (arrow) => `${toneOf(arrow)} ${arrow.label?.text} ${arrow.label?.word}`);
   const lost = arrows.filter(({ message }) =>
     message.fate === "dropped" || message.fate === "withheld");
@@ -124,21 +128,10 @@ const lookOf = (arrow, count, eyes) => ({
   "data-current": arrow.message.name === eyes.current,
 });
 
-/** @type {WeakMap<Element, {message: object, sign: string}>} */
-const dressed = new WeakMap();
-
-/** The name a reader hears changes only with the run and the stage. @param {Element} group
- * @param {Arrow} arrow @param {View} view @param {Eyes} eyes */
-function dress(group, arrow, view, eyes) {
-  const look = lookOf(arrow, view.count, eyes);
-  setAttributes(group, look);
-  const sign = `${look["data-stage"]} ${arrow.end}`;
-  const { message } = arrow;
-  const before = dressed.get(group);
-  if (before?.message === message && before.sign === sign) return;
-  dressed.set(group, { message, sign });
-  const label = labelOf(message, view.description);
-  setAttributes(group, { "aria-label": messageName(message, label, view.count) });
+/** @param {Arrow} arrow @param {View} view */
+function spokenName({ message }, { description, count, spoilers }) {
+  const name = messageName(message, labelOf(message, description), count);
+  return spoilers ? name : name.replace(/in flight.*$/, "in flight");
 }
 
 /** One arrow is reached by Tab, the others from it by the arrow keys: the chosen one, else the
@@ -153,7 +146,7 @@ const paintMarks = ({ layers }, small, view) =>
     (element, mark) => setAttributes(element, {
       "data-stage": stageOf(mark, view.count),
       "data-chosen": view.selection?.type === "event" && view.selection.seq === mark.seq,
-    }), ({ kind, x, y, w, side, dy, text }) => `${kind} ${x} ${y} ${w} ${side} ${dy} ${text}`);
+    }), ({ kind, x, y, w, side, dy, text, title }) => `${kind} ${x} ${y} ${w} ${side} ${dy} ${text} ${title}`);
 
 /** Everything that moves with the playhead. @param {Frame} frame @param {Marks} marks
  * @param {number} count @returns {import("./playhead-animation.js").Mover[]} */

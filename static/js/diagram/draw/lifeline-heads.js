@@ -9,6 +9,7 @@
  *   detail: string, lasts: string, waits: string}} Head `detail` continues the `word`
  */
 
+import { isDrawn } from "./memory.js";
 import { waitsWord } from "../../node-state/waiting.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
@@ -19,6 +20,8 @@ const STACKED_PX = 130;
 const USUAL_PX = 190;
 /** Where lifelines are far apart, a head takes this share of their distance. */
 const SHARE = 0.8;
+/** The width of a title in a narrow head, against that of a label. */
+const TIGHT = 0.82;
 const GAP_WIDTH = 24;
 
 /** The status of a node in words, never by colour alone.
@@ -44,8 +47,9 @@ export function initialsOf(nodes) {
   const names = nodes.map(({ id, title }) => (id.length <= SHORT ? id : title || id));
   return new Map(nodes.map(({ id }, index) => {
     const name = names[index];
+    if (id.length <= SHORT) return [id, id];
     const like = names.filter((other, at) => at !== index && other[0] === name[0]);
-    if (id.length <= SHORT || like.length === 0) return [id, id.length <= SHORT ? id : name[0]];
+    if (like.length === 0) return [id, name[0]];
     const apart = [...name].findIndex((letter, at) => at > 0 && like.every((one) => one[at] !== letter));
     return [id, name[0] + (name[apart] ?? name[1] ?? "")];
   }));
@@ -67,8 +71,10 @@ const makeHead = (head) => html("button", {
   html("span", { class: "dg-title" }), html("span", { class: "dg-status" }),
 ]);
 
-/** @param {Element} element @param {Head} head @param {Lanes} lanes @param {string|null} chosen */
-function updateHead(element, head, lanes, chosen) {
+/** @param {Element} element @param {Head} head @param {Lanes} lanes @param {string|null} chosen
+ * @param {(text: string) => number} measure */
+function updateHead(element, head, lanes, chosen, measure) {
+  if (isDrawn(element, lanes, chosen === head.id, ...Object.values(head))) return;
   const [title, status] = element.children;
   const width = Math.min(lanes.gap - MARGIN[lanes.heads], Math.max(USUAL_PX, Math.round(lanes.gap * SHARE)));
   write(title, head.title);
@@ -77,6 +83,7 @@ function updateHead(element, head, lanes, chosen) {
   write(status, lanes.gap < STACKED_PX ? stacked : line);
   setAttributes(element, {
     "data-status": head.status, "data-lasts": head.lasts || null, "data-chosen": chosen === head.id,
+    "data-wraps": head.title.includes(" ") && measure(head.title) * TIGHT > width,
     "aria-label": `${head.title}, node ${head.id}, ${line}`,
     title: [`${head.title}: ${line}`, head.waits].filter(Boolean).join("\n"),
   });
@@ -110,10 +117,12 @@ const updateGap = (element, gap, lanes) =>
 /**
  * @param {{nodes: Element, gaps: Element}} rows
  * @param {Head[]} heads @param {Lanes} lanes @param {string|null} chosen
+ * @param {(text: string) => number} measure
  */
-export function drawHeads(rows, heads, lanes, chosen) {
+export function drawHeads(rows, heads, lanes, chosen, measure) {
   reconcile(rows.nodes, heads, ({ id }) => id, makeHead,
-    (element, head) => updateHead(element, head, lanes, chosen));
+    (element, head) => updateHead(element, head, lanes, chosen, measure));
+  if (isDrawn(rows.gaps, lanes)) return;
   const gaps = heads.slice(1).map(({ id }, index) => ({ left: heads[index].id, right: id }));
   reconcile(rows.gaps, gaps, ({ left, right }) => `${left} ${right}`, makeGap,
     (element, gap) => updateGap(element, gap, lanes));

@@ -7,6 +7,7 @@
  */
 
 import { drawHeads, headsOf } from "./lifeline-heads.js";
+import { isDrawn } from "./memory.js";
 import { layoutGhosts } from "../layout/ghosts.js";
 import { stateAt } from "../../run/messages-and-faults.js";
 import { setAttributes } from "../../ui/svg.js";
@@ -20,6 +21,7 @@ export function drawPaper(frame, marks, view) {
 /** @param {Frame} frame @param {Marks} marks @param {View} view */
 export function sizePaper({ root, paper, sheet, front, heads, axis, ticks }, marks, view) {
   const size = { width: marks.lanes.width, height: paperHeight(marks, view) };
+  if (isDrawn(paper, marks.lanes, size.height, view.spoilers)) return;
   for (const each of [sheet, front]) setAttributes(each, size);
   setAttributes(ticks, { width: marks.lanes.axis, height: size.height });
   for (const each of [paper, heads]) each.style.width = `${size.width}px`;
@@ -36,7 +38,7 @@ export function sizePaper({ root, paper, sheet, front, heads, axis, ticks }, mar
 function paintHeads(frame, marks, view) {
   const state = stateAt(view.trace, view.count);
   const chosen = view.selection?.type === "node" ? view.selection.id : null;
-  drawHeads(frame, headsOf(view.trace.header?.nodes ?? [], state), marks.lanes, chosen);
+  drawHeads(frame, headsOf(view.trace.header?.nodes ?? [], state), marks.lanes, chosen, marks.settings.measure);
 }
 
 /** The original run may be the longer one. @param {Marks} marks @param {View} view */

@@ -43,28 +43,22 @@ function isFar({ x0, y0, x1, y1 }, b) {
     || (x0 < b.x - r && x1 < b.x - r) || (x0 > b.x + r && x1 > b.x + r);
 }
 
-/** Whether a line passes through a box: clipped in the box's own frame.
+/** Whether a line passes through a box: in the box's own frame, neither an edge of the box nor the
+ * line itself separates the two. Placing labels spends most of its time here, so it allocates nothing.
  * @param {Line} line @param {Box} b */
 export function crosses(line, b) {
   if (isFar(line, b)) return false;
   const c = Math.cos(b.angle);
   const s = Math.sin(b.angle);
-  const turn = (/** @type {number} */ x, /** @type {number} */ y) =>
-    [(x - b.x) * c + (y - b.y) * s, (y - b.y) * c - (x - b.x) * s];
-  const [ax, ay] = turn(line.x0, line.y0);
-  const [bx, by] = turn(line.x1, line.y1);
-  const x = within(ax, bx - ax, b.w / 2);
-  const y = within(ay, by - ay, b.h / 2);
-  return Math.max(x[0], y[0], 0) < Math.min(x[1], y[1], 1);
-}
-
-/** For which part of the way a moving point is within a half width. 
- * @param {number} from @param {number} by @param {number} half */
-function within(from, by, half) {
-  if (by === 0) return Math.abs(from) < half ? [0, 1] : [1, 0];
-  const a = (-half - from) / by;
-  const b = (half - from) / by;
-  return a < b ? [a, b] : [b, a];
+  const halfX = (line.x1 - line.x0) / 2;
+  const halfY = (line.y1 - line.y0) / 2;
+  const awayX = line.x0 + halfX - b.x;
+  const awayY = line.y0 + halfY - b.y;
+  const along = Math.abs(halfX * c + halfY * s);
+  const across = Math.abs(halfY * c - halfX * s);
+  return Math.abs(awayX * c + awayY * s) < b.w / 2 + along
+    && Math.abs(awayY * c - awayX * s) < b.h / 2 + across
+    && Math.abs(awayX * halfY - awayY * halfX) < (b.w * across + b.h * along) / 2;
 }
 
 /** How high a box is once turned. @param {Box} b */

@@ -30,6 +30,8 @@ const COST = { line: 7, lane: 8, below: 1.2, away: 4, further: 12 };
 const GOOD = 1.3;
 /** Across more lines than these a label says nothing. */
 const MOST_CROSSED = 3;
+/** Among very many lines a label looks at so many, no more. */
+const MOST_LINES = 120;
 
 /** @param {Way} way */
 const slope = (way) => Math.atan2(way.y1 - way.y0, Math.abs(way.x1 - way.x0))
@@ -106,7 +108,9 @@ function costHere(ground, b, own, mostCrossed = MOST_CROSSED) {
   const inside = b.x - half >= ground.lanes.axis && b.x + half <= ground.lanes.width && top(b) >= 0;
   if (!inside || !isFree(ground, b)) return Infinity;
   let crossed = 0;
-  for (const line of ground.lines(b.y)) {
+  const lines = ground.lines(b.y);
+  for (let index = 0; index < Math.min(lines.length, MOST_LINES); index += 1) {
+    const line = lines[index];
     if (line !== own && crosses(line, b)) crossed += 1;
     if (crossed > mostCrossed) return Infinity;
   }

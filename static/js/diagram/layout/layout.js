@@ -28,8 +28,9 @@ import { chipFields, chipTexts } from "../../node-state/chips.js";
 
 export { nowAt } from "./time-scale.js";
 
-/** In a thicket of lines a label looks at so many, no more. */
-const CROWD = 120;
+/** A run of up to so many events is laid out once more when it is complete, so that its texts do not
+ * depend on the frames in which it came. */
+const SHORT_RUN = 2_000;
 /** A line can cross a label whose middle is so far above or below the line's ends. */
 const LABEL_REACH_PX = 24;
 
@@ -52,9 +53,11 @@ export function layout(trace, story, view, previous) {
     : foldsOf(trace, settings.description, settings.unfolded);
   const known = previous && [previous, wholes.get(trace.events)].find((one) =>
     one && sameGround(one, trace, settings) && sameFolds(one.folds, folds));
-  const marks = known ? { ...known } : blank(trace, settings, folds);
+  const afresh = trace.done && !known?.done && trace.events.length <= SHORT_RUN;
+  const marks = known && !afresh ? { ...known } : blank(trace, settings, folds);
   const fields = chipFields(settings.description, trace.header);
   extendScale(marks.scale, (event) => chipTexts(event, fields).length > 0);
+  marks.done = trace.done;
   marks.height = bottom(marks.scale);
   reserveBandTexts(marks, story, marks.marked);
   const added = addMarks(marks, fields);
@@ -98,10 +101,10 @@ function blank(trace, settings, folds) {
       ...emptyScale(trace.events, settings.ruler, folds.closed),
       steps: settings.steps && !settings.ruler ? lanes.ids : null, rows: settings.rows ?? "ticks",
     },
-    height: 0, folds,
+    height: 0, done: false, folds,
     byKey: new Map(), shelves, open: new Set(), unlabelled: [], read: 0, marked: 0, settings,
     rounds: trace.header?.rounds ?? 0, nodes: trace.header?.nodes ?? [],
-    ways, ground: { boxes: createHeightIndex(64), lanes, lines: (y) => ways.at(y).slice(0, CROWD) },
+    ways, ground: { boxes: createHeightIndex(64), lanes, lines: ways.at },
   };
 }
 

@@ -18,6 +18,7 @@
  * @property {import("./lifelines.js").Lanes} lanes
  * @property {import("./time-scale.js").Scale} scale
  * @property {number} height
+ * @property {boolean} done whether the run was complete
  * @property {Map<string, Thing>} byKey
  * @property {import("./height-index.js").Shelves<Thing>} shelves
  * @property {Set<Arrow>} open arrows whose end is not known yet

@@ -117,7 +117,7 @@ function placeBarLabel(marks, bar, key, top, foot) {
         heights.map((y) => ({ cost, box: box(bar.x + side * (AWAY_PX + w / 2), y, w, h + 2 * air) })));
       const found = cheapest(ground, places, null, 1);
       if (own + found.cost >= best.cost) continue;
-      best = { cost: own + found.cost, label: { key, bar, box: { ...found.box, h }, side, form, room } };
+      best = { cost: own + found.cost, label: { key, bar, box: { ...found.box, h }, side, form, room: w } };
     }
   }
   return best.label;

@@ -6,13 +6,17 @@
  * @typedef {import("./marks.js").Arrow} Arrow
  * @typedef {import("./marks.js").Thing} Thing
  * @typedef {{pinned: string|null, hovered: string|null, focused: string|null,
- *   cause: string|null, current: string|null, now: number}} Eyes
+ *   cause: string|null, current: string|null, now: number, jumping?: boolean}} Eyes
  * @typedef {{spoilers: boolean, count: number}} Playhead
  */
 
 /** Arrows drawn as themselves, and lines drawn as a crowd, at most. */
 const ARROWS = 300;
 const CROWD = 600;
+/** Arrows drawn as themselves while the paper jumps from place to place. */
+const WHILE_JUMPING = 80;
+/** A label may reach so far above and below its arrow. */
+const LABEL_PX = 30;
 
 /** @param {{seq: number}} a @param {{seq: number}} b */
 const bySeq = (a, b) => a.seq - b.seq;
@@ -21,13 +25,15 @@ const bySeq = (a, b) => a.seq - b.seq;
  * @param {Eyes} eyes */
 export function visibleMarks(marks, from, to, view, eyes) {
   const found = marks.shelves.find(from, to);
+  for (const thing of found) if (thing.y0 > to + LABEL_PX || thing.y1 < from - LABEL_PX) found.delete(thing);
   for (const arrow of marks.open) if (arrow.y0 <= to && arrow.y1 >= from) found.add(arrow);
   const kept = new Set([eyes.pinned, eyes.hovered, eyes.focused, eyes.cause]);
   for (const name of kept) addNamed(marks, found, name);
   const shown = [...found].filter(({ seq }) => view.spoilers || seq < view.count).sort(bySeq);
   const [arrows, small] = [shown.filter(isArrow), shown.filter(isMark)];
-  if (arrows.length <= ARROWS || marks.settings.printed) return { arrows, small, crowd: [], beyond: 0 };
-  return { ...thinned(arrows, from, to, kept), small };
+  const most = eyes.jumping ? WHILE_JUMPING : ARROWS;
+  if (arrows.length <= most || marks.settings.printed) return { arrows, small, crowd: [], beyond: 0 };
+  return { ...thinned(arrows, from, to, kept, most), small };
 }
 
 /** @param {Thing} thing @returns {thing is Arrow} */
@@ -43,15 +49,16 @@ function addNamed(marks, found, name) {
 }
 
 /** Where there are too many, those go first that start or end in sight.
- * @param {Arrow[]} arrows @param {number} from @param {number} to @param {Set<string|null>} kept */
-function thinned(arrows, from, to, kept) {
+ * @param {Arrow[]} arrows @param {number} from @param {number} to @param {Set<string|null>} kept
+ * @param {number} most */
+function thinned(arrows, from, to, kept, most) {
   const within = (/** @type {number} */ y) => y >= from && y <= to;
   const worth = (/** @type {Arrow} */ { message, y0, y1 }) =>
     (kept.has(message.name) ? 4 : 0) + Number(within(y0)) + Number(within(y1));
   const ranked = arrows.toSorted((a, b) => worth(b) - worth(a) || a.seq - b.seq);
   return {
-    arrows: ranked.slice(0, ARROWS).sort(bySeq),
-    crowd: ranked.slice(ARROWS, ARROWS + CROWD),
-    beyond: arrows.length - ARROWS,
+    arrows: ranked.slice(0, most).sort(bySeq),
+    crowd: ranked.slice(most, most + CROWD),
+    beyond: Math.max(arrows.length - ARROWS, 0),
   };
 }
