@@ -3,7 +3,6 @@
 const FONT = "600 13px system-ui, sans-serif";
 const AIR = 3; // what of a line of text is no ink, above and below
 const SLIVER = 3;
-const AXIS = 52;
 
 const load = (name) => import(`/js-as-it-is/${name}.js`);
 
@@ -20,13 +19,13 @@ async function measure() {
 
 const box = (x, y, w, h, angle = 0) => ({ x, y, w, h, angle });
 
-/** The words of a violation stand on its line, at the right edge of the page. */
-function* plates({ events, scale, lanes, settings }, violationTitle) {
-  for (const [seq, { kind, property }] of events.entries()) {
-    if (kind !== "property-violated") continue;
-    const text = violationTitle(settings.description, property);
-    const w = settings.measure(text) + 20;
-    yield { what: `plate “${text}”`, box: box(lanes.width - 20 - w / 2, scale.y[seq] - 11, w, 22) };
+/** The titles of rounds and partitions, the plates of violations, and the labels of status bars. */
+function* captions(marks, story, { bandsIn }, { barsIn, labelsOf }) {
+  for (const { text, words } of bandsIn(marks, story, 0, marks.height)) {
+    if (words) yield { what: `caption “${text}”`, box: words };
+  }
+  for (const bar of barsIn(marks, 0, marks.height)) {
+    for (const label of labelsOf(marks, bar, 0, marks.height)) yield { what: `bar ${label.key}`, box: label.box };
   }
 }
 
@@ -34,13 +33,13 @@ function* written(marks) {
   for (const thing of marks.byKey.values()) {
     if (thing.type === "arrow" && thing.label && !thing.label.tight) {
       const { text, x, y, w, angle } = thing.label;
-      yield { what: `label “${text}”`, box: box(x, y, w - 8, 15 - AIR, angle) };
+      yield { what: `label “${text}”`, box: box(x, y, w - 6, 15 - AIR, angle) };
     }
     if (thing.kind === "chip") {
-      yield { what: `chip “${thing.text}”`, box: box(thing.x, thing.y, thing.w, 22) };
+      yield { what: `chip “${thing.text}”`, box: box(thing.x, thing.y, thing.w, 2 * (thing.y1 - thing.y)) };
     } else if (thing.type === "mark" && thing.text) {
-      const x = thing.x + thing.side * (12 + (thing.w - 6) / 2);
-      yield { what: `note “${thing.text}”`, box: box(x, thing.y, thing.w - 6, 15 - AIR) };
+      const x = thing.x + thing.side * (14 + thing.w / 2);
+      yield { what: `note “${thing.text}”`, box: box(x, thing.y + thing.dy, thing.w, 15 - AIR) };
     }
   }
 }
@@ -62,13 +61,13 @@ function shared(one, other) {
   return least;
 }
 
-function* collisions(things) {
+function* collisions(things, sliver = SLIVER) {
   const sorted = things.toSorted((a, b) => a.box.y - b.box.y);
   for (const [at, one] of sorted.entries()) {
     for (const other of sorted.slice(at + 1)) {
       if (other.box.y - one.box.y > 160) break;
       const much = shared(one.box, other.box);
-      if (much > SLIVER) yield `${one.what} × ${other.what}: ${much.toFixed(0)} px`;
+      if (much > sliver) yield `${one.what} × ${other.what}: ${much.toFixed(0)} px`;
     }
   }
 }
@@ -89,15 +88,16 @@ function* covered(marks) {
   for (const { label } of arrows) {
     if (!label || label.tight) continue;
     const { text, x, y, w, angle } = label;
-    const own = box(x, y, w - 8, 15 - AIR, angle);
-    if (x - ((w - 8) / 2) * Math.cos(angle) < AXIS - 1) yield `label “${text}” lies under the axis`;
+    const own = box(x, y, w - 6, 15 - AIR, angle);
+    if (x - ((w - 6) / 2) * Math.cos(angle) < marks.lanes.axis - 1) yield `label “${text}” lies under the axis`;
     if (crosses.some((cross) => shared(own, cross) > SLIVER)) yield `label “${text}” lies on a cross`;
   }
 }
 
 export async function judge(runs, widths) {
-  const [{ layout }, { readStory }, { applyTrace, emptyTrace }, { violationTitle }] =
-    await Promise.all(["diagram/layout/layout", "run/messages-and-faults", "run/trace", "text/titles"].map(load));
+  const [{ layout }, { readStory }, { applyTrace, emptyTrace }, bands, bars] = await Promise.all([
+    "diagram/layout/layout", "run/messages-and-faults", "run/trace", "diagram/layout/bands",
+    "diagram/layout/status-bars"].map(load));
   const measured = await measure();
   const found = [];
   for (const { name, description, frame } of runs) {
@@ -105,14 +105,34 @@ export async function judge(runs, widths) {
     const story = readStory(trace);
     for (const width of widths) {
       const marks = layout(trace, story, { width, description, measure: measured });
-      const things = [...written(marks)];
-      // Where the page is wider than what is in sight, its words move along with the eye.
-      if (marks.lanes.width <= width) things.push(...plates(marks, violationTitle));
+      const things = [...written(marks), ...captions(marks, story, bands, bars)];
       const arrows = [...marks.byKey.values()].filter(({ type }) => type === "arrow");
-      const shown = arrows.filter(({ label }) => label && !label.tight).length;
+      const shown = arrows.filter(({ label }) => label && (!label.tight || label.shared)).length;
       const wrong = [...collisions(things), ...cut(things, marks.lanes.width), ...covered(marks)];
       found.push({ name, width, arrows: arrows.length, shown, height: marks.height, wrong });
     }
   }
   return found;
+}
+
+/** The ink of a text in the window, turned as it stands there. */
+function boxInWindow(text) {
+  const { x, y, width, height } = text.getBBox();
+  const matrix = text.getScreenCTM();
+  const middle = new DOMPoint(x + width / 2, y + height / 2).matrixTransform(matrix);
+  return box(middle.x, middle.y, width, height - AIR, Math.atan2(matrix.b, matrix.a));
+}
+
+/** What is wrong with the texts that the page's diagram has drawn. */
+export function judgeDrawn() {
+  const paper = document.querySelector(".dg-paper");
+  const { left, top, width } = paper.getBoundingClientRect();
+  const texts = [...paper.querySelectorAll("text")].filter((text) => text.getBBox().width > 0);
+  const things = texts.map((text) => {
+    const seen = boxInWindow(text);
+    return { what: `“${text.textContent}”`, box: { ...seen, x: seen.x - left, y: seen.y - top } };
+  });
+  const small = texts.filter((text) => parseFloat(getComputedStyle(text).fontSize) < 12);
+  return [...collisions(things, 0), ...cut(things, width), ...texts.length ? [] : ["nothing is drawn"],
+    ...small.map((text) => `“${text.textContent}” is smaller than 12 px`)];
 }

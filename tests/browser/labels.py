@@ -1,13 +1,11 @@
 """Labels never collide: for every preset, what is written on the arrows can be read.
 
 The geometry of all presets is judged by the layout module itself, in a page whose fonts measure the
-texts; that the picture is drawn as laid out is seen on one run of each protocol.
+texts; the first screen of each preset is also judged as the stage draws it.
 """
 
 import json
-from itertools import combinations, pairwise
 from pathlib import Path
-from typing import NamedTuple
 
 from playwright.sync_api import Page, Route
 
@@ -15,64 +13,8 @@ from protocols import describe
 from tests.browser.stage import frame_of
 from tests.serving import ROOT
 
-# The corners of each label, turned as it stands on the page; its text box less the line's air.
-# And where the paper begins and ends.
-BOXES = """() => {
-    const sheet = document.querySelector(".dg-paper").getBoundingClientRect();
-    return [sheet.left, sheet.right, [...document.querySelectorAll(".dg-label")].map(label => {
-        const { x, y, width, height } = label.getBBox();
-        const air = height * 0.2;
-        const matrix = label.getScreenCTM();
-        const corners = [[x, y + air], [x + width, y + air], [x + width, y + height - air],
-            [x, y + height - air]].map(([a, b]) => {
-            const { x, y } = new DOMPoint(a, b).matrixTransform(matrix);
-            return [x, y];
-        });
-        return [label.textContent, corners];
-    })];
-}"""
-SLIVER = 3.0  # px that two labels may share
-
-Corners = list[tuple[float, float]]
-
-
-class Label(NamedTuple):
-    text: str
-    corners: Corners
-
-
-def shared(one: Corners, other: Corners) -> float:
-    """By how much two rectangles overlap at their least (separating axes)."""
-    least = float("inf")
-    for corners in (one, other):
-        for (ax, ay), (bx, by) in pairwise(corners[:3]):
-            long = ((bx - ax) ** 2 + (by - ay) ** 2) ** 0.5 or 1.0
-            ux, uy = (bx - ax) / long, (by - ay) / long
-            p = [x * ux + y * uy for x, y in one]
-            q = [x * ux + y * uy for x, y in other]
-            least = min(least, min(max(p), max(q)) - max(min(p), min(q)))
-    return least
-
-
-def collisions_drawn(page: Page) -> list[str]:
-    """What is wrong with the labels in the picture as it is drawn: cut off, or on one another."""
-    left, right, found = page.evaluate(BOXES)
-    labels = [Label(*one) for one in found]
-    assert labels
-    wrong = []
-    for one in labels:
-        xs = [x for x, _ in one.corners]
-        if min(xs) < left - 1 or max(xs) > right + 1:
-            wrong.append(f"“{one.text}” is cut off")
-    for one, other in combinations(labels, 2):
-        much = shared(one.corners, other.corners)
-        if much > SLIVER:
-            wrong.append(f"“{one.text}” × “{other.text}” {much:.0f} px")
-    return wrong
-
-
-# The picture's own width in a window of 1280 px, and on a phone.
-WIDTHS = [725, 390]
+# The diagram's own width on a laptop, and on a phone.
+WIDTHS = [1046, 390]
 JUDGE = """async ([runs, widths]) =>
     (await import("/js-as-it-is/geometry.js")).judge(JSON.parse(runs), widths)"""
 LEAST_SHOWN = 0.5  # of the labels of a run that is no thicket

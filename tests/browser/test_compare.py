@@ -49,8 +49,8 @@ def lost_everywhere(page: Page) -> None:
     told(page, "Shipping Service: shipped", "0", "1")
     told(page, "Still to come", "nothing", "nothing")
     told(page, "At-most-once execution", "holds", "holds")
-    told(page, "Termination", "violated", "reached")
-    told(page, "Unnoticed failure", "seen", "–")
+    told(page, "Termination", "broken", "holds")
+    told(page, "Unnoticed failure", "occurred", "–")
 
 
 def test_the_same_accident_on_both_and_the_link_to_it(

@@ -85,7 +85,7 @@ def test_a_head_drawn_down_its_receivers_lifeline_comes_later(opened: Callable[.
 def test_let_go_at_the_edge_it_is_lost_and_esc_lets_it_be(opened: Callable[..., Stage]):
     stage = opened(BULLY)
     start = in_flight(stage)
-    edge = middle(stage.page.locator("#inspector"))[0]
+    edge = middle(stage.page.locator("#side-panel"))[0]
     drag(stage.page, start, (edge, start[1]))
     expect(said(stage)).to_have_text("lost")
     stage.page.keyboard.press("Escape")
@@ -114,7 +114,6 @@ def test_the_end_of_the_chosen_arrow_moves_up_as_well(opened: Callable[..., Stag
     stage = opened(BULLY)
     in_flight(stage)
     stage.grasp(HEAD, 0.6)
-    stage.page.keyboard.press("Escape")
     grip = stage.page.locator(".dg-grip")
     x, y = middle(grip)
     drag(stage.page, (x, y), (x, y - 20), (x, y - 60))
@@ -135,7 +134,9 @@ def test_a_gap_is_parted_and_its_lower_edge_heals(opened: Callable[..., Stage]):
     assert {"cut:1,2,3/4,5@0", f"heal@{until}"} <= set(stage.changes())
 
     edge = stage.page.locator(".dg-edge")
-    expect(edge).to_have_accessible_name(f"Partition: 1 2 3 | 4 5, from 0, healed at {until}")
+    expect(edge).to_have_accessible_name(
+        f"Partition: Node 1, Node 2, Node 3 | Node 4, Node 5, from tick 0 to tick {until}"
+    )
     x, y = middle(edge)
     drag(stage.page, (x, y), (x, y - 9), (x, y - 24))
     expect(said(stage)).to_have_text(re.compile(r"^cut from 0 to \d \(−\d\)$"))
@@ -199,7 +200,7 @@ def test_a_finger_lifts_then_drags(opened: Callable[..., Stage], finger: Page):
     send("touchStart", (x, y))
     expect(finger.locator("#diagram")).to_have_attribute("data-lifted", "message")
     for step in range(1, 9):
-        send("touchMove", (x, y + step * 22))
+        send("touchMove", (x, y + step * 10))
     expect(said(stage)).to_have_text(re.compile(r"^arrives at \d+ \(−\d+\)$"))
     stage.after(lambda: send("touchEnd"))
     assert any(one.startswith("deliver:2~3.Election@") for one in stage.changes())
@@ -226,4 +227,6 @@ def test_a_finger_that_does_not_wait_scrolls_and_one_that_only_waits_has_the_men
     expect(stage.menu).to_be_hidden()
     send("touchEnd")
     expect(stage.menu).to_be_visible()
-    expect(stage.menu).to_contain_text("Node 2 →")
+    expect(finger.locator(".dg-arrow[data-chosen]")).to_have_attribute(
+        "data-name", re.compile("^2~")
+    )

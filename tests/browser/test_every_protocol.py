@@ -12,27 +12,29 @@ from playwright.sync_api import Browser, Page
 
 from protocols import catalogue, describe
 from tests.browser.conftest import Watch, new_profile
-from tests.browser.labels import collisions_drawn, judged
+from tests.browser.labels import can_judge, judged
 from tests.browser.stage import Stage, promised
 from tests.serving import Site
 
 # By type and final status: the word on a property's card at the end of the run.
 WORDS = {
     ("safety", "holds"): "holds",
-    ("safety", "violated"): "violated",
-    ("liveness", "holds"): "reached",
-    ("liveness", "pending"): "never reached",
-    ("liveness", "violated"): "violated",
-    ("witness", "witnessed"): "seen",
-    ("witness", "pending"): "never seen",
+    ("safety", "violated"): "broken",
+    ("liveness", "holds"): "holds",
+    ("liveness", "pending"): "not reached",
+    ("liveness", "violated"): "broken",
+    ("witness", "witnessed"): "occurred",
+    ("witness", "pending"): "did not occur",
 }
 DESK, PHONE, PROJECTOR = (1440, 900), (390, 844), (1920, 1080)
+WINDOWS = [(1366, 768), PROJECTOR, PHONE, (844, 390)]
 
 
 @pytest.fixture(scope="session")
 def only_stage(browser: Browser, shared_site: Site, ears: Watch) -> Stage:
     # Without motion: a colour on its way from light to dark is neither.
-    return Stage(new_profile(browser, shared_site, ears, {"reduced_motion": "reduce"}).new_page())
+    profile = new_profile(browser, shared_site, ears, {"reduced_motion": "reduce"})
+    return Stage(can_judge(profile.new_page()))
 
 
 @pytest.fixture
@@ -50,7 +52,6 @@ def test_the_stage_of(
     page = stage.open(f"/{slug}/").page
     assert page.context.cookies() == []
     fits_and_is_accessible(page, accessible)
-    draws_labels_where_they_were_laid_out(page)
     shows_what_the_kernel_says_of_every_preset(stage, describe(slug)["presets"])
     loses_a_message(stage)
     assert not judged(ruler, slug)
@@ -72,11 +73,32 @@ def resize(page: Page, width: int, height: int) -> None:
     page.set_viewport_size({"width": width, "height": height})
 
 
-def draws_labels_where_they_were_laid_out(page: Page) -> None:
-    for width in (390, 1280):
-        resize(page, width, 2000)
-        page.keyboard.press("End")
-        assert not collisions_drawn(page), width
+FIRST_SCREENS = """async ([presets, patience]) => {
+    const { judgeDrawn } = await import("/js-as-it-is/geometry.js");
+    const one = (what) => document.querySelector(what);
+    const wrong = [];
+    for (const { name, query, events, beside } of presets) {
+        one(`#presets a[data-preset="${name}"]`).click();
+        const isOpen = () => location.pathname.slice(1) + location.search === query
+            && Number(one("#scrubber").max) === events && (!beside || one(".dg-split-line"));
+        const end = performance.now() + patience;
+        do await new Promise(requestAnimationFrame);
+        while (!isOpen() && performance.now() < end);
+        wrong.push(...(isOpen() ? judgeDrawn() : ["never opens"]).map((it) => `${name}: ${it}`));
+    }
+    return wrong;
+}"""
+
+
+@pytest.mark.parametrize("slug", catalogue())
+def test_no_labels_overlap_on_the_first_screen_of_any_preset(slug: str, stage: Stage) -> None:
+    page = stage.open(f"/{slug}/").page
+    presets = [
+        one | {"events": len(promised(one["query"]).events)} for one in describe(slug)["presets"]
+    ]
+    for window in WINDOWS:
+        resize(page, *window)
+        assert page.evaluate(FIRST_SCREENS, [presets[::-1], PATIENCE_MS]) == [], window
 
 
 # --- Presets: all in one go, for each call from here costs as much as the drawing.
@@ -88,7 +110,9 @@ SHOW_ALL = """async ([promises, patience]) => {
         address: location.pathname.slice(1) + location.search,
         chosen: all("#presets a[aria-current=true]").map((it) => it.dataset.preset),
         place: text("#place"),
-        verdicts: all("#properties .verdict").map((it) => it.textContent.trim()),
+        verdicts: all("#properties .property, #broken .broken-card").map((it) =>
+            `${it.querySelector(".property-name").textContent}: `
+            + (it.querySelector(".verdict")?.textContent ?? "broken")).sort(),
         changes: all("#changes-list > li").length,
         told: text("#transcript-range").replace(/^.* of /, ""),
     });
@@ -125,7 +149,7 @@ def loses_a_message(stage: Stage) -> None:
     """The first thing that anybody tries: take hold of an arrow, and drop it."""
     page, run = stage.page, promised(stage.text())
     came = [event.message for event in run.events if event.kind == "message-delivered"]
-    page.locator("#to-start").click()
+    stage.seek(0)
     drawn = page.locator(".dg-arrow").evaluate_all("all => all.map((it) => it.dataset.name)")
     name = next(one for one in drawn if one in came)
     stage.arrow(name).focus()
@@ -143,8 +167,10 @@ def promise(preset: dict[str, Any]) -> dict[str, Any]:
     return {
         "address": preset["query"],
         "chosen": [preset["name"]],
-        "place": f"event {count} of {count}",
-        "verdicts": [WORDS[line["type"], line["status"]] for line in lines],
+        "place": f"Tick {run.events[-1].at} of {run.events[-1].at}",
+        "verdicts": sorted(
+            f"{line['title']}: {WORDS[line['type'], line['status']]}" for line in lines
+        ),
         "changes": len(run.scenario.do),
         "told": str(count),
     }

@@ -13,7 +13,7 @@ RUN = "token-ring/?n=5&do=request:2:want@120"
 @pytest.fixture
 def stage(page: Page) -> Stage:
     stage = Stage(page).open(f"/{RUN}")
-    stage.page.get_by_role("tab", name="Transcript").click()
+    stage.page.get_by_role("tab", name="Log").click()
     return stage
 
 
@@ -46,7 +46,7 @@ def test_the_transcript_is_searched_and_the_playhead_goes_from_hit_to_hit(stage:
     page = stage.page
     events = promised(stage.text()).events
     asked = [n for n, e in enumerate(events, 1) if e.node == "2" and e.kind == "timer-set"]
-    field = page.get_by_role("searchbox", name="Search the transcript")
+    field = page.get_by_role("searchbox", name="Search the log")
     rows = page.locator("#transcript > li")
     stage.seek(0)
     field.fill("2 timer-set")
@@ -57,7 +57,7 @@ def test_the_transcript_is_searched_and_the_playhead_goes_from_hit_to_hit(stage:
     field.press("Enter")
     expect(stage.scrubber).to_have_value(str(asked[0]))
     expect(rows.first).to_have_attribute("aria-current", "step")
-    page.get_by_role("button", name="Hit before").click()
+    page.get_by_role("button", name="Previous match").click()
     expect(stage.scrubber).to_have_value(str(asked[-1]))
     field.fill("no such thing")
     expect(page.locator("#transcript-range")).to_have_text("No event matches")

@@ -1,11 +1,12 @@
 """The map: the same run as nodes in their places, with the same playhead, selection and menu."""
 
+import re
 from collections.abc import Callable
 
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.stage import Stage, promised
+from tests.browser.stage import Stage, choose, promised
 
 RUN = (
     "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=drop:2~1.Order&do=traitor:3:always_retreat"
@@ -30,8 +31,7 @@ def stage(page: Page) -> Stage:
 def test_the_map_keeps_playhead_and_selection_and_acts_on_what_is_under_way(stage: Stage):
     page = stage.page
     stage.seize("2")
-    page.keyboard.press("Escape")
-    page.locator("body").press("m")
+    choose(page, "#view-map")
     node = page.locator('.mp-node[data-id="2"]')
     expect(node).to_have_attribute("data-chosen", "true")
     expect(page.locator("#diagram")).to_be_hidden()
@@ -40,10 +40,10 @@ def test_the_map_keeps_playhead_and_selection_and_acts_on_what_is_under_way(stag
         page.evaluate("document.querySelector('#map').getAnimations({subtree: true}).length") == 0
     )
     page.locator('.mp-dot[data-name="1~2.Order"]').click()
-    expect(stage.menu).to_contain_text("Lieutenant 1 → Lieutenant 2")
+    expect(page.locator("#selected")).to_contain_text(re.compile("Lieutenant 1 .*Lieutenant 2"))
     stage.after(lambda: stage.action("drop").click())
     assert "drop:1~2.Order" in stage.changes()
-    page.locator("#view-map").click()
+    choose(page, "#view-map")
     expect(stage.arrow("1~2.Order")).to_have_attribute("data-fate", "dropped")
     expect(page.locator("#map")).to_be_hidden()
 
@@ -59,6 +59,7 @@ def test_the_keyboard_goes_through_nodes_and_messages_under_way(stage: Stage):
     dots = page.locator(".mp-dot")
     assert dots.count() > 1
     expect(dots.first).to_be_focused()
+    expect(dots.first).to_have_attribute("data-chosen", "true")
     page.keyboard.press("ArrowUp")
     expect(dots.last).to_be_focused()
     page.keyboard.press("Enter")
@@ -77,6 +78,6 @@ def test_the_map_is_accessible(
 ):
     stage = Stage(person(**DRESSES[dress])).open(f"/{RUN}")
     stage.seek(SENT)
-    stage.page.locator("#view-map").click()
+    choose(stage.page, "#view-map")
     expect(stage.page.locator(".mp-dot").first).to_be_visible()
     accessible(stage.page)

@@ -1,4 +1,4 @@
-"""The whole run on a strip beside the paper, where there is room for it."""
+"""The whole run on a strip over the edge of the paper, where there is room for it."""
 
 import re
 from collections.abc import Callable
@@ -6,7 +6,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.stage import Stage
+from tests.browser.stage import Stage, choose
 
 LONG = "payments/?dates=4&keys=0&do=drop:gateway~client.Answer"
 SHORT = "two-generals/"
@@ -47,10 +47,7 @@ def test_the_strip_shows_the_run_and_moves_the_paper(
     expect(strip.locator(".fault")).to_have_attribute("d", strokes(1))
     accessible(page)
     box = strip.bounding_box()
-    scroller = page.locator(".dg-scroll").bounding_box()
     assert box
-    assert scroller
-    assert scroller["x"] + scroller["width"] <= box["x"] + 1, "it hides nothing of the paper"
 
     x, at = box["x"] + box["width"] / 2, stage.at()
     page.mouse.click(x, box["y"] + 2)
@@ -74,17 +71,19 @@ def test_it_is_where_there_is_room(page: Page):
     expect(strip).to_be_hidden()
     page.set_viewport_size({"width": 1440, "height": 1000})
     expect(strip).to_be_visible()
-    page.locator("#full").click()
+    choose(page, "#full")
     expect(strip).to_be_hidden()
     page.keyboard.press("Escape")
     expect(strip).to_be_visible()
 
 
-def test_a_run_that_is_in_sight_as_a_whole_needs_no_frame(page: Page):
+def test_it_appears_only_for_a_run_longer_than_the_window_and_moves_nothing(page: Page):
     page.set_viewport_size({"width": 1440, "height": 1000})
     Stage(page).open(f"/{SHORT}")
-    frame = page.locator(".dg-window")
-    expect(page.locator(".dg-mini .decision")).to_have_attribute("d", strokes(1))
-    expect(frame).to_be_hidden()
-    page.set_viewport_size({"width": 1440, "height": 600})
-    expect(frame).to_be_visible()
+    strip, last_head = page.locator(".dg-mini"), page.locator(".dg-node").last
+    expect(strip).to_be_hidden()
+    before = last_head.bounding_box()
+    page.set_viewport_size({"width": 1440, "height": 440})
+    expect(strip).to_be_visible()
+    expect(strip.locator(".decision")).to_have_attribute("d", strokes(1))
+    assert last_head.bounding_box() == before

@@ -9,7 +9,8 @@ from protocols import describe
 from tests.browser.stage import Stage, promised
 
 PICTURE = """() => [...document.querySelectorAll(
-    ".dg-arrow, .dg-label, .dg-cross, .dg-mark, .dg-band, .dg-node")].map((one) => [
+    ".dg-arrow, .dg-label, .dg-cross, .dg-mark, .dg-band, .dg-node, .dg-status-label"
+    )].map((one) => [
         one.getAttribute("class"), one.getAttribute("aria-label"), one.textContent,
         one.getAttribute("transform"), one.dataset.hue, one.dataset.lie, one.dataset.fate,
         one.dataset.stage, one.dataset.status].join(" | ")).sort()"""
@@ -22,6 +23,7 @@ def test_a_changed_picture_is_the_one_a_stranger_gets(slug: str, person: Callabl
     stage, fresh = Stage(person()), Stage(person())
     stage.open(f"/{presets[-1]['query']}")
     for preset in presets[:5]:
+        stage.page.locator("#scenario-open").click()
         stage.after(stage.page.locator(f'#presets a[data-preset="{preset["name"]}"]').click)
         fresh.open(f"/{preset['query']}")
         # Either page may still be following its playhead: they agree once both stand still.

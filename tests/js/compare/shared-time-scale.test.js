@@ -57,21 +57,21 @@ test("a run beside itself stands as it does alone", () => {
   assert.deepEqual(marks[0].scale.y, alone.scale.y);
 });
 
-test("time is cut short only where nothing happens in either", () => {
+test("ticks are quiet only where nothing happens in either", () => {
   const busy = side(traceOf([0, 10, 20, 30, 60].map((at) => ({ kind: "timer-set", at, node: "1" }))));
   const still = side(traceOf([0, 60].map((at) => ({ kind: "timer-set", at, node: "1" }))));
   const { ruler } = check([busy, still]);
-  assert.deepEqual(ruler.breaks.map(({ ticks }) => ticks), [30]);
+  assert.deepEqual(ruler.marks.map(({ quiet }) => quiet), [0, 9, 9, 9, 29]);
 });
 
 test("the playhead stands at the same place and tick in both", () => {
   const sides = [load("generals"), load("bully")];
   const { ruler, marks } = measured(sides);
-  const places = stopsOf(ruler, marks.map(({ scale }) => scale.y));
+  const places = stopsOf(ruler, marks.map(({ scale }) => scale.times));
   for (let count = 0; count <= ruler.ticks.length; count += 1) {
     const spot = spotOf(ruler, places, places.indexOf(ruler.ends[count - 1]) + 1, 0);
     marks.forEach(({ scale, events }) => {
-      const stand = playheadAt(scale.y, spot);
+      const stand = playheadAt(scale.times, spot);
       const tick = tickAfter(ruler, count);
       const over = count === 0 ? 0 : events.filter(({ at }) => at <= tick).length;
       assert.equal(stand.count, over);

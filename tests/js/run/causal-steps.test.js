@@ -51,13 +51,13 @@ test("by steps the same things stand in the same order, and nothing waits", () =
     const { ticks, steps } = both(load(name));
     assert.deepEqual([...steps.byKey.keys()], [...ticks.byKey.keys()], name);
     assert.deepEqual(steps.scale.breaks, []);
-    steps.scale.y.forEach((y, seq) => assert.ok(y >= (steps.scale.y[seq - 1] ?? 0)));
+    steps.scale.times.forEach((y, seq) => assert.ok(y >= (steps.scale.times[seq - 1] ?? 0)));
     const marks = steps.scale.ticks;
     assert.ok(marks.length > 1, name);
     marks.forEach(({ y, at }, index) => {
       const before = marks[index - 1];
       if (before) assert.ok(at > before.at && y - before.y >= 18, `${name} ${at}`);
-      const row = steps.scale.y.lastIndexOf(y);
+      const row = steps.scale.times.lastIndexOf(y);
       if (row >= 0) assert.equal(at, stepAt(steps.events, steps.lanes.ids, row));
     });
     assert.ok(steps.height <= ticks.height, name);
@@ -114,9 +114,9 @@ test("flag and clock say the step at the playhead", () => {
   const { at } = trace.events[count - 1];
   assert.equal(flagOf(ticks, { count, spot: null }), at);
   assert.equal(flagOf(ticks, { count, spot: { tick: 3 } }), 3);
-  assert.equal(clockWords({ trace, count, axis: "ticks" }), `tick ${at}`);
-  assert.equal(clockWords({ trace, count, axis: "steps" }), `tick ${at} · step ${last}`);
-  assert.equal(clockWords({ trace, count: 0, axis: "steps" }), "tick 0");
+  assert.equal(clockWords({ trace, count, axis: "ticks" }), "");
+  assert.equal(clockWords({ trace, count, axis: "steps" }), `step ${last}`);
+  assert.equal(clockWords({ trace, count: 0, axis: "steps" }), "");
 });
 
 test("a change of axis keeps what is in sight: the playhead, else what is seen first", () => {

@@ -18,7 +18,7 @@ test("a crash leaves what is durable, a recovery adds to it", () => {
     { kind: "node-recovered", node: "1", at: 5, state: { votes: 0 } },
   ]);
   assert.deepEqual(stateAt(trace, 2).nodes[1],
-    { state: { term: 1 }, up: false, paused: false, traitor: null });
+    { state: { term: 1 }, up: false, downSince: 3, paused: false, traitor: null });
   assert.deepEqual(stateAt(trace, 3).nodes[1].state, { term: 1, votes: 0 });
   assert.equal(stateAt(trace, 3).nodes[1].up, true);
 });

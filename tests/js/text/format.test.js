@@ -56,7 +56,7 @@ test("the name of a message says where it stands at the playhead", () => {
 test("chips say the fields of their role, from long to short", () => {
   const fields = new Map([["1", [{ name: "decision", hint: "", columns: [] }]]]);
   const chip = (state) => chipTexts({ kind: "message-delivered", node: "1", state }, fields);
-  assert.equal(chip({ decision: "attack", other: 1 })[0], "decision = attack");
+  assert.equal(chip({ decision: "attack", other: 1 })[0], "decision: attack");
   assert.equal(chip({ decision: null })[0], "no decision");
   assert.deepEqual(chip({ other: 1 }), []);
   assert.deepEqual(chipTexts({ kind: "node-started", node: "1", state: { decision: 1 } }, fields),
@@ -66,8 +66,8 @@ test("chips say the fields of their role, from long to short", () => {
 test("a node stands on the map with the first field that says anything", () => {
   const fields = new Map([["1", ["sums", "leader", "money"].map((name) =>
     ({ name, hint: "", columns: [] }))]]);
-  assert.equal(chipOf("1", { sums: {}, leader: null, money: 90 }, fields), "money = 90");
-  assert.equal(chipOf("1", { sums: { a: [20] }, money: 90 }, fields), "sums = a [20]");
+  assert.equal(chipOf("1", { sums: {}, leader: null, money: 90 }, fields), "money: 90");
+  assert.equal(chipOf("1", { sums: { a: [20] }, money: 90 }, fields), "sums: a [20]");
   assert.equal(chipOf("1", undefined, fields), "");
 });
 
@@ -86,11 +86,11 @@ test("a chip draws a grid in little while it can be told apart, and counts the r
   assert.equal(chip("grid", 64, ["0", "2"])[0][0], "known 2 of 64");
   assert.equal(chip("grid", 4, ["v1-0"])[0][0], "known 1");
   assert.equal(chip("history", 4, ["a", "b"])[0][0], "known: 2");
-  assert.equal(chip("value", 4, ["0", "2"])[0][0], "known = 0.2");
+  assert.equal(chip("value", 4, ["0", "2"])[0][0], "known: 0.2");
   assert.equal(chip("value", 4, { c1: "failed", c2: "confirmed" })[0].at(-1), "… c2 confirmed");
   assert.deepEqual(chip("order", 4, ["b", "a", "c"]),
-    [["known = b, a, c", "known = b, a, c", "= b, a, c", "b, a, c", "… a, c", "… c"], "known = b, a, c"]);
-  assert.equal(chip("order", 4, { b: [1, 0] })[0][0], "known = b");
+    [["known: b, a, c", "known: b, a, c", "b, a, c", "… a, c", "… c"], "known: b, a, c"]);
+  assert.equal(chip("order", 4, { b: [1, 0] })[0][0], "known: b");
   assert.equal(chip("order", 4, [])[0][0], "no known");
 });
 
@@ -105,7 +105,7 @@ test("one value has one hue, kinds have their own", () => {
   assert.equal(new Set([hue("Order", { value: "attack" }), hue("Order", { value: "retreat" }),
     hue("Ok", {})]).size, 3);
   assert.equal(hue("Unknown", {}), hue("Unknown", { any: 1 }));
-  assert.ok([..."abcdefgh"].every((kind) => hue(kind, {}) > 2), "none wears the hue of another");
+  assert.ok([..."abcdefgh"].every((kind) => [0, 4, 6, 7].includes(hue(kind, {}))), "none wears the hue of another");
 });
 
 test("real messages have real labels", () => {

@@ -98,7 +98,7 @@ test("ghosts stand at their old ticks between the new events", () => {
 
 test("heights keep the order of the ticks, and a line's words stay on the page", () => {
   const [now, before] = [past(crowd(40, 4).events), past(crowd(60, 4).events)];
-  const marks = layout(now.trace, now.story, { width: 600 });
+  const marks = layout(now.trace, now.story, { width: 600, rows: "events" });
   const heights = heightsOf(marks.scale, before.trace.events);
   let low = 0;
   for (const { at, seq } of before.trace.events.map(({ at }, seq) => ({ at, seq }))) {
@@ -107,8 +107,8 @@ test("heights keep the order of the ticks, and a line's words stay on the page",
     assert.ok(y >= low, `tick ${at}`);
     low = y;
   }
-  const { x, w } = layoutDifference(marks, 5, "First difference: lost Ping 1→2");
-  assert.ok(x > 0 && x + w < 600);
+  const { x, w } = layoutDifference(marks, 5, "First difference: lost Ping 1→2").plate;
+  assert.ok(x - w / 2 > 0 && x + w / 2 < 600);
 });
 
 test("ghosts are aligned by name, whatever is taken away", () => {

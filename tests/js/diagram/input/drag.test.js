@@ -53,7 +53,7 @@ test("only the pointer that took hold counts; Alt counts at once", () => {
 });
 
 const SCALE = /** @type {any} */ ({
-  events: [{ at: 0 }, { at: 0 }, { at: 4 }, { at: 4 }, { at: 20 }], y: [10, 20, 60, 100, 180],
+  events: [{ at: 0 }, { at: 0 }, { at: 4 }, { at: 4 }, { at: 20 }], times: [10, 20, 60, 100, 180],
 });
 
 test("every height has its tick, and a tick the place that is nearest", () => {
@@ -71,9 +71,9 @@ test("every height has its tick, and a tick the place that is nearest", () => {
 test("an edge loses, the lower one does not; near an end the paper moves", () => {
   const box = { left: 0, top: 50, right: 400, bottom: 600 };
   const strips = dropStrips(box, [300]);
-  assert.deepEqual(strips, { left: 52, right: 72 });
+  assert.deepEqual(strips, { left: 48, right: 72 });
   assert.equal(dropStrips(box, [370]).right, 24, "never slimmer than a finger's target");
-  assert.equal(isLost(box, strips, at(51, 300)), true);
+  assert.equal(isLost(box, strips, at(47, 300)), true);
   assert.equal(isLost(box, strips, at(60, 300)), false);
   assert.equal(isLost(box, strips, at(500, 300)), true);
   assert.equal(isLost(box, strips, at(200, 40)), true);

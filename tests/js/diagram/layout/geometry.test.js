@@ -55,11 +55,11 @@ test("lifelines between two places", () => {
   assert.deepEqual(lifelinesBetween(lanes, x("b") + 3, x("c") - 3), []);
 });
 
-test("titles that do not fit under a compact head take two lines", () => {
+test("titles that do not fit a compact head are set tight", () => {
   const ids = Array.from({ length: 10 }, (_, n) => `${n}`);
-  const { heads, lines } = placeLanes(ids, 885, 90);
-  assert.deepEqual([heads, lines], ["compact", 2]);
-  assert.equal(placeLanes(ids, 885, 60).lines, 1);
+  const { heads, tight } = placeLanes(ids, 885, 90);
+  assert.deepEqual([heads, tight], ["compact", true]);
+  assert.equal(placeLanes(ids, 885, 60).tight, false);
 });
 
 test("a partition runs wherever neighbours are parted", () => {

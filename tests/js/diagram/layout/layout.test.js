@@ -4,17 +4,18 @@ import { test } from "node:test";
 import { bandsIn } from "../../../../static/js/diagram/layout/bands.js";
 import { box, meet } from "../../../../static/js/diagram/layout/boxes.js";
 import { layout } from "../../../../static/js/diagram/layout/layout.js";
+import { chipHeight } from "../../../../static/js/diagram/layout/lifeline-marks.js";
 import { nowAt } from "../../../../static/js/diagram/layout/time-scale.js";
 import { readStory } from "../../../../static/js/run/messages-and-faults.js";
 import { crowd, delivered, dropped, load, NAMES, sent, traceOf } from "../../runs.js";
 
 const WIDTHS = [390, 900, 1440];
-const lay = (trace, width = 900, description = null) =>
-  layout(trace, readStory(trace), { width, description });
+const lay = (trace, width = 900, description = null, rows = "ticks") =>
+  layout(trace, readStory(trace), { width, description, rows });
 const arrowsOf = (marks) => [...marks.byKey.values()].filter(({ type }) => type === "arrow");
 const chipsOf = (marks) => [...marks.byKey.values()].filter(({ kind }) => kind === "chip");
 const boxOf = ({ label: { x, y, w, angle } }) => box(x, y, w, 15, angle);
-const chipBox = ({ x, y, w }) => box(x, y, w, 22);
+const chipBox = ({ x, y, w, text }) => box(x, y, w, chipHeight(text));
 
 for (const name of NAMES) {
   for (const width of WIDTHS) {
@@ -25,13 +26,28 @@ for (const name of NAMES) {
       const all = [...shown, ...chipsOf(marks).map(chipBox)];
       all.forEach((one, k) => all.slice(k + 1).forEach((other) =>
         assert.ok(!meet(one, other), `${JSON.stringify(one)} ${JSON.stringify(other)}`)));
-      assert.ok(shown.length >= 0.8 * arrowsOf(marks).length, "most labels find a place");
+      const shared = arrowsOf(marks).filter(({ label }) => label.shared);
+      assert.ok(shown.length + shared.length >= 0.8 * arrowsOf(marks).length, "most labels find a place");
     });
   }
 
-  test(`${name}: later is never higher, and an arrow always falls`, () => {
+  test(`${name}: with one line per tick, each node's events and the playhead only go down`, () => {
     const { trace, description } = load(name);
     const marks = lay(trace, 900, description);
+    const { y, times } = marks.scale;
+    const last = new Map();
+    trace.events.forEach(({ node, at }, seq) => {
+      if (node) assert.ok(y[seq] >= (last.get(node) ?? 0), `event ${seq}`);
+      last.set(node, y[seq]);
+      assert.ok(times[seq] >= Math.max(y[seq], times[seq - 1] ?? 0));
+      if (at > trace.events[seq - 1]?.at) assert.ok(y[seq] > times[seq - 1]);
+    });
+    for (const { way, message } of arrowsOf(marks)) assert.ok(way.y1 > way.y0, message.name);
+  });
+
+  test(`${name}: with one line per event, later is never higher, and an arrow always falls`, () => {
+    const { trace, description } = load(name);
+    const marks = lay(trace, 900, description, "events");
     marks.scale.y.forEach((y, seq) => assert.ok(seq === 0 || y >= marks.scale.y[seq - 1]));
     for (const { way, message } of arrowsOf(marks)) assert.ok(way.y1 > way.y0, message.name);
     assert.ok(marks.height > marks.scale.y.at(-1));
@@ -46,13 +62,14 @@ for (const name of NAMES) {
     let marks = layout(growing, story, view);
     for (const event of trace.events) {
       growing.events.push(event);
-      growing.done = growing.events.length === trace.events.length;
       story = readStory(growing, story);
       marks = layout(growing, story, view, marks);
     }
     assert.deepEqual(marks.scale.y, whole.scale.y);
     const ways = (each) => arrowsOf(each).map(({ key, way }) => [key, way]).sort();
     assert.deepEqual(ways(marks), ways(whole));
+    marks = layout({ ...growing, done: true }, story, view, marks);
+    assert.deepEqual(marks.byKey, whole.byKey);
     assert.equal(marks.open.size, 0);
   });
 }
@@ -61,7 +78,8 @@ test("two deliveries to one node at one tick stand apart", () => {
   const trace = traceOf([sent("1~3.A", 0), sent("2~3.B", 0), delivered("1~3.A", 2),
     delivered("2~3.B", 2)]);
   const { y } = lay(trace).scale;
-  assert.ok(y[3] - y[2] >= 16);
+  assert.equal(y[0], y[1], "two nodes send on one line");
+  assert.equal(y[3] - y[2], 12);
 });
 
 test("a broadcast leaves from one point", () => {
@@ -76,7 +94,7 @@ test("two messages to one receiver do not leave from one point", () => {
 
 test("an idle stretch is cut short, and says how long it was", () => {
   const quiet = (ticks) => lay(traceOf([sent("1~2.A", 0), delivered("1~2.A", 2),
-    sent("2~1.B", 2 + ticks)])).scale;
+    sent("2~1.B", 2 + ticks)]), 900, null, "events").scale;
   assert.deepEqual(quiet(4).breaks, []);
   assert.equal(quiet(40).breaks[0].ticks, 40);
   assert.equal(quiet(40).y[2], quiet(4000).y[2]);
@@ -93,16 +111,16 @@ test("a message that met a partition ends at the wall", () => {
 
 test("on a phone the lanes keep their least width and the paper grows", () => {
   const { lanes } = lay(traceOf([], 8), 390);
-  assert.ok(lanes.gap >= 88);
+  assert.ok(lanes.gap >= 80);
   assert.ok(lanes.width > 390);
   assert.equal(lanes.heads, "compact");
 });
 
 test("the playhead moves from event to event", () => {
   const { scale } = lay(traceOf([sent("1~2.A", 0), delivered("1~2.A", 5)]));
-  assert.equal(nowAt(scale, 1, 0), scale.y[0]);
-  assert.equal(nowAt(scale, 1, 0.5), (scale.y[0] + scale.y[1]) / 2);
-  assert.equal(nowAt(scale, 2, 0), scale.y[1]);
+  assert.equal(nowAt(scale.times, 1, 0), scale.y[0]);
+  assert.equal(nowAt(scale.times, 1, 0.5), (scale.y[0] + scale.y[1]) / 2);
+  assert.equal(nowAt(scale.times, 2, 0), scale.y[1]);
 });
 
 test("ten thousand messages take a moment, and the last bit no longer than the first", () => {
@@ -125,8 +143,8 @@ test("ten thousand messages take a moment, and the last bit no longer than the f
 
 test("a playhead beyond the end stands at the end, in an empty run at the start", () => {
   const { scale } = lay(traceOf([sent("1~2.A", 0), delivered("1~2.A", 5)]));
-  assert.equal(nowAt(scale, 99, 0.5), scale.y[1]);
-  assert.equal(nowAt(lay(traceOf([])).scale, 7, 0.5), 0);
+  assert.equal(nowAt(scale.times, 99, 0.5), scale.y[1]);
+  assert.equal(nowAt(lay(traceOf([])).scale.times, 7, 0.5), 0);
 });
 
 test("a request stands beside its mark, and says to whom", () => {
@@ -140,18 +158,31 @@ const ended = (...events) => {
   const story = readStory(trace);
   const marks = layout(trace, story, { width: 800 });
   const end = bandsIn(marks, story, 0, marks.height).find(({ kind }) => kind === "end");
-  return { marks, text: end.text, below: end.y1 - end.y0 };
+  return { marks, text: end.text, words: end.words };
 };
 
 test("a run that waits to be asked for something says so, any other how it ended", () => {
-  assert.equal(ended().text, "Nobody has asked for anything yet: click a node.");
-  assert.equal(ended(sent("1~2.Ask", 0)).text, "End at 4: nothing new can follow");
+  assert.equal(ended().text, "Select a node to make a request.");
+  assert.equal(ended(sent("1~2.Ask", 0)).text, "The run ends at tick 4: nothing new can follow.");
 });
 
 test("the words at the end stand below what is still on its way", () => {
-  assert.equal(ended(sent("1~2.Ask", 0), delivered("1~2.Ask", 1)).below, 0);
-  const { marks, below } = ended(sent("1~2.Ask", 0));
-  const end = marks.scale.y[1];
-  assert.ok(end + below + 26 > marks.byKey.get("message 1~2.Ask").way.y1);
-  assert.ok(end + below + 26 < marks.height);
+  const { marks, words } = ended(sent("1~2.Ask", 0));
+  assert.ok(words.y - words.h / 2 > marks.byKey.get("message 1~2.Ask").way.y1);
+  assert.ok(words.y + words.h / 2 < marks.height);
+});
+
+test("a message that arrives in the tick of its send arrives below the send", () => {
+  const { y } = lay(traceOf([sent("1~2.A", 0), delivered("1~2.A", 0)])).scale;
+  assert.ok(y[1] > y[0]);
+});
+
+test("equal messages share a label where arrows cross, but not on paper", () => {
+  const names = [..."1234"].flatMap((from) => [..."1234"].filter((to) => to !== from).map((to) => `${from}~${to}.RequestVote`));
+  const trace = traceOf([...names.map((one) => sent(one, 0)), ...names.map((one) => delivered(one, 1))], 4);
+  const arrows = arrowsOf(layout({ ...trace, done: true }, readStory(trace), { width: 600 }));
+  assert.ok(arrows.some(({ label }) => label.shared));
+  assert.equal(new Set(arrows.filter(({ label }) => !label.tight).map(({ message }) => message.from)).size, 4);
+  const printed = layout({ ...trace, done: true }, readStory(trace), { width: 600, printed: true });
+  assert.ok(arrowsOf(printed).every(({ label }) => !label.shared));
 });

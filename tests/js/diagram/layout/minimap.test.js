@@ -15,22 +15,19 @@ const decision = { kind: "message-delivered", state: { decision: "attack" } };
 
 test("messages are dense where many are sent, by the places on the paper", () => {
   const { density } = drawingOf([10, 10, 10, 10, 990], [sent, sent, sent, sent, sent], 1000, 400);
-  assert.equal(density, "M12 6h14M12 398h8");
+  assert.equal(density, "M7 6h6M7 398h4");
 });
 
 test("each sort has a shape and a column of its own, at the place of its event", () => {
   const { marks } = drawingOf([0, 500, 999], [crash, decision, violation], 1000, 400);
-  assert.equal(marks.get("fault"), "M3 -0.5l5 5m0 -5l-5 5");
-  assert.equal(marks.get("decision"), "M29 202l2 2l3.5 -4.5");
-  assert.equal(marks.get("violation"), "M1 398H35");
+  assert.equal(marks.get("fault"), "M2 0l4 4m0 -4l-4 4");
+  assert.equal(marks.get("decision"), "M13 202l2 2l3.5 -4.5");
+  assert.equal(marks.get("violation"), "M1 398H19");
 });
 
 test("the strip has room for all that is drawn on it", () => {
   const sheet = readFileSync(new URL("../../../../static/css/minimap.css", import.meta.url), "utf8");
-  const [strip, beside] = [/inline-size: (\d+)px/, /inset-inline-end: (\d+)px/]
-    .map((size) => Number(size.exec(sheet)?.[1]));
-  assert.ok(strip >= WIDTH + 5, "its padding and its edge besides");
-  assert.equal(beside, strip);
+  assert.equal(Number(/inline-size: (\d+)px/.exec(sheet)?.[1]), WIDTH + 1, "with its border");
 });
 
 test("a run of 50,000 events is drawn with some hundred strokes, in no time", () => {
