@@ -119,3 +119,10 @@ def test_the_keyboard_focus_selects_and_the_cause_is_numbered(stage: Stage):
     expect(page.locator(".dg-cause")).to_have_text("1")
     page.keyboard.press("Escape")
     expect(page.locator(".dg-cause")).to_have_count(0)
+
+
+def test_a_changed_decision_has_the_original_one_beside_it(stage: Stage):
+    page = stage.open(f"/{preset('byzantine-generals', 'one-liar')}").page
+    stage.arrow("2~1.Order").focus()
+    stage.after(stage.action("drop").click)
+    expect(page.locator("[data-original] .dg-chip")).to_have_text(["original: attack"])

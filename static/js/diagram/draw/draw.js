@@ -37,7 +37,7 @@ export function drawView(frame, marks, view, range, eyes) {
   paintBands(frame, marks, view, range.from, to);
   if (!isDrawn(frame.layers.lanes, marks.lanes, laneEnd(marks))) paintLanes(frame, marks);
   paintCrowd(frame, crowd, beyond);
-  drawGhosts(frame, marks, view.previousRun, range.from, to);
+  drawGhosts(frame, marks, view, range.from, to);
   paintArrows(frame, arrows, view, eyes);
   paintMarks(frame, small, view);
   drawStatusBars(frame, marks, view, range.from, to, eyes.now);

@@ -8,19 +8,23 @@
  * @typedef {import("../layout/ghosts.js").PreviousRun} PreviousRun
  */
 
+import { makeMark, stageOf } from "./arrows.js";
 import { layoutDifference, layoutGhosts } from "../layout/ghosts.js";
 import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
 /** So many ghosts are drawn at once. */
 const MOST = 240;
 
-/** @param {Frame} frame @param {Marks} marks @param {PreviousRun | null} previous
+/** @param {Frame} frame @param {Marks} marks @param {import("../layout/view.js").View} view
  * @param {number} from @param {number} to */
-export function drawGhosts({ layers }, marks, previous, from, to) {
+export function drawGhosts({ layers }, marks, { previousRun: previous, count, spoilers }, from, to) {
   const here = previous?.events === marks.events ? previous : null;
-  const all = here?.shown ? layoutGhosts(marks, here).ghosts : [];
+  const { ghosts: all, chips } = layoutGhosts(marks, here?.shown ? here : null);
   const seen = all.filter(({ y0, y1 }) => y1 >= from && y0 <= to).slice(0, MOST);
   reconcile(layers.ghosts, seen, ({ key }) => key, makeGhost, shapeGhost);
+  reconcile(layers.originals, chips.filter(({ seq }) => spoilers || seq < count), ({ key }) => key, makeMark,
+    (element, chip) => setAttributes(element, { "data-original": true, "data-stage": stageOf(chip, count) }),
+    ({ x, y, text }) => `${x} ${y} ${text}`);
   paintSplit(layers.split, marks, here);
   paintView(layers.view, marks, here);
 }

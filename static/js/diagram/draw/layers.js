@@ -8,7 +8,7 @@ import { html, svg } from "../../ui/svg.js";
 
 /** What lies under the veil over the future, and what must stay legible above it. */
 const GROUND = ["ground", "lanes", "bars", "cone", "view", "spans", "crowd", "ghosts", "arrows", "double"];
-const FRONT = ["bracket", "signs", "crosses", "marks", "statuses", "clocks"];
+const FRONT = ["bracket", "signs", "crosses", "marks", "originals", "statuses", "clocks"];
 /** What is read even where a head passes. */
 const SAID = ["labels", "split", "highlights"];
 /** What hands take hold of, over all else. */

@@ -47,16 +47,15 @@ export function addLabels(marks, done) {
 const wordOf = ({ message }) =>
   (message.by === "crash" || message.by === "partition" ? "" : fateWord(message));
 
-/** Groups the arrows that leave from one point and say the same.
+/** Groups the arrows that leave one node in one tick and say the same.
  * @param {Marks} marks @param {Arrow[]} arrows */
 function equalMessages({ settings }, arrows) {
   /** @type {Map<string, Arrow[]>} */
   const groups = new Map();
   for (const arrow of arrows) {
-    const { message, y0 } = arrow;
-    const origin = message.fate === "withheld" ? message.sentAt : y0;
+    const { message } = arrow;
     const key = settings.printed ? arrow.key
-      : `${message.from} ${origin} ${wordOf(arrow)} ${labelOf(message, settings.description)}`;
+      : `${message.from} ${message.sentAt} ${wordOf(arrow)} ${labelOf(message, settings.description)}`;
     groups.set(key, [...groups.get(key) ?? [], arrow]);
   }
   return groups.values();
@@ -88,12 +87,12 @@ function labelTogether(marks, equal) {
 }
 
 /** A label from its whole form to its shortest: without the word for its fate, for the cross still
- * stands; then without a vector and what does not fit between two lifelines.
+ * stands; then without a vector and what does not fit between two lifelines; then its first word.
  * @param {Marks} marks @param {Arrow} arrow @returns {Form[]} */
 function formsOf({ settings: { description, measure }, lanes }, arrow) {
   const word = wordOf(arrow);
   const text = labelOf(arrow.message, description);
   const less = shorten(text.replace(VECTOR, ""), lanes.gap - CLEAR, measure);
-  const plain = [...new Set([text, less])].map((one) => ({ text: one, word: "" }));
+  const plain = [...new Set([text, less, less.replace(/[ :].*/, "…")])].map((one) => ({ text: one, word: "" }));
   return word ? [{ text, word }, ...plain] : plain;
 }

@@ -8,6 +8,8 @@
  * @typedef {import("./arrows.js").Way} Way
  * @typedef {import("./label-placement.js").Label} Label
  * @typedef {import("./marks.js").Marks} Marks
+ * @typedef {import("./marks.js").Mark} Mark
+ * @typedef {import("./label-placement.js").Ground} Ground
  * @typedef {import("./time-scale.js").Scale} Scale
  * @typedef {object} PreviousRun what the diagram is given to draw
  * @property {WireEvent[]} events of the run it belongs to
@@ -19,14 +21,16 @@
  * @property {boolean} shown whether the ghosts are
  * @typedef {{key: string, message: StoryMessage, way: Way, label: Label | null, y0: number,
  *   y1: number}} Ghost
- * @typedef {{ghosts: Ghost[], bottom: number}} GhostLayout
+ * @typedef {{ghosts: Ghost[], chips: Mark[], bottom: number}} GhostLayout
  */
 
 import { wayOf } from "./arrows.js";
 import { box } from "./boxes.js";
-import { avoiding, isFree, placeLabel } from "./label-placement.js";
+import { avoiding, isFree, occupy, placeLabel } from "./label-placement.js";
+import { chipHeight } from "./lifeline-marks.js";
 import { groundWithBars } from "./status-bars.js";
 import { emptyScale, extendScale } from "./time-scale.js";
+import { chipFields, chipTexts } from "../../node-state/chips.js";
 import { labelOf } from "../../text/format.js";
 
 /** With more ghosts than this none has its words beside it. */
@@ -37,6 +41,7 @@ const ASIDE = 6;
 /** How far a text may reach above and below the line that it belongs to. */
 const REACH_PX = 60;
 const PLATE_HEIGHT_PX = 20;
+const CHIPS_APART_PX = 3;
 
 /** @type {WeakMap<StoryMessage[], {scale: Scale, placed: GhostLayout}>} */
 const known = new WeakMap();
@@ -44,7 +49,7 @@ const known = new WeakMap();
 /** Where the ghosts of this run stand; found once for each layout.
  * @param {Marks} marks @param {PreviousRun | null} previous @returns {GhostLayout} */
 export function layoutGhosts(marks, previous) {
-  if (!previous || previous.events !== marks.events) return { ghosts: [], bottom: 0 };
+  if (!previous || previous.events !== marks.events) return { ghosts: [], chips: [], bottom: 0 };
   const found = known.get(previous.ghosts);
   if (found?.scale === marks.scale) return found.placed;
   const placed = place(marks, previous);
@@ -57,21 +62,51 @@ function place(marks, { before, ghosts, split }) {
   const heights = heightsOf(marks.scale, before.trace.events);
   const placed = ghosts.filter(({ from, to }) => marks.lanes.x.has(from) && marks.lanes.x.has(to))
     .map((message) => ghostOf(marks, before, message, heights));
-  if (placed.length <= NAMED) name(marks, placed, split);
-  return { ghosts: placed, bottom: placed.reduce((low, { y1 }) => Math.max(low, y1), 0) };
+  const named = placed.length <= NAMED ? placed : [];
+  const changed = changedChips(marks, before);
+  const reach = [...named, ...changed].flatMap(({ y0, y1 }) => [y0 - REACH_PX, y1 + REACH_PX]);
+  const plate = split && layoutDifference(marks, split.seq, split.text).plate;
+  const ground = avoiding(groundWithBars(marks, Math.min(...reach), Math.max(...reach)), plate ? [plate] : []);
+  const chips = changed.flatMap((chip) => besideChip(marks, chip, ground));
+  for (const ghost of named) ghost.label = ghostLabel(marks, ghost, ground);
+  return { ghosts: placed, chips, bottom: placed.reduce((low, { y1 }) => Math.max(low, y1), 0) };
 }
 
-/** Words where there is room between those of the run now.
- * @param {Marks} marks @param {Ghost[]} ghosts @param {PreviousRun["split"]} split */
-function name(marks, ghosts, split) {
-  const { description, measure } = marks.settings;
-  const heights = ghosts.flatMap(({ y0, y1 }) => [y0 - REACH_PX, y1 + REACH_PX]);
-  const plate = split && layoutDifference(marks, split.seq, split.text).plate;
-  const ground = avoiding(groundWithBars(marks, Math.min(...heights), Math.max(...heights)), plate ? [plate] : []);
-  for (const ghost of ghosts) {
-    const text = `original: ${labelOf(ghost.message, description)}`;
-    ghost.label = placeLabel(ghost.way, text, measure(text), 0.6, ground, 1);
+/** @param {Marks} marks @param {Ghost} ghost @param {Ground} ground */
+function ghostLabel({ settings: { description, measure } }, { message, way }, ground) {
+  const labelled = (/** @type {string} */ text) => placeLabel(way, text, measure(text), 0.6, ground, 1);
+  const whole = labelled(`original: ${labelOf(message, description)}`);
+  return whole.tight ? labelled("original") : whole;
+}
+
+/** The last chip of each node whose last chip in the original gave the same field another value, with
+ * that value as its text. @param {Marks} marks @param {Past} before @returns {Mark[]} */
+function changedChips({ events, lanes, byKey, settings }, { trace }) {
+  const fields = chipFields(settings.description, trace.header);
+  /** @param {WireEvent[]} run @param {string} node */
+  function lastChip(run, node) {
+    const seq = run.findLastIndex((event) => event.node === node && chipTexts(event, fields).length > 0);
+    const [, long = "", value = ""] = seq < 0 ? [] : chipTexts(run[seq], fields);
+    return { seq, value, field: long.slice(0, -value.length) };
   }
+  return lanes.ids.flatMap((node) => {
+    const [now, old] = [lastChip(events, node), lastChip(trace.events, node)];
+    const chip = byKey.get(`chip ${now.seq}`);
+    const differs = old.seq >= 0 && old.field === now.field && old.value !== now.value;
+    return differs && chip?.type === "mark" ? [{ ...chip, text: `original: ${old.value}` }] : [];
+  });
+}
+
+/** Moves a chip beside the one whose place it has, if there is room.
+ * @param {Marks} marks @param {Mark} chip @param {Ground} ground @returns {Mark[]} */
+function besideChip({ settings, lanes }, chip, ground) {
+  const w = settings.measure(chip.text);
+  const away = (chip.w + w) / 2 + CHIPS_APART_PX;
+  const free = [-away, away].map((by) => box(chip.x + by, chip.y, w, chipHeight(chip.text))).find((one) =>
+    one.x - w / 2 >= lanes.axis && one.x + w / 2 <= lanes.width && isFree(ground, one));
+  if (!free || away + w / 2 > lanes.gap) return [];
+  occupy(ground, free);
+  return [{ ...chip, x: free.x, w, title: chip.text, empty: true }];
 }
 
 /** @param {Marks} marks @param {Past} before @param {StoryMessage} message

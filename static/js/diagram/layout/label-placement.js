@@ -26,7 +26,7 @@ const OFF = 9;
 const FURTHER = 2.1;
 /** Steeper arrows carry their label upright, on the line. */
 const STEEP = 1;
-const COST = { line: 7, lane: 8, below: 1.2, away: 4, further: 12 };
+const COST = { line: 7, lane: 8, below: 1.2, away: 4, further: 12, upright: 20 };
 const GOOD = 1.3;
 /** Across more lines than these a label says nothing. */
 const MOST_CROSSED = 3;
@@ -130,6 +130,12 @@ export function cheapest(ground, all, own, mostCrossed) {
   return best;
 }
 
+/** The last resort: upright and touching the arrow, which fits between two rows of chips.
+ * @param {Way} way @param {number} w @returns {Place[]} */
+const upright = ({ x0, y0, x1, y1 }, w) => [0, -0.5, 0.5].flatMap((aside) => [0.5, 0.7, 0.3, 0.85].map((t) => ({
+  box: box(x0 + t * (x1 - x0) + aside * w, y0 + t * (y1 - y0), w, LABEL_HEIGHT), cost: COST.upright,
+})));
+
 /** Beyond the end of a stub, which is too short to carry words.
  * @param {Way} way @param {number} w @returns {Place[]} */
 const beyond = (way, w) => [0, 16, -16].map((dy) => ({
@@ -148,7 +154,9 @@ const beyond = (way, w) => [0, 16, -16].map((dy) => ({
  */
 export function placeLabel(way, text, width, wish, ground, mostCrossed = MOST_CROSSED) {
   const w = width + PAD;
-  const all = wish > 1 ? beyond(way, w) : places(way, ground.lanes, w, wish, mostCrossed <= 1);
+  const close = mostCrossed <= 1;
+  const all = wish > 1 ? beyond(way, w)
+    : [...places(way, ground.lanes, w, wish, close), ...close ? [] : upright(way, w)];
   const found = cheapest(ground, all, way, mostCrossed);
   const tight = found.cost === Infinity;
   if (!tight) ground.boxes.add(found.box, top(found.box), foot(found.box));

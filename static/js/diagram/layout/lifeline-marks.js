@@ -110,7 +110,7 @@ export function placeNotes(marks, notes) {
   for (const note of notes) {
     const whole = NOTES[note.kind]?.(marks.events[note.seq], marks);
     if (!whole) continue;
-    const short = note.kind === "timer-fired" ? whole.slice(whole.lastIndexOf(" ") + 1)
+    const short = note.kind === "timer-fired" ? (whole.includes("timeout") ? "timeout" : "timer")
       : shorten(whole, marks.lanes.gap - NOTE_AWAY_PX, measure);
     const fits = note.kind !== "timer-fired" || measure(whole) <= marks.lanes.gap - NOTE_AWAY_PX;
     (fits ? [whole, short] : [short]).some((text) => placeNote(marks, note, text, measure(text)));

@@ -104,6 +104,7 @@ function sidesOf(marks, { x, period }, top, foot) {
 /** @param {Marks} marks @param {Bar} bar @param {string} key @param {number} top @param {number} foot
  * @returns {BarLabel|null} */
 function placeBarLabel(marks, bar, key, top, foot) {
+  const wished = marks.scale.times[longestReason(bar.period, marks.events)];
   let best = { cost: Infinity, label: /** @type {BarLabel|null} */ (null) };
   for (const { side, space, ground } of sidesOf(marks, bar, top, foot)) {
     const room = space - AWAY_PX - CLEAR_PX;
@@ -112,7 +113,8 @@ function placeBarLabel(marks, bar, key, top, foot) {
       if (own >= best.cost) break;
       const { w, h } = sizeOf(marks, bar.period, form, room);
       if (w > room || h > Math.min(foot - top, MOST_LINES * TEXT_LINE_PX)) continue;
-      const heights = heightsBetween(top + h / 2, foot - h / 2);
+      const heights = heightsBetween(top + h / 2, foot - h / 2)
+        .sort((a, b) => Number(a < wished) - Number(b < wished));
       const places = [AIR_PX, 0].flatMap((air, cost) =>
         heights.map((y) => ({ cost, box: box(bar.x + side * (AWAY_PX + w / 2), y, w, h + 2 * air) })));
       const found = cheapest(ground, places, null, 1);
@@ -121,6 +123,13 @@ function placeBarLabel(marks, bar, key, top, foot) {
     }
   }
   return best.label;
+}
+
+/** The event after which the reason stayed the same for longest; the label stands best below it.
+ * @param {Period} period @param {Marks["events"]} events */
+function longestReason({ changes, to }, events) {
+  const ticks = changes.map(({ seq }, n) => events[changes[n + 1]?.seq ?? to ?? events.length - 1].at - events[seq].at);
+  return changes[ticks.indexOf(Math.max(...ticks))].seq;
 }
 
 /** From the top, so that the playhead reaches the label early. @param {number} from @param {number} to */
