@@ -88,11 +88,12 @@ function labelTogether(marks, equal) {
 
 /** A label from its whole form to its shortest: without the word for its fate, for the cross still
  * stands; then without a vector and what does not fit between two lifelines; then its first word.
+ * Paper has no pointer to show the rest, so nothing is cut there.
  * @param {Marks} marks @param {Arrow} arrow @returns {Form[]} */
-function formsOf({ settings: { description, measure }, lanes }, arrow) {
+function formsOf({ settings: { description, measure, printed }, lanes }, arrow) {
   const word = wordOf(arrow);
   const text = labelOf(arrow.message, description);
   const less = shorten(text.replace(VECTOR, ""), lanes.gap - CLEAR, measure);
-  const plain = [...new Set([text, less, less.replace(/[ :].*/, "…")])].map((one) => ({ text: one, word: "" }));
+  const plain = [...new Set(printed ? [text] : [text, less, less.replace(/[ :].*/, "…")])].map((one) => ({ text: one, word: "" }));
   return word ? [{ text, word }, ...plain] : plain;
 }
