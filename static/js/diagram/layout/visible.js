@@ -13,8 +13,8 @@
 /** Arrows drawn as themselves, and lines drawn as a crowd, at most. */
 const ARROWS = 300;
 const CROWD = 600;
-/** Arrows drawn as themselves while the paper jumps from place to place. */
-const WHILE_JUMPING = 80;
+/** While the paper jumps from place to place, a dense window draws only a few arrows as themselves. */
+const WHILE_JUMPING = { dense: 80, drawn: 16 };
 /** A label may reach so far above and below its arrow. */
 const LABEL_PX = 30;
 
@@ -31,7 +31,7 @@ export function visibleMarks(marks, from, to, view, eyes) {
   for (const name of kept) addNamed(marks, found, name);
   const shown = [...found].filter(({ seq }) => view.spoilers || seq < view.count).sort(bySeq);
   const [arrows, small] = [shown.filter(isArrow), shown.filter(isMark)];
-  const most = eyes.jumping ? WHILE_JUMPING : ARROWS;
+  const most = eyes.jumping && arrows.length > WHILE_JUMPING.dense ? WHILE_JUMPING.drawn : ARROWS;
   if (arrows.length <= most || marks.settings.printed) return { arrows, small, crowd: [], beyond: 0 };
   return { ...thinned(arrows, from, to, kept, most), small };
 }
