@@ -96,7 +96,7 @@ export function createPane(side, scenario, hands) {
     return ids.slice(0, ids.indexOf(id) + 1);
   }
 
-  /** The run as it is now, by the common ruler. @param {import("../diagram/layout/time-scale.js").Ruler} ruler */
+  /** The run as it is now, by the common ruler. @param {import("../diagram/layout/scale-types.js").Ruler} ruler */
   function draw(ruler) {
     const { trace: now, story } = pane;
     diagram.update({ trace: now, story, ruler });

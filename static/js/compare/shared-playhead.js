@@ -4,7 +4,7 @@
 // diagram is told where that is among its own events.
 import { countAt, createPlayback, fractionAt } from "../player/playback.js";
 
-/** @typedef {import("../diagram/layout/time-scale.js").Ruler} Ruler */
+/** @typedef {import("../diagram/layout/scale-types.js").Ruler} Ruler */
 /** @typedef {{place: number, tick: number, count: number, fraction: number}} Stand in a picture */
 
 /** How many ticks are over at a tick: its own among them. @param {Ruler} ruler @param {number} tick */

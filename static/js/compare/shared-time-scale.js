@@ -3,8 +3,8 @@
  * each diagram is laid out by itself; then a tick takes as much room as the fullest diagram
  * needs.
  *
- * @typedef {import("../diagram/layout/time-scale.js").Scale} Scale
- * @typedef {import("../diagram/layout/time-scale.js").Ruler} Ruler
+ * @typedef {import("../diagram/layout/scale-types.js").Scale} Scale
+ * @typedef {import("../diagram/layout/scale-types.js").Ruler} Ruler
  * @typedef {{at: number, y: number, extent: number}} Stretch the events of one tick in one picture
  */
 

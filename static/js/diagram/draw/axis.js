@@ -2,7 +2,7 @@
  * Draws the time axis: a number for each tick with events, a short mark for each quiet tick, and the
  * text of the playhead's flag.
  *
- * @typedef {import("../layout/time-scale.js").TickMark} TickMark
+ * @typedef {import("../layout/scale-types.js").TickMark} TickMark
  */
 
 import { ticksIn } from "../layout/bands.js";

@@ -11,7 +11,6 @@
 
 import { laneEnd } from "../layout/bands.js";
 import { barsIn, barTitle, labelsOf, linesOf, TEXT_LINE_PX } from "../layout/status-bars.js";
-import { countAt } from "../../player/playback.js";
 import { periodAt } from "../../run/lasting-statuses.js";
 import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
@@ -34,7 +33,7 @@ export function drawStatusBars({ layers }, marks, { count, spoilers }, from, to,
   function written(label) {
     const { bar: { period }, box } = label;
     const seen = isPast(label) ? count : Infinity;
-    const above = Math.max(countAt(marks.scale.times, box.y), period.from + 1);
+    const above = (period.changes.findLast(({ seq }) => marks.scale.y[seq] <= box.y)?.seq ?? period.from) + 1;
     const { status } = periodAt(period, marks.events, Math.min(seen, above));
     return { ...label, lines: linesOf(marks, label, { ...periodAt(period, marks.events, seen), status }) };
   }

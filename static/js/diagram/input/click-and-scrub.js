@@ -89,7 +89,7 @@ export function listenToPointer({ root, paper }, hands, signal) {
   on("keydown", (event) => key(event, hands));
   // An element keeps the focus while its window is in the background; the return selects nothing.
   let kept = /** @type {Element|null} */ (null);
-  on("focusout", () => { kept = document.activeElement; });
+  on("focusout", () => { kept = root.ownerDocument.activeElement; });
   on("focusin", ({ target }) => {
     if (target !== kept && !hands.movesFocus() && target.matches(":focus-visible")) selectFocused(target, hands);
   });

@@ -2,7 +2,7 @@
  * Where a drag can end: converts between heights and ticks, places the strips in which a message
  * is dropped, and says how fast the diagram scrolls while the pointer is near its edge.
  *
- * @typedef {import("../layout/time-scale.js").Scale} Scale
+ * @typedef {import("../layout/scale-types.js").Scale} Scale
  * @typedef {import("./drag-state.js").Point} Point
  * @typedef {{left: number, right: number, top: number, bottom: number}} Box in the window
  * @typedef {{left: number, right: number}} Strips how wide the strip at each edge is

@@ -4,7 +4,7 @@
  * @typedef {import("../../types.js").StoryMessage} StoryMessage
  * @typedef {import("../../types.js").Partition} Partition
  * @typedef {import("./lifelines.js").Lanes} Lanes
- * @typedef {import("./time-scale.js").Scale} Scale
+ * @typedef {import("./scale-types.js").Scale} Scale
  * @typedef {{x0: number, y0: number, x1: number, y1: number}} Way
  */
 

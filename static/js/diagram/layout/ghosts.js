@@ -10,7 +10,7 @@
  * @typedef {import("./marks.js").Marks} Marks
  * @typedef {import("./marks.js").Mark} Mark
  * @typedef {import("./label-placement.js").Ground} Ground
- * @typedef {import("./time-scale.js").Scale} Scale
+ * @typedef {import("./scale-types.js").Scale} Scale
  * @typedef {object} PreviousRun what the diagram is given to draw
  * @property {WireEvent[]} events of the run it belongs to
  * @property {Past} before

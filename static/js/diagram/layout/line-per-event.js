@@ -2,7 +2,7 @@
 // a visible break shortens a long time without events.
 import { STEP } from "../../run/causal-steps.js";
 
-/** @typedef {import("./time-scale.js").Scale} Scale */
+/** @typedef {import("./scale-types.js").Scale} Scale */
 /** @typedef {import("../../types.js").WireEvent} WireEvent */
 
 const FIRST_PX = 10;

@@ -5,14 +5,9 @@
  * A place depends only on earlier events and not on the window. So a growing run keeps its places,
  * and a run takes equally long to play on every screen of a class.
  *
- * @typedef {import("./time-scale.js").Scale} Scale
+ * @typedef {import("./scale-types.js").Scale} Scale
+ * @typedef {import("./scale-types.js").Line} Line
  * @typedef {import("../../types.js").WireEvent} WireEvent
- * @typedef {object} Line the tick that is being placed
- * @property {number} y
- * @property {Map<string, {y: number, to: Set<string>}>} steps each node's latest step, with the
- *   receivers of the messages that leave from there
- * @property {Map<string, number>} sent the height at which each message of the tick leaves
- * @property {number} chips
  */
 
 /** The line of the first tick. */

@@ -16,7 +16,7 @@
  * @typedef {object} Marks
  * @property {WireEvent[]} events
  * @property {import("./lifelines.js").Lanes} lanes
- * @property {import("./time-scale.js").Scale} scale
+ * @property {import("./scale-types.js").Scale} scale
  * @property {number} height
  * @property {boolean} done whether the run was complete
  * @property {Map<string, Thing>} byKey
@@ -35,7 +35,7 @@
  * @property {number} width
  * @property {Description|null} description
  * @property {(text: string) => number} measure
- * @property {import("./time-scale.js").Ruler|null} ruler
+ * @property {import("./scale-types.js").Ruler|null} ruler
  * @property {ReadonlySet<number>} [unfolded] stretches that are not folded, by their first event
  * @property {boolean} [steps] whether the axis goes by causal step
  * @property {"ticks"|"events"} [rows] what has a line of its own

@@ -2,35 +2,9 @@
  * The vertical place of each event, and of the playhead after each event.
  *
  * @typedef {import("../../types.js").WireEvent} WireEvent
- * @typedef {{y: number, ticks: number}} Break
- * @typedef {{y: number, at: number, quiet: number, from: number}} TickMark a number on the axis;
- *   `quiet` ticks without events lie between the height `from` and the number
- * @typedef {{node: string|null, at: number, y: number, to: Set<string>, spoke: number}} Fan
- *   spoke: when another fan started just before it
- * @typedef {object} Ruler what several pictures are measured by, so that a tick has one place
- * @property {number[]} ticks at which anything happens in any of them
- * @property {number[]} starts where each of these ticks starts
- * @property {number[]} ends where all that happens at it has happened
- * @property {Map<number, number>} start the same as ticks and starts
- * @property {TickMark[]} marks
- * @property {number} height
  * @typedef {import("../../run/repetitions.js").Stretch} Stretch
- * @typedef {object} Scale
- * @property {Stretch[]} folds stretches that are folded: each takes no more than a band
- * @property {Ruler|null} ruler
- * @property {string[]|null} steps the nodes, where the axis goes by causal step
- * @property {WireEvent[]} events
- * @property {"ticks"|"events"} rows what has a line of its own
- * @property {number[]} y the place of each event; within a tick, a later one may stand higher
- * @property {number[]} times the place of the playhead after each event; it never decreases
- * @property {import("./line-per-tick.js").Line} line
- * @property {Break[]} breaks
- * @property {TickMark[]} ticks
- * @property {Map<string, number>} free per node: from where its lifeline has room
- * @property {number} everyone from where all lifelines have room
- * @property {Fan} fan the sends just made together
- * @property {number} round
- * @property {number} busy marks of this tick so far
+ * @typedef {import("./scale-types.js").Ruler} Ruler
+ * @typedef {import("./scale-types.js").Scale} Scale
  */
 
 import { foldOver } from "./folds.js";

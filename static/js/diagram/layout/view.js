@@ -24,7 +24,7 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {boolean} causality whether past and future of what is looked at are told apart
  * @property {import("../../run/clocks.js").ClockKind} clocks shown at the ends of arrows
  * @property {boolean} steps whether the axis goes by causal step
- * @property {import("./time-scale.js").Ruler|null} ruler shared with other pictures
+ * @property {import("./scale-types.js").Ruler|null} ruler shared with other pictures
  * @property {Spot|null} spot where the playhead is, if it is shared with them
  *
  * @typedef {{place: number, tick: number}} Spot
