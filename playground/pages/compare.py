@@ -47,7 +47,7 @@ def pair(request: HttpRequest, left: str, right: str) -> HttpResponse:
         if slug not in catalogue():
             raise Http404(slug)
     found = read_pair(left, right, request.META["QUERY_STRING"])
-    return render(request, "_partials/pair.html", told(found))
+    return render(request, "_partials/compare-faults.html", told(found))
 
 
 def told(found: Pair) -> dict[str, Any]:

@@ -4,7 +4,7 @@ import { createComparison } from "./compare-with-original.js";
 import { loadRun } from "./load-run.js";
 import { createRunList, NO_BRANCHES } from "./compare-menu.js";
 import { createWhatChangedPanel } from "./what-changed-panel.js";
-import { readOther } from "../player/playhead.js";
+import { readOther } from "../player/opening-position.js";
 
 /**
  * @typedef {object} Parts

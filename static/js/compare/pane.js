@@ -5,7 +5,7 @@ import { createStageSocket } from "../connection/stage-socket.js";
 import { createDiagram } from "../diagram/diagram.js";
 import { narrate } from "../panels/narration.js";
 import { takeFrame } from "../player/frame-buffer.js";
-import { addressOf } from "../player/history.js";
+import { addressOf } from "../player/undo-history.js";
 import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 import { emptyTrace } from "../run/trace.js";

@@ -6,7 +6,7 @@
  * @typedef {import("../types.js").Trace} Trace
  * @typedef {import("../types.js").Story} Story
  * @typedef {import("../types.js").Description} Description
- * @typedef {import("./layout/marks.js").Marks} Marks
+ * @typedef {import("./layout/layout-types.js").Marks} Marks
  *
  * @typedef {import("./layout/view.js").View} View
  * @typedef {import("./layout/view.js").Spot} Spot
@@ -42,8 +42,8 @@ import { createDragging } from "./input/drag.js";
 import { layout, nowAt } from "./layout/layout.js";
 import { blankView } from "./layout/view.js";
 import { anchorOf, elementOf, nearest } from "./lookup.js";
-import { isPrinted } from "./print.js";
-import { createViewport } from "./viewport.js";
+import { isPrinted } from "./before-and-after-print.js";
+import { createViewport } from "./scrolling.js";
 import { countAt } from "../player/playback.js";
 import { shiftOf } from "../run/causal-steps.js";
 import { stateAt } from "../run/messages-and-faults.js";

@@ -2,7 +2,7 @@
  * Finds the arrow at a point of the diagram, and the element that belongs to a selection.
  *
  * @typedef {import("./draw/layers.js").Frame} Frame
- * @typedef {import("./layout/marks.js").Marks} Marks
+ * @typedef {import("./layout/layout-types.js").Marks} Marks
  * @typedef {import("../types.js").Selection} Selection
  */
 

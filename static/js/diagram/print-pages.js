@@ -1,7 +1,7 @@
 // Prints a run on pages: the diagram is cut where a round ends, each page repeats the names of the
 // lifelines, and below stand the outcome, the properties, the changes and the link.
 import { pagesOf } from "./layout/page-breaks.js";
-import { printWhole } from "./print.js";
+import { printWhole } from "./before-and-after-print.js";
 import { byId, el, fill, set } from "../ui/dom.js";
 import { svg } from "../ui/svg.js";
 

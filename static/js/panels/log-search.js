@@ -1,6 +1,6 @@
 // The search field of the transcript: filters the list, and moves the playhead from hit to hit.
 import { toneOf } from "./narration.js";
-import { buildIndex, findEvents, nextHit } from "../run/search.js";
+import { buildIndex, findEvents, nextHit } from "../run/log-search-matches.js";
 import { byId, inputById, setText } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").Store} Store */

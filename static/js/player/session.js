@@ -2,25 +2,25 @@
 // changes, and does what a person asks for: another moment, a change, another run, the way back.
 import { nextTick } from "../interventions/intervention.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
-import { withChanges } from "./history.js";
+import { withChanges } from "./undo-history.js";
 import {
   countAfterChange, countToShow, countWhenUntouched, presetTick, readAim, readFragment,
   sameMomentIn,
-} from "./playhead.js";
+} from "./opening-position.js";
 import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
 /** @typedef {import("../types.js").Trace} Trace */
 /** @typedef {import("../interventions/intervention.js").Change} Change */
-/** @typedef {import("./playhead.js").Wanted} Wanted */
+/** @typedef {import("./opening-position.js").Wanted} Wanted */
 /** @typedef {import("../store.js").Store} Store */
 
 /**
  * @typedef {object} Parts
  * @property {Store} store
  * @property {ReturnType<typeof import("../connection/stage-socket.js").createStageSocket>} socket
- * @property {ReturnType<typeof import("./history.js").createHistory>} history
+ * @property {ReturnType<typeof import("./undo-history.js").createHistory>} history
  * @property {ReturnType<typeof import("./playback.js").createPlayback>} playback
  * @property {{update: (view: Partial<import("../diagram/layout/view.js").View>) => void,
  *   times: () => number[]}} diagram

@@ -1,6 +1,6 @@
 // What is different on a stage in a room from the start: its address, its history, and who may
 // control it. Everything else is loaded later (enter-room.js).
-import { addressOf, memoryHistory } from "../player/history.js";
+import { addressOf, memoryHistory } from "../player/undo-history.js";
 import { byId } from "../ui/dom.js";
 
 /** @typedef {import("../interventions/intervention.js").Change} Change */

@@ -6,8 +6,8 @@ import {
 } from "../../../static/js/branches/remembered-runs.js";
 import { presetToCompare } from "../../../static/js/branches/start.js";
 import { loadRun } from "../../../static/js/branches/load-run.js";
-import { addressOf } from "../../../static/js/player/history.js";
-import { readOther, sameMomentIn, writeFragment } from "../../../static/js/player/playhead.js";
+import { addressOf } from "../../../static/js/player/undo-history.js";
+import { readOther, sameMomentIn, writeFragment } from "../../../static/js/player/opening-position.js";
 import { acknowledged, flip, refused } from "../../../static/js/player/session.js";
 import { branchName, differences, shortIntervention } from "../../../static/js/text/run-names.js";
 import { wire } from "../peer.js";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { afterEach, beforeEach, mock, test } from "node:test";
 
-import { memoryHistory } from "../../../static/js/player/history.js";
+import { memoryHistory } from "../../../static/js/player/undo-history.js";
 import { PACE } from "../../../static/js/player/playback.js";
 import { crowdWords, exploredRuns, peoplePresent } from "../../../static/js/room/audience-texts.js";
 import { updateFor } from "../../../static/js/room/lead-and-follow.js";

@@ -3,8 +3,8 @@
  * finished arrow never changes its place or shape, only how the playhead and the selection make
  * it look.
  *
- * @typedef {import("../layout/marks.js").Arrow} Arrow
- * @typedef {import("../layout/marks.js").Mark} Mark
+ * @typedef {import("../layout/layout-types.js").Arrow} Arrow
+ * @typedef {import("../layout/layout-types.js").Mark} Mark
  * @typedef {"future"|"flying"|"done"} Stage
  */
 

@@ -5,7 +5,7 @@
  * @typedef {import("../layout/scale-types.js").TickMark} TickMark
  */
 
-import { ticksIn } from "../layout/bands.js";
+import { ticksIn } from "../layout/rounds-and-faults.js";
 import { flagOf } from "../../run/causal-steps.js";
 import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
@@ -16,7 +16,7 @@ const MARK_PX = { numbered: 7, quiet: 4 };
 const CLOSEST_PX = 2;
 const TARGET_PX = 22;
 
-/** @param {import("./layers.js").Frame} frame @param {import("../layout/marks.js").Marks} marks
+/** @param {import("./layers.js").Frame} frame @param {import("../layout/layout-types.js").Marks} marks
  * @param {import("../layout/view.js").View} view
  * @param {number} from @param {number} to @param {number} flag its height */
 export function drawAxis({ ticks, pointer }, marks, view, from, to, flag) {

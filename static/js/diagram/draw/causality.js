@@ -1,7 +1,7 @@
 // Draws causes and effects on the diagram: the causal past and future of the selected thing with a
 // legend, the bracket from a violation to the events that contradict each other, the clocks.
 import { drawClocks } from "./clock-labels.js";
-import { laneEnd } from "../layout/bands.js";
+import { laneEnd } from "../layout/rounds-and-faults.js";
 import {
   coneOf, coneSizes, conflictingEvents, focusOf, sideOfEvent, sideOfMessage,
 } from "../../run/causal-cone.js";
@@ -10,8 +10,8 @@ import { elementByKey, html, reconcile, setAttributes, svg, write } from "../../
 
 /**
  * @typedef {import("./layers.js").Frame} Frame
- * @typedef {import("../layout/marks.js").Marks} Marks
- * @typedef {import("../layout/marks.js").Thing} Thing
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Thing} Thing
  * @typedef {import("../layout/view.js").View} View
  * @typedef {import("../../run/causal-cone.js").Cone} Cone
  */
@@ -142,7 +142,7 @@ const makeLegend = () => html("div", { class: "dg-legend", role: "note", "aria-l
     html("span", {}, [words]), html("b", { class: "dg-legend-count" }),
   ])));
 
-/** @param {import("./layers.js").Frame} frame @param {import("../layout/marks.js").Marks} marks
+/** @param {import("./layers.js").Frame} frame @param {import("../layout/layout-types.js").Marks} marks
  * @param {import("../layout/view.js").View} view @param {string|null} hovered
  * @param {{from: number, to: number}} range */
 export function drawCausality(frame, marks, view, hovered, range) {

@@ -4,8 +4,8 @@
  *
  * @typedef {import("../../run/clocks.js").Clocks} Clocks
  * @typedef {import("./layers.js").Frame} Frame
- * @typedef {import("../layout/marks.js").Marks} Marks
- * @typedef {import("../layout/marks.js").Thing} Thing
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Thing} Thing
  * @typedef {import("../../run/clocks.js").ClockKind} Which
  * @typedef {{key: string, x: number, y: number, side: number, seqs: number[]}} End
  */

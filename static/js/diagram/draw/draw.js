@@ -2,9 +2,9 @@
  * Draws the part of the diagram that is in sight, as it is at the playhead.
  *
  * @typedef {import("./layers.js").Frame} Frame
- * @typedef {import("../layout/marks.js").Marks} Marks
- * @typedef {import("../layout/marks.js").Arrow} Arrow
- * @typedef {import("../layout/marks.js").Mark} Mark
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Arrow} Arrow
+ * @typedef {import("../layout/layout-types.js").Mark} Mark
  * @typedef {import("../layout/view.js").View} View
  * @typedef {import("../layout/visible.js").Eyes} Eyes
  */
@@ -13,14 +13,14 @@ import {
   makeArrow, makeCross, makeHead, makeLabel, makeMark, shapeArrow, shapeLabel, stageOf,
 } from "./arrows.js";
 import { drawAxis } from "./axis.js";
-import { makeBand, shapeBand } from "./bands.js";
+import { makeBand, shapeBand } from "./rounds-and-faults.js";
 import { drawFolds } from "./folds.js";
 import { drawGhosts } from "./ghosts.js";
 import { drawHighlights } from "./highlights.js";
-import { isDrawn } from "./memory.js";
+import { isDrawn } from "./skip-unchanged.js";
 import { drawPaper } from "./paper.js";
 import { drawStatusBars } from "./status-bars.js";
-import { bandsIn, laneEnd } from "../layout/bands.js";
+import { bandsIn, laneEnd } from "../layout/rounds-and-faults.js";
 import { visibleMarks } from "../layout/visible.js";
 import { labelOf, messageName } from "../../text/format.js";
 import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";
@@ -50,7 +50,7 @@ const ON_GROUND = new Set(["round", "cut", "hold"]);
 const SIGNS = new Set(["violation", "end", "round-title", "cut-title", "hold-title"]);
 
 /** A round or a partition lies under the lifelines, and its title over them.
- * @param {import("../layout/bands.js").Band} band */
+ * @param {import("../layout/rounds-and-faults.js").Band} band */
 const withTitleApart = (band) => (ON_GROUND.has(band.kind)
   ? [{ ...band, words: undefined }, { ...band, kind: `${band.kind}-title` }] : [band]);
 

@@ -4,7 +4,7 @@
  * is shown at once.
  *
  * @typedef {import("./layers.js").Frame} Frame
- * @typedef {import("../layout/marks.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
  */
 
 import { animateOnce } from "./playhead-animation.js";

@@ -2,7 +2,7 @@
  * Draws the bands that stand for folded stretches, and beside an unfolded stretch the button
  * that folds it again.
  *
- * @typedef {import("../layout/marks.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
  * @typedef {import("../../run/repetitions.js").Stretch} Stretch
  */
 

@@ -3,7 +3,7 @@
  * and cannot be selected.
  *
  * @typedef {import("./layers.js").Frame} Frame
- * @typedef {import("../layout/marks.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
  * @typedef {import("../layout/ghosts.js").Ghost} Ghost
  * @typedef {import("../layout/ghosts.js").PreviousRun} PreviousRun
  */

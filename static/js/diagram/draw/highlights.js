@@ -2,7 +2,7 @@
  * Marks single events: a ring around the event at the playhead and around the selected one, and the
  * numbered disc at the cause of the selection.
  *
- * @typedef {import("../layout/marks.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
  * @typedef {import("../layout/view.js").View} View
  * @typedef {{x: number, y: number}} Point
  */

@@ -3,7 +3,7 @@
  * layers from bottom to top, and the time axis at the left.
  */
 
-import { defs } from "./bands.js";
+import { defs } from "./rounds-and-faults.js";
 import { html, svg } from "../../ui/svg.js";
 
 /** What lies under the veil over the future, and what must stay legible above it. */

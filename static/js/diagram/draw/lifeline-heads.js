@@ -9,7 +9,7 @@
  *   detail: string, lasts: string, waits: string}} Head `detail` continues the `word`
  */
 
-import { isDrawn } from "./memory.js";
+import { isDrawn } from "./skip-unchanged.js";
 import { waitsWord } from "../../node-state/waiting.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 

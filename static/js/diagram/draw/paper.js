@@ -2,12 +2,12 @@
  * Sets the size of the diagram and draws the heads of its lifelines: enough for it to scroll.
  *
  * @typedef {import("./layers.js").Frame} Frame
- * @typedef {import("../layout/marks.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
  * @typedef {import("../layout/view.js").View} View
  */
 
 import { drawHeads, headsOf } from "./lifeline-heads.js";
-import { isDrawn } from "./memory.js";
+import { isDrawn } from "./skip-unchanged.js";
 import { layoutGhosts } from "../layout/ghosts.js";
 import { stateAt } from "../../run/messages-and-faults.js";
 import { setAttributes } from "../../ui/svg.js";

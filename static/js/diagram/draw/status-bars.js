@@ -2,14 +2,14 @@
  * Draws the bars of lasting statuses. A bar that has begun says only what is known at the playhead.
  *
  * @typedef {import("./layers.js").Frame} Frame
- * @typedef {import("../layout/marks.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
  * @typedef {import("../layout/view.js").View} View
  * @typedef {import("../layout/status-bars.js").Bar} Bar
  * @typedef {import("../layout/status-bars.js").BarLabel} BarLabel
  * @typedef {BarLabel & {lines: import("../layout/status-bars.js").TextLine[]}} Written
  */
 
-import { laneEnd } from "../layout/bands.js";
+import { laneEnd } from "../layout/rounds-and-faults.js";
 import { barsIn, barTitle, labelsOf, linesOf, TEXT_LINE_PX } from "../layout/status-bars.js";
 import { periodAt } from "../../run/lasting-statuses.js";
 import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";

@@ -3,13 +3,13 @@
  * and the lower edge of each partition.
  *
  * @typedef {import("../draw/layers.js").Frame} Frame
- * @typedef {import("../layout/marks.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
  * @typedef {import("../layout/view.js").View} View
  * @typedef {import("../../interventions/drag-actions.js").Grip} Grip
  * @typedef {import("../../types.js").Partition} Partition
  */
 
-import { laneEnd } from "../layout/bands.js";
+import { laneEnd } from "../layout/rounds-and-faults.js";
 import { partitionLines } from "../layout/lifelines.js";
 import { partitionSpan, partitionTitle } from "../../interventions/partition-actions.js";
 import { reconcile, setAttributes, svg } from "../../ui/svg.js";
@@ -41,7 +41,7 @@ function endsOf(marks, { selection, count, spoilers }) {
   return spoilers || (arrow.end !== null && arrow.end < count) ? [arrow] : [];
 }
 
-/** @param {import("../layout/marks.js").Arrow} arrow */
+/** @param {import("../layout/layout-types.js").Arrow} arrow */
 const makeEnd = ({ message }) => svg("g", {
   class: "dg-grip", "data-grip": "message", "data-name": message.name,
 }, [svg("circle", { class: "dg-grasp", r: 13 }), svg("circle", { class: "dg-knob", r: 6 }),

@@ -5,7 +5,7 @@
 import { arrowEnd, handleAt, handlesAt, nearestHandle, receiverX } from "./drag-handles.js";
 import { IDLE, step } from "./drag-state.js";
 import { aboveOrBelow, dropStrips, isLost, scrollSpeed, tickAt } from "./drop-zones.js";
-import { createPreview, previewOf } from "./preview.js";
+import { createPreview, previewOf } from "./drag-preview.js";
 
 /**
  * @typedef {import("../../interventions/drag-actions.js").DragAction} Aim
@@ -13,7 +13,7 @@ import { createPreview, previewOf } from "./preview.js";
  * @typedef {import("../../interventions/drag-actions.js").Grip} Grip
  * @typedef {import("./drag-state.js").Input} Input
  * @typedef {import("../draw/layers.js").Frame} Frame
- * @typedef {import("../layout/marks.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
  * @typedef {object} Ways
  * @property {() => Marks} marks
  * @property {boolean} able whether anything can be dragged here

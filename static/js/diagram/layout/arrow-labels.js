@@ -1,8 +1,8 @@
 /**
  * Decides when an arrow gets its label, and where along the arrow the label should stand.
  *
- * @typedef {import("./marks.js").Marks} Marks
- * @typedef {import("./marks.js").Arrow} Arrow
+ * @typedef {import("./layout-types.js").Marks} Marks
+ * @typedef {import("./layout-types.js").Arrow} Arrow
  * @typedef {{text: string, word: string}} Form what a label says of the message, and of its fate
  */
 

@@ -7,8 +7,8 @@
  * @typedef {import("../../types.js").Past} Past
  * @typedef {import("./arrows.js").Way} Way
  * @typedef {import("./label-placement.js").Label} Label
- * @typedef {import("./marks.js").Marks} Marks
- * @typedef {import("./marks.js").Mark} Mark
+ * @typedef {import("./layout-types.js").Marks} Marks
+ * @typedef {import("./layout-types.js").Mark} Mark
  * @typedef {import("./label-placement.js").Ground} Ground
  * @typedef {import("./scale-types.js").Scale} Scale
  * @typedef {object} PreviousRun what the diagram is given to draw

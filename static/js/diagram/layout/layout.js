@@ -9,15 +9,15 @@
  * @typedef {import("../../types.js").Description} Description
  * @typedef {import("../../types.js").WireEvent} WireEvent
  * @typedef {import("./arrows.js").Way} Way
- * @typedef {import("./marks.js").Arrow} Arrow
- * @typedef {import("./marks.js").Thing} Thing
- * @typedef {import("./marks.js").Marks} Marks
- * @typedef {import("./marks.js").Settings} Settings
+ * @typedef {import("./layout-types.js").Arrow} Arrow
+ * @typedef {import("./layout-types.js").Thing} Thing
+ * @typedef {import("./layout-types.js").Marks} Marks
+ * @typedef {import("./layout-types.js").Settings} Settings
  */
 
 import { addLabels, queueLabel } from "./arrow-labels.js";
 import { wayOf } from "./arrows.js";
-import { laneEnd, reserveBandTexts } from "./bands.js";
+import { laneEnd, reserveBandTexts } from "./rounds-and-faults.js";
 import { assignHues, hueOf } from "./colours.js";
 import { foldOver, foldsOf, NO_FOLDS } from "./folds.js";
 import { createHeightIndex } from "./height-index.js";

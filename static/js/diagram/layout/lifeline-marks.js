@@ -2,8 +2,8 @@
  * Places the small marks on the lifelines: state chips, timers, requests, and what happened to
  * the node.
  *
- * @typedef {import("./marks.js").Marks} Marks
- * @typedef {import("./marks.js").Mark} Mark
+ * @typedef {import("./layout-types.js").Marks} Marks
+ * @typedef {import("./layout-types.js").Mark} Mark
  * @typedef {import("../../types.js").WireEvent} WireEvent
  */
 

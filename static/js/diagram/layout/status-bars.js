@@ -4,7 +4,7 @@
  * A label takes the room that the other texts have left, in the gap left of its lifeline and within
  * the height of its bar. So labels of bars cannot meet, and only those in sight need a place.
  *
- * @typedef {import("./marks.js").Marks} Marks
+ * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {import("./boxes.js").Box} Box
  * @typedef {import("./label-placement.js").Ground} Ground
  * @typedef {import("../../run/lasting-statuses.js").Period} Period
@@ -15,7 +15,7 @@
  * @typedef {{key: string, bar: Bar, box: Box, side: number, form: Form, room: number}} BarLabel
  */
 
-import { laneEnd } from "./bands.js";
+import { laneEnd } from "./rounds-and-faults.js";
 import { box } from "./boxes.js";
 import { avoiding, cheapest } from "./label-placement.js";
 import { SMALLER } from "./lifeline-marks.js";

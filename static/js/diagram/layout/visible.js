@@ -2,9 +2,9 @@
  * Chooses the arrows and marks to draw: those in sight, but never so many that the page becomes
  * slow. What is selected or has the focus is always drawn.
  *
- * @typedef {import("./marks.js").Marks} Marks
- * @typedef {import("./marks.js").Arrow} Arrow
- * @typedef {import("./marks.js").Thing} Thing
+ * @typedef {import("./layout-types.js").Marks} Marks
+ * @typedef {import("./layout-types.js").Arrow} Arrow
+ * @typedef {import("./layout-types.js").Thing} Thing
  * @typedef {{pinned: string|null, hovered: string|null, focused: string|null,
  *   cause: string|null, current: string|null, now: number, jumping?: boolean}} Eyes
  * @typedef {{spoilers: boolean, count: number}} Playhead
@@ -39,7 +39,7 @@ export function visibleMarks(marks, from, to, view, eyes) {
 /** @param {Thing} thing @returns {thing is Arrow} */
 const isArrow = (thing) => thing.type === "arrow";
 
-/** @param {Thing} thing @returns {thing is import("./marks.js").Mark} */
+/** @param {Thing} thing @returns {thing is import("./layout-types.js").Mark} */
 const isMark = (thing) => thing.type === "mark";
 
 /** @param {Marks} marks @param {Set<Thing>} found @param {string|null} name */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { bandsIn } from "../../../../static/js/diagram/layout/bands.js";
+import { bandsIn } from "../../../../static/js/diagram/layout/rounds-and-faults.js";
 import { box, meet } from "../../../../static/js/diagram/layout/boxes.js";
 import { layout } from "../../../../static/js/diagram/layout/layout.js";
 import { chipHeight } from "../../../../static/js/diagram/layout/lifeline-marks.js";

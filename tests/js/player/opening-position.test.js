@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import {
   bestCount, countAfterChange, countToShow, countWhenUntouched, readFragment, writeFragment,
-} from "../../../static/js/player/playhead.js";
+} from "../../../static/js/player/opening-position.js";
 import { EVENTS } from "../stage.js";
 
 test("a fragment says the event and the digest, or nothing", () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { listedBefore } from "../../../static/js/panels/log.js";
-import { buildIndex, findEvents, nextHit } from "../../../static/js/run/search.js";
+import { buildIndex, findEvents, nextHit } from "../../../static/js/run/log-search-matches.js";
 import { load } from "../runs.js";
 
 const none = () => "";

@@ -3,7 +3,7 @@
  * properties, and gaps in the time axis. There are few, so every lookup reads all of them.
  *
  * @typedef {import("../../types.js").Story} Story
- * @typedef {import("./marks.js").Marks} Marks
+ * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {{key: string, kind: string, y0: number, y1: number, text: string, seq: number,
  *   xs: number[], words?: Box}} Band xs: the walls of a partition, or the lifelines that it
  *   concerns; words: where its text stands

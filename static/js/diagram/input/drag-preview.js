@@ -1,7 +1,7 @@
 // Shows what a drag will do when it is released: the new arrow or partition as lines on the diagram,
 // a text at the pointer, and the strips at the edges in which a message is dropped.
 import { heightOfTick } from "./drop-zones.js";
-import { laneEnd } from "../layout/bands.js";
+import { laneEnd } from "../layout/rounds-and-faults.js";
 import { html, setAttributes, svg, write } from "../../ui/svg.js";
 
 /**
@@ -85,7 +85,7 @@ function place(tag, { x, y }, { left, right, top, bottom }) {
 /**
  * @typedef {import("../../interventions/drag-actions.js").DragAction} Aim
  * @typedef {import("../../interventions/drag-actions.js").Grip} Grip
- * @typedef {import("../layout/marks.js").Marks} Marks
+ * @typedef {import("../layout/layout-types.js").Marks} Marks
  * @typedef {Omit<Sketch, "pointer">} Lines
  */
 

@@ -1,6 +1,6 @@
 // Undo and redo are the browser's Back and Forward buttons: each change of the scenario is an entry
 // of the history; moving the playhead only changes the current entry.
-import { writeFragment } from "./playhead.js";
+import { writeFragment } from "./opening-position.js";
 
 /** @typedef {{index: number, text: string}} Entry */
 /** @typedef {Pick<History, "state" | "pushState" | "replaceState" | "back" | "forward">} Browser */

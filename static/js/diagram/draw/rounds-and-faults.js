@@ -1,7 +1,7 @@
 /**
  * Makes the elements of bands: rounds, partitions, crashes. They lie below everything else.
  *
- * @typedef {import("../layout/bands.js").Band} Band
+ * @typedef {import("../layout/rounds-and-faults.js").Band} Band
  */
 
 import { setAttributes, svg } from "../../ui/svg.js";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { addressOf, createHistory, withChanges } from "../../../static/js/player/history.js";
+import { addressOf, createHistory, withChanges } from "../../../static/js/player/undo-history.js";
 
 /** A browser's history of one page. */
 function browser() {
