@@ -233,7 +233,7 @@ class Peer(Node["Bully"]):
         if self.leader == self.id:
             return LEADING
         if self.leader:
-            return Status("follower", f"of {self.name_of(self.leader)}")
+            return Status(f"follows {self.name_of(self.leader)}")
         if self.electing == AN_OK:
             return Status("candidate", lasts=Lasting.WAITING, reason="waits for an Ok")
         if self.electing == A_COORDINATOR:

@@ -195,7 +195,7 @@ class Member(Node["PetersonRing"]):
         if self.mode == LEADER:
             return LEADING
         if self.leader is not None:
-            return Status("follower", f"of {self.name_of(str(self.leader))}")
+            return Status(f"follows {self.name_of(str(self.leader))}")
         if self.mode == RELAY:
             return Status("relay")
         return Status("active", f"phase {self.phase}", Lasting.WAITING, "waits for the next number")

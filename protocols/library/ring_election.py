@@ -304,9 +304,9 @@ class Member(Node["RingElection"]):
         if self.leader == self.number:
             return LEADING
         if self.leader and self.mutated("cloned"):  # the number may belong to two nodes
-            return Status("follower", f"of number {self.leader}")
+            return Status(f"follows number {self.leader}")
         if self.leader:
-            return Status("follower", f"of {self.name_of(self.leader)}")
+            return Status(f"follows {self.name_of(self.leader)}")
         if self.beaten or not self.candidate:
             return Status("defeated" if self.beaten else "idle")
         if self.protocol.algorithm == HS:

@@ -43,7 +43,7 @@ def test_past_and_future_are_told_apart_by_key_and_by_pointer(stage: Stage):
     legend = page.locator(".dg-legend")
     expect(legend).to_have_count(0)
     page.keyboard.press("v")
-    expect(legend).to_contain_text("led to it26")
+    expect(legend).to_contain_text("causes26")
     expect(page.locator("#causality")).to_have_attribute("aria-pressed", "true")
     expect(stage.arrow("1~2.Order")).to_have_attribute(side, "past")
     expect(stage.arrow("1~3.Order")).to_have_attribute(side, "apart")
@@ -65,15 +65,16 @@ def test_past_and_future_are_told_apart_by_key_and_by_pointer(stage: Stage):
 
 
 def test_a_violation_shows_what_contradicts_and_what_led_to_it(stage: Stage):
-    page, why = stage.page, stage.page.locator("#why")
+    page, why = stage.page, stage.page.locator("#selected-chain")
     ends = page.locator(".dg-bracket-end")
     expect(ends).to_have_count(0)
     broken = next(n for n, e in enumerate(EVENTS, 1) if e.kind == "property-violated")
     stage.seek(broken)
+    page.locator(".dg-alarm").first.click()
     expect(ends).to_have_count(2)
     expect(why).to_contain_text(f"29 of the {broken - 1} events before led to this.")
     page.get_by_role("button", name="Show them in the diagram").click()
-    expect(page.locator(".dg-legend")).to_contain_text("led to it29")
+    expect(page.locator(".dg-legend")).to_contain_text("causes29")
     expect(stage.arrow("3~1.Order")).to_have_attribute("data-cone", "past")
     why.locator(".step").last.click()
     expect(stage.scrubber).to_have_value(str(DECIDES))
@@ -84,7 +85,7 @@ def test_a_node_says_what_it_waits_for(stage: Stage):
     heard = next(n for n, e in enumerate(EVENTS, 1) if e.name == "delivered 0~1.Order")
     stage.seek(heard)
     waits = "Waits for 2 of 2 reports of round 2 from Lieutenant 2, Lieutenant 3, since tick 3."
-    expect(stage.head("1")).to_have_attribute("title", f"Lieutenant 1: {waits}")
+    expect(stage.head("1")).to_have_attribute("title", f"Lieutenant 1: undecided\n{waits}")
     stage.seize("1")
     node = stage.page.locator("#node")
     expect(node).to_contain_text(waits)

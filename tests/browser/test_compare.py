@@ -120,7 +120,7 @@ def test_hands_on_both_and_on_one(page: Page):
     page.locator('#right .dg-node[data-id="worker"]').click()
     page.locator('#menu [data-action="crash"]').click()
     one = page.locator("#changes-list li").filter(has_text="Durable execution only")
-    expect(one).to_contain_text("Means nothing in Choreography")
+    expect(one).to_contain_text("Has no effect in Choreography")
 
 
 def test_one_playhead_for_both(page: Page):

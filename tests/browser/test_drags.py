@@ -72,7 +72,7 @@ def test_a_head_drawn_down_its_receivers_lifeline_comes_later(opened: Callable[.
     x, y = in_flight(stage)
     lane = middle(stage.head("5"))[0]
     drag(stage.page, (x, y), (lane, y + 20), (lane, ticks(stage)[9]))
-    expect(said(stage)).to_have_text(re.compile(r"^arrives at 9 \(\+\d\)$"))
+    expect(said(stage)).to_have_text(re.compile(r"^arrives at tick 9 \(\+\d\)$"))
     expect(stage.page.locator(".dg-strip").first).to_be_visible()
     stage.after(stage.page.mouse.up)
     expect(said(stage)).to_be_hidden()
@@ -87,7 +87,7 @@ def test_let_go_at_the_edge_it_is_lost_and_esc_lets_it_be(opened: Callable[..., 
     start = in_flight(stage)
     edge = middle(stage.page.locator("#side-panel"))[0]
     drag(stage.page, start, (edge, start[1]))
-    expect(said(stage)).to_have_text("lost")
+    expect(said(stage)).to_have_text("dropped")
     stage.page.keyboard.press("Escape")
     expect(said(stage)).to_be_hidden()
     stage.page.mouse.up()
@@ -104,7 +104,7 @@ def test_with_alt_it_comes_twice(opened: Callable[..., Stage]):
     drag(stage.page, (x, y), (x + 40, y + 60), (middle(stage.head("5"))[0], y + 60))
     expect(said(stage)).to_have_text(re.compile("^arrives at"))
     stage.page.keyboard.down("Alt")
-    expect(said(stage)).to_have_text("twice")
+    expect(said(stage)).to_have_text("duplicated")
     stage.after(stage.page.mouse.up)
     stage.page.keyboard.up("Alt")
     assert f"copy:{HEAD}" in stage.changes()
@@ -117,7 +117,7 @@ def test_the_end_of_the_chosen_arrow_moves_up_as_well(opened: Callable[..., Stag
     grip = stage.page.locator(".dg-grip")
     x, y = middle(grip)
     drag(stage.page, (x, y), (x, y - 20), (x, y - 60))
-    expect(said(stage)).to_have_text(re.compile(r"^arrives at \d \(−\d\)"))
+    expect(said(stage)).to_have_text(re.compile(r"^arrives at tick \d \(−\d\)"))
     stage.after(stage.page.mouse.up)
     assert any(one.startswith(f"deliver:{HEAD}@") for one in stage.changes())
 
@@ -129,7 +129,7 @@ def test_a_gap_is_parted_and_its_lower_edge_heals(opened: Callable[..., Stage]):
     x, y = middle(stage.page.locator('.dg-part[data-left="3"]'))
     until = min(tick for tick in ticks(stage) if tick > 3)
     drag(stage.page, (x, y), (x + 20, y), (x, ticks(stage)[until]))
-    expect(said(stage)).to_have_text(f"cut from 0 to {until}")
+    expect(said(stage)).to_have_text(f"partition from tick 0 to {until}")
     stage.after(stage.page.mouse.up)
     assert {"cut:1,2,3/4,5@0", f"heal@{until}"} <= set(stage.changes())
 
@@ -139,7 +139,7 @@ def test_a_gap_is_parted_and_its_lower_edge_heals(opened: Callable[..., Stage]):
     )
     x, y = middle(edge)
     drag(stage.page, (x, y), (x, y - 9), (x, y - 24))
-    expect(said(stage)).to_have_text(re.compile(r"^cut from 0 to \d \(−\d\)$"))
+    expect(said(stage)).to_have_text(re.compile(r"^partition from tick 0 to \d \(−\d\)$"))
     stage.after(stage.page.mouse.up)
     assert f"heal@{until}" not in stage.changes()
 
@@ -201,7 +201,7 @@ def test_a_finger_lifts_then_drags(opened: Callable[..., Stage], finger: Page):
     expect(finger.locator("#diagram")).to_have_attribute("data-lifted", "message")
     for step in range(1, 9):
         send("touchMove", (x, y + step * 10))
-    expect(said(stage)).to_have_text(re.compile(r"^arrives at \d+ \(−\d+\)$"))
+    expect(said(stage)).to_have_text(re.compile(r"^arrives at tick \d+ \(−\d+\)$"))
     stage.after(lambda: send("touchEnd"))
     assert any(one.startswith("deliver:2~3.Election@") for one in stage.changes())
 

@@ -42,7 +42,7 @@ def test_a_change_leaves_ghosts_and_says_what_it_did(stage: Stage):
     expect(panel).to_contain_text(SENTENCE)
     assert ghosts(stage) == ["0~1.Order", "1~2.Order", "1~3.Order"]
     expect(page.locator(".dg-split")).to_have_text("First difference: Order 0→1 is dropped")
-    expect(panel.locator("tr", has_text="delivered")).to_contain_text("98")
+    expect(page.locator("#whatif tr", has_text="delivered")).to_contain_text("98")
     assert page.locator(".dg-ghosts [tabindex]").count() == 0
 
     panel.get_by_role("button", name="Go to tick 3").click()

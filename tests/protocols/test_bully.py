@@ -445,10 +445,10 @@ def test_every_send_says_why_and_by_which_rule():
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "happy"), opened(SLUG, "happy", until=2)
     assert head_texts(whole, "2") == [
-        "follower, of Node 5",
+        "follows Node 5",
         "candidate",
         "waiting, for a leader",
-        "follower, of Node 4",
+        "follows Node 4",
     ]
     assert headline(whole) == "Node 4 leads, and every other live node follows it."
     assert headline(cut_off) == "No live node leads."

@@ -77,7 +77,7 @@ def test_without_ordered_links_two_nodes_can_win():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened("peterson-ring", "rising"), opened("peterson-ring", "rising", until=3)
-    assert head_texts(whole, "1") == ["active, phase 1", "active, phase 2", "follower, of Node 8"]
+    assert head_texts(whole, "1") == ["active, phase 1", "active, phase 2", "follows Node 8"]
     assert (
         headline(whole)
         == "Node 8 leads, and every other node follows it. The ring completed 1 phase."

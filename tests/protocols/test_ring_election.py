@@ -184,6 +184,6 @@ def test_what_the_parameters_do_not_allow():
 
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "one-starts"), opened(SLUG, "one-starts", until=10)
-    assert head_texts(whole, "2") == ["idle", "candidate", "defeated", "follower, of Node 5"]
+    assert head_texts(whole, "2") == ["idle", "candidate", "defeated", "follows Node 5"]
     assert headline(whole) == "Node 5 leads, and every other node follows it."
     assert headline(cut_off) == "Node 5 leads, but Nodes 2, 3 and 4 do not follow it."

@@ -38,10 +38,10 @@ function sending(name, want, view) {
   /** @type {Held} */
   const held = { type: "message", name };
   const from = message.sentAt;
-  if (want.lost) return aim("lost", "lost", act(held, "drop", {}, view), from, null);
-  if (want.alt) return aim("twice", "twice", act(held, "copy", {}, view), from, message.endAt);
+  if (want.lost) return aim("lost", "dropped", act(held, "drop", {}, view), from, null);
+  if (want.alt) return aim("twice", "duplicated", act(held, "copy", {}, view), from, message.endAt);
   const [tick, bound] = within(meant(want, message.endAt) ?? from + 1, from + 1, view);
-  const text = `arrives at ${tick}${shift(tick, message.endAt)}${bound}`;
+  const text = `arrives at tick ${tick}${shift(tick, message.endAt)}${bound}`;
   return aim("arrive", text, act(held, "arrive", { at: String(tick) }, view), from, tick);
 }
 
@@ -52,7 +52,7 @@ function parting(left, want, view) {
   const [tick, bound] = within(want.tick ?? 0, from + 1, view);
   const ends = want.tick !== null && want.tick > from;
   const values = { side: side.join(","), kind: "cut", way: "/", until: ends ? String(tick) : "" };
-  const text = ends ? `cut from ${from} to ${tick}${bound}` : `cut from ${from} on`;
+  const text = ends ? `partition from tick ${from} to ${tick}${bound}` : `partition from tick ${from} on`;
   const done = act({ type: "gap", side }, "cut", values, view);
   return aim("cut", text, done, from, ends ? tick : null);
 }
@@ -61,9 +61,9 @@ function parting(left, want, view) {
 function healing(seq, want, view) {
   const band = partitionAt(view, seq);
   if (!band) return null;
-  const { kind, fromAt, toAt } = band;
+  const { fromAt, toAt } = band;
   const [tick, bound] = within(meant(want, toAt) ?? fromAt + 1, fromAt + 1, view);
-  const text = `${kind === "cut" ? "cut" : "held"} from ${fromAt} to ${tick}`;
+  const text = `partition from tick ${fromAt} to ${tick}`;
   const done = act({ type: "band", seq }, "heal-at", { at: String(tick) }, view);
   return aim("heal", text + shift(tick, toAt) + bound, done, fromAt, tick);
 }
@@ -101,6 +101,6 @@ function within(tick, least, { trace }) {
 /** @param {number} tick @param {number|null} before */
 function shift(tick, before) {
   if (before === null) return "";
-  if (tick === before) return " as it is";
+  if (tick === before) return " (unchanged)";
   return tick > before ? ` (+${tick - before})` : ` (−${before - tick})`;
 }

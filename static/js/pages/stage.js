@@ -83,7 +83,7 @@ const diagram = createDiagramAndMap({
   onScrub: (count) => session.seek(count),
   onFold: (from) => fold(from),
   onGap: (left) => hands.part(left),
-  onBand: (seq) => hands.take({ type: "band", seq }),
+  onBand: (seq) => selectPartition(seq),
   onAim: (grip, want) => dragAction(grip, want, viewOf(store)),
   onDrop: (aim) => hands.drop(aim),
   onDrag: () => playback.pause(),
@@ -186,6 +186,14 @@ function openRun(text) {
 function openChanged(text, atResult = true) {
   if (!inRoom.reins.held) beside.changing(text);
   session.open(text, atResult);
+}
+
+/** The keyboard's focus only selects a partition; Enter then goes on to its actions.
+ * @param {number} seq */
+function selectPartition(seq) {
+  const { selection } = store.get();
+  const again = selection?.type === "band" && selection.seq === seq;
+  (again ? hands.take : hands.select)({ type: "band", seq });
 }
 
 /** Goes to an event and selects it. @param {number} seq */

@@ -10,7 +10,7 @@ import { byId, el, set } from "../ui/dom.js";
 export function createParameterForm(store, change) {
   byId("setup").addEventListener("htmx:after:swap", () => answered(store, change));
   store.watch(["trace"], drawForm);
-  store.watch(["trace"], bringHtmx);
+  loadHtmxWithDrawer();
 }
 
 /** The server has read the form: where all of it is legal it says which run that is.
@@ -20,11 +20,11 @@ function answered(store, open) {
   if (text && text !== store.get().scenario) open(text);
 }
 
-/** What lets the form answer by itself comes after the first picture, which it would only delay.
- * @param {State} state */
-function bringHtmx({ trace }) {
+/** Only this form needs htmx, and the form is disabled until htmx has loaded. */
+function loadHtmxWithDrawer() {
   const script = byId("htmx");
-  if (trace.header) set(script, { src: script.dataset.src }); // runs the first time, then never again
+  byId("setup").addEventListener("focusin", () => set(script, { src: script.dataset.src }), { once: true });
+  script.addEventListener("load", () => set(byId("drawer-parameters"), { disabled: false }));
 }
 
 /** The form carries the changes along, and shows the run that is on the stage.

@@ -61,7 +61,9 @@ export function bestCount(events, asked = 0) {
   if (later >= 0) return later;
   const broken = events.findIndex(isViolation);
   const after = events.findIndex((event, seq) => seq > broken && !isViolation(event));
-  if (broken >= 0) return after < 0 ? events.length : after;
+  // Where only verdicts follow the violation, the run is over.
+  const goesOn = after >= 0 && events.slice(after).some(({ kind }) => !/^(property-|run-ended)/.test(kind));
+  if (broken >= 0 && goesOn) return after;
   const last = events.at(-1);
   return last?.kind === "run-ended" ? events.length - 1 : events.length;
 }

@@ -184,7 +184,7 @@ def test_the_part_beside_the_pictures_is_always_an_answer(web: Client) -> None:
     assert part.status_code == 200
     assert "<html" not in text
     assert "Durable execution only" in text
-    assert "Means nothing in Choreography" in text
+    assert "Has no effect in Choreography" in text
     assert 'data-problem="crash:worker@5: there is no node “worker”."' in text
     assert f'data-to="{PLACE}?accident=none"' in text
 
