@@ -144,6 +144,7 @@ def take(
     shot.act(page)
     target.parent.mkdir(parents=True, exist_ok=True)
     page.mouse.move(1, 1)
+    page.wait_for_timeout(300)  # the minimap and the glossary come after the diagram
     page.screenshot(path=target, animations="disabled")
     person.close()
     print(target.relative_to(ROOT))

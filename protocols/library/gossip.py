@@ -258,8 +258,8 @@ class Person(Node["Gossip"]):
     def shown_as(self) -> Status:
         """How many secrets the person knows."""
         if len(self.known) == self.protocol.n:
-            return Status("knows all", f"{self.protocol.n} secrets")
-        return Status(f"knows {len(self.known)}", f"of {self.protocol.n} secrets")
+            return Status("knows all")
+        return Status(f"knows {len(self.known)} of {self.protocol.n}")
 
     def _keep_to_schedule(self, slot: int) -> None:
         """Makes the call of this time slot, if there is one, and sets the timer for the next."""

@@ -292,9 +292,9 @@ def test_asleep():
 def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "four-calls"), opened(SLUG, "four-calls", until=2)
     assert head_texts(whole, "0") == [
-        "knows 1, of 4 secrets",
-        "knows 2, of 4 secrets",
-        "knows all, 4 secrets",
+        "knows 1 of 4",
+        "knows 2 of 4",
+        "knows all",
     ]
     assert headline(whole) == "All 4 people know every secret after 4 calls."
     assert headline(cut_off) == "0 of 4 people know every secret after 4 calls."

@@ -43,7 +43,7 @@ export function createOverview(store, hands) {
     const { trace: { events }, story, count, playing } = state;
     const violation = story.violations.find(({ seq }) => seq < count);
     const seq = violation && isAtEnd(state) ? violation.seq : count - 1;
-    const event = [seq, ...events[seq] ? conflictingEvents(story, seq) : []]
+    const event = [seq, ...events[seq] ? conflictingEvents(story, seq).toSorted((a, b) => events[b].at - events[a].at) : []]
       .map((one) => events[one]).find((one) => one?.why);
     // Nobody can read a list of causes that changes with every event.
     const chain = !playing && chainOf(state, seq, {

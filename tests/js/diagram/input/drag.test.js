@@ -88,20 +88,20 @@ const want = (more = {}) => ({ tick: 3, lost: false, alt: false, ...more });
 test("where a head is let go decides what becomes of its message, as the menu would do it", () => {
   const view = viewAt(7);
   const later = dragAction(grip, want({ tick: 9 }), view);
-  assert.deepEqual([later?.text, later?.change?.add], ["arrives at 9 (+6)", "delay:1~2.Order:6"]);
+  assert.deepEqual([later?.text, later?.change?.add], ["arrives at tick 9 (+6)", "delay:1~2.Order:6"]);
   const sooner = dragAction(grip, want({ tick: 1 }), view);
   assert.deepEqual([sooner?.text, sooner?.change?.add],
-    ["arrives at 1 (−2)", "deliver:1~2.Order@1"]);
+    ["arrives at tick 1 (−2)", "deliver:1~2.Order@1"]);
   assert.equal(dragAction(grip, want(), view)?.change, null, "where it is already");
   assert.equal(dragAction(grip, want({ side: 1 }), view)?.change?.add, "delay:1~2.Order:1");
-  assert.equal(dragAction(grip, want({ tick: 0 }), view)?.text, "arrives at 1 (−2): no earlier");
+  assert.equal(dragAction(grip, want({ tick: 0 }), view)?.text, "arrives at tick 1 (−2): no earlier");
   assert.equal(dragAction(grip, want({ lost: true }), view)?.change?.add, "drop:1~2.Order");
   assert.equal(dragAction(grip, want({ alt: true }), view)?.change?.add, "copy:1~2.Order");
 });
 
 test("a delay past the end of the run is bounded, and says so", () => {
   const aim = dragAction(grip, want({ tick: 900 }), viewAt(7, [], {}, 40));
-  assert.equal(aim?.text, "arrives at 40 (+37): the run stops there");
+  assert.equal(aim?.text, "arrives at tick 40 (+37): the run stops there");
   assert.equal(aim?.change?.add, "delay:1~2.Order:37");
 });
 
@@ -129,10 +129,10 @@ test("what the menu refuses a drag refuses with the same words", () => {
 test("a gap pulled apart parts the network, as long as it was pulled", () => {
   const gap = { type: /** @type {const} */ ("gap"), left: "1", right: "2" };
   const open = dragAction(gap, want({ tick: null }), viewAt(8));
-  assert.deepEqual([open?.text, open?.change], ["cut from 3 on",
+  assert.deepEqual([open?.text, open?.change], ["partition from tick 3 on",
     { add: "cut:1/2,3@3", remove: [] }]);
   const shut = dragAction(gap, want({ tick: 7 }), viewAt(8));
-  assert.deepEqual([shut?.text, shut?.change], ["cut from 3 to 7",
+  assert.deepEqual([shut?.text, shut?.change], ["partition from tick 3 to 7",
     { add: "cut:1/2,3@3", also: ["heal@7"], remove: [] }]);
 });
 
@@ -144,7 +144,7 @@ test("the lower edge of a partition heals it earlier or later", () => {
   view.story = readStory(view.trace);
   const seq = view.story.partitions[0]?.fromSeq ?? -1;
   const aim = dragAction({ type: "band", seq }, want({ tick: 4 }), view);
-  assert.deepEqual([aim?.text, aim?.change], ["cut from 1 to 4 (−2)",
+  assert.deepEqual([aim?.text, aim?.change], ["partition from tick 1 to 4 (−2)",
     { add: "heal@4", remove: ["heal@6"] }]);
   assert.equal(dragAction({ type: "band", seq }, want({ tick: 1 }), view)?.tick, 2);
   const texts = bandActions(view.story.partitions[0], view).map((one) => one.change({ at: "6" }));
