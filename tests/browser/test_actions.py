@@ -42,7 +42,7 @@ def test_partition_by_the_gap_and_heal(opened: Callable[[str], Stage]):
     )
     made(stage, "cut:1,2,3/4,5@0")
     assert promised(stage.text()).report()["counts"]["dropped"] > 0
-    expect(page.locator("#diagram")).to_contain_text("Partition: 1 2 3")
+    expect(page.locator("#diagram")).to_contain_text("Partition: Node 1, Node 2, Node 3 |")
 
     stage.seek(len(promised(stage.text()).events) // 2)
     stage.seize("4")

@@ -30,7 +30,7 @@ def test_undo_and_redo_by_button_key_and_browser(stage: Stage):
     assert stage.changes() == [ONE, TWO]
     assert stage.place()[0] == stage.text()
     expect(stage.rows()).to_have_count(2)
-    expect(page.locator("#changes-title")).to_have_text("Faults and changes: 2")
+    expect(page.locator("#changes-title")).to_have_text("Faults and requests: 2")
 
     stage.after(undo.click)
     assert stage.changes() == [ONE]

@@ -57,3 +57,11 @@ def test_a_timer_that_was_set_again_is_offered_once(page):
     stage = Stage(page).open(SPLIT)
     stage.seize("s4")
     expect(stage.menu.get_by_role("button", name="Trigger the election timeout")).to_have_count(1)
+
+
+def test_a_status_bar_offers_the_actions_of_its_node_at_that_tick(page):
+    stage = Stage(page).open(SPLIT)
+    page.locator('.dg-status-bar[data-lasts="holding"]').dispatch_event("click")
+    expect(page.locator("#selected-kind")).to_have_text("S3, tick 29")
+    stage.after(stage.action("crash").click)
+    assert "crash:s3@30" in stage.changes()

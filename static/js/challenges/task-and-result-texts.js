@@ -7,7 +7,7 @@ import { plural } from "../text/format.js";
  * @param {Standing} standing @param {{shown: boolean, fresh: boolean}} run the search's own, or one
  *   that was opened and not touched */
 export function whyUnsolved({ reached, wrong }, { shown, fresh }) {
-  if (wrong.length > 0) return `Not allowed here: ${wrong.join("; ")}. Press Undo, or remove it under “Faults and changes”.`;
+  if (wrong.length > 0) return `Not allowed here: ${wrong.join("; ")}. Press Undo, or remove it under “Faults and requests”.`;
   if (!reached) return "";
   if (shown) return "That is how the search does it. Press “Start again” and try it yourself.";
   return fresh ? "This run does it already. Press “Start again” and try it yourself." : null;

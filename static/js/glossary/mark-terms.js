@@ -19,7 +19,7 @@ const BLOCKS = [
 /** What is pressed for another reason, names and titles, and what is laid out piece by piece. */
 const LEFT_ALONE = [
   ...["a, button, label, select, summary, code, kbd, .term, .definition"],
-  ...[".sources, cite, #scenario-text h3, #challenge h2, #differs span, .budget-word"],
+  ...[".sources, cite, #scenario-text h3, #budget h3, #challenge h2, #differs span, .budget-word"],
 ].join();
 const TEXTS = 4; // NodeFilter.SHOW_TEXT
 

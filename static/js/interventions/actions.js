@@ -1,8 +1,9 @@
 // All actions for the selected thing, and what the menu says about it.
-import { tickOfChange } from "./intervention.js";
+import { nextTick, tickOfChange } from "./intervention.js";
 import { messageActions } from "./message-actions.js";
 import { nodeActions } from "./node-actions.js";
 import { bandActions, gapActions, partitionAt, partitionSpan, partitionTitle } from "./partition-actions.js";
+import { stateAt } from "../run/state.js";
 import { labelOf, nodeTitle } from "../text/format.js";
 
 /** @typedef {import("../types.js").StoryMessage} StoryMessage */
@@ -10,10 +11,21 @@ import { labelOf, nodeTitle } from "../text/format.js";
 /** @typedef {import("./intervention.js").Held} Held */
 /** @typedef {import("./intervention.js").View} View */
 
+/** A change happens right after the selected event; for anything else, at the playhead.
+ * @param {Held} held @param {View} view @returns {View} */
+export function viewFor(held, view) {
+  if (held.type !== "event") return view;
+  const count = held.seq + 1;
+  const now = stateAt(view.trace, count);
+  return { ...view, count, now, next: nextTick(count, now) };
+}
+
 /** @param {Held} held @param {View} view @returns {Action[]} */
 export function actionsFor(held, view) {
   if (held.type === "gap") return gapActions(held.side, view);
   if (held.type === "node") return nodeActions(held.id, view);
+  const node = held.type === "event" && view.trace.events[held.seq]?.node;
+  if (node) return nodeActions(node, viewFor(held, view)).filter(({ opens }) => !opens);
   const band = held.type === "band" ? partitionAt(view, held.seq) : undefined;
   if (band) return bandActions(band, view);
   const message = held.type === "message" ? view.story.byName.get(held.name) : undefined;

@@ -139,7 +139,7 @@ function drawFaults({ trace }, { remove }) {
     byId("changes-title").parentElement?.focus(); // the pressed button will be gone
     remove(text);
   };
-  setText(byId("changes-title"), `Faults and changes: ${changes.length || "none"}`);
+  setText(byId("changes-title"), `Faults and requests: ${changes.length || "none"}`);
   fill(byId("changes"),
     changes.length > 0 && el("ul", { id: "changes-list", class: "changes" }, ...changes.map(({ text, sentence }) =>
       el("li", { class: idle.has(text) ? "idle" : "", title: text },

@@ -10,7 +10,7 @@ import { withoutTag } from "../narration.js";
 /** @typedef {import("../../types.js").WireEvent} WireEvent */
 /** @typedef {import("../../types.js").Selection} Selection */
 
-const PLANNED = "This is one of the scenario’s faults and changes.";
+const PLANNED = "This is one of the scenario’s faults and requests.";
 const CHOSEN = /^(network-|node-(crashed|recovered|paused|turned)|message-duplicated)/;
 
 /** The reason and its source. @param {WireEvent} event @returns {(HTMLElement | false)[]} */

@@ -80,7 +80,8 @@ function messageSubject(message, { trace, description }) {
 function eventSubject({ trace }, seq) {
   const event = trace.events[seq];
   if (!event) return null;
-  return { kind: `Tick ${event.at}`, title: withoutTag(event), seq, node: event.node ?? null };
+  const kind = `${event.node ? nodeTitle(trace, event.node) : "Event"}, tick ${event.at}`;
+  return { kind, title: withoutTag(event), seq, node: event.node ?? null };
 }
 
 /** @param {WireEvent} event */

@@ -4,7 +4,7 @@ import { subjectOf, stateOfSubject } from "./selected-texts.js";
 import { chainOf, mainCause, reasonOf, selectionOf } from "./reasons.js";
 import { clockText } from "../../diagram/draw/clock-labels.js";
 import { drawActions, keyInActions } from "../../interventions/action-list.js";
-import { actionsFor } from "../../interventions/actions.js";
+import { actionsFor, viewFor } from "../../interventions/actions.js";
 import { tickOfChange } from "../../interventions/intervention.js";
 import { viewOf } from "../../player/session.js";
 import { clocksOf } from "../../run/clocks.js";
@@ -80,8 +80,8 @@ export function createSelectedPanel(store, hands) {
     fill(byId("selected-why"), ...whyOf(state, subject.seq), cause !== undefined && button(
       { class: "cause", "data-key": "cause" }, () => hands.visit(cause),
       el("b", {}, "1"), `Tick ${trace.events[cause].at}: ${trace.events[cause].text}`));
-    const timed = selection.type === "node" || selection.type === "gap";
-    setText(byId("actions-when"), timed ? tickOfChange(viewOf(store)) : "");
+    const timed = ["node", "event", "gap"].includes(selection.type);
+    setText(byId("actions-when"), timed ? tickOfChange(viewFor(selection, viewOf(store))) : "");
     if (another || !list.querySelector("form")) listActions();
     const then = stateOfSubject(state, subject);
     fill(byId("node"), ...subject.node === null ? [] : [
