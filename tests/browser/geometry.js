@@ -96,7 +96,7 @@ function* covered(marks) {
 
 export async function judge(runs, widths) {
   const [{ layout }, { readStory }, { applyTrace, emptyTrace }, bands, bars] = await Promise.all([
-    "diagram/layout/layout", "run/messages-and-faults", "run/trace", "diagram/layout/bands",
+    "diagram/layout/layout", "run/messages-and-faults", "run/trace", "diagram/layout/rounds-and-faults",
     "diagram/layout/status-bars"].map(load));
   const measured = await measure();
   const found = [];
