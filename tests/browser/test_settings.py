@@ -100,7 +100,7 @@ def test_an_unknown_protocol_is_not_found(page: Page, watch: Watch):
     assert answer.status == 404
     expect(page.get_by_role("main")).to_contain_text("byzantine-majors")
     page.get_by_role("link", name="All protocols").click()
-    expect(page.get_by_role("heading", level=1)).to_contain_text("Break a protocol")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("lets you break them")
 
 
 def test_a_link_older_than_the_protocol_says_so(page: Page):

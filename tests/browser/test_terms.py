@@ -136,7 +136,7 @@ def test_a_tap_shows_it_on_a_phone(person: Callable[..., Page], accessible: Call
         beside(page, one)
     accessible(page)
     expect(note(page)).to_have_count(1)
-    note(page).tap(position={"x": 8, "y": 8})
+    note(page).tap(position={"x": 40, "y": 30})
     expect(note(page)).to_be_visible()
     assert stage.text() == shown
     one.tap()
