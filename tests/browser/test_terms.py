@@ -201,3 +201,12 @@ def test_the_glossary_is_accessible(person: Callable[..., Page], accessible: Cal
     accessible(page)
     page.emulate_media(color_scheme="dark")
     accessible(page, colours=True)
+
+
+def test_a_browser_without_popovers_shows_definitions(person: Callable[..., Page]):
+    page = person(**PHONE)
+    page.add_init_script("delete HTMLElement.prototype.showPopover")
+    Stage(page).open(DUEL).page.locator("#sheet-open").tap()
+    word = term(page, "#scenario-text")
+    word.tap()
+    beside(page, word)

@@ -14,7 +14,8 @@ const CLOSE_MS = 300;
 export function createPopover(page, termOf, keep) {
   const text = el("span", { id: "definition-text" });
   const link = el("a", { target: "_blank", rel: "noopener" }, "Glossary");
-  const note = el("span", { class: "definition", id: "definition", popover: "manual" }, text, " ", link);
+  // It can take the focus, or a tap on it would focus the panel behind it and so close it.
+  const note = el("span", { class: "definition", id: "definition", tabindex: -1 }, text, " ", link);
   /** The word whose definition is open. @type {HTMLElement | null} */
   let word = null;
   /** Whether a tap or the keyboard opened it: the mouse then neither closes nor replaces it. */
@@ -44,8 +45,11 @@ export function createPopover(page, termOf, keep) {
       text.textContent = term.sentence;
       set(link, { href: `/glossary/#${term.anchor}` });
       set(word, { "aria-expanded": "true", "aria-describedby": text.id });
-      word.after(note); // the next stop of the Tab key, and inside the dialog if the word is in one
-      note.showPopover?.(); // without it the style sheet alone puts the note on top
+      if (note.showPopover) {
+        word.after(note); // the next stop of the Tab key, and inside the dialog if the word is in one
+        set(note, { popover: "manual" });
+        note.showPopover();
+      } else (word.closest("dialog") ?? page.body).append(note); // the side panel would clip it
       place(note, word);
     }
     refused = undefined;
