@@ -24,6 +24,7 @@ x-parley: &parley
   environment:
     PARLEY_BASE_URL: ${PARLEY_BASE_URL:?the address people type}
     PARLEY_HOSTS: localhost,worker1,worker2
+    PARLEY_HSTS: ${PARLEY_HSTS:-}
     PARLEY_SECRET_KEY: ${PARLEY_SECRET_KEY:?openssl rand -hex 32}
     PARLEY_PROXY: 172.30.77.10
     PARLEY_METRICS_TOKEN: ${PARLEY_METRICS_TOKEN:-}

@@ -21,6 +21,7 @@ from django.core.management import call_command
 from django.db import DatabaseError, connection
 
 from playground.config.environment import EVERYWHERE, Environment
+from playground.config.host_names import browser_host
 from playground.serving.listening import HOST, listen
 from playground.serving.single_process import lock_database
 
@@ -84,5 +85,5 @@ def installed_release() -> str:
 
 def address(environment: Environment, port: int) -> str:
     """What to open in a browser on this machine."""
-    host = HOST if environment.listen == EVERYWHERE else environment.listen
+    host = HOST if environment.listen in EVERYWHERE else browser_host(environment.listen)
     return f"{environment.base_url or f'http://{host}:{port}'}/"

@@ -31,14 +31,13 @@ from playground.rooms.live.process_hub import the_hub
 from playground.rooms.model import room_limits
 from playground.rooms.storage.database_threads import the_database
 from playground.serving.guarded_socket import GuardedSocket
+from playground.serving.listening import listen_at
 from playground.serving.single_process import lock_database
 from playground.wire.close_codes import CloseCode
 
 gc.freeze()
 gc.enable()
 reactor: Any = _reactor
-BACKLOG: Final = 128
-"""connections that wait to be accepted"""
 FINISH_S: Final = 3.0
 """seconds at most to finish writing to the database when all clients were told to reconnect"""
 
@@ -55,21 +54,24 @@ class ParleyServer(Server):
             "ready_callable": self.ready,
         }
         super().__init__(application, **about)
-        self.ports: list[Any] = []
+        self.endpoints: list[str] = []  # Daphne needs one, but assumes IPv4: see `adopt_port`
+        self.descriptor = descriptor
 
     def ready(self) -> None:
         """Everything is set up, but the event loop does not run yet."""
         self.ws_factory.protocol = GuardedSocket
+        self.port = self.adopt_port()
         for number in (signal.SIGTERM, signal.SIGINT):
             signal.signal(number, lambda *_: reactor.callFromThread(self.drain))
         reactor.callWhenRunning(the_hub)
         for kind in ("room", "stage"):
             metrics.SOCKETS.labels(kind).set_function(partial(self.open, kind))
 
-    def listen_success(self, port: Any) -> None:
-        """Keep the port, to close it at the end."""
-        self.ports.append(port)
-        super().listen_success(port)
+    def adopt_port(self) -> Any:
+        """Hand the listening socket to Twisted, which keeps a copy of its descriptor."""
+        with socket.socket(fileno=self.descriptor) as listener:
+            listener.setblocking(False)
+            return reactor.adoptStreamPort(self.descriptor, listener.family, self.http_factory)
 
     def drain(self) -> None:
         """Tell all clients to reconnect, spread over a moment; then finish and stop."""
@@ -99,9 +101,8 @@ class ParleyServer(Server):
 
     def finish(self, latest: float) -> None:
         """Stop once nothing is being written to the database any more."""
-        for port in self.ports:
-            port.stopListening()
-        self.ports = []
+        if not self.port.disconnecting:
+            self.port.stopListening()
         left = [one for one in self.sockets() if one.state != one.STATE_CLOSED]
         if (left or the_database().waiting) and monotonic() < latest:
             reactor.callLater(0.05, self.finish, latest)
@@ -112,7 +113,7 @@ class ParleyServer(Server):
 def listening(address: str) -> int:
     """The descriptor of a socket that listens at HOST:PORT."""
     host, _, port = address.rpartition(":")
-    return socket.create_server((host, int(port)), backlog=BACKLOG).detach()
+    return listen_at(host.strip("[]"), int(port)).detach()
 
 
 def main() -> None:

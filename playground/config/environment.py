@@ -7,6 +7,7 @@ themselves.
 from __future__ import annotations
 
 import os
+from contextlib import suppress
 from importlib.util import find_spec
 from ipaddress import IPv4Network, IPv6Network, ip_network
 from typing import NamedTuple
@@ -14,9 +15,11 @@ from urllib.parse import urlsplit
 
 from django.core.exceptions import ImproperlyConfigured
 
+from playground.config.host_names import browser_host
+
 Networks = tuple[IPv4Network | IPv6Network, ...]
 LOCAL_HOSTS = ("localhost", "127.0.0.1", "[::1]")
-EVERYWHERE = "0.0.0.0"  # noqa: S104 - only where PARLEY_LISTEN asks for it
+EVERYWHERE = ("0.0.0.0", "::")  # noqa: S104 - only where PARLEY_LISTEN asks for it
 
 
 class Environment(NamedTuple):
@@ -30,9 +33,11 @@ class Environment(NamedTuple):
     """PARLEY_BASE_URL=https://parley.example: the one public address, no path."""
     listen: str
     """PARLEY_LISTEN: the address that `parley serve` listens at. This machine alone by default;
-    0.0.0.0 is for the whole network."""
+    0.0.0.0 is for the whole network, and :: adds IPv6."""
     hosts: list[str]
     """PARLEY_HOSTS: comma list of further host names; localhost where no address is given."""
+    hsts: str
+    """PARLEY_HSTS=subdomains or preload: extends HSTS beyond the host of the public address."""
     proxies: Networks
     """PARLEY_PROXY=127.0.0.1,10.0.0.0/24: the proxies whose X-Forwarded-For and -Proto are
     believed; nobody's where it is not set."""
@@ -62,17 +67,18 @@ class Environment(NamedTuple):
 
 def read() -> Environment:
     """The settings of this process. Raises ImproperlyConfigured for a value that cannot be read."""
-    base_url = _text("BASE_URL").rstrip("/")
+    base_url, public_host = _public_address()
     redis_url = _server("REDIS_URL", "", "redis")
-    listen = _text("LISTEN") or "127.0.0.1"
-    local = [*LOCAL_HOSTS, *({listen} - {*LOCAL_HOSTS, EVERYWHERE})]
-    public = [_host(base_url)] if base_url else local
+    listen = _text("LISTEN").strip("[]") or "127.0.0.1"
+    own = set() if listen in EVERYWHERE else {_host("LISTEN", listen)}
+    public = [public_host] if base_url else [*LOCAL_HOSTS, *(own - {*LOCAL_HOSTS})]
     return Environment(
         debug=_switch("DEBUG"),
         secret_key=_text("SECRET_KEY") or None,
         base_url=base_url,
         listen=listen,
-        hosts=public + _listed("HOSTS"),
+        hosts=public + [_host("HOSTS", one) for one in _listed("HOSTS")],
+        hsts=_hsts(),
         proxies=_networks("PROXY"),
         static_root=_text("STATIC_ROOT"),
         log_level=(_text("LOG_LEVEL") or "INFO").upper(),
@@ -132,10 +138,31 @@ def _lab_workers(redis_url: str) -> bool:
     return bool(text)
 
 
-def _host(base_url: str) -> str:
-    parts = urlsplit(base_url)
-    if parts.scheme not in {"http", "https"} or not parts.hostname or parts.path:
-        raise ImproperlyConfigured(
-            f"PARLEY_BASE_URL must look like https://host or http://host:port; got {base_url!r}."
-        )
-    return parts.hostname
+def _hsts() -> str:
+    text = _text("HSTS").lower()
+    if text not in {"", "subdomains", "preload"}:
+        raise ImproperlyConfigured(f"PARLEY_HSTS may be subdomains or preload; got {text!r}.")
+    return text
+
+
+def _public_address() -> tuple[str, str]:
+    """PARLEY_BASE_URL and its host, as browsers write them. Both are empty if it is not set."""
+    text = _text("BASE_URL").rstrip("/")
+    if not text:
+        return "", ""
+    with suppress(ValueError):  # from a port that is no number, or an unclosed bracket
+        parts = urlsplit(text)
+        if parts.scheme in {"http", "https"} and parts.hostname and not parts.path:
+            host, port = _host("BASE_URL", parts.hostname), f":{parts.port}" if parts.port else ""
+            return f"{parts.scheme}://{host}{port}", host
+    raise ImproperlyConfigured(
+        "PARLEY_BASE_URL must look like https://host, http://host:port or http://[fd00::20]:port; "
+        f"got {text!r}."
+    )
+
+
+def _host(name: str, text: str) -> str:
+    try:
+        return browser_host(text)
+    except ValueError:
+        raise ImproperlyConfigured(f"PARLEY_{name} has an invalid host: {text!r}.") from None

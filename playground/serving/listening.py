@@ -13,6 +13,15 @@ from typing import Final
 HOST: Final = "127.0.0.1"
 FIRST: Final = 8000
 TRIES: Final = 20
+BACKLOG: Final = 2_048
+"""connections that wait to be accepted: a class arrives together, with several for each browser"""
+
+
+def listen_at(host: str, port: int) -> socket.socket:
+    """A socket that listens at an IPv4 or IPv6 address; `::` takes both kinds. Raises OSError."""
+    family = socket.AF_INET6 if ":" in host else socket.AF_INET
+    both = host == "::" and socket.has_dualstack_ipv6()
+    return socket.create_server((host, port), family=family, backlog=BACKLOG, dualstack_ipv6=both)
 
 
 def listen(first: int, tries: int = TRIES, host: str = HOST) -> socket.socket:
@@ -20,16 +29,10 @@ def listen(first: int, tries: int = TRIES, host: str = HOST) -> socket.socket:
     if there is no free port, or no such address on this machine.
     """
     for port in range(first, min(first + tries, 65536)):
-        server = socket.socket()
-        server.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
-            server.bind((host, port))
-            server.listen(128)
+            return listen_at(host, port)
         except OSError as error:
-            server.close()
             if error.errno not in (errno.EADDRINUSE, errno.EACCES):
                 raise SystemExit(f"Parley cannot listen at {host}: {error.strerror}.") from None
             print(f"Port {port} is {'busy' if error.errno == errno.EADDRINUSE else 'not allowed'}.")
-        else:
-            return server
     raise SystemExit(f"No free port from {first} on. Name another.")

@@ -59,6 +59,7 @@ def test_a_public_address_brings_https() -> None:
 
 def test_the_deployment_check_finds_nothing() -> None:
     env = {"PARLEY_BASE_URL": "https://parley.example", "PARLEY_SECRET_KEY": KEY}
+    env["PARLEY_HSTS"] = "preload"
     checked = run("manage.py", "check", "--deploy", "--fail-level", "DEBUG", **env)
     assert checked.returncode == 0, checked.stderr
     assert "no issues (0 silenced)" in checked.stdout
@@ -75,11 +76,16 @@ print(web.get("/healthz").status_code)
 """
 
 
-def test_a_public_server_speaks_https_alone(tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("hsts", "flags"),
+    [("", ""), ("subdomains", "; includeSubDomains"), ("preload", "; includeSubDomains; preload")],
+)
+def test_a_public_server_speaks_https_alone(tmp_path: Path, hsts: str, flags: str) -> None:
     env = {"DJANGO_SETTINGS_MODULE": "playground.settings", "PARLEY_STATIC_ROOT": str(tmp_path)}
+    env["PARLEY_HSTS"] = hsts
     said = run("-c", GET, PARLEY_BASE_URL="https://parley.example", PARLEY_SECRET_KEY=KEY, **env)
     assert said.stdout.splitlines() == [
-        "max-age=63072000; includeSubDomains; preload",
+        f"max-age=63072000{flags}",
         "301 https://parley.example/?a=1",
         "200",
     ], said.stderr
