@@ -15,6 +15,17 @@ CONNECT_S = 3
 """seconds to reach PostgreSQL"""
 STATEMENT_MS = 5_000
 """milliseconds of one statement in PostgreSQL"""
+SERVER_TIMEOUTS = (
+    f"-c statement_timeout={STATEMENT_MS} -c idle_in_transaction_session_timeout={2 * STATEMENT_MS}"
+)
+"""the second releases the locks of a worker that has vanished in a transaction"""
+TCP_TIMEOUTS = {
+    "keepalives_idle": 4,  # seconds
+    "keepalives_interval": 2,  # seconds
+    "keepalives_count": 3,
+    "tcp_user_timeout": 10_000,  # milliseconds
+}
+"""the kernel closes a connection to a vanished machine after 10 seconds instead of 15 minutes"""
 
 
 def database(url: str, fallback: Path) -> dict[str, Any]:
@@ -66,7 +77,8 @@ def _postgres(url: str) -> dict[str, Any]:
         "CONN_MAX_AGE": None,
         "OPTIONS": {
             "connect_timeout": CONNECT_S,
-            "options": f"-c statement_timeout={STATEMENT_MS}",
+            "options": SERVER_TIMEOUTS,
+            **TCP_TIMEOUTS,
             **options,
         },
     }

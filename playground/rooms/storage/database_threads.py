@@ -7,9 +7,13 @@ because two writers would only wait for each other; PostgreSQL has a few.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
+import os
+import socket
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from functools import cache
+from contextlib import contextmanager, suppress
+from functools import cache, partial
+from threading import Lock
 from time import monotonic
 from typing import Any, ParamSpec, TypeVar
 
@@ -24,6 +28,40 @@ P = ParamSpec("P")
 R = TypeVar("R")
 MOMENT_S = 0.5
 """seconds after a failure during which nobody else is made to wait for one"""
+ABANDONED_S = 5.0
+"""seconds that a job may go on after its caller has stopped waiting"""
+
+
+class JobConnection:
+    """Lets the event loop disconnect a job's thread from PostgreSQL.
+
+    TCP's timeouts do not free the thread if a frozen server or a proxy still acknowledges packets.
+    """
+
+    def __init__(self) -> None:
+        self.lock = Lock()
+        self.socket: socket.socket | None = None
+
+    @contextmanager
+    def in_use(self) -> Iterator[None]:
+        """Surrounds the job, on its thread."""
+        if default.vendor == "postgresql":
+            default.ensure_connection()
+            # A copy: psycopg may close its descriptor, whose number then goes to another socket.
+            with default.wrap_database_errors:
+                self.socket = socket.socket(fileno=os.dup(default.connection.fileno()))
+        try:
+            yield
+        finally:
+            with self.lock:
+                if self.socket:
+                    self.socket.close()
+
+    def disconnect(self) -> None:
+        """Make the job fail with a DatabaseError. Does nothing if it has ended."""
+        with self.lock, suppress(OSError):
+            if self.socket:
+                self.socket.shutdown(socket.SHUT_RDWR)
 
 
 class Database:
@@ -48,7 +86,9 @@ class Database:
         if self.down or self.waiting >= room_limits.database_queue_max:
             raise busy()
         self.waiting += 1
-        future = asyncio.wrap_future(self.threads.submit(lambda: _guarded(job, *args, **named)))
+        connection = JobConnection()
+        submitted = self.threads.submit(lambda: _guarded(partial(job, *args, **named), connection))
+        future = asyncio.wrap_future(submitted)
         future.add_done_callback(self._done)
         try:
             return await _in_time(future)
@@ -57,6 +97,9 @@ class Database:
             metrics.DATABASE_FAILED.inc()
             self.silent_until = monotonic() + MOMENT_S
             raise busy() from None
+        finally:
+            if not submitted.done():
+                future.get_loop().call_later(ABANDONED_S, connection.disconnect)
 
     def _done(self, future: asyncio.Future[Any]) -> None:
         self.waiting -= 1
@@ -77,10 +120,11 @@ async def _in_time(future: asyncio.Future[R]) -> R:
     return future.result()
 
 
-def _guarded(job: Callable[P, R], *args: P.args, **named: P.kwargs) -> R:
+def _guarded(job: Callable[[], R], connection: JobConnection) -> R:
     """Close the connections after an error, so that the next job opens new ones."""
     try:
-        return job(*args, **named)
+        with connection.in_use():
+            return job()
     except IntegrityError:
         raise
     except (DatabaseError, InterfaceError):
