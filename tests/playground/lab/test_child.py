@@ -28,7 +28,7 @@ def search(memory_bytes: int) -> tuple[str, int]:
 
 def test_a_search_works():
     printed, _ = search(memory_bytes=2**40)
-    assert "do=drop" in printed
+    assert "the search tried every run" in printed
 
 
 def test_memory_is_still_limited():
