@@ -9,8 +9,8 @@ from typing import NamedTuple
 
 import segno
 
-QUIET = 3
-"""squares of white around it, without which phones do not find it"""
+QUIET = 4
+"""squares of white around it, as the standard asks; with fewer some phones do not find it"""
 
 
 class QrCode(NamedTuple):

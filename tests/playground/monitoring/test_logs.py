@@ -87,6 +87,7 @@ def test_without_a_token_of_its_own_a_server_has_no_such_page(site: Site) -> Non
     ("line", "left"),
     [
         ("Internal Server Error: /j/ABCD2345", "Internal Server Error: /j/…"),
+        ("Internal Server Error: /J/ABCD2345", "Internal Server Error: /J/…"),
         ("GET /room/ABCD2345/host?x=1", "GET /room/…/host?x=1"),
         ("<ASGIRequest: GET '/join/?code=ABCD2345'>", "<ASGIRequest: GET '/join/?code=…'>"),
         ("peer ['10.0.0.7', 4711] left", "peer ['…', 4711] left"),
