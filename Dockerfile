@@ -14,10 +14,12 @@ COPY protocols protocols
 COPY templates templates
 COPY static static
 COPY playground playground
-# Whoever runs it owns nothing here: the file system may be read-only.
+# Whoever runs it owns only the mount point of the archive, whose owner a new volume inherits.
+# The rest of the file system may be read-only.
 RUN PARLEY_SECRET_KEY=only-to-collect DATABASE_URL=sqlite:////tmp/none \
     python manage.py collectstatic --noinput -v 0 \
-    && python -m compileall -q protocols playground
+    && python -m compileall -q protocols playground \
+    && install -d -o 10001 -g 10001 /srv/static-archive
 USER 10001:10001
 EXPOSE 8000
 STOPSIGNAL SIGTERM

@@ -1,8 +1,8 @@
 # Parley for a school: two workers behind nginx, and one for long work, with PostgreSQL and Redis.
 #   cp deploy/example.env .env      and fill it in
 #   docker compose up -d --build --wait
-# Nothing runs as root, nothing but the database writes to a disk, and nothing but nginx can be
-# reached from outside or reach anything there.
+# Nothing runs as root, only the rooms and the archive of static files are written to a disk, and
+# nothing but nginx can be reached from outside or reach anything there.
 
 name: parley
 
@@ -31,12 +31,14 @@ x-parley: &parley
     PARLEY_ROOM_HOURS: ${PARLEY_ROOM_HOURS:-24}
     PARLEY_LOG: json
     PARLEY_LAB: workers
+    PARLEY_STATIC_ARCHIVE: /srv/static-archive
     DATABASE_URL: postgres://parley:${POSTGRES_PASSWORD:?openssl rand -hex 32}@postgres/parley
     REDIS_URL: redis://redis:6379/0
 
 x-worker: &worker
   <<: *parley
   stop_grace_period: 10s  # everybody is sent to the other worker first
+  volumes: ["static-archive:/srv/static-archive"]
   depends_on:
     migrate: {condition: service_completed_successfully}
     redis: {condition: service_started}
@@ -131,6 +133,7 @@ services:
 
 volumes:
   rooms:
+  static-archive:
 
 networks:
   front:

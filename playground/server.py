@@ -1,6 +1,6 @@
 """The web server, Daphne: python -m playground.server --fd N, or --listen HOST:PORT
 
-On SIGTERM it tells every client to reconnect, finishes what is being written to the database, and
+On SIGTERM it tells every client to reconnect, finishes its answers and database writes, and
 ends. The limits of each socket are in `serving/guarded_socket.py`.
 """
 
@@ -12,6 +12,7 @@ import signal
 import socket
 from argparse import ArgumentParser
 from functools import partial
+from pathlib import Path
 from time import monotonic
 from typing import Any, Final
 
@@ -22,6 +23,7 @@ gc.disable()
 from daphne.server import Server  # first: it chooses the event loop
 
 # isort: split
+from django.conf import settings
 from twisted.internet import reactor as _reactor
 
 from playground.asgi import application
@@ -30,6 +32,7 @@ from playground.monitoring.health import Readiness
 from playground.rooms.live.process_hub import the_hub
 from playground.rooms.model import room_limits
 from playground.rooms.storage.database_threads import the_database
+from playground.serving import open_files, static_archive
 from playground.serving.guarded_socket import GuardedSocket
 from playground.serving.listening import listen_at
 from playground.serving.single_process import lock_database
@@ -39,7 +42,7 @@ gc.freeze()
 gc.enable()
 reactor: Any = _reactor
 FINISH_S: Final = 3.0
-"""seconds at most to finish writing to the database when all clients were told to reconnect"""
+"""seconds at most to finish answers and database writes after the signal to stop"""
 
 
 class ParleyServer(Server):
@@ -56,9 +59,12 @@ class ParleyServer(Server):
         super().__init__(application, **about)
         self.endpoints: list[str] = []  # Daphne needs one, but assumes IPv4: see `adopt_port`
         self.descriptor = descriptor
+        self.files_limit = open_files.raise_limit()
 
     def ready(self) -> None:
         """Everything is set up, but the event loop does not run yet."""
+        if settings.STATIC_ARCHIVE and not settings.DEBUG:
+            static_archive.add_release(Path(settings.STATIC_ROOT), Path(settings.STATIC_ARCHIVE))
         self.ws_factory.protocol = GuardedSocket
         self.port = self.adopt_port()
         for number in (signal.SIGTERM, signal.SIGINT):
@@ -72,6 +78,17 @@ class ParleyServer(Server):
         with socket.socket(fileno=self.descriptor) as listener:
             listener.setblocking(False)
             return reactor.adoptStreamPort(self.descriptor, listener.family, self.http_factory)
+
+    def create_application(self, protocol: Any, scope: dict[str, Any]) -> Any:
+        """A request has come. Close its connection after the answer if this process is stopping or
+        has few files left.
+        """
+        if scope["type"] == "http":
+            descriptor = protocol.transport.fileno()
+            if Readiness.stopping or not open_files.may_keep_alive(descriptor, self.files_limit):
+                protocol.channel.persistent = False
+                protocol.setHeader(b"Connection", b"close")
+        return super().create_application(protocol, scope)
 
     def drain(self) -> None:
         """Tell all clients to reconnect, spread over a moment; then finish and stop."""
@@ -100,11 +117,11 @@ class ParleyServer(Server):
             one.sendClose(code=int(CloseCode.RESTART))
 
     def finish(self, latest: float) -> None:
-        """Stop once nothing is being written to the database any more."""
+        """Stop once all sockets are closed, all answers sent and all database writes done."""
         if not self.port.disconnecting:
             self.port.stopListening()
-        left = [one for one in self.sockets() if one.state != one.STATE_CLOSED]
-        if (left or the_database().waiting) and monotonic() < latest:
+        serving = any("disconnected" not in about for about in self.connections.values())
+        if (serving or reactor.getWriters() or the_database().waiting) and monotonic() < latest:
             reactor.callLater(0.05, self.finish, latest)
         else:
             reactor.stop()

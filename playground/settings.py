@@ -67,6 +67,7 @@ TEMPLATES = [
 
 STATIC_URL = "/static/"
 STATIC_ROOT = ENVIRONMENT.static_root or str(FOLDERS.data / "static")
+STATIC_ARCHIVE = ENVIRONMENT.static_archive
 STATICFILES_DIRS = [FOLDERS.files / "static"]
 # All are in that folder. In a wheel it lies inside the app, where another finder would look too.
 STATICFILES_FINDERS = ["django.contrib.staticfiles.finders.FileSystemFinder"]

@@ -124,6 +124,7 @@ def cluster(folder: Path, sockets: Path, ports: list[int]) -> list[list[Part]]:
         "REDIS_URL": f"unix://{sockets}/r.sock",
         "PARLEY_PROXY": listening.HOST,
         "PARLEY_LAB": "workers",
+        "PARLEY_STATIC_ARCHIVE": str(folder.resolve() / "static-archive"),
     }
     command = [sys.executable, "-m", "playground.server", "--listen"]
     workers = [

@@ -1,4 +1,4 @@
-"""A Redis and a PostgreSQL for the tests, which kill, freeze and restart them.
+"""An nginx, a Redis and a PostgreSQL for the tests, which kill, freeze and restart them.
 
 If a program is not installed the test fails and says how to install it; it is never skipped.
 """
@@ -7,10 +7,29 @@ import os
 import shutil
 import signal
 import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from playground.serving.listening import listen_at
 from scripts import local_servers
+
+
+@contextmanager
+def nginx(*worker_ports: int) -> Iterator[str]:
+    """nginx with the deployment's configuration in front of two workers; its URL."""
+    folder = local_servers.short_folder()
+    with listen_at("127.0.0.1", 0) as free:
+        port = free.getsockname()[1]
+    workers = [f"127.0.0.1:{one}" for one in worker_ports]
+    with subprocess.Popen(local_servers.nginx(folder, f"127.0.0.1:{port}", workers)) as process:
+        try:
+            local_servers.wait_for((folder / "nginx.pid").exists, "nginx")
+            yield f"http://127.0.0.1:{port}/"
+        finally:
+            process.terminate()
+    shutil.rmtree(folder)
 
 
 class RedisServer:

@@ -9,12 +9,13 @@ import os
 import re
 import shutil
 import signal
-import socket
 import subprocess
 import sys
 import urllib.request
 from collections.abc import Callable
 from pathlib import Path
+
+from playground.serving.listening import listen_at
 
 ROOT = Path(__file__).resolve().parent.parent
 COMPLAINT = re.compile(r"Traceback|\b(ERROR|CRITICAL|WARNING)\b|Exception|Error:")
@@ -73,6 +74,8 @@ def blank_database(path: Path) -> None:
 class Site:
     """One server process of the checkout `root`; `kill` and `start` again keep the address."""
 
+    launcher: tuple[str, ...] = ()  # a command that runs the server's command
+
     def __init__(self, statics: Path, log: Path, root: Path = ROOT, **more: str) -> None:
         self.statics, self.log, self.root = statics, log, root
         self.more = {"DATABASE_URL": f"sqlite:///{log.with_suffix('.sqlite3')}", **more}
@@ -96,14 +99,11 @@ class Site:
         return self.process.pid
 
     def start(self) -> None:
-        with socket.socket() as listener, self.log.open("ab") as log:
-            listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            listener.bind(("127.0.0.1", self.port))
-            listener.listen(128)
+        with listen_at("127.0.0.1", self.port) as listener, self.log.open("ab") as log:
             self.port = listener.getsockname()[1]
             descriptor = listener.fileno()
             self.process = subprocess.Popen(
-                [sys.executable, "-m", SERVER, "--fd", str(descriptor)],
+                [*self.launcher, sys.executable, "-m", SERVER, "--fd", str(descriptor)],
                 cwd=self.root,
                 env=environment(self.statics, **self.more),
                 stdin=subprocess.DEVNULL,

@@ -43,6 +43,8 @@ class Environment(NamedTuple):
     believed; nobody's where it is not set."""
     static_root: str
     """PARLEY_STATIC_ROOT: where collectstatic writes and the server reads."""
+    static_archive: str
+    """PARLEY_STATIC_ARCHIVE: where all workers keep the static files of recent releases."""
     log_level: str
     """PARLEY_LOG_LEVEL: DEBUG, INFO, WARNING or ERROR."""
     database_url: str
@@ -81,6 +83,7 @@ def read() -> Environment:
         hsts=_hsts(),
         proxies=_networks("PROXY"),
         static_root=_text("STATIC_ROOT"),
+        static_archive=_text("STATIC_ARCHIVE"),
         log_level=(_text("LOG_LEVEL") or "INFO").upper(),
         database_url=_server("DATABASE_URL", "postgres", "psycopg"),
         redis_url=redis_url,

@@ -14,6 +14,7 @@ from typing import Any, Final
 from daphne.ws_protocol import WebSocketProtocol
 
 from playground.monitoring import metrics
+from playground.monitoring.health import Readiness
 from playground.rooms.model import room_limits
 from playground.security.token_bucket import TokenBucket
 from playground.serving.websocket_writer import framed, send_now
@@ -50,6 +51,8 @@ class GuardedSocket(WebSocketProtocol):
         if self.guarded:
             handle = self.transport.getHandle()
             handle.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, KERNEL_BYTES)
+        if Readiness.stopping:
+            self.cut()  # without an answer, nginx passes the handshake to the other worker
         return super().onConnect(request)
 
     def dataReceived(self, data: bytes) -> None:  # noqa: N802

@@ -42,7 +42,9 @@ def test_the_other_variables_are_converted_too(monkeypatch: pytest.MonkeyPatch):
         ("PARLEY_HSTS", "yes"),
     ],
 )
-def test_an_invalid_value_names_its_variable(name: str, value: str, monkeypatch: pytest.MonkeyPatch):
+def test_an_invalid_value_names_its_variable(
+    name: str, value: str, monkeypatch: pytest.MonkeyPatch
+):
     monkeypatch.setenv(name, value)
     with pytest.raises(ImproperlyConfigured, match=name):
         environment.read()
