@@ -14,6 +14,7 @@ from playground.pages.catalogue.view import catalogue
 from playground.rooms import views as room_views
 from playground.rooms.consumer import RoomSocket
 from playground.run_socket.consumer import RunSocket
+from playground.serving.static_archive import archived_file
 from playground.wire.consumer import refuse
 from playground.wire.run_shapes import WIRE_VERSION
 
@@ -23,6 +24,7 @@ urlpatterns = [
     path("readyz", health.readyz, name="readyz"),
     path("metrics", metrics, name="metrics"),
     path("favicon.ico", favicon.favicon, name="favicon"),
+    path("static/<path:name>", archived_file),
     path("challenges/", challenges.challenges, name="challenges"),
     path("glossary/", glossary.glossary_page, name="glossary"),
     path("compare/<slug:left>/<slug:right>/", compare.compare, name="compare"),
@@ -30,6 +32,7 @@ urlpatterns = [
     path("privacy/", room_views.privacy, name="privacy"),
     path("join/", room_views.join, name="join"),
     path("j/<str:code>", room_views.viewer, name="viewer"),
+    path("J/<str:code>", room_views.viewer),  # from QR codes
     path("room/<str:code>/host", room_views.host, name="host"),
     path("room/<str:code>/screen", room_views.screen, name="screen"),
     path("<slug:slug>/", stage.stage, name="stage"),

@@ -79,7 +79,8 @@ async def _room(request: HttpRequest, code: str, mode: Mode) -> HttpResponse:
     link = _absolute(request, reverse("viewer", args=[tidy]))
     place = _absolute(request, reverse("join")).split("://", 1)[1].rstrip("/")
     room: dict[str, Any] = {"code": tidy, "mode": mode, "link": link, "place": place}
-    room |= {"spelt": f"{tidy[:4]} {tidy[4:]}", "qr": qr_code(link), "hours": settings.ROOM_HOURS}
+    room |= {"spelt": f"{tidy[:4]} {tidy[4:]}", "hours": settings.ROOM_HOURS}
+    room["qr"] = qr_code(link.upper())  # capitals need fewer squares
     room["count"] = _place(state, mode)
     return render(request, "stage.html", on_stage(parse(state.scenario)) | {"room": room})
 

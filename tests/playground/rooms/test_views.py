@@ -89,5 +89,14 @@ def test_the_picture_is_the_codes_squares():
     assert found.side == len(rows) + 2 * QUIET
 
 
+@pytest.mark.django_db(transaction=True)
+def test_the_qr_code_has_the_link_in_capitals_and_four_white_squares_around(web: Client):
+    code = store.create(RUN).row.code
+    picture = qr_code(f"HTTP://LOCALHOST/J/{code}")
+    assert picture.side == 4 + 25 + 4
+    assert picture.path in web.get(f"/room/{code}/screen").content.decode()
+    assert f'data-code="{code}" data-mode="viewer"' in web.get(f"/J/{code}").content.decode()
+
+
 def test_privacy_says_how_long(web: Client):
     assert b"24 hours after its last use" in web.get("/privacy/").content
