@@ -12,9 +12,12 @@ pages = get_asgi_application()  # sets Django up, which the imports below need
 
 from django.conf import settings  # noqa: E402
 
+from playground.long_polling.endpoint import LongPolling  # noqa: E402
 from playground.security.origin import same_origin  # noqa: E402
 from playground.security.proxy import behind_proxies  # noqa: E402
 from playground.urls import sockets  # noqa: E402
 
-router = ProtocolTypeRouter({"http": pages, "websocket": same_origin(URLRouter(sockets))})
+consumers = URLRouter(sockets)
+long_polling = LongPolling(consumers, pages)
+router = ProtocolTypeRouter({"http": long_polling, "websocket": same_origin(consumers)})
 application = behind_proxies(settings.ENVIRONMENT.proxies, router)

@@ -40,3 +40,15 @@ kept_bytes_max: Final = 50_000_000
 """bytes of events in the runs of all sockets; in memory a run takes five times as much"""
 sockets_max: Final = 500
 """sockets open in this process"""
+polling_connections_max: Final = 2_000
+"""long-polling connections in this process, including closed ones whose clients do not know yet.
+Each open one also counts as a socket of its kind"""
+polling_idle_seconds: Final = 75.0
+"""seconds without a request after which such a connection is removed; a hidden page may run its
+timers only once a minute"""
+polling_wait_max_seconds: Final = 25
+"""seconds that a request may wait for frames"""
+polling_body_max_bytes: Final = 65_536
+"""bytes of one request's body: as much as the server reads of one WebSocket frame"""
+polling_answer_bytes: Final = 262_144
+"""bytes of frames after which no further frame is added to an answer"""

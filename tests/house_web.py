@@ -49,7 +49,11 @@ ENTRIES = "pages"
 PAGE_FOLDERS = ("ui", "diagram", "diagram/draw", ENTRIES)
 
 # Who alone uses a part of the browser: a folder or a file.
-ONLY = {"WebSocket": "connection/", "requestAnimationFrame": "player/playback.js"}
+ONLY = {
+    "WebSocket": "connection/",
+    "fetch": "connection/long-polling.js",
+    "requestAnimationFrame": "player/playback.js",
+}
 
 PAGE = re.compile(r"(?<![.\w$])(?:document|window|localStorage|navigator)\b(?!\s*:)")
 UNSAFE = re.compile(
@@ -59,7 +63,7 @@ UNSAFE = re.compile(
 STYLE = re.compile(
     r"^\s*(?:export\s+)?class\s|\bexport\s+default\b|\bextends\s+[A-Z]", re.MULTILINE
 )
-SERVER = re.compile(r"\b(?:fetch|XMLHttpRequest|EventSource|sendBeacon)\b")
+SERVER = re.compile(r"\b(?:XMLHttpRequest|EventSource|sendBeacon)\b")
 IMPORT = re.compile(r"(?:^|[;\s}])(?:from|import)\s*\(?\s*[\"']([^\"']+)[\"']", re.MULTILINE)
 
 TYPE = re.compile(r"import\(\"([^\"]+)\"\)")  # in a comment: `{import("./types.js").Trace}`
@@ -216,7 +220,7 @@ WEB_RULES: dict[Rule, tuple[str, str]] = {  # with an example of what each must 
     one_owner: ("static/js/pages/stage.js", "new WebSocket(url);"),
     safe_scripts: ("static/js/ui/svg.js", "node.innerHTML = text;"),
     plain_modules: ("static/js/store.js", "import { a } from 'https://x.example/a.js';"),
-    server_blind: ("static/js/panels/help.js", "await fetch('/healthz');"),
+    server_blind: ("static/js/panels/help.js", "new EventSource('/healthz');"),
     safe_markup: ("templates/stage.html", "<p>\n<b style='x'>{{ title|safe }}</b>"),
     safe_pages: ("playground/pages/stage.py", "mark_safe(title)"),
     own_styles: ("static/css/base.css", '@import "https://x.example/x.css";'),

@@ -79,6 +79,7 @@ SERVER: dict[str, tuple[str, ...]] = {
     "playground.rooms.session": (*BASE, *RUNS, *ROOMS),
     "playground.rooms": (*BASE, *RUNS, *ROOMS, "playground.rooms.session", "playground.pages"),
     "playground.serving": (*BASE, *RUNS, "playground.rooms.model"),
+    "playground.long_polling": (*BASE, *RUNS, "playground.rooms.model", "playground.serving"),
     "playground.management": ("playground.wire", "playground.rooms.model"),
 }
 MAY_IMPORT |= {**SERVER, "playground": tuple(SERVER)}

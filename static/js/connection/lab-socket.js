@@ -1,7 +1,7 @@
 // The socket for long work (searches and statistics), which the server does in other processes. One
 // job at a time: its lines of results as they come, and its end.
 import { createReconnectingSocket } from "./reconnecting-socket.js";
-import { openWebSocket } from "./stage-socket.js";
+import { openConnection } from "./transport.js";
 
 /**
  * @typedef {{text: string, seq: number}} Moment a sentence and the event it tells; -1: none
@@ -39,7 +39,7 @@ export function createLabSocket(origin, name, ears) {
   let id = "";
   const line = createReconnectingSocket({
     name,
-    connect: () => openWebSocket(origin, "/ws/lab/"),
+    connect: () => openConnection(origin, "lab/", () => id !== ""),
     greet: (pending) => pending,
     onFrame: hear,
     onLink: (link) => link === "lost" && id && end("The connection was lost. Start again."),

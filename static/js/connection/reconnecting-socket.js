@@ -4,7 +4,7 @@
 import { CLOSE_CODES } from "../wire.js";
 
 /** @typedef {{id: string, [command: string]: any}} Command */
-/** @typedef {Pick<WebSocket, "send" | "close" | "readyState"> & EventTarget} Wire */
+/** @typedef {Pick<WebSocket, "close" | "readyState"> & {send: (frame: string) => void} & EventTarget} Wire */
 /** @typedef {{[command: string]: any}} What */
 /**
  * @typedef {object} LineOptions
@@ -28,6 +28,7 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {number} sent
  * @property {number} attempt
  * @property {number} heard when the server last said anything
+ * @property {number | null} pinged when a ping was sent, if nothing has been heard since
  * @property {ReturnType<typeof setTimeout> | undefined} timer
  */
 
@@ -38,7 +39,7 @@ const MOST_MS = 15_000;
 const FULL_MS = 5_000;
 const RESTART_MS = 1_000;
 const QUIET_MS = 12_000;
-const DEAD_MS = 20_000;
+const PONG_MS = 8_000;
 
 /** How long to wait before the n-th try: doubling, with jitter so that a class does not stampede.
  * @param {number} attempt @param {number} random in [0, 1) @param {number} code of the close */
@@ -61,7 +62,7 @@ export function withCommand(pending, next) {
 export function createReconnectingSocket(options) {
   /** @type {Client} */
   const client = {
-    options, wire: null, pending: [], sent: 0, attempt: 0, heard: Date.now(), timer: undefined,
+    options, wire: null, pending: [], sent: 0, attempt: 0, heard: Date.now(), pinged: null, timer: undefined,
   };
   const heartbeat = setInterval(() => watch(client), BEAT_MS);
   if (!options.idle) connect(client);
@@ -131,6 +132,7 @@ function connect(client) {
 function opened(client) {
   const { options } = client;
   client.heard = Date.now();
+  client.pinged = null;
   options.onLink("open");
   client.pending = options.greet(client.pending, numbered);
   const first = options.door ? client.pending.slice(0, 1) : client.pending;
@@ -151,6 +153,7 @@ function closed(client, code) {
 /** @param {Client} client @param {string} data */
 function hear(client, data) {
   client.heard = Date.now();
+  client.pinged = null;
   client.options.onFrame(JSON.parse(data));
 }
 
@@ -161,13 +164,18 @@ function settle(client, id) {
   return found;
 }
 
-/** A link that says nothing is asked; one that does not answer is given up.
+/** Pings a quiet connection, and closes it only if the ping stays unanswered. Silence alone proves
+ * nothing: a hidden page may run this only once a minute.
  * @param {Client} client */
 function watch(client) {
   if (client.wire?.readyState !== OPEN) return;
-  const quiet = Date.now() - client.heard;
-  if (quiet > DEAD_MS) lose(client);
-  else if (quiet > QUIET_MS) transmit(client, numbered(client, { ping: true }));
+  const now = Date.now();
+  if (client.pinged !== null) {
+    if (now - client.pinged >= PONG_MS) lose(client);
+  } else if (now - client.heard > QUIET_MS) {
+    client.pinged = now;
+    transmit(client, numbered(client, { ping: true }));
+  }
 }
 
 /** @param {Client} client */

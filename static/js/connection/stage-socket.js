@@ -1,6 +1,7 @@
 // The socket of the stage. After a reconnect it opens the scenario again, on whichever server
 // answers, and says how many events the page already has.
 import { createReconnectingSocket } from "./reconnecting-socket.js";
+import { openConnection } from "./transport.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
 /** @typedef {{code: string, sentence: string, hint: string}} Refusal */
@@ -25,13 +26,10 @@ import { createReconnectingSocket } from "./reconnecting-socket.js";
  * @property {() => number} [random]
  */
 
-/** @param {string} origin @param {string} path @returns {Wire} */
-export const openWebSocket = (origin, path) => new WebSocket(`${origin.replace(/^http/, "ws")}${path}`);
-
 export { backoff, withCommand as queued } from "./reconnecting-socket.js";
 
 /** @param {string} origin */
-const stageWire = (origin) => openWebSocket(origin, "/ws/");
+const stageWire = (origin) => openConnection(origin, "");
 
 /** @param {SocketOptions} options */
 export function createStageSocket(options) {

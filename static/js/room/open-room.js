@@ -1,6 +1,6 @@
 // Opens a room with the run on the stage, and takes this browser there as its host.
 import { createReconnectingSocket } from "../connection/reconnecting-socket.js";
-import { openWebSocket } from "../connection/stage-socket.js";
+import { openConnection } from "../connection/transport.js";
 import { byId, set } from "../ui/dom.js";
 
 /** @typedef {import("../connection/reconnecting-socket.js").What} What */
@@ -19,7 +19,7 @@ export function openRoom({ scenario, count }, origin, toast) {
   set(opener, { disabled: true });
   const { defaultView } = opener.ownerDocument;
   const line = createReconnectingSocket({
-    connect: () => openWebSocket(origin, "/ws/room/"),
+    connect: () => openConnection(origin, "room/"),
     greet: (pending, number) =>
       (pending.length ? pending : [number(line.client, { create: scenario })]),
     onFrame: (frame) => {

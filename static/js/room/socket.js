@@ -1,7 +1,7 @@
 // The socket of a room: joins, keeps the state of the room up to date, and after a reconnect takes
 // the same seat again.
 import { createReconnectingSocket } from "../connection/reconnecting-socket.js";
-import { openWebSocket } from "../connection/stage-socket.js";
+import { openConnection } from "../connection/transport.js";
 import { foldRoom } from "./state.js";
 import { CLOSE_CODES } from "../wire.js";
 
@@ -63,7 +63,7 @@ const FINAL = new Set([CLOSE_CODES.forbidden, CLOSE_CODES.gone]);
 export function createRoomSocket(options) {
   const random = options.random ?? Math.random;
   const line = createReconnectingSocket({
-    connect: () => options.connect?.(options.origin) ?? openWebSocket(options.origin, "/ws/room/"),
+    connect: () => options.connect?.(options.origin) ?? openConnection(options.origin, "room/"),
     // A change is known by its seat and this: another load of the page must not repeat a name.
     name: `${random().toString(36).slice(2, 10)}-`,
     door: true, random,

@@ -82,6 +82,25 @@ test("a line that says nothing is asked, then given up", () => {
   socket.close();
 });
 
+test("a hidden page, whose timers run once a minute, disconnects only after an unanswered ping", (t) => {
+  const interval = t.mock.method(globalThis, "setInterval", () => undefined);
+  const { socket, peers } = stand();
+  const heartbeat = /** @type {() => void} */ (interval.mock.calls[0]?.arguments[0]);
+  interval.mock.restore();
+  peers[0]?.open();
+  for (const answered of [true, true, false]) {
+    mock.timers.tick(60_000);
+    heartbeat();
+    assert.equal(peers[0]?.readyState, 1);
+    assert.equal(peers[0]?.heard.pop()?.ping, true);
+    if (answered) peers[0]?.say({ pong: {} });
+  }
+  mock.timers.tick(60_000);
+  heartbeat();
+  assert.equal(peers[0]?.readyState, 3);
+  socket.close();
+});
+
 test("waiting doubles, has jitter, and is longer where the server is full", () => {
   assert.equal(backoff(0, 0, 1006), 200);
   assert.ok(backoff(0, 0.99, 1006) < 400);

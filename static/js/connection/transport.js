@@ -1,0 +1,90 @@
+// Opens a connection with the interface of a WebSocket. It uses long polling if the upgrade fails or
+// hangs while plain HTTP works, and asks its caller to reconnect once WebSockets work again.
+import { pollingNoteShown, showPollingNote } from "../ui/polling-note.js";
+import { CLOSE_CODES } from "../wire.js";
+import { openPolling } from "./long-polling.js";
+
+const UPGRADE_MS = 3_000;
+const PROBE_MS = 30_000;
+
+/**
+ * @param {string} origin @param {"" | "room/" | "lab/"} path below /ws/ and /poll/
+ * @param {() => boolean} [busy] whether a reconnect would lose work now
+ * @returns {import("./reconnecting-socket.js").Wire}
+ */
+export function openConnection(origin, path, busy) {
+  const url = `${origin.replace(/^http/, "ws")}/ws/${path}`;
+  let socket = new WebSocket(url);
+  /** @type {ReturnType<typeof openPolling> | undefined} */
+  let polling;
+  let upgraded = false;
+  // Each lazily loaded script has its own copy of this module, so only the note tells what another
+  // connection of the page has found.
+  let timer = setTimeout(startPolling, pollingNoteShown() ? 0 : UPGRADE_MS);
+  const wire = Object.assign(new EventTarget(), {
+    readyState: /** @type {WebSocket["readyState"]} */ (WebSocket.CONNECTING),
+    send: (/** @type {string} */ frame) => (upgraded ? socket : polling)?.send(frame),
+    close,
+  });
+  const emit = (/** @type {string} */ type, fields = {}) => wire.dispatchEvent(Object.assign(new Event(type), fields));
+
+  function opened() {
+    wire.readyState = WebSocket.OPEN;
+    emit("open");
+  }
+
+  function dropSocket() {
+    clearTimeout(timer);
+    socket.onclose = null;
+    socket.close();
+  }
+
+  /** @param {number} [code] */
+  function close(code) {
+    if (wire.readyState === WebSocket.CLOSED) return;
+    wire.readyState = WebSocket.CLOSED;
+    dropSocket();
+    polling?.close();
+    emit("close", { code });
+  }
+
+  /** A pending upgrade goes on meanwhile: a server that is only slow answers that first. */
+  function startPolling() {
+    polling ??= openPolling(`${origin}/poll/${path}`, {
+      onOpen: () => {
+        probe();
+        opened();
+      },
+      onFrame: (data) => emit("message", { data }),
+      onClose: (code) => upgraded || close(code),
+    });
+  }
+
+  /** Only a failed probe shows the note: at the first attempt the server may still have been down. */
+  function probe() {
+    dropSocket();
+    socket = new WebSocket(url);
+    socket.onopen = () => probed(true);
+    socket.onclose = () => probed(false);
+    timer = setTimeout(() => probed(false), UPGRADE_MS);
+  }
+
+  /** @param {boolean} works */
+  function probed(works) {
+    dropSocket();
+    showPollingNote(!works);
+    if (works && !busy?.()) close(CLOSE_CODES.restart);
+    else timer = setTimeout(probe, PROBE_MS);
+  }
+
+  socket.onopen = () => {
+    upgraded = true;
+    clearTimeout(timer);
+    polling?.close();
+    showPollingNote(false);
+    opened();
+  };
+  socket.onmessage = ({ data }) => emit("message", { data });
+  socket.onclose = ({ code }) => (upgraded ? close(code) : startPolling());
+  return wire;
+}

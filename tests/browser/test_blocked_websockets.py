@@ -1,0 +1,90 @@
+"""Behind a proxy that blocks WebSockets, the pages work over plain HTTP."""
+
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from tests.browser.conftest import Watch
+from tests.browser.filtering_proxy import Proxy, filtering_proxy
+from tests.browser.lesson import PHONE, RUN, at, words
+from tests.browser.stage import Stage, choose, promised
+from tests.serving import Site
+
+
+@pytest.fixture
+def proxy(site: Site, watch: Watch, tmp_path: Path) -> Iterator[Proxy]:
+    watch.allow("WebSocket connection to")
+    with filtering_proxy(site.port, tmp_path) as proxy:
+        watch.origins.add(urlsplit(proxy.url).netloc)
+        proxy.upgrades("refuse")
+        yield proxy
+
+
+def note(page: Page) -> Locator:
+    return page.locator("#polling-note")
+
+
+def drop(page: Page, message: str = "0~2.Order") -> None:
+    stage = Stage(page)
+    stage.grasp(message)
+    stage.action("drop").click()
+    expect(stage.row(f"drop:{message}")).to_have_count(1)
+
+
+def test_a_run_is_changed_and_searched(proxy: Proxy, page: Page, accessible: Callable[..., None]):
+    page.goto(f"{proxy.url}/{RUN}")
+    expect(note(page)).to_be_visible()
+    accessible(page, "#polling-note")
+    drop(page)
+    changed = promised(f"{RUN}&do=drop:0~2.Order")
+    expect(Stage(page).scrubber).to_have_attribute("max", str(len(changed.events)))
+    page.go_back()
+    expect(Stage(page).rows()).to_have_count(0)
+
+    page.locator("#tab-counterexample").click()
+    page.get_by_label("traitors").fill("2")
+    page.get_by_role("button", name="Start the search").click()
+    expect(page.locator(".attack h3")).to_have_text("Two traitors are enough.")
+    expect(page.locator("#narration")).to_contain_text("Broken:")
+    expect(page.locator("#connection")).to_be_hidden()
+
+
+def test_a_room_is_opened_and_followed(proxy: Proxy, person: Callable[..., Page]):
+    host, phone = Stage(person()), Stage(person(viewport=PHONE, has_touch=True))
+    host.page.goto(f"{proxy.url}/{RUN}#e=9")
+    choose(host.page, "#present")
+    expect(words(host)).to_have_text("nobody has joined yet")
+    phone.page.goto(f"{proxy.url}/j/{host.page.url.split('/')[-2]}")
+    at(phone, 9)
+    expect(note(phone.page)).to_be_visible()
+    host.seek(21)
+    at(phone, 21)
+    drop(host.page)
+    expect(phone.rows()).to_have_count(1)
+
+    host.page.get_by_role("button", name="Question", exact=True).click()
+    host.page.get_by_role("button", name="Ask: ").first.click()
+    phone.page.locator("#question").get_by_role("radio").first.check()
+    expect(host.page.locator("#question")).to_contain_text("1 of 1")
+
+
+def test_a_hanging_upgrade_falls_back_until_websockets_work(proxy: Proxy, page: Page):
+    proxy.upgrades("hang")
+    page.clock.install()
+    page.goto(f"{proxy.url}/{RUN}")
+    drop(page)
+    expect(note(page)).to_be_visible()
+    box = page.locator("#diagram").bounding_box()
+
+    proxy.upgrades("pass")
+    frames: list[str | bytes] = []
+    page.on("websocket", lambda socket: socket.on("framesent", lambda text: frames.append(text)))  # noqa: PLW0108
+    page.clock.fast_forward(30_000)
+    expect(note(page)).to_be_hidden()
+    assert page.locator("#diagram").bounding_box() == box
+    drop(page, "0~1.Order")
+    expect(Stage(page).rows()).to_have_count(2)
+    assert any("drop:0~1.Order" in str(frame) for frame in frames)
