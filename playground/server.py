@@ -26,7 +26,7 @@ from daphne.server import Server  # first: it chooses the event loop
 from django.conf import settings
 from twisted.internet import reactor as _reactor
 
-from playground.asgi import application
+from playground.asgi import application, long_polling
 from playground.monitoring import metrics
 from playground.monitoring.health import Readiness
 from playground.rooms.live.process_hub import the_hub
@@ -96,6 +96,7 @@ class ParleyServer(Server):
             reactor.stop()  # told twice: at once
             return
         Readiness.stopping = True
+        long_polling.close_all(CloseCode.RESTART)
         sockets = self.sockets()
         spread = min(room_limits.drain_seconds, len(sockets) * 0.01)
         for place, one in enumerate(sockets):
@@ -108,7 +109,8 @@ class ParleyServer(Server):
 
     def open(self, kind: str) -> int:
         """How many sockets of this kind are open."""
-        return sum(one.kind == kind and one.state == one.STATE_OPEN for one in self.sockets())
+        upgraded = sum(one.kind == kind and one.state == one.STATE_OPEN for one in self.sockets())
+        return upgraded + long_polling.count_open(kind)
 
     def dismiss(self, one: GuardedSocket) -> None:
         """Close this socket with the code that asks its client to reconnect at once."""
