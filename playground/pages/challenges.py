@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from functools import cache
 from typing import Any, Final
 
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
+from playground.pages.page_cache import cached_page
 from playground.pages.protocol_list import description
 from protocols import catalogue
 
@@ -20,7 +19,6 @@ LEVELS: Final = {
 """what the challenges of a level take, in the order of their page"""
 
 
-@cache
 def challenges_by_level() -> list[dict[str, Any]]:
     """All challenges in the catalogue's order, under the headings of their levels."""
     every = [
@@ -39,4 +37,4 @@ def challenges(request: HttpRequest) -> HttpResponse:
     """All challenges as links, the easy ones first. The page's script ticks those that
     are solved.
     """
-    return render(request, "challenges.html", {"levels": challenges_by_level()})
+    return cached_page(request, "challenges.html", lambda: {"levels": challenges_by_level()})

@@ -7,9 +7,9 @@ from functools import cache
 from typing import Any, Final, NamedTuple
 
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
+from playground.pages.page_cache import cached_page
 from playground.pages.protocol_list import description
 from protocols import catalogue, glossary
 from protocols.glossary import Term
@@ -59,6 +59,8 @@ def _sentences(part: Any) -> Iterator[str]:
 @require_safe
 def glossary_page(request: HttpRequest) -> HttpResponse:
     """All technical terms with their definitions; the panels link to each of them."""
-    return render(
-        request, "glossary.html", {"entries": glossary_entries(), "everywhere": len(catalogue())}
+    return cached_page(
+        request,
+        "glossary.html",
+        lambda: {"entries": glossary_entries(), "everywhere": len(catalogue())},
     )

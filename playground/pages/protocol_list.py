@@ -50,6 +50,15 @@ def first_scenario(slug: str) -> str:
     return presets[0]["query"] if presets else parse(f"{slug}/?").text
 
 
+@cache
+def linked_scenarios(slug: str) -> frozenset[str]:
+    """The scenarios of a protocol that Parley's own pages link to: presets and challenges."""
+    about = description(slug)
+    presets = (preset["query"] for preset in about["presets"])
+    challenges = (challenge["link"].partition("#")[0] for challenge in about["challenges"])
+    return frozenset({first_scenario(slug), *presets, *challenges})
+
+
 def _card(slug: str) -> dict[str, str]:
     about = description(slug)
     return {

@@ -7,6 +7,16 @@ from typing import Any
 
 import pytest
 from django.conf import settings as configured
+from django.core.cache import caches
+
+from playground.pages.page_cache import KNOWN_PAGES, OTHER_PAGES
+
+
+@pytest.fixture(autouse=True)
+def empty_page_caches() -> None:
+    """No test gets a page that was rendered with another test's settings."""
+    for cache in (KNOWN_PAGES, OTHER_PAGES, *caches.all()):
+        cache.clear()
 
 
 @pytest.fixture(autouse=True)

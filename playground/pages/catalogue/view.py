@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import cache
 from typing import Any, Final
+from urllib.parse import urlencode
 
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse
@@ -16,6 +17,7 @@ from playground.pages.catalogue.search import Index, build_index, nearest_search
 from playground.pages.catalogue.stemming import stems
 from playground.pages.catalogue.synonyms import EXAMPLES, REQUIREMENTS
 from playground.pages.compare_link import opens_on, pairs
+from playground.pages.page_cache import cached_page
 from playground.pages.protocol_list import FAMILIES, cards, description, families
 from protocols import __version__, glossary
 
@@ -35,6 +37,31 @@ def catalogue(request: HttpRequest) -> HttpResponse:
     query = " ".join(request.GET.get("q", "")[:QUERY_MAX].split())
     chosen = request.GET.get("family", "")
     family = chosen if chosen in families() else ""
+    page_number = request.GET.get("page")
+    if "HX-Request" in request.headers:
+        context = _results_context(query, family, page_number)
+        results = render(request, "_partials/catalogue-results.html", context)
+        results["Cache-Control"] = "no-store"  # or Back may show this part instead of the page
+        return results
+    return cached_page(
+        request,
+        "catalogue.html",
+        lambda: _page_context(query, family, page_number),
+        variant=repr((query, family, page_number)),
+        known=not query and page_number is None,
+    )
+
+
+def _page_context(query: str, family: str, page_number: str | None) -> dict[str, Any]:
+    return _results_context(query, family, page_number) | {
+        "examples": EXAMPLES,
+        "query_max": QUERY_MAX,
+        "start": starting_scenario(),
+        "version": __version__,
+    }
+
+
+def _results_context(query: str, family: str, page_number: str | None) -> dict[str, Any]:
     context: dict[str, Any] = {
         "query": query,
         "family": family,
@@ -45,23 +72,14 @@ def catalogue(request: HttpRequest) -> HttpResponse:
         "pairs": _pairs(),
     }
     if query or family:
-        context |= _results(query, family, request.GET.get("page"))
-    if "HX-Request" in request.headers:
-        results = render(request, "_partials/catalogue-results.html", context)
-        results["Cache-Control"] = "no-store"  # or Back may show this part instead of the page
-        return results
-    context |= {
-        "examples": EXAMPLES,
-        "query_max": QUERY_MAX,
-        "start": starting_scenario(),
-        "version": __version__,
-    }
-    return render(request, "catalogue.html", context)
+        context |= _results(query, family, page_number)
+    return context
 
 
 def _results(query: str, family: str, page_number: str | None) -> dict[str, Any]:
     found = search(_index(), query, family)
-    definitions = [term for term in glossary.TERMS if stems(term.name) == stems(query)]
+    query_stems = stems(query)
+    definitions = [term for term in glossary.TERMS if stems(term.name) == query_stems]
     if not any(found):
         return {"nearest": nearest_searches(_index(), query), "definitions": definitions}
     slugs = [about["slug"] for about in found.protocols]
@@ -69,6 +87,7 @@ def _results(query: str, family: str, page_number: str | None) -> dict[str, Any]
     return {
         "cards": [cards()[slug] for slug in slugs],
         "page": page,
+        "search_query": urlencode({k: v for k, v in (("q", query), ("family", family)) if v}),
         "scenarios": [
             {"protocol": about, "preset": preset, "result": result_of(preset["query"])}
             for about, preset in page

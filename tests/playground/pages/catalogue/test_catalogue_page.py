@@ -41,7 +41,7 @@ def test_only_the_scenarios_on_the_page_are_simulated_and_only_once(web: Client)
     web.get("/")
     assert result_of.cache_info().misses == 1
     web.get("/?q=raft")
-    web.get("/?q=raft")
+    web.get("/?q=Raft")  # not from the page cache
     assert result_of.cache_info().misses == 1 + SCENARIOS_PER_PAGE
 
 
