@@ -11,7 +11,10 @@ from decimal import Decimal
 from typing import Any
 
 from django import forms
+from django.core.cache import caches
+from django.core.cache.utils import make_template_fragment_key
 from django.core.exceptions import ValidationError
+from django.template.loader import render_to_string
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
@@ -90,14 +93,25 @@ class ScenarioForm(forms.Form):
         self.fields.update(_world())
 
     @property
-    def parameters(self) -> list[forms.BoundField]:
-        """The fields of the protocol's own parameters."""
-        return [self[name] for name in self.names]
+    def parameters(self) -> list[str]:
+        """The HTML of the fields for the protocol's own parameters."""
+        return [self._row(name) for name in self.names]
 
     @property
-    def world(self) -> list[forms.BoundField]:
-        """The fields of seed, network and last tick."""
-        return [self[name] for name in WORLD]
+    def world(self) -> list[str]:
+        """The HTML of the fields for seed, network and last tick."""
+        return [self._row(name) for name in WORLD]
+
+    def _row(self, name: str) -> str:
+        """Widgets are slow to render, and most links leave most fields at the same few values."""
+
+        def render() -> str:
+            return render_to_string("_partials/parameter-field.html", {"field": self[name]})
+
+        if self.is_bound:  # shows what was typed, and its errors
+            return render()
+        key = make_template_fragment_key(name, [self.slug, self.initial.get(name)])
+        return str(caches["form_fields"].get_or_set(key, render, timeout=None))
 
     def query(self) -> str:
         """The query that the sent values stand for; a missing or empty value is the default."""
