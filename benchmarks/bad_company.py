@@ -12,9 +12,8 @@ from __future__ import annotations
 import asyncio
 import json
 import sys
-from pathlib import Path
 
-from benchmarks.school import Measure, School, judge, number, one_worker, percentile
+from benchmarks.school import Measure, School, judge, memory, number, one_worker, percentile
 from tests.playground.rooms.lesson import Said, all_at, class_of, going_on, wrong
 from tests.playground.rooms.room_client import Person, people
 
@@ -94,12 +93,6 @@ async def bad_company(school: School, code: str) -> tuple[dict[str, list[float]]
         await asyncio.sleep(0.1)
     text, _ = await ending
     return json.loads(text), most
-
-
-def memory(school: School) -> float:
-    """Megabytes that the worker holds now."""
-    status = Path(f"/proc/{school.sites[0].pid}/status").read_text("ascii")
-    return int(status.split("VmRSS:")[1].split()[0]) / 1_024
 
 
 if __name__ == "__main__":

@@ -92,6 +92,12 @@ def _worker(stack: ExitStack, folder: Path, place: int, **about: str) -> Site:
     return site
 
 
+def memory(school: School) -> float:
+    """Megabytes that the worker holds now."""
+    status = Path(f"/proc/{school.sites[0].pid}/status").read_text("ascii")
+    return int(status.split("VmRSS:")[1].split()[0]) / 1_024
+
+
 def percentile(values: list[float], part: float) -> float:
     """Of some figures, unsorted."""
     return sorted(values)[min(int(len(values) * part), len(values) - 1)]
