@@ -65,6 +65,19 @@ TEMPLATES = [
     }
 ]
 
+# Rendered parts of pages; whole pages are in `pages/page_cache.py`. Links can give a form's field
+# any number of values, so fields have their own cache and cannot displace a protocol's fragments.
+IN_MEMORY = "django.core.cache.backends.locmem.LocMemCache"
+NOT_CACHED = "django.core.cache.backends.dummy.DummyCache"
+CACHES = {
+    name: {
+        "BACKEND": NOT_CACHED if DEBUG else IN_MEMORY,
+        "LOCATION": name,
+        "OPTIONS": {"MAX_ENTRIES": 3_000},
+    }
+    for name in ("default", "template_fragments", "form_fields")
+}
+
 STATIC_URL = "/static/"
 STATIC_ROOT = ENVIRONMENT.static_root or str(FOLDERS.data / "static")
 STATIC_ARCHIVE = ENVIRONMENT.static_archive

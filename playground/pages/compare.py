@@ -17,10 +17,12 @@ from playground.pages.compare_link import (
     Piece,
     accident_of,
     address,
+    partners,
     read_pair,
     shared_accidents,
 )
 from playground.pages.errors import unknown
+from playground.pages.page_cache import cached_page
 from playground.pages.protocol_list import description
 from protocols import catalogue, header
 
@@ -34,7 +36,11 @@ def compare(request: HttpRequest, left: str, right: str) -> HttpResponse:
         if slug not in catalogue():
             return unknown(slug)
     found = read_pair(left, right, request.META["QUERY_STRING"])
-    return render(request, "compare.html", told(found), status=400 if found.problem else 200)
+    if found.problem:
+        return render(request, "compare.html", told(found), status=400)
+    variant = repr((found.text, found.pieces, found.refused, [run.text for run in found.scenarios]))
+    known = not found.pieces and right in partners(left)
+    return cached_page(request, "compare.html", lambda: told(found), variant=variant, known=known)
 
 
 @require_safe

@@ -16,8 +16,9 @@ from playground.pages.errors import unknown
 from playground.pages.essay_sources import split_source
 from playground.pages.first_frame import first_frame
 from playground.pages.link_repair import Problem, nearest_scenario
+from playground.pages.page_cache import cached_page
 from playground.pages.parameter_form import ScenarioForm, form_of
-from playground.pages.protocol_list import description, families, first_scenario
+from playground.pages.protocol_list import description, families, first_scenario, linked_scenarios
 from protocols import Scenario, header, parse
 from protocols import catalogue as slugs
 
@@ -28,9 +29,14 @@ def stage(request: HttpRequest, slug: str) -> HttpResponse:
     if slug not in slugs():
         return unknown(slug)
     scenario, problem = _read(slug, request.META["QUERY_STRING"])
-    context = on_stage(scenario) | {"problem": problem and problem._asdict()}
-    context["forerun"] = first_frame(scenario.text)
-    return render(request, "stage.html", context, status=400 if problem else 200)
+
+    def context() -> dict[str, Any]:
+        return on_stage(scenario) | {"forerun": first_frame(scenario.text)}
+
+    if problem:
+        return render(request, "stage.html", context() | {"problem": problem._asdict()}, status=400)
+    known = scenario.text in linked_scenarios(slug)
+    return cached_page(request, "stage.html", context, variant=scenario.text, known=known)
 
 
 def on_stage(scenario: Scenario) -> dict[str, Any]:

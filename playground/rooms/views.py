@@ -16,6 +16,7 @@ from django.urls import reverse
 from django.views.decorators.http import require_safe
 
 from playground.pages.errors import problem_page
+from playground.pages.page_cache import cached_page
 from playground.pages.stage import on_stage
 from playground.rooms.consumer import RoomSocket
 from playground.rooms.live.process_hub import the_hub
@@ -67,7 +68,7 @@ async def screen(request: HttpRequest, code: str) -> HttpResponse:
 @require_safe
 def privacy(request: HttpRequest) -> HttpResponse:
     """The page that says what is stored, for how long, and what is not stored."""
-    return render(request, "privacy.html", {"hours": settings.ROOM_HOURS})
+    return cached_page(request, "privacy.html", lambda: {"hours": settings.ROOM_HOURS})
 
 
 async def _room(request: HttpRequest, code: str, mode: Mode) -> HttpResponse:
