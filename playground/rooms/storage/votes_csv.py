@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import re
 from collections.abc import Iterable, Iterator
 from io import StringIO
 from typing import Final
@@ -12,6 +13,8 @@ from playground.rooms.storage.votes import Result
 HEAD: Final = ("question", "asked after event", "made by", "option", "right", "vote 1", "vote 2")
 DANGEROUS: Final = ("=", "+", "-", "@", "\t", "\r", "\n")
 """Where a cell begins so, a spreadsheet may take it for a formula."""
+LIKE_A_DATE: Final = re.compile(r"\d+(?:[-/.,:]\d+)+\.?")
+"""Depending on its settings, a spreadsheet makes a date or another number of `1/3` or `1.500`."""
 
 
 def csv_file_name(code: str) -> str:
@@ -41,5 +44,6 @@ def _rows(one: Result) -> Iterator[list[str | int]]:
 
 
 def text_cell(cell: str) -> str:
-    """The text, marked so that a spreadsheet does not take it for a formula."""
-    return f"'{cell}" if cell.lstrip(" ").startswith(DANGEROUS) else cell
+    """The text, marked so that a spreadsheet does not take it for a formula or a date."""
+    misread = cell.lstrip(" ").startswith(DANGEROUS) or LIKE_A_DATE.fullmatch(cell)
+    return f"'{cell}" if misread else cell

@@ -1,6 +1,7 @@
 // The tab for statistics: many runs of this scenario while one parameter changes, beside what
 // theory says. The server simulates them in another process, so the stage keeps working.
 import { createLabSocket } from "../connection/lab-socket.js";
+import { forSpreadsheet } from "../text/spreadsheet.js";
 import { COLUMNS, csvOf, keysOf, rowsOf, subjects, walks } from "./statistics-choices-and-rows.js";
 import { button, byId, el, fill, inputById, set, setText, show } from "../ui/dom.js";
 
@@ -88,7 +89,10 @@ export function createMeasure({ store, origin }) {
     const said = sweep?.formulas.find(({ name, unit }) => `${name} (${unit})` === key);
     setText(parts.formula, said ? `In theory: ${said.text}${said.source ? `. ${said.source}` : ""}` : "");
     show(parts.csv, sweep !== null);
-    if (sweep) set(parts.csv, { href: asData("text/csv", csvOf(sweep.parameter, points)) });
+    if (sweep) {
+      const csv = forSpreadsheet(csvOf(sweep.parameter, points));
+      set(parts.csv, { href: asData("text/csv", csv) });
+    }
     show(parts.svg, key in charts);
     if (key in charts) set(parts.svg, { href: asData("image/svg+xml", charts[key]) });
   }

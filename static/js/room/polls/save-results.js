@@ -1,8 +1,6 @@
 // The button with which the host saves the results of all questions as a CSV file.
+import { forSpreadsheet } from "../../text/spreadsheet.js";
 import { button, el, saveAs } from "../../ui/dom.js";
-
-/** By which spreadsheets know that the file is UTF-8. */
-const MARK = "\ufeff";
 
 /** @param {Pick<import("../types.js").PollParts, "place" | "socket">} parts */
 export function createSaveResults({ place, socket }) {
@@ -17,7 +15,7 @@ export function createSaveResults({ place, socket }) {
     const { results } = place.told;
     if (!results || results.id === asked) return;
     asked = results.id;
-    saveAs(results.file, `${MARK}${results.text}`, "text/csv");
+    saveAs(results.file, forSpreadsheet(results.text), "text/csv");
   }
 
   return { root, told };

@@ -181,3 +181,7 @@ def test_no_cell_is_a_formula(text: str, options: list[str]):
         )
     assert text_cell("=1+1") == "'=1+1"
     assert text_cell("a=1") == "a=1"
+
+
+def test_no_option_becomes_a_date() -> None:
+    assert list(map(text_cell, ["1/3", "2-4", "1.5", "12"])) == ["'1/3", "'2-4", "'1.5", "12"]
