@@ -1,4 +1,5 @@
 // The list of scenarios in the drawer, and the scenario's name in the top bar and the page's title.
+import { runTitle } from "../text/run-names.js";
 import { byId, set, setText } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").Store} Store */
@@ -30,7 +31,7 @@ function drawPresets({ branches: { root, current }, description }) {
   const preset = description.presets.find(({ query }) => query === root);
   const name = preset ? preset.title + (current === root ? "" : ", changed") : "Custom scenario";
   setText(byId("scenario-name"), name);
-  byId("stage").ownerDocument.title = `${name} · ${description.title} · Parley`;
+  byId("stage").ownerDocument.title = `${runTitle(current, root, description)} · ${description.title} · Parley`;
   for (const link of byId("presets").querySelectorAll("a")) {
     const mine = link.dataset.preset === preset?.name;
     set(link, { "aria-current": mine ? "true" : null, "data-changed": mine && current !== root });

@@ -75,6 +75,29 @@ export function branchName(text, root, presets = []) {
   return `${all.slice(0, 2).join(" + ")} + ${plural(all.length - 2, "change")}`;
 }
 
+/** How many changes a page's title names; it counts the others. */
+const TITLE_CHANGES_MAX = 4;
+
+/** A run's name in the page's title: its preset, or how it differs from the preset that it was made
+ * from, or else from the defaults. The changes come first, because a tab shows only the beginning.
+ * @param {string} text @param {string} root
+ * @param {{presets: {title: string, query: string}[], parameters: {name: string, default: unknown}[]}} description */
+export function runTitle(text, root, { presets, parameters }) {
+  const preset = presets.find(({ query }) => query === text) ?? presets.find(({ query }) => query === root);
+  const defaults = parameters.map(({ name, default: value }) =>
+    `${name}=${typeof value === "boolean" ? Number(value) : value}`);
+  const base = preset?.query ?? `?${defaults.join("&")}&seed=1`;
+  const [mine, theirs] = [text, base].map((one) => comparableStart(one).split("&").slice(1));
+  const removed = preset ? theirs.filter((one) => !text.includes(`${one.split("=")[0]}=`)) : [];
+  const changes = [
+    ...mine.filter((one) => !theirs.includes(one)), ...removed.map((one) => `no ${one}`),
+    ...differences(text, base),
+  ];
+  const more = changes.splice(TITLE_CHANGES_MAX).length;
+  if (more) changes.push(plural(more, "more change"));
+  return [changes.join(", "), preset?.title].filter(Boolean).join(" · ") || "Default settings";
+}
+
 /** The preset whose run this is.
  * @param {{name: string, query: string}[]} presets @param {string} text */
 export function presetOf(presets, text) {
