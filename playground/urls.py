@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any, cast
 
-from django.urls import path, re_path
+from django.urls import path, re_path, register_converter
 
 from playground.lab.consumer import LabSocket
 from playground.monitoring import health
 from playground.monitoring.metrics import metrics
-from playground.pages import challenges, compare, errors, favicon, glossary, stage
+from playground.pages import challenges, compare, errors, favicon, glossary, stage, typed_address
 from playground.pages.catalogue.view import catalogue
 from playground.rooms import views as room_views
 from playground.rooms.consumer import RoomSocket
@@ -18,6 +18,8 @@ from playground.serving.static_archive import archived_file
 from playground.wire.consumer import refuse
 from playground.wire.run_shapes import WIRE_VERSION
 
+register_converter(typed_address.MistypedPath, "mistyped")
+
 urlpatterns = [
     path("", catalogue, name="catalogue"),
     path("healthz", health.healthz, {"wire": WIRE_VERSION}, name="healthz"),
@@ -25,6 +27,8 @@ urlpatterns = [
     path("metrics", metrics, name="metrics"),
     path("favicon.ico", favicon.favicon, name="favicon"),
     path("static/<path:name>", archived_file),
+    path("J/<str:code>", room_views.viewer),  # from QR codes
+    path("<mistyped:address>", typed_address.redirect_to_page, name="mistyped"),
     path("challenges/", challenges.challenges, name="challenges"),
     path("glossary/", glossary.glossary_page, name="glossary"),
     path("compare/<slug:left>/<slug:right>/", compare.compare, name="compare"),
@@ -32,7 +36,6 @@ urlpatterns = [
     path("privacy/", room_views.privacy, name="privacy"),
     path("join/", room_views.join, name="join"),
     path("j/<str:code>", room_views.viewer, name="viewer"),
-    path("J/<str:code>", room_views.viewer),  # from QR codes
     path("room/<str:code>/host", room_views.host, name="host"),
     path("room/<str:code>/screen", room_views.screen, name="screen"),
     path("<slug:slug>/", stage.stage, name="stage"),

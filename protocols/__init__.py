@@ -25,6 +25,7 @@ from protocols.kernel.reporting.clocks import clocks, happened_before, lamport
 from protocols.kernel.reporting.indistinguishability import SameView, same_view
 from protocols.kernel.reporting.protocol_json import header
 from protocols.kernel.run import Run
+from protocols.kernel.scenario import link_text
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.scenario.link_parser import salvage as _salvage
 from protocols.kernel.scenario.scenario import Scenario
@@ -74,6 +75,7 @@ __all__ = [
     "header",
     "lamport",
     "limits",
+    "link_text",
     "masked",
     "measure",
     "mistakes",

@@ -28,6 +28,7 @@ from protocols.cli.measure_output import (
     lines_of,
     measured,
     seeds_of,
+    semicolon_separated,
     swept,
     table,
 )
@@ -36,6 +37,7 @@ from protocols.cli.text_canvas import LETTERS, Row, plain_letters
 from protocols.cli.text_diagram import draw
 from protocols.cli.text_pages import catalogue_page, protocol_page, summary
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
+from protocols.kernel.scenario.link_text import escape_markup, split_link
 
 COMMANDS: Final = tuple(USAGE)
 PROGRAM: Final = "python -m protocols"
@@ -104,7 +106,7 @@ def _list(options: argparse.Namespace, plain: list[str]) -> int:
 def _show(options: argparse.Namespace, plain: list[str]) -> int:
     if len(plain) != 1:
         raise protocols.Refused("Which protocol?", f"It is written {USAGE['show']}.")
-    found = protocols.describe(plain[0])
+    found = protocols.describe(split_link(plain[0])[0])
     return _print_as(options, found, protocol_page(found, min(options.width, 100)))
 
 
@@ -119,7 +121,7 @@ def _print_as(options: argparse.Namespace, found: Any, rows: Iterable[Row]) -> i
 def _run(options: argparse.Namespace, plain: list[str]) -> int:
     scenario = protocols.parse(scenario_text(options, plain))
     if options.format == "url":
-        _write([Row(f"/{scenario.text}")])
+        _write([_link(scenario.text)])
         return 0
     run = protocols.Run(scenario).finish()
     report = run.report()
@@ -149,7 +151,8 @@ def _measure(options: argparse.Namespace, plain: list[str]) -> int:
     if options.format == "svg":
         _write([Row(chart_of(found, options.of))])
         return 0
-    rows = comma_separated(found) if options.format == "csv" else table(found)
+    writers = {"csv": comma_separated, "csv-semicolon": semicolon_separated}
+    rows = writers.get(options.format, table)(found)
     return _print_as(options, found, rows)
 
 
@@ -166,7 +169,7 @@ def _find(options: argparse.Namespace, plain: list[str]) -> int:
     if options.format == "json":
         _print_as(options, asked | line, ())
     elif options.format == "url":
-        _write([Row(f"/{finding['found']['scenario']}")] if finding["found"] else [])
+        _write([_link(finding["found"]["scenario"])] if finding["found"] else [])
     elif options.format == "text":
         _write(search_output.page(asked["asked"], finding, options.width, options.program))
     return {"found": 1, "none": 0, "gave up": 3}[str(finding["verdict"])]
@@ -177,11 +180,15 @@ def _shrink(options: argparse.Namespace, plain: list[str]) -> int:
     names = [*options.property, ""][0]
     short = shrunk(scenario, names, search_output.until(monotonic, seconds_of(options.within)))
     if options.format == "url":
-        _write([Row(f"/{short['scenario']}")])
+        _write([_link(short["scenario"])])
     else:
         told = search_output.short_page(short, options.width, options.program)
         _print_as(options, {"shrunk": short}, told)
     return 0
+
+
+def _link(text: str) -> Row:
+    return Row(f"/{escape_markup(text)}")
 
 
 def run_object(run: protocols.Run, report: dict[str, Any]) -> dict[str, Any]:

@@ -17,7 +17,7 @@ from urllib.parse import quote, unquote_plus
 from playground.pages.link_repair import Problem
 from playground.pages.parameter_form import WORLD
 from playground.pages.protocol_list import description
-from protocols import Scenario, catalogue, errors, limits, parse
+from protocols import Scenario, catalogue, errors, limits, link_text, parse
 
 SIDES: Final = ("left", "right")
 BOTH: Final = "both"
@@ -111,8 +111,9 @@ def opens_on(left: str, right: str) -> dict[str, Any]:
 def read_pair(left: str, right: str, query: str) -> Pair:
     """The two runs of this query. A piece that neither side can take is left out and reported."""
     known = shared_accidents(left, right)
-    wanted, wrong = _pieces(query)
-    accident = next(iter(known), NONE) if not query else NONE
+    parts = link_text.query_pieces(query)
+    wanted, wrong = _pieces(parts)
+    accident = next(iter(known), NONE) if not parts else NONE
     for piece in [one for one in wanted if (one.scope, one.key) == (BOTH, ACCIDENT)]:
         wanted.remove(piece)
         if piece.value in known or piece.value == NONE:
@@ -146,9 +147,8 @@ class _Run(NamedTuple):
     mishap: list[errors.Refused]  # parts of the accident that could not be had
 
 
-def _pieces(query: str) -> tuple[list[Piece], list[tuple[Piece, errors.Refused]]]:
+def _pieces(parts: list[str]) -> tuple[list[Piece], list[tuple[Piece, errors.Refused]]]:
     """The link's pieces: shared settings first, then shared changes, then each side's own."""
-    parts = [part for part in query.split("&") if part]
     wanted: list[Piece] = []
     wrong: list[tuple[Piece, errors.Refused]] = []
     room = limits.text_max_chars

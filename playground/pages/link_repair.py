@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-from protocols import Scenario, errors, parse
+from protocols import Scenario, errors, link_text, parse
 
 ATTEMPTS_MAX: Final = 64
 """Readings of one link, each a few milliseconds at most: a hostile link must not cost seconds."""
@@ -33,8 +33,7 @@ def nearest_scenario(slug: str, query: str) -> tuple[Scenario, Problem | None]:
 
 def _pieces(query: str) -> list[str]:
     """The query's pieces with interventions last, because they depend on the parameters."""
-    pieces = [piece for piece in query.split("&") if piece]
-    return sorted(pieces, key=lambda piece: piece.startswith("do="))
+    return sorted(link_text.query_pieces(query), key=lambda piece: piece.startswith("do="))
 
 
 class _Salvage:

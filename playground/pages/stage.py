@@ -19,7 +19,7 @@ from playground.pages.link_repair import Problem, nearest_scenario
 from playground.pages.page_cache import cached_page
 from playground.pages.parameter_form import ScenarioForm, form_of
 from playground.pages.protocol_list import description, families, first_scenario, linked_scenarios
-from protocols import Scenario, header, parse
+from protocols import Scenario, header, link_text, parse
 from protocols import catalogue as slugs
 
 
@@ -94,7 +94,7 @@ def _about(slug: str) -> dict[str, Any]:
 
 
 def _read(slug: str, query: str) -> tuple[Scenario, Problem | None]:
-    if not query:
+    if not link_text.query_pieces(query):
         return parse(first_scenario(slug)), None
     return nearest_scenario(slug, query)
 

@@ -7,6 +7,7 @@ into a log.
 
 from __future__ import annotations
 
+import re
 from typing import Any, Final, Literal
 
 from django.conf import settings
@@ -37,7 +38,7 @@ async def join(request: HttpRequest) -> HttpResponse:
     """The page on which a code is typed. With `?code=` it leads into the room or says what was
     wrong.
     """
-    typed = request.GET.get("code", "")[:CODE_MAX]
+    typed = _code_in(request.GET.get("code", ""))[:CODE_MAX]
     if not typed:
         return render(request, "join.html", {"code": ""})
     try:
@@ -72,6 +73,7 @@ def privacy(request: HttpRequest) -> HttpResponse:
 
 
 async def _room(request: HttpRequest, code: str, mode: Mode) -> HttpResponse:
+    code = _code_in(code)
     try:
         state = await _state(request, code)
     except errors.Refused as why:
@@ -84,6 +86,12 @@ async def _room(request: HttpRequest, code: str, mode: Mode) -> HttpResponse:
     room["qr"] = qr_code(link.upper())  # capitals need fewer squares
     room["count"] = _place(state, mode)
     return render(request, "stage.html", on_stage(parse(state.scenario)) | {"room": room})
+
+
+def _code_in(text: str) -> str:
+    """The code without the link or the punctuation around it; the text itself if it has none."""
+    code = re.sub(r"[?#].*|[^\w -]|_", "", text.rpartition("/j/")[2])
+    return code if access_codes.is_code(access_codes.normalise(code)) else text
 
 
 def _place(state: RoomState, mode: Mode) -> int:

@@ -6,12 +6,13 @@ import argparse
 import re
 import shutil
 from typing import Any, Final, NoReturn
-from urllib.parse import quote, unquote_plus
+from urllib.parse import quote
 
 import protocols
 from protocols.cli.measure_output import SEEDS
 from protocols.cli.search_arguments import Search, count_of, faults_of, seconds_of, setting_for
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
+from protocols.kernel.scenario.link_text import split_link
 from protocols.kernel.search.mutation_setting import without_faults
 
 USAGE: Final = {
@@ -20,7 +21,8 @@ USAGE: Final = {
     "run": "run SLUG [name=value …] [--preset NAME] [--seed N] [--net LO-HI] [--loss P]"
     " [--fifo 0|1] [--do INTERVENTION …] [--until TICKS] [--format text|json|url]",
     "measure": "measure SLUG [name=value …] [--seeds K] [--sweep NAME=FROM..TO[/STEP]]"
-    " [--formula N] [and run's options] [--format text|json|csv|svg|lines] [--of MEASURE]",
+    " [--formula N] [and run's options] [--format text|json|csv|csv-semicolon|svg|lines]"
+    " [--of MEASURE]",
     "find": "find SLUG [name=value …] [--property P …] [--faults drop=2,crash=1] [--within 10s]"
     " [--smaller-than N] [--another LINK …] [--first] [--fair] [and run's options]"
     " [--format text|json|url|lines]",
@@ -29,7 +31,7 @@ USAGE: Final = {
 }
 FORMATS: Final = {
     "run": ["text", "json", "url"],
-    "measure": ["text", "json", "csv", "svg", "lines"],
+    "measure": ["text", "json", "csv", "csv-semicolon", "svg", "lines"],
     "find": ["text", "json", "url", "lines"],
     "shrink": ["text", "json", "url"],
 }
@@ -143,18 +145,20 @@ def _place(place: str, preset: str | None) -> str:
         return place
     if "?" in place:
         raise protocols.Refused("A link and --preset together.", "Give a slug with --preset.")
-    return protocols.preset(place.strip("/"), preset).text
+    return protocols.preset(split_link(place)[0], preset).text
 
 
 def _changed(text: str, pairs: list[tuple[str, str]]) -> str:
     if not pairs:
         return text
-    place, _, query = text.partition("#")[0].partition("?")
+    slug, pieces = split_link(text)
     new = {key for key, _ in pairs if key != "do"}
-    kept = [part for part in query.split("&") if unquote_plus(part.partition("=")[0]) not in new]
+    kept = [part for part in pieces if part.partition("=")[0] not in new]
     added = [f"{key}={_quoted(value)}" for key, value in pairs]
-    return f"{place}?{'&'.join(filter(None, [*kept, *added]))}"
+    return f"{slug}/?{'&'.join([*kept, *added])}"
 
 
 def _quoted(value: str) -> str:
+    if re.search("[&#?]", value):  # they would end the value, even percent-encoded
+        raise protocols.Refused(f"“{value[:40]}” is not one value.", "Give each on its own.")
     return quote(value, safe="~:@,/=*", errors="replace")

@@ -5,7 +5,8 @@ from __future__ import annotations
 import csv
 import io
 import json
-from collections.abc import Iterator
+import re
+from collections.abc import Iterable, Iterator
 from functools import partial
 from typing import Any, Final
 
@@ -119,9 +120,23 @@ def table(found: dict[str, Any]) -> Iterator[Row]:
 
 def comma_separated(found: dict[str, Any]) -> Iterator[Row]:
     """The same columns as CSV."""
-    written = io.StringIO()
     head, lines = _lines(found)
-    csv.writer(written, lineterminator="\n").writerows([head, *lines])
+    return _csv([head, *lines], ",")
+
+
+def semicolon_separated(found: dict[str, Any]) -> Iterator[Row]:
+    """CSV for spreadsheets whose settings have a decimal comma, such as the German ones."""
+    head, lines = _lines(found)
+    return _csv([head, *(map(_with_decimal_comma, line) for line in lines)], ";")
+
+
+def _with_decimal_comma(value: Any) -> str:
+    return "" if value is None else re.sub(r"^(-?\d+)\.(?=\d)", r"\1,", str(value))
+
+
+def _csv(lines: list[Iterable[Any]], separator: str) -> Iterator[Row]:
+    written = io.StringIO()
+    csv.writer(written, delimiter=separator, lineterminator="\n").writerows(lines)
     return map(Row, written.getvalue().splitlines())
 
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
-from urllib.parse import urlsplit
+from urllib.parse import unquote, urlsplit
 
 from playwright.sync_api import Locator, Page, WebSocket, expect
 
@@ -200,4 +200,4 @@ class Stage:
     def place(self) -> tuple[str, str]:
         """The address: the scenario and the fragment."""
         parts = urlsplit(self.page.url)
-        return f"{parts.path.lstrip('/')}?{parts.query}", parts.fragment
+        return f"{parts.path.lstrip('/')}?{unquote(parts.query)}", parts.fragment

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable
+from urllib.parse import unquote
 
 import pytest
 from playwright.sync_api import BrowserContext, Locator, Page, expect
@@ -88,7 +89,7 @@ def test_without_a_script_the_form_and_the_links_do_the_same(
     page.get_by_role("link", name="tolerates traitors").click()
     expect(heading(page)).to_contain_text("protocols for “tolerates traitors” in Consensus")
     page.locator(".start").click()
-    assert page.url.endswith(preset("two-phase-commit", "blocked").text)
+    assert unquote(page.url).endswith(preset("two-phase-commit", "blocked").text)
 
 
 @pytest.mark.parametrize(("width", "height"), [(1366, 768), (1920, 1080), (3840, 2160)])

@@ -79,7 +79,7 @@ FIRST_SCREENS = """async ([presets, patience]) => {
     const wrong = [];
     for (const { name, query, events, beside } of presets) {
         one(`#presets a[data-preset="${name}"]`).click();
-        const isOpen = () => location.pathname.slice(1) + location.search === query
+        const isOpen = () => location.pathname.slice(1) + decodeURI(location.search) === query
             && Number(one("#scrubber").max) === events && (!beside || one(".dg-split-line"));
         const end = performance.now() + patience;
         do await new Promise(requestAnimationFrame);
@@ -107,7 +107,7 @@ SHOW_ALL = """async ([promises, patience]) => {
     const all = (what) => [...document.querySelectorAll(what)];
     const text = (what) => document.querySelector(what)?.textContent.trim().replace(/\\s+/g, " ");
     const shown = () => ({
-        address: location.pathname.slice(1) + location.search,
+        address: location.pathname.slice(1) + decodeURI(location.search),
         chosen: all("#presets a[aria-current=true]").map((it) => it.dataset.preset),
         place: text("#place"),
         verdicts: all("#properties .property, #broken .broken-card").map((it) =>

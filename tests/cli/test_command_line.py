@@ -107,7 +107,7 @@ def test_the_ways_to_name_a_scenario(say: Say, words: list[str]) -> None:
 def test_options_replace_and_interventions_add(say: Say) -> None:
     words = ("--seed", "5", "--net", "3-4", "--do", "drop:2~1.Order", "--do", "drop:1~2.Order")
     out = say("run", LIAR, *words, "--format", "url")[1]
-    done = "do=drop:1~2.Order&do=drop:2~1.Order&do=traitor:3:always_retreat"
+    done = "do=drop:1%7E2.Order&do=drop:2%7E1.Order&do=traitor:3:always_retreat"
     assert out == f"/byzantine-generals/?n=4&m=1&order=attack&seed=5&net=3-4&{done}\n"
 
 
@@ -262,3 +262,9 @@ def test_our_own_bug_is_not_mistaken_for_a_verdict(
     status, _, err = say("run", LIAR)
     assert status == 4
     assert err.endswith(f"python -m protocols run '{LIAR}'\n")
+
+
+def test_a_pasted_link_takes_options_and_is_printed_without_markup(say: Say) -> None:
+    pasted = "My run\n“Byzantine_Generals/?seed=5&amp;do=drop:\n0~1.Order%23e=3”"
+    link = "/byzantine-generals/?n=4&m=1&order=attack&seed=2&do=drop:0%7E1.Order\n"
+    assert say("run", pasted, "--seed", "2", "--format", "url") == (0, link, "")

@@ -39,6 +39,13 @@ def test_json_is_what_measure_says(say: Say) -> None:
     assert (said["messages sent"], said["everybody"]) == (None, pytest.approx(7 / 3))
 
 
+def test_csv_with_semicolons_has_decimal_commas(say: Say) -> None:
+    words = ("two-generals", "--sweep", "loss=0.1,0.5", "--seeds", "3", "--format")
+    german = say(*words, "csv-semicolon")[1]
+    assert "\n0,5;" in german
+    assert german == say(*words, "csv")[1].replace(",", ";").replace(".", ",")
+
+
 def test_csv_has_the_same_rows(say: Say) -> None:
     rows = list(csv.DictReader(say(*WORDS, "--format", "csv")[1].splitlines()))
     found = json.loads(say(*WORDS, "--format", "json")[1])["measures"]

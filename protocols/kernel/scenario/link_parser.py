@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from typing import Any, Final
-from urllib.parse import unquote_plus
+from urllib.parse import unquote, unquote_plus
 
 from protocols.kernel.authoring.parameter import probability, whole_number
 from protocols.kernel.authoring.protocol import Network, Protocol
@@ -20,6 +20,7 @@ from protocols.kernel.common.errors import (
 )
 from protocols.kernel.common.limits import nodes_max, text_max_chars, ticks_max
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
+from protocols.kernel.scenario.link_text import ENCODED_MAX_CHARS, split_link
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import legal
 
@@ -33,9 +34,9 @@ def parse_scenario(text: str, find: Find) -> Scenario:
 
     Raises a Refused that names the key, its value and what is allowed.
     """
-    if len(text) > text_max_chars:
+    if _is_too_long(text):
         raise _too_long(text)
-    slug, parts = _split(text)
+    slug, parts = split_link(text)
     return _build(find(slug), [_pair(part) for part in parts])
 
 
@@ -46,8 +47,9 @@ def salvage(text: str, find: Find) -> tuple[Scenario, list[Refused]]:
     Raises Malformed only where the text names no protocol.
     """
     problems: list[Refused] = []
-    slug, parts = _split(text[:text_max_chars])
-    if len(text) > text_max_chars:
+    too_long = _is_too_long(text)
+    slug, parts = split_link(text[:text_max_chars] if too_long else text)
+    if too_long:
         problems.append(_too_long(text))
         parts = parts[:-1]  # cut in two
     protocol = find(slug)
@@ -87,20 +89,23 @@ def _settled(
     return kept
 
 
+def _is_too_long(text: str) -> bool:
+    """An escape counts as one character, so that the longest scenario can still be shared."""
+    return len(text) > ENCODED_MAX_CHARS or len(unquote(text)) > text_max_chars
+
+
 def _too_long(text: str) -> LimitReached:
     return LimitReached(
         f"The link is too long: {len(text)} characters.", f"At most {text_max_chars}."
     )
 
 
-def _split(text: str) -> tuple[str, list[str]]:
-    """The slug and the parts of the query."""
-    place, _, query = text.partition("#")[0].partition("?")
-    slug = place.rstrip("/").rpartition("/")[2]
-    return slug, [part for part in query.split("&") if part]
-
-
 def _pair(part: str) -> tuple[str, str]:
+    if part.endswith(("…", "...")):
+        raise Malformed(f"The link is cut off at “{part[-60:]}”.", "Copy the whole link.")
+    if " " in part:
+        hint = "Join key=value pairs with &, and remove any text that follows the link."
+        raise Malformed(f"“{part[:60]}” contains a space.", hint)
     key, equals, value = part.partition("=")
     if not equals:
         raise Malformed(

@@ -1,5 +1,6 @@
 // Reads and changes the link of the compare page. Only the parts of the text are moved; the server
 // decides what they mean.
+import { escapeMarkup } from "../text/link-text.js";
 
 /** @typedef {import("../interventions/intervention.js").Change} Change */
 /** @typedef {"left" | "right"} Side */
@@ -51,10 +52,10 @@ export function descriptionAddress(text) {
 }
 
 /** @param {string} text @param {number | null} tick null: say nothing of the playhead */
-export const compareAddress = (text, tick) => `/${text}${tick === null ? "" : `#t=${tick}`}`;
+export const compareAddress = (text, tick) => `/${escapeMarkup(text)}${tick === null ? "" : `#t=${tick}`}`;
 
 /** @param {string} fragment @returns {number | null} */
 export function readTick(fragment) {
-  const found = /^#?t=(\d{1,9})$/.exec(fragment);
+  const found = /^#?t=(\d{1,9})(?:&|$)/.exec(fragment);
   return found ? Number(found[1]) : null;
 }

@@ -17,6 +17,7 @@ import { createMenu } from "../interventions/menu.js";
 import { createHelp } from "../panels/help.js";
 import { listenToKeys } from "../panels/shortcuts.js";
 import { createHistory } from "../player/undo-history.js";
+import { fragmentOf } from "../text/link-text.js";
 import { byId, set, setText } from "../ui/dom.js";
 import { absoluteLink, createShare } from "../ui/share.js";
 import { createToasts } from "../ui/toast.js";
@@ -65,7 +66,7 @@ const joint = createSharedPlayhead({
     byId("joint-say").setAttribute("aria-live", playing ? "off" : "polite");
   },
 });
-joint.want(readTick(location.hash));
+joint.want(readTick(fragmentOf(location)));
 
 const menu = createMenu(byId("menu"), view, {
   act: (change) => taken && ask(withChange(told().pair ?? "", change, whereTo(taken))),
@@ -172,7 +173,7 @@ function settle() {
 
 window.addEventListener("popstate", ({ state }) => {
   const text = browser.moved(state);
-  const tick = readTick(location.hash);
+  const tick = readTick(fragmentOf(location));
   if (text !== null && text !== told().pair) {
     joint.want(tick);
     ask(text, false);

@@ -37,6 +37,7 @@ import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 import { emptyTrace } from "../run/trace.js";
 import { createStore } from "../store.js";
+import { fragmentOf } from "../text/link-text.js";
 import { byId } from "../ui/dom.js";
 import { createDropDowns } from "../ui/drop-down.js";
 import { absoluteLink, createShare } from "../ui/share.js";
@@ -172,7 +173,7 @@ store.watch(["selection"], ({ selection }) => {
   if (selection) side.uncover(byId("diagram").querySelector('.dg-arrow[data-chosen="true"] .dg-line, .dg-node[data-chosen="true"]'));
 });
 store.watch(["trace"], ({ trace: { header } }) => header && loadGlossary([header.slug]));
-window.addEventListener("popstate", ({ state }) => session.back(state, location.hash));
+window.addEventListener("popstate", ({ state }) => session.back(state, fragmentOf(location)));
 window.addEventListener("online", socket.retry);
 
 /** Opens a run, which becomes the original. @param {string} text */

@@ -1,5 +1,6 @@
 // Undo and redo are the browser's Back and Forward buttons: each change of the scenario is an entry
 // of the history; moving the playhead only changes the current entry.
+import { escapeMarkup } from "../text/link-text.js";
 import { writeFragment } from "./opening-position.js";
 
 /** @typedef {{index: number, text: string}} Entry */
@@ -9,7 +10,7 @@ import { writeFragment } from "./opening-position.js";
  * is to do to it. @param {string} text @param {number | null} count @param {string} digest
  * @param {string | null} [other] @param {string} [aim] */
 export function addressOf(text, count, digest, other = null, aim = "") {
-  return `/${text}${writeFragment(count, digest, other?.split("?")[1], aim)}`;
+  return escapeMarkup(`/${text}${writeFragment(count, digest, other?.split("?")[1], aim)}`);
 }
 
 /** @param {any} state @returns {Entry | null} */

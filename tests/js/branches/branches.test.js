@@ -92,7 +92,7 @@ test("a stored list is used only if it is valid", () => {
 
 test("a link carries two runs", () => {
   const link = addressOf(A, 3, "0123456789", B);
-  assert.equal(link, `/${A}#e=3&b=01234567&vs=n=4%26seed=1%26do=crash:2@5%26do=drop:1~3.Order`);
+  assert.equal(link, `/${A.replace("~", "%7E")}#e=3&b=01234567&vs=n=4%26seed=1%26do=crash:2@5%26do=drop:1%7E3.Order`);
   assert.equal(readOther(link.split("#")[1] ?? "", A), B);
   assert.equal(readOther(`#vs=${encodeURIComponent(B.split("?")[1] ?? "")}`, A), B);
   assert.equal(writeFragment(null, "abc", "n=4"), "#vs=n=4");

@@ -122,7 +122,7 @@ def test_what_only_one_side_knows_is_kept_there_and_told() -> None:
         ("do=crash:nobody@3", "accident=none", ["do=crash:nobody@3"]),
         ("left.do=crash:worker@3", "accident=none", ["left.do=crash:worker@3"]),
         ("right.retry=4&retry=5", "accident=none&retry=5", ["right.retry=4"]),
-        ("do=%22%3E%3Cb%3E", "accident=none", ["do=%22%3E%3Cb%3E"]),
+        ("do=%22%3E%3Cb%3E", "accident=none", ["do=%3E%3Cb"]),
         ("nonsense&seed=2", "accident=none&seed=2", ["nonsense="]),
         (f"accident={LOST}&left.do=deliver:payment~broker.PaymentProcessed@9", None, []),
     ],

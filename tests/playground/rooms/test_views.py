@@ -100,3 +100,11 @@ def test_the_qr_code_has_the_link_in_capitals_and_four_white_squares_around(web:
 
 def test_privacy_says_how_long(web: Client):
     assert b"24 hours after its last use" in web.get("/privacy/").content
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_room_opens_from_a_link_that_a_chat_program_changed(web: Client):
+    code = store.create(RUN).row.code
+    changed = [f"/j/{code}{end}" for end in (").", "%E2%80%8B", "/?fbclid=x", "%23c=abc")]
+    for address in (*changed, f"/join/?code=https://parley.example/j/{code}."):
+        assert f'data-code="{code}"' in web.get(address, follow=True).content.decode(), address

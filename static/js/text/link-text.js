@@ -1,0 +1,39 @@
+// Reads the fragment of a link that chat or mail programs have changed, and writes links that they
+// leave alone. The server reads the query (link_text.py), but never sees the fragment.
+
+/** How often a link may have been percent-encoded. */
+const ENCODINGS_MAX = 3;
+const ENCODED_FRAGMENT = /%(?:25)*23((?:goal|with|locked|vs|[ebdtkc])\b.*)/;
+const AMPERSAND = /&(?:amp;|amp%3B|#0*38;|#x26;)*/i;
+const NEVER_IN_A_LINK = /[\s\p{Cf}\p{Quotation_Mark}\x60\\]/gu;
+
+/** The fragment as Parley wrote it, with its #; empty if there is none.
+ * @param {{search: string, hash: string}} address */
+export function fragmentOf({ search, hash }) {
+  const inQuery = ENCODED_FRAGMENT.exec(search)?.[1] ?? "";
+  const fields = `${inQuery}&${hash.slice(1)}`.split(AMPERSAND).flatMap(fieldsOf).filter(Boolean);
+  return fields.length ? `#${fields.join("&")}` : "";
+}
+
+/** The fields between two `&`: several, if those between them were encoded. @param {string} part */
+function fieldsOf(part) {
+  const text = decoded(part).replace(NEVER_IN_A_LINK, "").split(/[?#]/)[0];
+  // The value of `vs` is a query, whose `&` do not end the field.
+  const [before, query] = text.split(AMPERSAND).join("&").split(/(?:^|&)vs=/);
+  return [...before.split("&"), query ? `vs=${query}` : ""]
+    .map((field) => field.replace(/[^\p{L}\p{N}=]+$/u, "").replace(/[%&+]/g, encodeURIComponent));
+}
+
+/** @param {string} text */
+function decoded(text) {
+  let result = text;
+  try {
+    for (let count = 0; count < ENCODINGS_MAX; count += 1) result = decodeURIComponent(result);
+  } catch {
+    // A % that begins no escape: the text stays as far as it was decoded.
+  }
+  return result;
+}
+
+/** An address to pass on: Markdown reads `*` and `~` as markup. @param {string} address */
+export const escapeMarkup = (address) => address.replaceAll("*", "%2A").replaceAll("~", "%7E");

@@ -1,0 +1,72 @@
+"""A link that other programs have changed gives the same scenario, or an error with the cause."""
+
+from random import Random
+
+import pytest
+from hypothesis import example, given
+from hypothesis import strategies as st
+
+from protocols import Refused, catalogue, parse, preset
+from protocols.kernel.scenario.link_text import escape_markup
+from tests.changed_links import IN_ADDRESSES, IN_PASTED_TEXT, RENDERERS, rendered, wrapped
+from tests.random_scenarios import random_scenario
+
+SITE = "https://parley.example/"
+WITH_COPIES = preset("paxos", "reuses-ballots")
+SCENARIOS = st.builds(random_scenario, st.sampled_from(catalogue()), st.integers().map(Random))
+
+
+@given(SCENARIOS, st.sampled_from(["", "#e=5", "#goal=agreement&locked"]), st.integers(20, 80))
+@example(WITH_COPIES, "", 72)
+@example(parse("token-ring/"), "", 72)
+def test_a_changed_link_gives_the_same_scenario(scenario, fragment, width):
+    shared = SITE + escape_markup(scenario.text) + fragment
+    for link in (shared, SITE + scenario.text + fragment):
+        for name, change in (IN_ADDRESSES | IN_PASTED_TEXT).items():
+            assert parse(change(link)) == scenario, name
+        assert parse(wrapped(link, width)) == scenario
+    for name, render in RENDERERS.items():
+        assert set(map(parse, rendered(shared, render))) == {scenario}, name
+
+
+def test_a_line_may_break_anywhere():
+    scenario = parse("byzantine-generals/?do=say:0~1.Order:value=attack&do=traitor:0:flip@12")
+    link = SITE + escape_markup(scenario.text)
+    assert {parse(wrapped(link, width)) for width in range(10, len(link))} == {scenario}
+
+
+def test_markdown_breaks_a_link_that_is_not_escaped():
+    with pytest.raises(Refused, match="Promise2"):
+        parse(rendered(SITE + WITH_COPIES.text, RENDERERS["markdown-it"])[0])
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Two_Phase_Commit",
+        "“two-phase-commit/”.",
+        "# Why?\ntwo-phase-commit",
+        "two-phase-commit#e=1",
+    ],
+)
+def test_a_protocol_is_found_without_a_query(text):
+    assert parse(text) == parse("two-phase-commit/?")
+
+
+@pytest.mark.parametrize(
+    ("query", "cause"),
+    [
+        ("sed=2&fbclid=x", "“sed” is no key"),
+        ("_seed=2", "“_seed” is no key"),
+        ("seed=1 2", "contains a space"),
+        ("seed=1\n2 nodes crash", "contains a space"),
+        ("do=crash:1@2...", "cut off"),
+        ("do=crash:1@2%E2%80%A6", "cut off"),
+        ("do=traitor:1:flip@", "cannot be read"),
+        ("do=copy:0~1.Order&do=drop:0~1.Order%2", "cannot be read"),
+        ("n=5\nraft/?seed=3", "n=5raft"),
+    ],
+)
+def test_what_may_mean_another_run_is_refused(query, cause):
+    with pytest.raises(Refused, match=cause):
+        parse(f"byzantine-generals/?{query}")
