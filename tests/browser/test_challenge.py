@@ -94,3 +94,13 @@ def test_a_teacher_sets_a_locked_challenge(
     other.goto(link.replace("drop.1", "quake.1"))
     other.reload()
     expect(said).to_contain_text("“quake.1” is not a fault of this protocol")
+
+
+def test_a_challenge_stays_locked_in_a_link_that_a_mail_program_changed(page: Page):
+    link = "/Two_Generals?r=4&amp;fbclid=x%23goal=agreement&amp;with=drop.1&amp;locked."
+    stage = Stage(page).open(link)
+    expect(banner(page)[0]).to_contain_text("dropped messages 0 of 1")
+    expect(page.locator("#parameters-open")).to_be_hidden()
+    lose(stage, "b~a.Ack")
+    expect(page).to_have_title(re.compile("drop Ack b→a · "))
+    expect(page).to_have_url(re.compile("do=drop:b%7Ea.Ack#goal=agreement&with=drop.1&locked"))

@@ -1,6 +1,7 @@
 // What is different on a stage in a room from the start: its address, its history, and who may
 // control it. Everything else is loaded later (enter-room.js).
 import { addressOf, memoryHistory } from "../player/undo-history.js";
+import { fragmentOf } from "../text/link-text.js";
 import { byId } from "../ui/dom.js";
 
 /** @typedef {import("../interventions/intervention.js").Change} Change */
@@ -23,7 +24,7 @@ export function createStageInRoom(tab, say) {
   const reins = { held: null, loosen: null };
   /** @type {Session | null} */
   let led = null;
-  const fragment = tab.location.hash;
+  const fragment = fragmentOf(tab.location);
   if (!code) {
     return {
       code: "", mode: "", led: false, fragment, reins, guard: same,
@@ -52,7 +53,7 @@ export function createStageInRoom(tab, say) {
   return {
     code, mode: mode ?? "viewer", led: mode !== "host", browser, reins, guard, hands,
     // Where the room stands; the first time a host comes, the link says where.
-    fragment: fragment.includes("e=") ? fragment : `${fragment || "#"}&e=${count}`,
+    fragment: /[#&]e=/.test(fragment) ? fragment : `${fragment || "#"}&e=${count}`,
     address: () => tab.location.pathname,
   };
 }
