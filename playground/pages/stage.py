@@ -94,7 +94,7 @@ def _about(slug: str) -> dict[str, Any]:
 
 
 def _read(slug: str, query: str) -> tuple[Scenario, Problem | None]:
-    if not link_text.query_pieces(query):
+    if not link_text.query_pieces(query, [one["name"] for one in description(slug)["parameters"]]):
         return parse(first_scenario(slug)), None
     return nearest_scenario(slug, query)
 

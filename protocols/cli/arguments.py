@@ -12,6 +12,7 @@ import protocols
 from protocols.cli.measure_output import SEEDS
 from protocols.cli.search_arguments import Search, count_of, faults_of, seconds_of, setting_for
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
+from protocols.kernel.scenario.link_parser import protocol_and_pieces
 from protocols.kernel.scenario.link_text import split_link
 from protocols.kernel.search.mutation_setting import without_faults
 
@@ -151,11 +152,11 @@ def _place(place: str, preset: str | None) -> str:
 def _changed(text: str, pairs: list[tuple[str, str]]) -> str:
     if not pairs:
         return text
-    slug, pieces = split_link(text)
+    protocol, pieces = protocol_and_pieces(text, protocols.get)
     new = {key for key, _ in pairs if key != "do"}
     kept = [part for part in pieces if part.partition("=")[0] not in new]
     added = [f"{key}={_quoted(value)}" for key, value in pairs]
-    return f"{slug}/?{'&'.join([*kept, *added])}"
+    return f"{protocol.slug()}/?{'&'.join([*kept, *added])}"
 
 
 def _quoted(value: str) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from fractions import Fraction
 from typing import Any, Final, NamedTuple, cast
 
@@ -10,13 +9,6 @@ from protocols.kernel.common.errors import BadParameter
 
 DECIMAL_PLACES_MAX: Final = 6
 RESERVED: Final = frozenset({"seed", "net", "loss", "fifo", "until", "do"})
-TRACKING_KEY: Final = re.compile(
-    r"(?:utm|mtm|pk|mc|hsa|gad|vero|oly|ml)_\w+|\w+clid|[gw]braid|msclkid|igsh|igshid|mibextid"
-    r"|srsltid|mkt_tok|li_fat_id|s_cid|ck_subscriber_id|trk|si|ref|ref_src|ref_url|usp"
-    r"|authuser|_g[al]|_+hs\w+|_kx|__cft__.*|__tn__",
-    re.IGNORECASE,
-)
-"""Keys that other programs add to links. Any other unknown key may be a mistyped parameter."""
 
 
 class Parameter(NamedTuple):

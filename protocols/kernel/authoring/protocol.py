@@ -12,7 +12,7 @@ from protocols.kernel.authoring.formula import Formula
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.mutation import MUTATION, NONE, Mutation, parameter_for
 from protocols.kernel.authoring.node import Node
-from protocols.kernel.authoring.parameter import RESERVED, TRACKING_KEY, Parameter
+from protocols.kernel.authoring.parameter import RESERVED, Parameter
 from protocols.kernel.authoring.preset import Accident, Preset
 from protocols.kernel.authoring.property import Property, View
 from protocols.kernel.authoring.seat import Place, Seat
@@ -67,7 +67,7 @@ class Protocol:
         body = list(cls.__dict__.items())
         found = [value._replace(name=name) for name, value in body if isinstance(value, Parameter)]
         for parameter in found:
-            if parameter.name in RESERVED or TRACKING_KEY.fullmatch(parameter.name):
+            if parameter.name in RESERVED:
                 said = f"{parameter.name} is a reserved key of a link. Choose another name."
                 raise Misdeclared(said, cls, parameter.name)
         own = tuple(p._replace(label=p.label or p.name.capitalize()) for p in found)

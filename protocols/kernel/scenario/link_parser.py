@@ -36,8 +36,14 @@ def parse_scenario(text: str, find: Find) -> Scenario:
     """
     if _is_too_long(text):
         raise _too_long(text)
-    slug, parts = split_link(text)
-    return _build(find(slug), [_pair(part) for part in parts])
+    protocol, parts = protocol_and_pieces(text, find)
+    return _build(protocol, [_pair(part) for part in parts])
+
+
+def protocol_and_pieces(text: str, find: Find) -> tuple[type[Protocol], list[str]]:
+    """The protocol that a link names, and the `key=value` pieces that are meant for it."""
+    protocol = find(split_link(text)[0])
+    return protocol, split_link(text, [one.name for one in protocol.parameters])[1]
 
 
 def salvage(text: str, find: Find) -> tuple[Scenario, list[Refused]]:
@@ -48,11 +54,10 @@ def salvage(text: str, find: Find) -> tuple[Scenario, list[Refused]]:
     """
     problems: list[Refused] = []
     too_long = _is_too_long(text)
-    slug, parts = split_link(text[:text_max_chars] if too_long else text)
+    protocol, parts = protocol_and_pieces(text[:text_max_chars] if too_long else text, find)
     if too_long:
         problems.append(_too_long(text))
         parts = parts[:-1]  # cut in two
-    protocol = find(slug)
     pairs: list[tuple[str, str]] = []
     for part in parts:
         try:

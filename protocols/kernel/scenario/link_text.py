@@ -8,14 +8,21 @@ in the query, so that the parser reports it.
 from __future__ import annotations
 
 import re
+from collections.abc import Container
 from typing import Final
 from urllib.parse import unquote
 
-from protocols.kernel.authoring.parameter import TRACKING_KEY
 from protocols.kernel.common.limits import text_max_chars
 
 ENCODINGS_MAX: Final = 3
 """How often a link may have been percent-encoded."""
+TRACKING_KEY: Final = re.compile(
+    r"(?:utm|mtm|pk|mc|hsa|gad|vero|oly|ml)_\w+|\w+clid|[gw]braid|msclkid|igsh|igshid|mibextid"
+    r"|srsltid|mkt_tok|li_fat_id|s_cid|ck_subscriber_id|trk|si|ref|ref_src|ref_url|usp"
+    r"|authuser|_g[al]|_+hs\w+|_kx|__cft__.*|__tn__",
+    re.IGNORECASE,
+)
+"""Keys that other programs add to links. Any other unknown key may be a mistyped parameter."""
 ENCODED_MAX_CHARS: Final = len("%7E") * text_max_chars
 
 _INVISIBLE: Final = "\u00ad\u200b\u200c\u200d\u200e\u200f\u202a\u202c\u2060\u2066\u2069\ufeff"
@@ -36,7 +43,7 @@ _LINE_BREAK: Final = re.compile(r"[\r\n][\s>]*")  # with the quote marks of a ma
 _PLAIN_PIECE: Final = re.compile(r"[\w.]+=[\w~:@,/=*.-]*[^\W_]", re.ASCII)
 
 
-def split_link(text: str) -> tuple[str, list[str]]:
+def split_link(text: str, parameters: Container[str] = ()) -> tuple[str, list[str]]:
     """The slug and the `key=value` pieces of a link, which may stand below a title."""
     if "[" in text.partition("?")[0]:  # Markdown's [title](link)
         text = text.split("](", 1)[-1]
@@ -47,7 +54,7 @@ def split_link(text: str) -> tuple[str, list[str]]:
     if "://" in place:
         place = _LINE_BREAK.sub("", place)
     words = unquote(place).translate(_AS_TYPED).replace("/", " ").split()
-    return next(filter(None, map(as_slug, reversed(words))), ""), query_pieces(query)
+    return next(filter(None, map(as_slug, reversed(words))), ""), query_pieces(query, parameters)
 
 
 def as_slug(name: str) -> str:
@@ -55,17 +62,20 @@ def as_slug(name: str) -> str:
     return re.sub(r"[\s_]+", "-", name.translate(_AS_TYPED).strip(f"{_PUNCTUATION}?")).lower()
 
 
-def query_pieces(query: str) -> list[str]:
-    """The `key=value` pieces of a query, without tracking keys and without the fragment."""
+def query_pieces(query: str, parameters: Container[str] = ()) -> list[str]:
+    """The `key=value` pieces of a query, without tracking keys and without the fragment.
+
+    The protocol's `parameters` stay, even if one has the name of a tracking key.
+    """
     if len(query) > ENCODED_MAX_CHARS:  # refused anyway, and slow to clean
         return query.split("&")
     # Split before decoding: the value of a tracking key may contain an encoded `&` or `#`.
-    pieces = _split(_without_text_below(query))
+    pieces = _split(_without_text_below(query), parameters)
     for _ in range(ENCODINGS_MAX):
         query = "&".join(pieces)
         if (decoded := _ESCAPES.sub(_decoded, query)) == query:
             break
-        pieces = _split(decoded)
+        pieces = _split(decoded, parameters)
     return pieces
 
 
@@ -79,11 +89,12 @@ def _without_text_below(query: str) -> str:
     return query[: below.start()] if below and "=" not in query[below.end() :] else query
 
 
-def _split(query: str) -> list[str]:
+def _split(query: str, parameters: Container[str]) -> list[str]:
     query = _AMPERSAND.sub("&", query.translate(_AS_TYPED))
     query = _FRAGMENT.split(query)[0]
     pieces = (piece for part in re.split("[&?]", query) for piece in _pieces_of(part))
-    return [one for one in pieces if one and not TRACKING_KEY.fullmatch(one.partition("=")[0])]
+    keyed = ((one.partition("=")[0], one) for one in pieces if one)
+    return [one for key, one in keyed if key in parameters or not TRACKING_KEY.fullmatch(key)]
 
 
 def _pieces_of(part: str) -> list[str]:

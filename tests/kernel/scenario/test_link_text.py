@@ -6,7 +6,9 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from protocols import Refused, catalogue, parse, preset
+from protocols import Refused, catalogue, get, parse, preset
+from protocols.kernel import param
+from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.scenario.link_text import escape_markup
 from tests.changed_links import IN_ADDRESSES, IN_PASTED_TEXT, RENDERERS, rendered, wrapped
 from tests.random_scenarios import random_scenario
@@ -70,3 +72,10 @@ def test_a_protocol_is_found_without_a_query(text):
 def test_what_may_mean_another_run_is_refused(query, cause):
     with pytest.raises(Refused, match=cause):
         parse(f"byzantine-generals/?{query}")
+
+
+def test_a_parameter_may_have_the_name_of_a_tracking_key():
+    class WithRef(get("bully")):
+        ref: int = param(1, lo=1, hi=9)
+
+    assert parse_scenario("bully/?ref=7&fbclid=x", lambda _: WithRef).protocol.ref == 7
