@@ -36,6 +36,8 @@ SHEETS = ("stage", "compare", "room", "glossary", "challenges", "catalogue", "pl
 JOINED = {f"js/{name}.js": (join_modules, name) for name in SCRIPTS}
 JOINED |= {f"css/{name}.css": (join_sheets, name) for name in SHEETS}
 COMMENT = re.compile(r"\s*(//|/?\*)")
+COMPILE_HINT = "//# allFunctionsCalledOnLoad\n"
+"""lets Chromium compile a page's script on another thread while it loads"""
 VENDORED = "vendor/"
 
 
@@ -70,7 +72,7 @@ class HashedModules(CompressedManifestStaticFilesStorage):
             with storage.open(path) as source:
                 return bytes(source.read()).decode()
 
-        text = join(read, entry)
+        text = (COMPILE_HINT if name.startswith("js/pages/") else "") + join(read, entry)
         Path(self.path(name)).write_text(text, "utf-8")
         return self, name
 
