@@ -1,0 +1,59 @@
+"""Which part of a run a picture shows, in which theme, and which link it carries."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from typing import Final
+
+from protocols.kernel.common.errors import Malformed
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.pictures.themes import THEMES
+
+ORIGIN: Final = re.compile(r"https?://[\w.:\[\]-]{1,260}", re.ASCII)
+
+
+@dataclass(frozen=True, slots=True)
+class PictureOptions:
+    """The options of every format. Raises Malformed for a value that is not allowed.
+
+    `ticks` is the first and the last tick to draw. `events=N` draws the first N events and reveals
+    nothing later. `origin`, such as "https://parley.example", is for the footer and the link.
+    """
+
+    theme: str = "light"
+    ticks: tuple[int, int] | None = None
+    events: int | None = None
+    origin: str = ""
+
+    def __post_init__(self) -> None:
+        if self.theme not in tuple(THEMES):
+            raise _refusal("theme", "light, dark or print", self.theme)
+        if self.ticks is not None and not _is_range(self.ticks):
+            raise _refusal("ticks", "two whole numbers from 0, the smaller one first", self.ticks)
+        if self.events is not None and not _is_count(self.events):
+            raise _refusal("events", "a whole number from 0", self.events)
+        if self.origin != "" and not ORIGIN.fullmatch(str(self.origin)):
+            raise _refusal("origin", "an address such as https://parley.example", self.origin)
+
+    def link(self, scenario: Scenario) -> str:
+        """The link that opens the run at the same event."""
+        playhead = "" if self.events is None else f"#e={self.events}"
+        return f"{self.origin}/{scenario.text}{playhead}"
+
+
+def _is_count(value: object) -> bool:
+    return type(value) is int and value >= 0
+
+
+def _is_range(value: object) -> bool:
+    if not isinstance(value, tuple) or len(value) != 2:
+        return False
+    return all(map(_is_count, value)) and value[0] <= value[1]
+
+
+def _refusal(name: str, allowed: str, value: object) -> Malformed:
+    return Malformed(f"The option “{name}” must be {allowed}, not “{str(value)[:60]}”.")
+
+
+DEFAULT_OPTIONS: Final = PictureOptions()

@@ -1,0 +1,74 @@
+"""The colours of pictures. Light and dark have the names and values of static/css/tokens.css."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final
+
+
+@dataclass(frozen=True, slots=True)
+class Theme:
+    """Colours as `#rrggbb`. `hues` has one for each kind of message."""
+
+    bg: str
+    panel: str
+    band: str
+    line: str
+    lane: str
+    text: str
+    muted: str
+    good: str
+    bad: str
+    traitor: str
+    warn: str
+    warn_wash: str
+    hues: tuple[str, ...]
+
+
+LIGHT: Final = Theme(
+    bg="#f4f2ec",
+    panel="#ffffff",
+    band="#fbfaf6",
+    line="#dcd8cc",
+    lane="#b9b3a3",
+    text="#171c28",
+    muted="#5b6272",
+    good="#17724a",
+    bad="#c0202c",
+    traitor="#b0104a",
+    warn="#8a5300",
+    warn_wash="#fbf1dc",
+    hues=("#ad5200", "#00738c", "#7a2fd0", "#586a00", "#a3219c", "#2f49b5", "#6b5844", "#0c4b47"),
+)
+DARK: Final = Theme(
+    bg="#0c101a",
+    panel="#141a28",
+    band="#111827",
+    line="#263047",
+    lane="#46536f",
+    text="#eaeef7",
+    muted="#98a3bb",
+    good="#4cc38a",
+    bad="#ff6b6b",
+    traitor="#ff5f8f",
+    warn="#f0b54a",
+    warn_wash="#2a2213",
+    hues=("#f2ad43", "#4fc8d2", "#b8a1ff", "#b5cc5c", "#ffa37c", "#93adff", "#d8bd92", "#7fd6b4"),
+)
+# Only greys. The shape of its head tells the kind of an arrow.
+PRINT: Final = Theme(
+    bg="#ffffff",
+    panel="#ffffff",
+    band="#f4f4f4",
+    line="#cccccc",
+    lane="#999999",
+    text="#000000",
+    muted="#555555",
+    good="#000000",
+    bad="#000000",
+    traitor="#000000",
+    warn="#444444",
+    warn_wash="#e4e4e4",
+    hues=("#111111", "#555555") * 4,
+)
+THEMES: Final = {"light": LIGHT, "dark": DARK, "print": PRINT}
