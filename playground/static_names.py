@@ -18,6 +18,10 @@ SCRIPTS = (
     "pages/compare",
     "pages/catalogue",
     "pages/challenges",
+    "pages/embed",
+    "pages/plain",
+    "import/open",
+    "share/dialog",
     "interventions/traitor/panel",
     "map/map",
     "lab/statistics-tab",
@@ -32,7 +36,7 @@ SCRIPTS = (
     "room/game/card-or-board",
     "room/game/start-dialog",
 )
-SHEETS = ("stage", "compare", "room", "glossary", "challenges", "catalogue", "plain")
+SHEETS = ("stage", "compare", "room", "glossary", "challenges", "catalogue", "embed", "plain")
 JOINED = {f"js/{name}.js": (join_modules, name) for name in SCRIPTS}
 JOINED |= {f"css/{name}.css": (join_sheets, name) for name in SHEETS}
 COMMENT = re.compile(r"\s*(//|/?\*)")

@@ -39,6 +39,8 @@ FOLDERS: dict[str, tuple[str, ...]] = {
     ),
     "challenges": ("ui", "connection", *READING),
     "lab": ("ui", "connection", "challenges", *READING),
+    "share": ("ui", "connection"),
+    "import": ("ui", "connection"),
     "room": ("ui", "connection", "interventions", "player", *READING),
 }
 # The entry points: one for each page. Nothing imports them.
@@ -51,7 +53,7 @@ PAGE_FOLDERS = ("ui", "diagram", "diagram/draw", ENTRIES)
 # Who alone uses a part of the browser: a folder or a file.
 ONLY = {
     "WebSocket": "connection/",
-    "fetch": "connection/long-polling.js",
+    "fetch": "connection/",
     "requestAnimationFrame": "player/playback.js",
 }
 
@@ -169,7 +171,7 @@ def plain_modules(name: str, text: str) -> list[str]:
 
 
 def server_blind(name: str, text: str) -> list[str]:
-    """wire.js is all that scripts know of the server, and the socket their only way to it."""
+    """Scripts reach the server only through connection/, and know no protocol by name."""
     if not script(name) or name.startswith(GENERATED):
         return []
     wrong = list(hits(name, bare(text), SERVER))

@@ -35,7 +35,8 @@ def colour(part: Locator) -> str:
 def shared(stage: Stage, share: Callable[[], None]) -> str:
     """The link that the Share button puts on the clipboard."""
     share()
-    expect(stage.page.locator("#toasts")).to_contain_text("Link copied")
+    expect(stage.page.locator("#share-title")).to_contain_text("Link copied")
+    stage.page.keyboard.press("Escape")
     return str(stage.page.evaluate("navigator.clipboard.readText()"))
 
 

@@ -4,7 +4,7 @@ import { MOST_FAULTS, withoutFaults, writeChallenge } from "./link.js";
 import { taskText } from "./task-and-result-texts.js";
 import { faultsWord } from "../text/format.js";
 import { button, byId, el, fill, set } from "../ui/dom.js";
-import { absoluteLink, copyText } from "../ui/share.js";
+import { copyText } from "../ui/clipboard.js";
 
 /** @typedef {import("../types.js").PropertyLine} PropertyLine */
 
@@ -38,7 +38,7 @@ export function openCreateDialog({ store, origin, toast }) {
     const values = new FormData(/** @type {HTMLFormElement} */ (form));
     const allowed = Object.fromEntries(kinds.map((kind) => [kind, Number(values.get(kind))]));
     const aim = writeChallenge({ goal: String(values.get("goal")), allowed, locked: values.has("locked") });
-    return absoluteLink(origin, `/${withoutFaults(header?.text ?? "")}#${aim}`);
+    return origin + `/${withoutFaults(header?.text ?? "")}#${aim}`;
   }
 
   const write = () => set(link, { value: written() });

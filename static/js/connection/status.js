@@ -1,7 +1,7 @@
 // What the page says about its connection and its server: loading, why the server is away and when
 // the page tries again, and an error of the server with the command that reproduces it.
 import { button, byId, el, fill, icon, show } from "../ui/dom.js";
-import { copyText } from "../ui/share.js";
+import { copyText } from "../ui/clipboard.js";
 import { CLOSE_CODES } from "../wire.js";
 
 /** @typedef {import("../ui/toast.js").Toast} Toast */

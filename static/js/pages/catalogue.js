@@ -1,5 +1,6 @@
 // The front page: shows the server's search results while the visitor types, and keeps the address
 // up to date. Without this script, the form and the links load the same addresses as whole pages.
+import { listenForImports } from "../import/drop-and-paste.js";
 import { byId, el, inputById, set, setText } from "../ui/dom.js";
 
 const TYPING_PAUSE_MS = 120;
@@ -10,6 +11,8 @@ const input = inputById("query");
 const results = byId("protocols");
 const script = byId("htmx");
 const touchScreen = matchMedia("(pointer: coarse)");
+
+listenForImports(document);
 /** Settles with htmx, or with undefined if it cannot be loaded. @type {Promise<any>} */
 const htmxLoaded = new Promise((resolve) => {
   for (const type of ["load", "error"]) {

@@ -8,6 +8,8 @@ import {
   createSharedControls, drawPlace, drawPlaying, sharedShortcuts,
 } from "../compare/playback-controls.js";
 import { createRunSwitch } from "../compare/run-in-front.js";
+import { createShare } from "../compare/share-button.js";
+import { listenForImports } from "../import/drop-and-paste.js";
 import { bestTick, createSharedPlayhead } from "../compare/shared-playhead.js";
 import { sharedRuler } from "../compare/shared-time-scale.js";
 import { createConnectionBanner } from "../connection/status.js";
@@ -19,7 +21,6 @@ import { listenToKeys } from "../panels/shortcuts.js";
 import { createHistory } from "../player/undo-history.js";
 import { fragmentOf } from "../text/link-text.js";
 import { byId, set, setText } from "../ui/dom.js";
-import { absoluteLink, createShare } from "../ui/share.js";
 import { createToasts } from "../ui/toast.js";
 
 /** @typedef {import("../interventions/intervention.js").Change} Change */
@@ -82,6 +83,7 @@ listenToKeys(document, table, {
   single: help.single, busy: () => document.querySelector("dialog[open]") !== null,
 });
 createShare(link, toast, SEEN);
+listenForImports(document);
 printWhole(window, draw, link, SIDES.map((side) => byId(`${side}-picture`)));
 lockScrolling(panes.map(({ scroller }) => scroller));
 settle();
@@ -199,7 +201,7 @@ byId("aside").addEventListener("click", (event) => {
 });
 /** The canonical link to both runs at this tick. */
 function link() {
-  const text = absoluteLink(location.origin, compareAddress(told().pair ?? "", joint.tick));
+  const text = location.origin + compareAddress(told().pair ?? "", joint.tick);
   setText(byId("print-link"), text);
   return text;
 }

@@ -1,6 +1,7 @@
 // Loads the parts of the stage that few people need when they are first used: the search,
-// statistics, rooms and challenges.
+// statistics, sharing, rooms and challenges.
 import { markSolved } from "../challenges/remember-solved.js";
+import { copyText } from "../ui/clipboard.js";
 import { byId } from "../ui/dom.js";
 
 /**
@@ -17,6 +18,7 @@ import { byId } from "../ui/dom.js";
  * @property {(count: number) => void} seek
  * @property {(text: string) => void} open another run
  * @property {(tab: string) => void} openTab of the side panel
+ * @property {() => string} link to this run at this event
  */
 
 /** @type {{[tab: string]: (stage: Stage) => Promise<void>}} */
@@ -29,6 +31,11 @@ const TABS = {
  * @returns {(tab: string) => void} told which tab comes to the front */
 export function loadLazily(stage, inRoom) {
   const begun = new Set();
+  byId("share").addEventListener("click", async () => {
+    const link = stage.link();
+    const copied = copyText(link); // before any `await`, for Safari
+    (await import("../share/dialog.js")).openShareDialog(stage.store.get(), link, copied);
+  });
   if (inRoom.code) void enter(stage, inRoom);
   else alone(stage);
   return (tab) => {

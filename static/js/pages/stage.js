@@ -6,6 +6,7 @@ import { createStageSocket } from "../connection/stage-socket.js";
 import { createStatus } from "../connection/status.js";
 import { printPages } from "../diagram/print-pages.js";
 import { loadGlossary } from "../glossary/lazy-loading.js";
+import { listenForImports } from "../import/drop-and-paste.js";
 import { dragAction } from "../interventions/drag-actions.js";
 import { loadLazily } from "./stage-lazy-loading.js";
 import { createDiagramAndMap } from "../panels/diagram-or-map.js";
@@ -40,7 +41,6 @@ import { createStore } from "../store.js";
 import { fragmentOf } from "../text/link-text.js";
 import { byId } from "../ui/dom.js";
 import { createDropDowns } from "../ui/drop-down.js";
-import { absoluteLink, createShare } from "../ui/share.js";
 import { createToasts } from "../ui/toast.js";
 
 const CHANGED = "The protocol has changed since this link was made.";
@@ -143,7 +143,7 @@ const side = createSidePanel({
 });
 const late = loadLazily({
   store, session: led, playback, diagram, setSpeed, toast, origin: location.origin,
-  own: socket, broke: states.broke, seek: session.seek, open: openRun, openTab: side.open,
+  own: socket, broke: states.broke, seek: session.seek, open: openRun, openTab: side.open, link,
 }, inRoom);
 const drawer = createDrawer(side.close);
 createDropDowns(document.body);
@@ -159,7 +159,7 @@ createOverview(store, {
 createNextStep(store, { perform: openChanged, show: session.flip, dismiss: beside.dismiss });
 createUndoButtons(store, { undo: browser.undo, redo: browser.redo });
 createCausalityOptions(store, diagram.update);
-createShare(link, toast);
+listenForImports(document);
 printPages(window, () => diagram.update({ trace: store.get().trace }), link, store.get);
 
 // One of our own scenarios comes with its run; the socket then has nothing to add.
@@ -225,5 +225,5 @@ function release() {
 function link() {
   const { scenario: text, count, trace: held, whatif } = store.get();
   const digest = held.done ? held.digest : "";
-  return absoluteLink(location.origin, addressOf(text, count, digest, whatif.other));
+  return location.origin + addressOf(text, count, digest, whatif.other);
 }

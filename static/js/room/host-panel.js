@@ -3,7 +3,7 @@ import { crowdWords, exploredRuns, peoplePresent, peopleText } from "./audience-
 import { isPlayed } from "./state.js";
 import { confirmThen } from "../ui/confirm-dialog.js";
 import { button, byId, dialogById, el, fill, inputById, set, setText, show } from "../ui/dom.js";
-import { copyText } from "../ui/share.js";
+import { copyText } from "../ui/clipboard.js";
 
 /** @typedef {import("./types.js").Place} Place */
 /** @typedef {import("../wire.js").RoomPerson} Person */

@@ -177,10 +177,3 @@ export function remember(key, value) {
     // Private windows may refuse; the setting then lasts as long as the page.
   }
 }
-
-/** @param {string} name @param {string} text @param {string} type */
-export function saveAs(name, text, type) {
-  const href = URL.createObjectURL(new Blob([text], { type: `${type};charset=utf-8` }));
-  el("a", { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 10_000);
-}

@@ -1,6 +1,7 @@
 // The button with which the host saves the results of all questions as a CSV file.
 import { forSpreadsheet } from "../../text/spreadsheet.js";
-import { button, el, saveAs } from "../../ui/dom.js";
+import { button, el } from "../../ui/dom.js";
+import { saveAs } from "../../ui/save-file.js";
 
 /** @param {Pick<import("../types.js").PollParts, "place" | "socket">} parts */
 export function createSaveResults({ place, socket }) {

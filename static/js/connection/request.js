@@ -1,0 +1,12 @@
+// Single HTTP requests to Parley's server.
+
+const OFFLINE = "The server did not answer. Check your connection, then try again.";
+
+/** The successful response. Otherwise it throws an Error with a sentence for the user, and with
+ * the HTTP status as its `cause`. @param {string} path @param {RequestInit} [options] */
+export async function request(path, options) {
+  const response = await fetch(path, options).catch(() => Promise.reject(new Error(OFFLINE)));
+  if (response.ok) return response;
+  const sentence = response.headers.get("Content-Type")?.startsWith("text/plain") ? await response.text() : "";
+  throw new Error(sentence || `The server answered with error ${response.status}. Try again.`, { cause: response.status });
+}

@@ -1,0 +1,26 @@
+// The addresses and the HTML with which a run leaves Parley (docs/sharing.md).
+
+/** @typedef {{theme: string, events: number | null}} PictureOptions `events: null` is the whole run */
+
+const EMBED_HEIGHT_PX = 520;
+
+/** @param {URL} link of the run @param {string} suffix @param {PictureOptions} options */
+export function fileAddress({ pathname, search }, suffix, { theme, events }) {
+  return `${pathname}run.${suffix}${search}&theme=${theme}${events === null ? "" : `&events=${events}`}`;
+}
+
+/** @param {URL} link */
+export const pathOf = ({ pathname, search, hash }) => pathname + search + hash;
+
+/** @param {URL} link @param {string} suffix */
+export const qrAddress = (link, suffix) => `/qr.${suffix}?path=${encodeURIComponent(pathOf(link))}`;
+
+/** @param {URL} link @param {{title: string, count: number, faults: boolean}} options */
+export function embedCode({ origin, pathname, search }, { title, count, faults }) {
+  const source = `${origin}/embed${pathname}${search}#e=${count}${faults ? "&faults=1" : ""}`;
+  return `<iframe src="${escaped(source)}" title="${escaped(title)} in Parley" width="100%" `
+    + `height="${EMBED_HEIGHT_PX}" frameborder="0" loading="lazy"></iframe>`;
+}
+
+/** For an HTML attribute. @param {string} text */
+const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll('"', "&quot;");

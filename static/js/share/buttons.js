@@ -1,0 +1,62 @@
+// The buttons of the share dialog, which copy or save something and then say what they did.
+import { request } from "../connection/request.js";
+import { copyWhenLoaded } from "../ui/clipboard.js";
+import { button, el, fill, set } from "../ui/dom.js";
+import { saveAs } from "../ui/save-file.js";
+
+const CONFIRMATION_MS = 2_000;
+
+/** @param {string} address */
+const load = async (address) => (await request(address)).blob();
+
+/** @param {HTMLElement} notice where errors appear, and texts to copy by hand */
+export function createButtons(notice) {
+  /** @param {string} label @param {string} name for screen readers; it contains the label
+   * @param {() => Promise<string>} act resolves to the confirmation, or to nothing */
+  function action(label, name, act) {
+    let timer = 0;
+    const node = button({ class: "button", "aria-label": name, title: name, "aria-live": "polite" }, async () => {
+      if (node.hasAttribute("aria-busy")) return;
+      clearTimeout(timer);
+      fill(notice);
+      node.style.minWidth = `${node.offsetWidth}px`;
+      node.textContent = "Wait…";
+      set(node, { "aria-busy": "true" });
+      node.textContent = await act().catch((error) => fill(notice, error.message)) || label;
+      set(node, { "aria-busy": null });
+      timer = setTimeout(() => (node.textContent = label), CONFIRMATION_MS);
+    }, label);
+    return node;
+  }
+
+  /** @param {string} name @param {string} address */
+  async function save(name, address) {
+    const file = await load(address);
+    saveAs(name, file, file.type);
+    return "Saved";
+  }
+
+  /** @param {string} name of the file, if the browser refuses @param {string} address */
+  async function copyPicture(name, address) {
+    const picture = load(address);
+    const [copied, file] = await Promise.all([copyWhenLoaded("image/png", picture), picture]);
+    if (copied) return "Copied";
+    saveAs(name, file, file.type);
+    fill(notice, `Your browser does not let this page copy pictures, so it saved ${name}.`);
+    return "Saved";
+  }
+
+  /** @param {Promise<string>} text */
+  async function copy(text) {
+    const content = text.then((loaded) => new Blob([loaded], { type: "text/plain" }));
+    const [copied] = await Promise.all([copyWhenLoaded("text/plain", content), content]);
+    if (copied) return "Copied";
+    const field = /** @type {HTMLTextAreaElement} */ (el("textarea", { class: "field link", readonly: true, rows: 3 }, await text));
+    fill(notice, el("label", {}, "Your browser does not let this page copy. Press Ctrl+C.", field));
+    field.focus();
+    field.select();
+    return "";
+  }
+
+  return { action, save, copyPicture, copy };
+}

@@ -1,0 +1,18 @@
+// Shows a dialog that is on the page only while it is open.
+import { button, el } from "./dom.js";
+
+/** @param {import("./dom.js").Attributes} attributes @param {import("./dom.js").Child[]} children */
+export function openModal(attributes, ...children) {
+  const dialog = /** @type {HTMLDialogElement} */ (el("dialog", { class: "dialog", ...attributes }, ...children));
+  dialog.addEventListener("close", () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+  return dialog;
+}
+
+/** @param {string} title @param {string[]} paragraphs */
+export function showProblem(title, ...paragraphs) {
+  const dialog = openModal({ role: "alertdialog", "aria-label": title },
+    el("h2", {}, title), ...paragraphs.map((text) => el("p", {}, text)),
+    button({ class: "button button-main" }, () => dialog.close(), "Close"));
+}

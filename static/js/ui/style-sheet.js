@@ -1,0 +1,13 @@
+// Loads the style sheet of a part that is loaded lazily.
+import { el } from "./dom.js";
+
+/** Resolves when the sheet applies, or has failed to load. @param {string} href */
+export async function loadSheet(href) {
+  if (document.querySelector(`link[href="${href}"]`)) return;
+  const link = el("link", { rel: "stylesheet", href });
+  document.head.append(link);
+  await new Promise((resolve) => {
+    link.onload = resolve;
+    link.onerror = () => resolve(link.remove());
+  });
+}

@@ -1,0 +1,117 @@
+"""A run leaves through the share dialog, and comes back when it is dropped or pasted."""
+
+import json
+import re
+import subprocess
+import sys
+from base64 import b64encode
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.stage import Stage, choose, promised
+
+RUN = promised("two-phase-commit/?net=1-2&do=crash:c@3&do=drop:c~p1.Prepare").scenario.text
+DROP = """([name, type, content]) => {
+    const dataTransfer = new DataTransfer();
+    const bytes = Uint8Array.from(atob(content), (letter) => letter.charCodeAt(0));
+    if (name) dataTransfer.items.add(new File([bytes], name, {type}));
+    else dataTransfer.setData(type, new TextDecoder().decode(bytes));
+    document.body.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true}));
+}"""
+
+
+@pytest.fixture
+def page(person):
+    return person(permissions=["clipboard-read", "clipboard-write"], reduced_motion="reduce")
+
+
+def open_dialog(page):
+    Stage(page).open(f"/{RUN}")
+    choose(page, "#share")
+
+
+def saved(page, button):
+    with page.expect_download() as download:
+        page.get_by_role("button", name=button).click()
+    return download.value.suggested_filename, download.value.path().read_bytes()
+
+
+def copied(page, button):
+    page.get_by_role("button", name=button).click()
+    expect(page.get_by_role("button", name=button)).to_have_text("Copied")
+    return page.evaluate("navigator.clipboard.readText()")
+
+
+def drop(page, name, content, type="text/plain"):
+    page.evaluate(DROP, [name, type, b64encode(content).decode()])
+
+
+def shows_the_run(page):
+    expect(page.locator("#stage")).to_have_attribute("data-scenario", RUN)
+
+
+def test_all_that_the_dialog_writes_opens_the_same_run_on_the_catalogue(page, accessible):
+    open_dialog(page)
+    expect(page.locator("#share-title")).to_contain_text("Link copied")
+    link = page.evaluate("navigator.clipboard.readText()")
+    expect(page.get_by_alt_text("The picture of this run")).to_be_visible()
+    accessible(page, "#share-dialog")
+    copied(page, "Copy picture")
+    assert page.evaluate("navigator.clipboard.read().then(([one]) => one.types)") == ["image/png"]
+    files = [saved(page, f"Save {kind}") for kind in ("PNG", "SVG", "GIF")]
+    texts = [copied(page, name) for name in ("plain text", "Mermaid", "Copy code", "short link")]
+    expect(page.get_by_alt_text("QR code")).to_have_attribute("src", re.compile("path=%2Fs%2F"))
+    assert saved(page, "Save QR code")[1].startswith(b"\x89PNG")
+    texts.append(f"[10:42] It blocks, see {link}. Why?")
+    command = [sys.executable, "-m", "protocols", "run", RUN, "--format", "json"]
+    written = subprocess.check_output(command)
+    earlier = {key: value for key, value in json.loads(written).items() if key != "link"}
+    files += [("run.json", written), ("earlier.json", json.dumps(earlier).encode("utf-16"))]
+
+    for name, content in [*files, *(("", text.encode()) for text in texts)]:
+        page.goto("/")
+        drop(page, name, content)
+        shows_the_run(page)
+
+
+def test_the_stage_loads_the_dialog_late_and_the_saved_picture_is_the_preview(page):
+    requested = []
+    page.on("request", lambda request: requested.append(request.url))
+    Stage(page).open(f"/{RUN}#e=6")
+    assert not [url for url in requested if re.search(r"share|import|run\.|qr\.", url)]
+    choose(page, "#share")
+    page.get_by_label("Dark").check()
+    page.get_by_label("Up to now").check()
+    preview = page.get_by_alt_text("The picture of this run")
+    expect(preview).to_have_attribute("src", re.compile("theme=dark&events=6"))
+    assert saved(page, "Save SVG")[1] == page.request.get(preview.get_attribute("src")).body()
+
+
+def test_without_a_clipboard_or_a_server_the_dialog_says_what_to_do(page, watch):
+    watch.allow("ERR_FAILED")
+    page.add_init_script("delete Navigator.prototype.clipboard")
+    open_dialog(page)
+    expect(page.locator("#share-title")).to_contain_text("Press Ctrl+C")
+    expect(page.locator("#share-link")).to_be_focused()
+    assert saved(page, "Copy picture")[0] == "two-phase-commit.png"
+    page.get_by_role("button", name="Mermaid").click()
+    expect(page.locator("textarea:focus")).to_have_value(re.compile("sequenceDiagram"))
+    page.route("**/s/", lambda route: route.abort())
+    page.get_by_role("button", name="short link").click()
+    expect(page.locator(".share-notice")).to_contain_text("The server did not answer")
+
+
+def test_a_link_of_another_server_is_pasted_on_any_page_but_not_into_a_field(page, watch):
+    watch.allow("404")
+    text = f"https://example.org/blog/?p=1 is wrong: https://parley.example/{RUN}"
+    for path in ("/glossary/", "/bully/"):
+        page.goto(path)
+        page.evaluate("text => navigator.clipboard.writeText(text)", text)
+        page.keyboard.press("Control+V")
+        shows_the_run(page)
+    page.goto("/join/")
+    page.locator(".join-code").press("Control+V")
+    expect(page.locator(".join-code")).to_have_value(re.compile("^https"))
+    drop(page, "screenshot.png", page.screenshot(), "image/png")
+    expect(page.get_by_role("alertdialog")).to_contain_text("There is no run in “screenshot.png”")

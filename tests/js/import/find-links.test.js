@@ -1,0 +1,43 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { linksIn, textOfFile } from "../../../static/js/import/find-links.js";
+
+const QUERY = "?n=5&t=12&h=5&logs=empty&seed=1&do=crash:s1@25&do=drop:s2%7Es3.Vote";
+const PATH = `/raft/${QUERY}`;
+const LINK = `https://parley.example${PATH}`;
+
+const TEXTS = {
+  "a chat message": `[10:42] see ${LINK} and tell me\n10:43 ok`,
+  "a chat log with a time on the next line": `${LINK}\n10:43`,
+  "a link after another one": `https://example.org/blog/ says no, but ${LINK}`,
+  "Markdown": `[the run](${LINK})`,
+  "Slack's export": `<${LINK}|the run>`,
+  "HTML": `<a href="${LINK.replaceAll("&", "&amp;")}">the run</a>`,
+  "a wrapped, quoted mail": `> ${LINK.slice(0, 72)}\r\n> ${LINK.slice(72)}\r\n> Thanks`,
+  "a link above a greeting": `${LINK}\nThanks`,
+  "a mail filter's redirect": `https://filter.example/?url=${encodeURIComponent(LINK)}&data=1`,
+  "a link without https": `parley.example${PATH}`,
+  "a command": `parley run 'raft/${QUERY}'`,
+  "a Windows shortcut": `[InternetShortcut]\r\nURL=${LINK}\r\n`,
+  "the address of a picture": `https://parley.example/raft/run.png${QUERY}&theme=dark&ticks=1-9`,
+  "an embed": `<iframe src="https://parley.example/embed${PATH}">`,
+  "the result of a search": JSON.stringify({ asked: { scenario: "raft/?n=5" }, finding: { found: { scenario: PATH.slice(1) } } }),
+};
+
+for (const [name, text] of Object.entries(TEXTS)) {
+  test(`the run is found in ${name}`, () => assert.equal(linksIn(text)[0].path, PATH));
+}
+
+test("short links and comparisons keep their host and fragment", () => {
+  assert.deepEqual(linksIn("http://10.0.0.2:8000/s/abc234."), [{ host: "10.0.0.2:8000", path: "/s/abc234" }]);
+  assert.equal(linksIn("https://a.example/compare/raft/paxos/?n=3#t=4")[0].path, "/compare/raft/paxos/?n=3#t=4");
+});
+
+test("other texts have no link", () => {
+  for (const text of ["", "null", "{}", "yes/ no", "https://example.org/a/b/c?x=1"]) assert.deepEqual(linksIn(text), [], text);
+});
+
+test("a text file may have a byte order mark, in UTF-8 or UTF-16", () => {
+  for (const encoding of ["utf8", "utf16le"]) assert.equal(textOfFile(new Uint8Array(Buffer.from(`\ufeff${LINK}`, encoding))), LINK);
+});
