@@ -33,11 +33,11 @@ const bind = (keys, shown, words, run) =>
 
 /** @param {Store} store @param {Reach} reach @returns {Binding[]} */
 export function stageShortcuts(store, reach) {
-  return [...travel(store, reach), ...remote(store, reach), ...looks(store, reach), ...deeds(reach)];
+  return [...playbackShortcuts(store, reach), ...remote(store, reach), ...looks(store, reach), ...deeds(reach)];
 }
 
-/** @param {Store} store @param {Reach} reach */
-function travel(store, { toggle, seek, step, speed }) {
+/** @param {Store} store @param {import("./playback-controls.js").Player} player */
+export function playbackShortcuts(store, { toggle, seek, step, speed }) {
   const length = () => store.get().trace.events.length;
   const part = (/** @type {string} */ digit) => Math.round((Number(digit) / 10) * length());
   const leap = (/** @type {number} */ by) => seek(keyEventFrom(store, by));

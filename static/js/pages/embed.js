@@ -1,0 +1,119 @@
+// The page that other sites show in a frame. Its fragment gives the playhead (`e=12`), the theme
+// (`theme=dark`) and whether the reader may add faults (`faults=1`).
+import { createStageSocket } from "../connection/stage-socket.js";
+import { createStatus } from "../connection/status.js";
+import { createDiagram } from "../diagram/diagram.js";
+import { createMenu } from "../interventions/menu.js";
+import { nodesUpTo } from "../interventions/partition-actions.js";
+import { initialState } from "./initial-state.js";
+import { createNarration } from "../panels/narration.js";
+import { createPlaybackControls } from "../panels/playback-controls.js";
+import { listenToKeys, playbackShortcuts } from "../panels/shortcuts.js";
+import { createFoldOption } from "../panels/view-options.js";
+import { readFragment } from "../player/opening-position.js";
+import { createPlayback } from "../player/playback.js";
+import { createRunCache } from "../player/run-cache.js";
+import { createSession, viewOf } from "../player/session.js";
+import { addressOf, createHistory, memoryHistory } from "../player/undo-history.js";
+import { createStore } from "../store.js";
+import { fragmentOf } from "../text/link-text.js";
+import { byId, set, show } from "../ui/dom.js";
+import { createToasts } from "../ui/toast.js";
+
+const fragment = fragmentOf(location);
+const options = new URLSearchParams(fragment.slice(1));
+const allowsFaults = options.get("faults") === "1";
+document.documentElement.dataset.theme = options.get("theme") ?? "system";
+byId("embed").toggleAttribute("data-faults", allowsFaults);
+show(byId("faults"), allowsFaults);
+
+const original = byId("embed").dataset.scenario ?? "";
+const description = JSON.parse(byId("description").textContent ?? "{}");
+const store = createStore(initialState(description, original));
+const toast = createToasts(byId("toasts"));
+const status = createStatus(toast, () => socket.retry());
+
+const socket = createStageSocket({
+  origin: location.origin,
+  opening: () => session.opening(),
+  onTrace: (frame) => session.hear(frame),
+  onAck: (ack) => session.understood(ack),
+  onRefusal: ({ sentence, hint }) => {
+    session.refused();
+    toast(sentence, { hint, bad: true });
+  },
+  onFault: status.broke,
+  onLink: (link, loss) => {
+    if (link === "open") session.connected();
+    status.link(link, loss);
+  },
+});
+
+const diagram = createDiagram(byId("diagram"), {
+  onSelect: (selection) => store.set({ selection }),
+  onOpen: openMenu,
+  onGap: (left, _, __, anchor) => openMenu({ type: "gap", side: nodesUpTo(store.get().trace, left) }, anchor),
+  onScrub: (count) => session.seek(count),
+  onFold: (from) => fold(from),
+});
+diagram.update({ description });
+
+const playback = createPlayback({
+  onMove: (count, fraction, rate) => {
+    session.moved(count);
+    diagram.move(count, fraction, rate);
+  },
+  onState: (playing) => store.set({ playing }),
+});
+
+const session = createSession({
+  store, socket, playback, diagram, memory: createRunCache(),
+  // A frame shares the browser's history with the page around it, so this history is in memory.
+  history: createHistory(memoryHistory(() => false, () => {}), original),
+  changed: () => toast("The protocol has changed since this run was embedded.", { bad: true }),
+}, fragment);
+
+const menu = createMenu(byId("menu"), () => viewOf(store), {
+  act: session.act,
+  back: (held) => (held.type === "node" || held.type === "message") && diagram.focus(held),
+});
+const fold = createFoldOption(store, { diagram, playback });
+const player = { toggle: session.toggle, seek: session.seek, step: session.step, speed: setSpeed };
+createPlaybackControls(store, player);
+createNarration(store);
+listenToKeys(document, playbackShortcuts(store, player), { single: () => true, busy: () => false });
+
+const forerun = document.getElementById("forerun")?.textContent;
+if (forerun) session.hear(JSON.parse(forerun));
+
+status.follow(store);
+store.watch(["selection"], ({ selection }) => diagram.update({ selection }));
+store.watch(["scenario"], ({ scenario }) => byId("reset").toggleAttribute("disabled", scenario === original));
+store.watch(["scenario", "trace", "count"], ({ scenario, trace, count }) => {
+  if (trace.header) set(byId("open-stage"), { href: addressOf(scenario, count, trace.done ? trace.digest : "") });
+});
+byId("reset").addEventListener("click", reset);
+window.addEventListener("online", () => socket.retry());
+// The browser does not load a frame again when only the fragment of its `src` changes.
+window.addEventListener("hashchange", () => location.reload());
+
+/** @param {import("../interventions/intervention.js").Held} held @param {DOMRect} anchor */
+function openMenu(held, anchor) {
+  if (!allowsFaults) return;
+  playback.pause();
+  menu.open(held, anchor);
+}
+
+/** Returns to the run and the position that the page opened with. */
+function reset() {
+  const { wanted } = readFragment(fragment);
+  session.open(original, true);
+  if (typeof wanted === "number") session.expect(wanted);
+  byId("play").focus({ preventScroll: true }); // Reset is about to be disabled
+}
+
+/** @param {number} speed */
+function setSpeed(speed) {
+  playback.setSpeed(speed);
+  store.set({ speed });
+}

@@ -1,0 +1,20 @@
+// The state of the stage and of the embed page before the first event has arrived.
+import { NO_BRANCHES } from "../branches/compare-menu.js";
+import { NO_COMPARISON } from "../branches/compare-with-original.js";
+import { readStory } from "../run/messages-and-faults.js";
+import { stateAt } from "../run/state.js";
+import { emptyTrace } from "../run/trace.js";
+
+/** @param {import("../store.js").Description} description @param {string} scenario
+ * @param {string} [aim] the challenge @returns {import("../store.js").State} */
+export function initialState(description, scenario, aim = "") {
+  const trace = emptyTrace();
+  return {
+    description, scenario, trace, story: readStory(trace), count: 0, now: stateAt(trace, 0),
+    playing: false, speed: 1, selection: null, spoilers: true, causality: false, clocks: "none", axis: "ticks",
+    link: "connecting", fresh: true,
+    canUndo: false, canRedo: false,
+    whatif: NO_COMPARISON, unfolded: new Set(), branches: NO_BRANCHES, compared: false, rows: "ticks",
+    aim,
+  };
+}
