@@ -18,6 +18,7 @@ from protocols.__main__ import main as run_command
 
 PROGRAM: Final = "parley"
 SERVE: Final = "serve"
+DELETE_SHORT_LINK: Final = "delete-short-link"
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -25,6 +26,8 @@ def main(argv: Sequence[str] | None = None) -> int:
     words = list(sys.argv[1:] if argv is None else argv)
     if words and words[0] in COMMANDS:
         return run_command(words, PROGRAM)
+    if words and words[0] == DELETE_SHORT_LINK:
+        return _delete_short_link(words[1:])
     options = parser().parse_args(["--help"] if words == ["help"] else words)
     if sys.platform == "win32":
         raise SystemExit(
@@ -46,7 +49,8 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 def parser() -> ArgumentParser:
     """The options of `parley serve`; its help also lists the other commands."""
-    others = "\n".join(f"  {line}" for line in usage(PROGRAM))
+    lines = [*usage(PROGRAM), f"{PROGRAM} {DELETE_SHORT_LINK} ID"]
+    others = "\n".join(f"  {line}" for line in lines)
     made = ArgumentParser(
         prog=PROGRAM,
         usage=f"{PROGRAM} [{SERVE}] [--port PORT] [--listen ADDRESS] [--no-browser]",
@@ -70,10 +74,22 @@ def parser() -> ArgumentParser:
     return made
 
 
+def _delete_short_link(arguments: list[str]) -> int:
+    """Runs the management command: an installed package has no manage.py."""
+    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "playground.settings")
+    import django  # noqa: PLC0415
+    from django.core.management import load_command_class  # noqa: PLC0415
+
+    django.setup()
+    command = load_command_class("playground", "delete_short_link")
+    command.run_from_argv([PROGRAM, DELETE_SHORT_LINK, *arguments])
+    return 0
+
+
 def _serve(text: str) -> str:
     if text == SERVE:
         return text
-    known = ", ".join([SERVE, *COMMANDS])
+    known = ", ".join([SERVE, *COMMANDS, DELETE_SHORT_LINK])
     raise ArgumentTypeError(f"the first word must be one of {known}; got {text[:40]!r}")
 
 

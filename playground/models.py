@@ -1,4 +1,4 @@
-"""The database tables: rooms, the changes made to them, their seats and votes.
+"""The database tables: rooms, the changes made to them, their seats and votes, and short links.
 
 They hold nothing about a person: no address, no chosen name, no time at which somebody came. A
 room's changes are the only truth about it; every process derives the room's state from them
@@ -93,3 +93,10 @@ class Vote(models.Model):
     seat = models.PositiveIntegerField()
     option = models.PositiveSmallIntegerField()
     at = models.BigIntegerField()  # milliseconds by the voter's clock: the later choice counts
+
+
+class ShortLink(models.Model):
+    """What `/s/ID` redirects to. A row never changes, and only an operator deletes it."""
+
+    id = models.CharField(primary_key=True, max_length=32)
+    target = models.TextField()  # `short_links/target.py` defines the format

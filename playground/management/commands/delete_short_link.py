@@ -1,0 +1,33 @@
+"""`python manage.py delete_short_link ID`, which `parley delete-short-link ID` also runs."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django.core.management.base import BaseCommand, CommandError, CommandParser
+from django.db import DatabaseError, connection
+
+from playground.short_links import store
+
+
+class Command(BaseCommand):
+    """Lets an operator delete a short link, also while the server runs."""
+
+    help = "Delete a short link and print where it led."
+    requires_system_checks = ()
+
+    def add_arguments(self, parser: CommandParser) -> None:
+        """One argument: the link."""
+        parser.add_argument("link", metavar="ID", help="the id, or the whole short link")
+
+    def handle(self, *_args: Any, **options: Any) -> str:
+        """The line to print. Raises CommandError if nothing was deleted."""
+        link_id = store.read_id(options["link"])
+        database = connection.settings_dict["NAME"]
+        try:
+            target = store.delete(link_id)
+        except DatabaseError as error:
+            raise CommandError(f"Cannot use the database {database}: {error}") from error
+        if target is None:
+            raise CommandError(f"The database {database} has no short link {options['link']!r}.")
+        return f"Deleted /s/{link_id}, which led to {target}"

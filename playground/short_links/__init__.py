@@ -1,0 +1,1 @@
+"""Short links: `/s/ID` stands for the link of a run, permanently."""
