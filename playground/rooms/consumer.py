@@ -27,8 +27,8 @@ from playground.rooms.session.rate_limits import (
     TOO_MANY_CODES,
     FrameLimits,
     JoinLimits,
-    address_of,
 )
+from playground.security.address_limits import address_of
 from playground.wire.close_codes import CloseCode
 from playground.wire.consumer import SocketConsumer
 from protocols import errors

@@ -25,7 +25,8 @@ from playground.rooms.model import access_codes
 from playground.rooms.model.refusals import Busy, NoRoom, no_room
 from playground.rooms.model.state import RoomState
 from playground.rooms.qr_code import qr_code
-from playground.rooms.session.rate_limits import TOO_MANY_CODES, address_of
+from playground.rooms.session.rate_limits import TOO_MANY_CODES
+from playground.security.address_limits import request_address
 from protocols import errors, parse
 
 Mode = Literal["viewer", "host", "screen"]
@@ -110,7 +111,7 @@ async def _state(request: HttpRequest, typed: str) -> RoomState:
         if state.closed:
             raise no_room()
     except NoRoom:
-        if await RoomSocket.join_limits.wrong_codes.take(address_of(_scope(request))):
+        if await RoomSocket.join_limits.wrong_codes.take(request_address(request)):
             raise
         raise TOO_MANY_CODES from None
     return state
@@ -140,7 +141,3 @@ def _absolute(request: HttpRequest, path: str) -> str:
     if it is set.
     """
     return f"{settings.BASE_URL}{path}" if settings.BASE_URL else request.build_absolute_uri(path)
-
-
-def _scope(request: HttpRequest) -> dict[str, Any]:
-    return {"client": (request.META.get("REMOTE_ADDR", ""), 0)}

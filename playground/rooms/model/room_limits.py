@@ -18,8 +18,6 @@ rooms_per_hour: Final = 20
 """rooms that one address may open in an hour: a school has one address"""
 wrong_codes_per_minute: Final = 10
 """wrong codes from one address in a minute; right codes are not limited"""
-addresses_remembered: Final = 10_000
-"""addresses whose wrong codes are counted, in memory alone"""
 joins_per_second: Final = 200.0
 """joins a second in this process; further clients are asked to try again later"""
 joins_burst: Final = 300.0

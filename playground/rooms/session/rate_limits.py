@@ -10,15 +10,15 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections import OrderedDict
 from time import monotonic
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from django.conf import settings
 from django.utils.crypto import salted_hmac
 
 from playground.config.redis_client import RedisError, redis_client
 from playground.rooms.model import room_limits
+from playground.security.address_limits import AddressLimits
 from playground.security.token_bucket import TokenBucket
 from protocols import errors
 
@@ -40,23 +40,6 @@ TOO_MANY_ROOMS: Final = errors.LimitReached(
     f"At most {room_limits.rooms_per_hour} an hour.",
 )
 TOO_FAST: Final = errors.LimitReached("Too much at once.", "Send it again in a moment.")
-
-
-class AddressLimits:
-    """A limit for each address; the addresses that were not seen for longest are forgotten."""
-
-    def __init__(self, most: int, seconds: float) -> None:
-        self.most, self.seconds = most, seconds
-        self.buckets: OrderedDict[str, TokenBucket] = OrderedDict()
-
-    def take(self, address: str, now: float) -> bool:
-        """Count one more for this address; whether it is within the limit."""
-        bucket = self.buckets.pop(address, None)
-        bucket = bucket or TokenBucket(self.most / self.seconds, self.most, now)
-        self.buckets[address] = bucket
-        if len(self.buckets) > room_limits.addresses_remembered:
-            self.buckets.popitem(last=False)
-        return bucket.take(now)
 
 
 class WrongCodes:
@@ -117,11 +100,3 @@ class FrameLimits:
     def for_host(self, now: float) -> None:
         """A host may send more: moving the playhead sends many frames."""
         self.frames = TokenBucket(room_limits.host_per_second, room_limits.host_burst, now)
-
-
-def address_of(scope: dict[str, Any]) -> str:
-    """The client's address as far as it is known; of an IPv6 address the part that a whole site
-    shares.
-    """
-    host = str((scope.get("client") or ("", 0))[0])
-    return ":".join(host.split(":")[:4]) if ":" in host and "." not in host else host

@@ -5,8 +5,9 @@ from collections import Counter
 
 import pytest
 
-from playground.rooms.model import room_limits
-from playground.rooms.session.rate_limits import AddressLimits, WrongCodes, address_of, key_of
+from playground.rooms.session.rate_limits import WrongCodes, key_of
+from playground.security import address_limits
+from playground.security.address_limits import AddressLimits, address_of
 
 
 def test_the_eleventh_of_a_minute_is_one_too_many_for_this_address_alone():
@@ -19,7 +20,7 @@ def test_the_eleventh_of_a_minute_is_one_too_many_for_this_address_alone():
 
 
 def test_only_so_many_addresses_are_remembered(monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr(room_limits, "addresses_remembered", 2)
+    monkeypatch.setattr(address_limits, "ADDRESSES_MAX", 2)
     counts = AddressLimits(1, 60)
     assert all(counts.take(address, 0) for address in "abc")
     assert list(counts.buckets) == ["b", "c"]
