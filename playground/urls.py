@@ -9,12 +9,22 @@ from django.urls import path, re_path, register_converter
 from playground.lab.consumer import LabSocket
 from playground.monitoring import health
 from playground.monitoring.metrics import metrics
-from playground.pages import challenges, compare, errors, favicon, glossary, stage, typed_address
+from playground.pages import (
+    challenges,
+    compare,
+    embed,
+    errors,
+    favicon,
+    glossary,
+    stage,
+    typed_address,
+)
 from playground.pages.catalogue.view import catalogue
 from playground.rooms import views as room_views
 from playground.rooms.consumer import RoomSocket
 from playground.run_socket.consumer import RunSocket
 from playground.serving.static_archive import archived_file
+from playground.short_links import views as short_links
 from playground.wire.consumer import refuse
 from playground.wire.run_shapes import WIRE_VERSION
 
@@ -28,6 +38,9 @@ urlpatterns = [
     path("favicon.ico", favicon.favicon, name="favicon"),
     path("static/<path:name>", archived_file),
     path("J/<str:code>", room_views.viewer),  # from QR codes
+    path("s/", short_links.create, name="create_short_link"),
+    re_path(r"^[sS]/(?P<link_id>[^/]+)/?$", short_links.follow, name="short_link"),
+    path("embed/<slug:slug>/", embed.embed, name="embed"),
     path("<mistyped:address>", typed_address.redirect_to_page, name="mistyped"),
     path("challenges/", challenges.challenges, name="challenges"),
     path("glossary/", glossary.glossary_page, name="glossary"),

@@ -13,8 +13,8 @@ from django.views.decorators.http import require_POST, require_safe
 
 from playground.pages.errors import problem_page
 from playground.rooms.model.refusals import Busy
-from playground.rooms.session.rate_limits import AddressLimits, address_of
 from playground.rooms.storage.database_threads import the_database
+from playground.security.address_limits import AddressLimits, address_of
 from playground.security.origin import allowed
 from playground.short_links import store
 from playground.short_links.target import canonical_target
