@@ -18,6 +18,7 @@ from time import monotonic
 from typing import Any, Final
 
 import protocols
+from protocols import pictures
 from protocols.analysis.shortest_violation import shrunk
 from protocols.cli import search_output
 from protocols.cli.arguments import USAGE, read, scenario_text, search_for
@@ -33,11 +34,11 @@ from protocols.cli.measure_output import (
     table,
 )
 from protocols.cli.search_arguments import seconds_of
-from protocols.cli.text_canvas import LETTERS, Row, plain_letters
-from protocols.cli.text_diagram import draw
 from protocols.cli.text_pages import catalogue_page, protocol_page, summary
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.kernel.scenario.link_text import escape_markup, split_link
+from protocols.pictures.text_canvas import LETTERS, Row, plain_letters
+from protocols.pictures.text_diagram import draw
 
 COMMANDS: Final = tuple(USAGE)
 PROGRAM: Final = "python -m protocols"
@@ -126,11 +127,11 @@ def _run(options: argparse.Namespace, plain: list[str]) -> int:
     run = protocols.Run(scenario).finish()
     report = run.report()
     if options.format == "json":
-        _print_as(options, run_object(run, report), ())
+        _print_as(options, pictures.run_json(run), ())
     else:
         head = protocols.header(scenario)
         told = summary(head, report, run.digest(), options.width, options.program)
-        _write([*draw(run, options.width), *told])
+        _write([*draw(run, options.width, pictures.PictureOptions()), *told])
     broken = [one for one in report["properties"] if one["status"] == "violated"]
     return int(any(one["type"] == "safety" for one in broken))
 
@@ -189,19 +190,6 @@ def _shrink(options: argparse.Namespace, plain: list[str]) -> int:
 
 def _link(text: str) -> Row:
     return Row(f"/{escape_markup(text)}")
-
-
-def run_object(run: protocols.Run, report: dict[str, Any]) -> dict[str, Any]:
-    """The run as `--format json` prints it."""
-    head = protocols.header(run.scenario)
-    return {
-        "protocol": run.scenario.slug,
-        **{key: head[key] for key in ("parameters", "network", "seed", "until")},
-        "do": [str(one) for one in run.scenario.do],
-        "events": [{"seq": i, **event.as_dict()} for i, event in enumerate(run.events)],
-        **report,
-        "digest": run.digest(),
-    }
 
 
 def _knows_letters(stream: Any) -> bool:

@@ -21,8 +21,8 @@ from protocols.analysis.sweep import (
     with_theory,
 )
 from protocols.cli.svg_chart import chart
-from protocols.cli.text_canvas import Row
 from protocols.kernel.authoring.formula import Formula
+from protocols.pictures.text_canvas import Row
 
 SEEDS: Final = 100
 SEEDS_MAX: Final = 100_000

@@ -29,10 +29,10 @@ import protocols
 from protocols.analysis.shortest_violation import explained
 from protocols.analysis.solve_challenge import shrink_within, solution
 from protocols.cli.search_arguments import Search
-from protocols.cli.text_canvas import Row
 from protocols.cli.text_pages import paragraph
 from protocols.kernel.common.wording import quantity
 from protocols.kernel.search.counterexample.shrink import shrink_found
+from protocols.pictures.text_canvas import Row
 
 EVERY: Final = 0.25
 """seconds between two reports of the progress"""

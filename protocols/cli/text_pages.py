@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from textwrap import wrap
 from typing import Any, Final
 
-from protocols.cli.text_canvas import Row
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
+from protocols.pictures.text_canvas import Row
 
 SIGNS: Final = {"holds": "✓", "violated": "✗", "pending": "…", "witnessed": "✓"}
 TONES: Final = {"holds": "good", "violated": "bad", "pending": "warn", "witnessed": "good"}

@@ -5,15 +5,19 @@ A message has one row, at its end; the first column says from when to when it wa
 
 from __future__ import annotations
 
+from textwrap import wrap
 from typing import Final
 
-from protocols.cli.text_canvas import DOWN, LIVING, PAUSED, TRAITOR, Row, TextCanvas, Words
 from protocols.kernel.authoring.message import Message
-from protocols.kernel.common.values import text
+from protocols.kernel.common import values
 from protocols.kernel.reporting.sentences import label, timer_title
 from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import Event
+from protocols.pictures.excerpt import selected_events, visible_result
+from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+from protocols.pictures.text_canvas import DOWN, LIVING, PAUSED, TRAITOR, Row, TextCanvas, Words
 
+TEXT_COLUMNS: Final = 100
 ROWS_A_HEAD: Final = 40
 WHY_LOST: Final = {
     "you": "you dropped it",
@@ -39,16 +43,20 @@ class Drawing:
         self.rows: list[Row] = []
         self.since_head = 0
 
-    def draw(self) -> list[Row]:
-        """All rows, starting with the names of the nodes."""
+    def draw(self, selected: range) -> list[Row]:
+        """The rows of the events with these numbers, starting with the names of the nodes."""
         self.rows = self.canvas.heads({node: one.seat.title for node, one in self.places.items()})
-        for number, event in enumerate(self.run.events):
-            rows = self._rows(number, event)
+        for number, event in enumerate(self.run.events[: selected.stop]):
+            rows = self._rows(number, event)  # earlier events also change the lifelines
+            if number not in selected:
+                continue
             if self.since_head >= ROWS_A_HEAD and rows and event.kind != "run-ended":
                 self.rows.append(self.canvas.ids())
                 self.since_head = 0
             self.rows.extend(rows)
             self.since_head += len(rows)
+        if 0 < selected.stop < len(self.run.events):
+            self.rows.extend(self._in_transit(self.run.events[selected.stop - 1].at))
         return self.rows
 
     def _rows(self, number: int, event: Event) -> list[Row]:
@@ -151,7 +159,7 @@ class Drawing:
             shown = [(name, value) for name, value in shown if value is not None]
         tick = str(event.at)
         return [
-            self.canvas.mark(tick, event.node, "◆", f"{name}: {text(value)}", "good")
+            self.canvas.mark(tick, event.node, "◆", f"{name}: {values.text(value)}", "good")
             for name, value in shown
         ]
 
@@ -164,9 +172,13 @@ class Drawing:
         return self.canvas.across(str(event.at), stroke, f"{sign} {self.run.tell(number)}", tone)
 
     def _end(self, number: int, event: Event) -> list[Row]:
-        flying = [
+        ending = self.canvas.across(str(event.at), "─", self.run.tell(number), "faint")
+        return [*self._in_transit(event.at), *ending]
+
+    def _in_transit(self, tick: int) -> list[Row]:
+        return [
             self._arrow(
-                one._replace(at=event.at),
+                one._replace(at=tick),
                 None,
                 f"since {one.at}",
                 right="┄",
@@ -175,15 +187,24 @@ class Drawing:
             )
             for one in self.sent.values()
         ]
-        return [*flying, *self.canvas.across(str(event.at), "─", self.run.tell(number), "faint")]
 
 
 def _instead(honest: Message, said: Message | None) -> str:
     """The values that an honest node would have sent."""
     held = said.pairs() if said is not None else ()
-    return ", ".join(text(value) for name, value in honest.pairs() if (name, value) not in held)
+    return ", ".join(
+        values.text(value) for name, value in honest.pairs() if (name, value) not in held
+    )
 
 
-def draw(run: Run, width: int) -> list[Row]:
-    """The text diagram of a run that has ended, within `width` if its nodes fit."""
-    return Drawing(run, width).draw()
+def draw(run: Run, width: int, options: PictureOptions) -> list[Row]:
+    """The rows of the diagram, within `width` columns if its nodes fit."""
+    return Drawing(run.finish(), width).draw(selected_events(run, options))
+
+
+def text(run: Run, options: PictureOptions = DEFAULT_OPTIONS, width: int = TEXT_COLUMNS) -> str:
+    """Title, result, diagram and link as plain text, for a font of fixed width."""
+    result = wrap(visible_result(run, selected_events(run, options)), width)
+    rows = [row.text for row in draw(run, width, options)]
+    link = options.link(run.scenario)
+    return "\n".join([run.scenario.protocol.title, *result, "", *rows, "", link, ""])

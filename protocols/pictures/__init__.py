@@ -1,0 +1,35 @@
+"""Pictures and other exports of a run: `from protocols import pictures`.
+
+Each function simulates the run to its end if necessary, and each file carries the link of its run.
+PNG needs the package resvg-py, and GIF also Pillow; without them these functions raise Refused.
+"""
+
+from __future__ import annotations
+
+from protocols.kernel.run import Run
+from protocols.pictures import raster
+from protocols.pictures.json_export import run_json
+from protocols.pictures.mermaid_diagram import mermaid
+from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+from protocols.pictures.preview_card import neutral_preview_svg, preview_headline, preview_svg
+from protocols.pictures.text_diagram import text
+
+__all__ = [
+    "PictureOptions",
+    "mermaid",
+    "neutral_preview_png",
+    "preview_headline",
+    "preview_png",
+    "run_json",
+    "text",
+]
+
+
+def preview_png(run: Run) -> bytes:
+    """The 1200×630 picture of a link preview, with the result of the run."""
+    return raster.with_link(raster.rasterize(preview_svg(run)), DEFAULT_OPTIONS.link(run.scenario))
+
+
+def neutral_preview_png(title: str) -> bytes:
+    """The 1200×630 picture of a link preview that shows a title and no run."""
+    return raster.rasterize(neutral_preview_svg(title))

@@ -1,0 +1,23 @@
+"""A run as JSON: its scenario, all events, the report and the link."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from protocols.kernel.reporting.protocol_json import header
+from protocols.kernel.run import Run
+from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+
+
+def run_json(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> dict[str, Any]:
+    """The whole run, as `--format json` prints it. The options only affect the link."""
+    head = header(run.finish().scenario)
+    return {
+        "protocol": run.scenario.slug,
+        "link": options.link(run.scenario),
+        **{key: head[key] for key in ("parameters", "network", "seed", "until")},
+        "do": [str(one) for one in run.scenario.do],
+        "events": [{"seq": i, **event.as_dict()} for i, event in enumerate(run.events)],
+        **run.report(),
+        "digest": run.digest(),
+    }

@@ -1,0 +1,154 @@
+"""A run as a Mermaid sequence diagram.
+
+Mermaid draws only horizontal arrows. So a message is drawn where it arrives or is dropped, and its
+label gives the ticks of both ends.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from textwrap import wrap
+from typing import Final
+
+from protocols.kernel.reporting.sentences import named
+from protocols.kernel.run import Run
+from protocols.kernel.scenario.intervention import Delay, Deliver
+from protocols.kernel.simulation.event import Event
+from protocols.pictures.excerpt import selected_events, visible_result
+from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+
+CHARACTERS_MAX: Final = 50_000  # Mermaid's default `maxTextSize`
+OMISSION_CHARACTERS: Final = 200  # kept free for the note that says what is left out
+NODE_NOTE_COLUMNS: Final = 28
+NOTE_COLUMNS_PER_NODE: Final = 22
+SYNTAX: Final = re.compile(r"[#;<>&%$`]|(?<=wrap):")
+WHY_DROPPED: Final = {
+    "you": "dropped",
+    "partition": "dropped by the partition",
+    "crash": "dropped: the receiver is down",
+    "loss": "lost",
+    "late": "too late for its round",
+}
+NODE_EVENTS: Final = frozenset(
+    {"node-crashed", "node-recovered", "node-paused", "node-resumed", "node-turned"}
+    | {"timer-fired", "request-made", "coin-tossed"}
+)
+
+
+def mermaid(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
+    """The text of the diagram. A note says from which tick a run that is too long is left out.
+
+    The theme is ignored: the page that shows the diagram chooses the colours.
+    """
+    selected = selected_events(run, options)
+    writer = _Writer(run)
+    lines = ["sequenceDiagram", f"%% {options.link(run.scenario)}", *writer.participants()]
+    result = visible_result(run, selected)
+    ending = [writer.note(f"Result: {result}")] if result else []
+    room = CHARACTERS_MAX - OMISSION_CHARACTERS - len(_joined([*lines, *ending]))
+    for tick, line in writer.statements(selected):
+        room -= len(_joined(["", line]))
+        if room < 0:
+            lines.append(writer.note(f"Too long for Mermaid: events from tick {tick} are omitted."))
+            break
+        lines.append(line)
+    return _joined([*lines, *ending]) + "\n"
+
+
+def _joined(lines: list[str]) -> str:
+    return "\n    ".join(lines)
+
+
+def _escaped(words: str) -> str:
+    """One line in which Mermaid's entity codes replace what it would read as syntax."""
+    return SYNTAX.sub(lambda found: f"#{ord(found.group())};", " ".join(words.split()))
+
+
+class _Writer:
+    """Reads the events of one run in order and writes Mermaid's statements."""
+
+    def __init__(self, run: Run) -> None:
+        self.run = run
+        self.protocol = run.scenario.protocol
+        # A node's own id may be a keyword of Mermaid, such as `end` or `note`.
+        self.ids = {node: f"n{place.number}" for node, place in self.protocol.places.items()}
+        self.timing = {
+            one.copy: "delayed" if isinstance(one, Delay) else "rescheduled"
+            for one in run.scenario.do
+            if isinstance(one, Delay | Deliver)
+        }
+        self.in_transit: dict[str | None, Event] = {}
+        self.statuses: dict[str | None, str] = {}
+        self.round = 0
+
+    def participants(self) -> Iterator[str]:
+        for node, place in self.protocol.places.items():
+            yield f"participant {self.ids[node]} as {_escaped(place.seat.title)}"
+
+    def statements(self, selected: range) -> Iterator[tuple[int, str]]:
+        """Each statement with its tick. Earlier faults of nodes and of the network are included,
+        because they may still last.
+        """
+        events = self.run.events[: selected.stop]
+        for number, event in enumerate(events):
+            lines = [*self._event(number, event)]
+            status = [*self._status(number, event)]
+            if number in selected:
+                yield from ((event.at, line) for line in (*lines, *status))
+            elif event.kind.startswith(("node", "network")):
+                yield from ((event.at, line) for line in lines)
+        for sent in self.in_transit.values():
+            yield events[-1].at, self._arrow(sent, "--)", f"in transit since tick {sent.at}")
+        if len(events) == len(self.run.events):
+            yield events[-1].at, self.note(self.run.tell(len(events) - 1))
+
+    def note(self, words: str, node: str | None = None) -> str:
+        """A note over one node, or over all of them."""
+        if node is None:
+            over, columns = f"n0,n{len(self.ids) - 1}", NOTE_COLUMNS_PER_NODE * len(self.ids)
+        else:
+            over, columns = self.ids[node], NODE_NOTE_COLUMNS
+        return f"Note over {over}: {'<br/>'.join(map(_escaped, wrap(words, columns)))}"
+
+    def _event(self, number: int, event: Event) -> Iterator[str]:
+        if event.kind in ("message-sent", "message-duplicated"):
+            self.in_transit[event.message] = event
+        elif event.kind == "message-withheld":
+            yield self._arrow(event, "--x", f"tick {event.at}, withheld")
+        elif event.kind in ("message-delivered", "message-dropped"):
+            yield self._ended(self.in_transit.pop(event.message), event)
+        elif event.kind in NODE_EVENTS or event.kind.startswith(("network", "property")):
+            yield self.note(f"Tick {event.at}: {self.run.tell(number)}", event.node)
+        elif event.kind == "round-started" and dict(event.more)["round"] != self.round:
+            self.round = dict(event.more)["round"]
+            over = self.round > self.protocol.rounds()
+            yield self.note("After the last round" if over else f"Round {self.round}")
+
+    def _ended(self, sent: Event, end: Event) -> str:
+        remark = f"ticks {sent.at}→{end.at}"
+        if sent.message in self.timing:
+            remark += f", {self.timing[sent.message]}"
+        if end.kind == "message-dropped":
+            return self._arrow(sent, "-x", f"{remark}, {WHY_DROPPED[end.by or 'loss']}")
+        return self._arrow(sent, "->>" if sent.honest is None else "-->>", remark)
+
+    def _arrow(self, sent: Event, arrow: str, remark: str) -> str:
+        message = sent.body or sent.honest
+        assert message is not None
+        if sent.kind == "message-duplicated":
+            remark += ", duplicate"
+        if sent.body is not None and sent.honest is not None:
+            remark += f", lie instead of “{named(sent.honest)}”"
+        ends = f"{self.ids[sent.sender or '']}{arrow}{self.ids[sent.receiver or '']}"
+        return f"{ends}: {_escaped(named(message))}<br/>({_escaped(remark)})"
+
+    def _status(self, number: int, event: Event) -> Iterator[str]:
+        """A note when a node changes its role or decides."""
+        beside = self.run.beside(number)
+        if "status" not in beside:
+            return
+        name = beside["status"]["name"] if beside["status"] else ""
+        if name and name != self.statuses.get(event.node) and event.kind != "node-started":
+            yield self.note(", ".join(filter(None, (name, beside["status"]["detail"]))), event.node)
+        self.statuses[event.node] = name
