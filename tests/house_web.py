@@ -203,7 +203,9 @@ def safe_pages(name: str, text: str) -> list[str]:
     """Django's side of the same: what is escaped stays escaped."""
     if not name.startswith("playground/"):
         return []
-    return list(hits(name, text, re.compile(r"\b(?:mark_safe|csrf_exempt)\b")))
+    # Parley sets no cookie, so this view has no CSRF token. It checks the Origin header instead.
+    banned = "mark_safe" if name == "playground/short_links/views.py" else "mark_safe|csrf_exempt"
+    return list(hits(name, text, re.compile(rf"\b(?:{banned})\b")))
 
 
 SHEET = re.compile(r"@import(?! \"\./[\w-]+\.css\";)|url\(\s*[\"']?(?:https?:)?//")

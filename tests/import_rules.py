@@ -80,7 +80,13 @@ SERVER: dict[str, tuple[str, ...]] = {
     "playground.rooms": (*BASE, *RUNS, *ROOMS, "playground.rooms.session", "playground.pages"),
     "playground.serving": (*BASE, *RUNS, "playground.rooms.model"),
     "playground.long_polling": (*BASE, *RUNS, "playground.rooms.model", "playground.serving"),
-    "playground.management": ("playground.wire", "playground.rooms.model"),
+    "playground.pictures": (*BASE, *RUNS, "playground.pages"),
+    "playground.short_links": (*BASE, *RUNS, *ROOMS, "playground.models", "playground.pages"),
+    "playground.management": (
+        "playground.wire",
+        "playground.rooms.model",
+        "playground.short_links",
+    ),
 }
 MAY_IMPORT |= {**SERVER, "playground": tuple(SERVER)}
 

@@ -1,13 +1,12 @@
 // The stage: creates the state of the page, the run, the diagram and the panels around it.
-import { NO_COMPARISON } from "../branches/compare-with-original.js";
 import { createBranches } from "../branches/start.js";
-import { NO_BRANCHES } from "../branches/compare-menu.js";
 import { createStageSocket } from "../connection/stage-socket.js";
 import { createStatus } from "../connection/status.js";
 import { printPages } from "../diagram/print-pages.js";
 import { loadGlossary } from "../glossary/lazy-loading.js";
 import { listenForImports } from "../import/drop-and-paste.js";
 import { dragAction } from "../interventions/drag-actions.js";
+import { initialState } from "./initial-state.js";
 import { loadLazily } from "./stage-lazy-loading.js";
 import { createDiagramAndMap } from "../panels/diagram-or-map.js";
 import { createDrawer } from "../panels/drawer.js";
@@ -34,9 +33,6 @@ import { readAim } from "../player/opening-position.js";
 import { createRunCache } from "../player/run-cache.js";
 import { createSession, viewOf } from "../player/session.js";
 import { createStageInRoom } from "../room/stage-in-room.js";
-import { readStory } from "../run/messages-and-faults.js";
-import { stateAt } from "../run/state.js";
-import { emptyTrace } from "../run/trace.js";
 import { createStore } from "../store.js";
 import { fragmentOf } from "../text/link-text.js";
 import { byId } from "../ui/dom.js";
@@ -49,15 +45,7 @@ const scenario = byId("stage").dataset.scenario ?? "";
 const description = JSON.parse(byId("description").textContent ?? "{}");
 const toast = createToasts(byId("toasts"));
 const inRoom = createStageInRoom(window, toast);
-const trace = emptyTrace();
-const store = createStore({
-  description, scenario, trace, story: readStory(trace), count: 0, now: stateAt(trace, 0),
-  playing: false, speed: 1, selection: null, spoilers: true, causality: false, clocks: "none", axis: "ticks",
-  link: "connecting", fresh: true,
-  canUndo: false, canRedo: false,
-  whatif: NO_COMPARISON, unfolded: new Set(), branches: NO_BRANCHES, compared: false, rows: "ticks",
-  aim: readAim(inRoom.fragment),
-});
+const store = createStore(initialState(description, scenario, readAim(inRoom.fragment)));
 const states = createStatus(toast, () => socket.retry());
 
 // First of all: the answer travels while the rest of the page is put together.
