@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import json
 from functools import cache
-from pathlib import Path
+from importlib.resources import files
 from typing import Final
 
-FONTS: Final = Path(__file__).parent / "fonts"
+FONTS: Final = files("protocols") / "pictures" / "fonts"
 FONT_FILES: Final = (FONTS / "DejaVuSans.ttf", FONTS / "DejaVuSans-Bold.ttf")
 # Arial and Helvetica are narrower, so labels also fit where DejaVu Sans is not installed.
 FONT_FAMILY: Final = "DejaVu Sans, Arial, Helvetica, sans-serif"

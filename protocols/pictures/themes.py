@@ -69,6 +69,6 @@ PRINT: Final = Theme(
     traitor="#000000",
     warn="#444444",
     warn_wash="#e4e4e4",
-    hues=("#111111", "#555555") * 4,
+    hues=("#222222",) * 8,
 )
 THEMES: Final = {"light": LIGHT, "dark": DARK, "print": PRINT}

@@ -1,0 +1,115 @@
+"""Draws the messages, and labels as many as there is room for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import pairwise, product
+from math import atan, copysign, cos, degrees, hypot, sin
+from typing import Final, NamedTuple
+
+from protocols.pictures.arrow_styles import ArrowStyle, arrow_end
+from protocols.pictures.label_space import LabelSpace
+from protocols.pictures.layout import Layout
+from protocols.pictures.shapes import TEXT_PX, Box, Line, Shape, Text
+from protocols.pictures.text_width import shorten, text_width
+from protocols.pictures.themes import Theme
+from protocols.pictures.timeline import Arrow, Timeline
+
+DASHES: Final = {"lie": "7 3", "copy": "9 3 2 3", "withheld": "1.5 3.5"}
+LIFELINE_CLEARANCE_PX: Final = 6
+LOOP_PX: Final = 26
+LABEL_HEIGHT_PX: Final = 14
+LABEL_WIDTH_MAX_PX: Final = 300
+LABEL_DISTANCE_PX: Final = 8.5
+LABEL_SLOPE_MAX: Final = 1.2
+LABEL_POSITIONS: Final = (0.5, 0.3, 0.7, 0.12, 0.88, 0, 1)  # as shares of the room on an arrow
+COVERED_MAX_COLUMNS: Final = 9
+BROADCAST_TRIES_MAX: Final = 4
+
+
+class Route(NamedTuple):
+    """A message with its lines: one, or three for a message to the sender itself."""
+
+    arrow: Arrow
+    style: ArrowStyle
+    lines: list[Line]
+
+
+def route(arrow: Arrow, style: ArrowStyle, timeline: Timeline, layout: Layout) -> Route:
+    """A message that does not arrive ends before the lifeline of its receiver."""
+    lanes = layout.lanes
+    x, target = lanes.x[arrow.sender], lanes.x[arrow.receiver]
+    y, y2 = layout.span(arrow.sent, arrow.end)
+    side = copysign(1, target - x)
+    start, end = x + side * LIFELINE_CLEARANCE_PX, target - side * LIFELINE_CLEARANCE_PX
+    dashes = DASHES.get("lie" if arrow.lie else "copy" if arrow.copy else arrow.fate, "")
+    if x == target:
+        points = [(start, y), (x + LOOP_PX, y), (x + LOOP_PX, y2), (start, y2)]
+    else:
+        if arrow.fate not in ("delivered", "crash", "late"):
+            end = target - side * lanes.gap / 5
+        if arrow.fate == "partition":
+            end = min(_walls(arrow, timeline, layout), key=lambda w: abs(w - target), default=end)
+        points = [(start, y), (end, y2)]
+    lines = [Line(*a, *b, style.colour, dashes=dashes) for a, b in pairwise(points)]
+    return Route(arrow, style, lines)
+
+
+def _walls(arrow: Arrow, timeline: Timeline, layout: Layout) -> Iterator[float]:
+    """The walls between sender and receiver at the moment when the message is dropped."""
+    assert arrow.end is not None
+    left, right = sorted(layout.lanes.x[node] for node in (arrow.sender, arrow.receiver))
+    for one in timeline.periods:
+        if one.kind == "cut" and one.start < arrow.end < (one.end or timeline.shown.stop):
+            walls = layout.lanes.walls(timeline.run.events[one.start])
+            yield from (wall for wall in walls if left < wall < right)
+
+
+def draw_arrows(routes: list[Route], space: LabelSpace, theme: Theme) -> list[Shape]:
+    """The lines and their ends, which it also enters in `space`."""
+    shapes: list[Shape] = []
+    for arrow, style, lines in routes:
+        shapes += [*lines, *arrow_end(lines[-1], arrow.fate, style, theme)]
+        space.reserve(Box(lines[-1].x2, lines[-1].y2, 10, 6, ""))
+        for line in lines:
+            space.add_line(line)
+    return shapes
+
+
+def draw_labels(routes: list[Route], space: LabelSpace, theme: Theme) -> list[Shape]:
+    """One label for each broadcast or single message. Messages with a fault choose first."""
+    broadcasts: dict[tuple[str, float, str], list[Route]] = {}
+    for one in sorted(routes, key=lambda one: (not one.arrow.faults, one.arrow.fate != "you")):
+        broadcasts.setdefault((one.arrow.sender, one.lines[0].y, one.arrow.label), []).append(one)
+    return [shape for same in broadcasts.values() for shape in _label(same, space, theme)]
+
+
+def _label(broadcast: list[Route], space: LabelSpace, theme: Theme) -> list[Shape]:
+    arrow, style, _ = broadcast[0]
+    lines = [one.lines[len(one.lines) // 2] for one in broadcast]
+    lines.sort(key=lambda line: abs(line.x2 - line.x))
+    lines = [*lines[:-1][: BROADCAST_TRIES_MAX - 1], lines[-1]]
+    room = min(max(abs(lines[-1].x2 - lines[-1].x) - 16, 110), LABEL_WIDTH_MAX_PX)
+    colour = theme.traitor if arrow.lie or arrow.fate == "withheld" else style.colour
+    texts = (shorten(one, room, TEXT_PX) for one in (arrow.label, arrow.faults or arrow.body.kind))
+    for text in dict.fromkeys(texts):
+        boxes = _places(lines, text_width(text, TEXT_PX) + 4, theme.panel)
+        if box := space.take_best(boxes, COVERED_MAX_COLUMNS):
+            background = box._replace(height=TEXT_PX)
+            return [background, Text(box.x, box.y, text, colour, angle=box.angle)]
+    return []
+
+
+def _places(lines: list[Line], width: float, fill: str) -> Iterator[Box]:
+    """Boxes above the lines, then below them. Beside a steep line they are not turned."""
+    for side, line, share in product((1, -1), lines, LABEL_POSITIONS):
+        dx, dy = line.x2 - line.x, line.y2 - line.y
+        if dy >= abs(dx) * LABEL_SLOPE_MAX:
+            x = line.x + dx * share + side * (width / 2 + LABEL_DISTANCE_PX)
+            yield Box(x, line.y + dy * share, width, LABEL_HEIGHT_PX, fill)
+            continue
+        along = 0.5 + (share - 0.5) * abs(1 - (width + 12) / hypot(dx, dy))
+        angle = atan(dy / dx)
+        x = line.x + dx * along + side * LABEL_DISTANCE_PX * sin(angle)
+        y = line.y + dy * along - side * LABEL_DISTANCE_PX * cos(angle)
+        yield Box(x, y, width, LABEL_HEIGHT_PX, fill, angle=round(degrees(angle), 1))

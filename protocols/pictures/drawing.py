@@ -1,0 +1,187 @@
+"""Puts a picture together: headline, diagram, remarks, legend and footer."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from math import ceil
+from typing import Final
+
+from protocols.kernel.common.wording import quantity
+from protocols.kernel.run import Run
+from protocols.pictures import lifeline_shapes
+from protocols.pictures.arrow_shapes import draw_arrows, draw_labels, route
+from protocols.pictures.arrow_styles import ArrowStyle, arrow_styles
+from protocols.pictures.event_labels import caption_of
+from protocols.pictures.label_space import LabelSpace
+from protocols.pictures.layout import MARGIN_PX, Layout, place_events, place_lanes
+from protocols.pictures.legend import draw_legend
+from protocols.pictures.options import PictureOptions
+from protocols.pictures.selection import headline, selected_events, selected_ticks, tick_range
+from protocols.pictures.shapes import TEXT_PX, Box, Line, Shape, Text
+from protocols.pictures.text_width import shorten, wrap
+from protocols.pictures.themes import THEMES, Theme
+from protocols.pictures.timeline import ARROWS_MAX, SENDS, Timeline, read_timeline
+
+EVENTS_MAX: Final = 2_000
+DIAGRAM_HEIGHT_MAX_PX: Final = 4_500
+HEADLINE_PX: Final = 17
+LINE_HEIGHT_EM: Final = 1.35
+
+
+@dataclass(frozen=True, slots=True)
+class Drawing:
+    """The shapes of a picture, grouped by when an animation shows them.
+
+    `fixed` is always there. `diagram` appears from `layout.top` to `layout.bottom`. At the end,
+    `result` replaces `opening`.
+    """
+
+    title: str
+    description: str
+    layout: Layout
+    height: int
+    fixed: list[Shape]
+    diagram: list[Shape]
+    opening: list[Shape]
+    result: list[Shape]
+
+
+def draw(run: Run, options: PictureOptions) -> Drawing:
+    """Draws the selected events, or as many of the first ones as the limits allow."""
+    theme, protocol = THEMES[options.theme], run.scenario.protocol
+    title, broken = headline(run, options)
+    timeline = read_timeline(run, _within_limits(run, selected_events(run, options)))
+    lanes = place_lanes(timeline)
+    room = lanes.width - 2 * MARGIN_PX
+
+    heading = Text(MARGIN_PX, 28, title, theme.text, True, "start", HEADLINE_PX)
+    opening = heading._replace(text=shorten(protocol.title, room, HEADLINE_PX, bold=True))
+    result = _paragraph(heading._replace(fill=theme.bad if broken else theme.text), room)
+    fixed: list[Shape] = [
+        *lifeline_shapes.draw_titles(timeline, lanes, _lowest(result) + 36, theme)
+    ]
+
+    layout = place_events(timeline, lanes, _lowest(fixed) + 14)
+    too_low = [n for n in timeline.shown if layout.y.get(n, 0) > DIAGRAM_HEIGHT_MAX_PX]
+    if too_low:
+        timeline = read_timeline(run, _ending_before(run, timeline.shown, too_low[0]))
+        layout = place_events(timeline, lanes, layout.top)
+    fixed += [Line(x, layout.top, x, layout.bottom, theme.lane) for x in lanes.x.values()]
+    styles = arrow_styles(timeline, theme)
+    result += lifeline_shapes.draw_final_states(timeline, layout, theme)
+
+    y = max(layout.bottom, _lowest(result)) + 6
+    fixed += draw_legend(timeline, styles, lanes.width, y + 22, theme)
+    y = max(y, _lowest(fixed)) + 4
+    remarks = [*_violations(run, options, title), *_omissions(timeline, options)]
+    if mutation := protocol.mutations.get(protocol.mutation):
+        remarks.insert(0, mutation.plate())
+    for remark in remarks:
+        result += _paragraph(Text(MARGIN_PX, y + 21, remark, theme.text, anchor="start"), room)
+        y = _lowest(result)
+    fixed += _footer(run, options, lanes.width, y + 18)
+    return Drawing(
+        title=title,
+        description=" ".join([_summary(timeline), *remarks]),
+        layout=layout,
+        height=ceil(_lowest(fixed) + 18),
+        fixed=fixed,
+        diagram=_diagram(timeline, layout, styles, theme),
+        opening=[opening],
+        result=result,
+    )
+
+
+def _within_limits(run: Run, selected: range) -> range:
+    sends = [number for number in selected[:EVENTS_MAX] if run.events[number].kind in SENDS]
+    excess = sends[ARROWS_MAX:] or selected[EVENTS_MAX:]
+    return _ending_before(run, selected, excess[0]) if excess else selected
+
+
+def _ending_before(run: Run, selected: range, number: int) -> range:
+    """Ends with a whole tick, unless the event is in the first one."""
+    boundary = bisect_left(run.events, run.events[number].at, key=lambda event: event.at)
+    return range(selected.start, boundary if boundary > selected.start else number)
+
+
+def _diagram(
+    timeline: Timeline, layout: Layout, styles: list[ArrowStyle], theme: Theme
+) -> list[Shape]:
+    bars = list(lifeline_shapes.draw_periods(timeline, layout, theme))
+    texts = [
+        *lifeline_shapes.draw_captions(timeline, layout, theme),
+        *lifeline_shapes.draw_notes(layout, theme),
+    ]
+    space = LabelSpace(layout)
+    lifelines = [Line(x, layout.top, x, layout.bottom, "") for x in layout.lanes.x.values()]
+    for shape in (*lifelines, *bars, *texts):
+        if isinstance(shape, Box):
+            space.reserve(shape)
+        elif isinstance(shape, Line):
+            space.add_line(shape)
+    routes = [route(*pair, timeline, layout) for pair in zip(timeline.arrows, styles, strict=True)]
+    arrows = draw_arrows(routes, space, theme)
+    labels = draw_labels(routes, space, theme)
+    return [*lifeline_shapes.draw_axis(layout, theme), *bars, *arrows, *texts, *labels]
+
+
+def _violations(run: Run, options: PictureOptions, title: str) -> Iterator[str]:
+    """For each property violated so far: what it requires, and what the headline does not say."""
+    protocol = run.scenario.protocol
+    sentences = {one.name: one.sentence for one in protocol.properties}
+    for event in run.events[: selected_events(run, options).stop]:
+        if event.kind == "property-violated":
+            more = dict(event.more)
+            reason = "" if more["reason"] == title else f" {more['reason']}"
+            required = f"It requires: “{sentences[more['property']]}.”"
+            yield f"{caption_of(protocol, event)} at tick {event.at}.{reason} {required}"
+
+
+def _omissions(timeline: Timeline, options: PictureOptions) -> Iterator[str]:
+    run, shown = timeline.run, timeline.shown
+    if earlier := sum(arrow.sent < shown.start for arrow in timeline.arrows):
+        yield "Arrows that begin at the top edge were sent earlier."
+    if timeline.omitted:
+        yield f"Only {earlier} of these {earlier + timeline.omitted} messages are drawn."
+    if shown.stop == selected_events(run, options).stop:
+        return
+    first, last = run.events[shown.stop].at, selected_ticks(run, options)[1]
+    if not shown or run.events[shown.stop - 1].at == first:
+        yield f"Tick {first} has too many events for one picture. Only its beginning is drawn."
+        first += 1
+    if first <= last:
+        yield (
+            f"The run is too long for one picture. Not drawn: {tick_range(first, last)}. For the "
+            f"next part, add ticks={first}-{last} to the picture's address or use "
+            f"--ticks {first}-{last}."
+        )
+
+
+def _summary(timeline: Timeline) -> str:
+    protocol = timeline.run.scenario.protocol
+    nodes = ", ".join(place.seat.title for place in protocol.places.values())
+    messages = quantity(sum(arrow.fate != "withheld" for arrow in timeline.arrows), "message")
+    return f"{protocol.title}: a sequence diagram with {messages}. Nodes: {nodes}."
+
+
+def _footer(run: Run, options: PictureOptions, width: int, y: float) -> Iterator[Shape]:
+    theme, name = THEMES[options.theme], run.scenario.protocol.title
+    if len(selected_events(run, options)) < len(run.events):
+        name += f", {tick_range(*selected_ticks(run, options))}"
+    site = options.origin.partition("://")[2] or "Parley"
+    yield Line(0, y, width, y, theme.line, 1)
+    for x, text, anchor in ((MARGIN_PX, name, "start"), (width - MARGIN_PX, site, "end")):
+        fitting = shorten(text, width / 2 - MARGIN_PX - 4, TEXT_PX)
+        yield Text(x, y + 17, fitting, theme.muted, anchor=anchor)
+
+
+def _paragraph(text: Text, width: float) -> list[Shape]:
+    lines = wrap(text.text, width, text.size, text.bold)
+    step = round(text.size * LINE_HEIGHT_EM)
+    return [text._replace(y=text.y + row * step, text=line) for row, line in enumerate(lines)]
+
+
+def _lowest(shapes: Iterable[Shape]) -> float:
+    return max((shape.y for shape in shapes), default=0)

@@ -1,0 +1,121 @@
+"""The words for an event: notes on a lifeline, and captions across all lifelines."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Hashable, Iterator
+from typing import Any, Final, NamedTuple
+
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.values import FrozenDict, FrozenList, text
+from protocols.kernel.reporting.sentences import timer_title
+from protocols.kernel.simulation.event import Event
+
+Status = dict[str, Any]  # as in Run.beside
+# Field names that add nothing to a value such as “aborted”, as in static/js/node-state/chips.js.
+GENERIC_FIELDS: Final = ("state", "status", "role", "phase", "mode", "duty", "section", "news")
+SEPARATOR: Final = " · "
+COUNTED_DISPLAYS: Final = ("grid", "history", "ledger", "list")
+
+
+class Note(NamedTuple):
+    """A text on a lifeline. `kind` is action, down, traitor, status, waiting, holding or field."""
+
+    text: str
+    kind: str = "action"
+
+
+FAULT_NOTES: Final = {
+    "node-crashed": Note("✕ crashes", "down"),
+    "node-recovered": Note("↻ restarts", "status"),
+    "node-paused": Note("is paused", "status"),
+    "node-resumed": Note("resumes", "status"),
+    "node-turned": Note("traitor", "traitor"),
+}
+
+
+def notes_of(
+    protocol: Protocol, event: Event, before: Status | None, after: Status | None
+) -> Iterator[Note]:
+    """What happens to the event's node, its status if that changes, and its changed fields."""
+    if event.kind in FAULT_NOTES:
+        yield FAULT_NOTES[event.kind]
+    elif action := _action(protocol, event):
+        yield Note(action)
+    said = ""
+    if after and (not before or status_note(before) != status_note(after)):
+        note = status_note(after)
+        said = note.text
+        yield note
+    if event.kind not in ("node-started", "node-crashed") and (
+        fields := SEPARATOR.join(_changed_fields(protocol, event, said))
+    ):
+        yield Note(fields, "field")
+
+
+def status_note(status: Status) -> Note:
+    """Such as “leader · term 2”."""
+    words = SEPARATOR.join(filter(None, (status["name"], status["detail"])))
+    return Note(words, status["lasts"] or "status")
+
+
+def _action(protocol: Protocol, event: Event) -> str:
+    more = dict(event.more)
+    match event.kind:
+        case "timer-fired":
+            return f"◷ {timer_title(protocol.places, more['timer'])}"
+        case "request-made":
+            args = [("to " if key == "to" else "") + text(one) for key, one in more["args"].items()]
+            return " ".join(["▷", more["request"].replace("_", " "), *args])
+        case "coin-tossed":
+            return f"random: {more['outcome']}"
+        case _:
+            return ""
+
+
+def _changed_fields(protocol: Protocol, event: Event, status: str) -> Iterator[str]:
+    """The fields that the role shows on its lifeline, unless the new status already tells them."""
+    role = protocol.places[event.node or ""].seat.role
+    for name, value in event.state:
+        if name not in role.chips:
+            continue
+        title, shown = name.replace("_", " "), _value(value, role.display.get(name, ""))
+        if status and (name in GENERIC_FIELDS or not shown or _repeats(status, title, shown)):
+            continue
+        if not shown:
+            yield f"{title}: none"
+        else:
+            yield shown if name in GENERIC_FIELDS else f"{title}: {shown}"
+
+
+def _repeats(status: str, title: str, value: str) -> bool:
+    """A number in the status may be that of another field, so its name has to be there too."""
+    has_value = re.search(rf"(?<!\w){re.escape(value)}s?(?!\w)", status) is not None
+    return has_value and (not value.isdigit() or title[:4] in status)
+
+
+def _value(value: Hashable, display: str) -> str:
+    if isinstance(value, FrozenDict | FrozenList | frozenset):
+        return str(len(value)) if display in COUNTED_DISPLAYS else text(value)[1:-1]
+    return "" if value is None else text(value)
+
+
+def caption_of(protocol: Protocol, event: Event) -> str:
+    """The caption of a round, a change of the network or a violation; otherwise empty."""
+    more = dict(event.more)
+    match event.kind:
+        case "round-started":
+            last = protocol.rounds()
+            return f"After round {last}" if 0 < last < more["round"] else f"Round {more['round']}"
+        case "network-cut" | "network-held":
+            name = "Partition" if event.kind == "network-cut" else "Delayed until healed"
+            places = protocol.places
+            sides = [", ".join(places[one].seat.title for one in side) for side in more["groups"]]
+            return f"{name}: {(' → ' if more['oneway'] else ' | ').join(sides)}"
+        case "network-healed":
+            return "The network heals"
+        case "property-violated":
+            broken = next(one for one in protocol.properties if one.name == more["property"])
+            return f"{broken.title} is broken"
+        case _:
+            return ""

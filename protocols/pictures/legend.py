@@ -1,0 +1,59 @@
+"""Draws the legend: the kinds of messages, faults and bars that occur in a picture."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from protocols.pictures.arrow_shapes import DASHES
+from protocols.pictures.arrow_styles import ArrowStyle, arrow_end
+from protocols.pictures.layout import MARGIN_PX, NOTE_PX
+from protocols.pictures.lifeline_shapes import draw_bar
+from protocols.pictures.shapes import Line, Shape, Text
+from protocols.pictures.text_width import shorten, text_width
+from protocols.pictures.themes import Theme
+from protocols.pictures.timeline import Timeline
+
+SAMPLE_PX: Final = 30
+ROW_PX: Final = 20
+NAME_MAX_PX: Final = 240
+FATES: Final = {"in flight": "in flight", "withheld": "not sent"}  # the others are drops
+BARS: Final = ("waiting", "paused", "down")
+
+
+def draw_legend(
+    timeline: Timeline, styles: list[ArrowStyle], width: float, y: float, theme: Theme
+) -> Iterator[Shape]:
+    """Rows of entries, the first at the height `y`."""
+    x: float = MARGIN_PX
+    for style, kind, dashes in dict.fromkeys(_entries(timeline, styles, theme)):
+        name = shorten(style.name, NAME_MAX_PX, NOTE_PX)
+        indent = 16 if kind in BARS else SAMPLE_PX + 9
+        length = indent + text_width(name, NOTE_PX)
+        if x + length > width - MARGIN_PX:
+            x, y = MARGIN_PX, y + ROW_PX
+        if kind in BARS:
+            yield from draw_bar(kind, x + 5, y - 7, y + 7, theme)
+        else:
+            line = Line(x, y, x + SAMPLE_PX, y, style.colour, dashes=dashes)
+            yield from (line, *arrow_end(line, kind, style, theme))
+        yield Text(x + indent, y, name, theme.muted, anchor="start", size=NOTE_PX)
+        x += length + 18
+
+
+def _entries(
+    timeline: Timeline, styles: list[ArrowStyle], theme: Theme
+) -> Iterator[tuple[ArrowStyle, str, str]]:
+    """Each entry's style, its fate or kind of bar, and its dashes. Entries may repeat."""
+    yield from ((style, "delivered", "") for style in styles)
+    for arrow in timeline.arrows:
+        if arrow.lie or arrow.copy:
+            name = "lie" if arrow.lie else "copy"
+            yield ArrowStyle(name, theme.muted), "delivered", DASHES[name]
+        if arrow.fate in FATES:
+            yield ArrowStyle(FATES[arrow.fate], theme.muted), arrow.fate, DASHES.get(arrow.fate, "")
+        elif arrow.fate != "delivered":
+            yield ArrowStyle("dropped", theme.muted), "loss", ""
+    for period in timeline.periods:
+        if period.kind in BARS:
+            yield ArrowStyle(period.kind, theme.muted), period.kind, ""

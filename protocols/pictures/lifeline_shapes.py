@@ -1,0 +1,161 @@
+"""Draws all of a diagram except its messages: axis, lifelines, bars, notes and captions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import pairwise
+from typing import Final
+
+from protocols.pictures.arrow_styles import CIRCLE
+from protocols.pictures.layout import (
+    AXIS_PX,
+    MARGIN_PX,
+    NOTE_LINE_PX,
+    NOTE_PX,
+    Lanes,
+    Layout,
+    is_bold,
+)
+from protocols.pictures.shapes import LINE_HEIGHT_PX, TEXT_PX, Box, Line, Shape, Symbol, Text
+from protocols.pictures.text_width import text_width, wrap
+from protocols.pictures.themes import Theme
+from protocols.pictures.timeline import Timeline
+
+TITLE_PX: Final = 13
+TITLE_LINE_PX: Final = 17
+BAR_ORDER: Final = ("cut", "held", "traitor", "waiting", "holding", "paused", "down")
+
+
+def draw_titles(timeline: Timeline, lanes: Lanes, y: float, theme: Theme) -> Iterator[Text]:
+    """The names of the axis and of the nodes."""
+    yield Text(AXIS_PX - 14, y, "tick", theme.muted, anchor="end", size=NOTE_PX)
+    for node, place in timeline.run.scenario.protocol.places.items():
+        lines = wrap(place.seat.title, lanes.gap - 8, TITLE_PX, bold=True, lines_max=2)
+        for row, line in enumerate(lines):
+            yield Text(
+                lanes.x[node], y + row * TITLE_LINE_PX, line, theme.text, True, size=TITLE_PX
+            )
+
+
+def draw_axis(layout: Layout, theme: Theme) -> Iterator[Shape]:
+    """The number of each tick that has an event, and a line along the height that it takes."""
+    heights = pairwise([*layout.ticks.values(), layout.bottom])
+    for tick, (y, end) in zip(layout.ticks, heights, strict=True):
+        right = max(AXIS_PX - 14, text_width(str(tick), NOTE_PX) + 2)
+        yield Text(right, y, str(tick), theme.muted, anchor="end", size=NOTE_PX)
+        yield Line(right + 4, y, AXIS_PX - 4, y, theme.lane, 1)
+        yield Line(AXIS_PX - 4, y, AXIS_PX - 4, end - 5, theme.lane, 1)
+
+
+def draw_bar(kind: str, x: float, top: float, bottom: float, theme: Theme) -> list[Line]:
+    """The bar for a `Period.kind`. Bars differ in shape too, so that they work without colour."""
+    strokes: dict[str, list[tuple[str, float, str]]] = {
+        "waiting": [(theme.warn, 8, ""), (theme.warn_wash, 5.6, "")],
+        "holding": [(theme.good, 6, "")],
+        "traitor": [(theme.traitor, 2.5, "")],
+        "paused": [(theme.muted, 12, "4 6")],
+        "down": [(theme.panel, 9, ""), (theme.lane, 10, "1.5 3")],
+        "cut": [(theme.bad, 2, "8 5")],
+        "held": [(theme.warn, 2, "2 4")],
+    }
+    return [Line(x, top, x, bottom, *stroke) for stroke in strokes[kind]]
+
+
+def draw_periods(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[Line]:
+    """The bars on the lifelines and the walls of partitions."""
+    for period in sorted(timeline.periods, key=lambda one: BAR_ORDER.index(one.kind)):
+        top, bottom = layout.span(period.start, period.end)
+        top = layout.note_y.get(period.start, top)
+        if period.end is not None:
+            bottom = layout.note_y.get(period.end, bottom)
+        if period.node is None:
+            xs = layout.lanes.walls(timeline.run.events[period.start])
+        else:
+            xs = [layout.lanes.x[period.node]]
+        for x in xs:
+            yield from draw_bar(period.kind, x, top, bottom, theme)
+
+
+def _note_colours(kind: str, theme: Theme) -> tuple[str, str, str]:
+    """The colours of the text, the background and the border."""
+    return {
+        "action": (theme.muted, theme.panel, ""),
+        "field": (theme.text, theme.band, theme.line),
+        "status": (theme.text, theme.band, theme.lane),
+        "waiting": (theme.warn, theme.warn_wash, theme.warn),
+        "holding": (theme.good, theme.panel, theme.good),
+        "down": (theme.bad, theme.panel, theme.bad),
+        "traitor": (theme.panel, theme.traitor, theme.traitor),
+    }[kind]
+
+
+def draw_notes(layout: Layout, theme: Theme) -> Iterator[Shape]:
+    """The notes on the lifelines."""
+    for x, y, lines, kind in layout.notes:
+        colour, fill, border = _note_colours(kind, theme)
+        width = max((text_width(line, NOTE_PX, is_bold(kind)) for line in lines), default=0)
+        yield Box(x, y, width + 12, len(lines) * NOTE_LINE_PX + 3, fill, border)
+        yield from _centred(
+            lines, Text(x, y, "", colour, is_bold(kind), size=NOTE_PX), NOTE_LINE_PX
+        )
+
+
+def draw_captions(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[Shape]:
+    """A line across the diagram with its text, for rounds, the network and violations."""
+    left, right = AXIS_PX, layout.lanes.width - MARGIN_PX
+    for y, lines, number in layout.captions:
+        kind = timeline.run.events[number].kind
+        width = max(text_width(line, TEXT_PX, bold=True) for line in lines) + 14
+        box = Box(left + width / 2, y, width, len(lines) * LINE_HEIGHT_PX + 5, theme.panel)
+        if kind == "property-violated":
+            xs = [layout.lanes.x[node] for node in _nodes_in_violation(timeline, number)]
+            box = box._replace(x=_clear_of(xs, width, left, right), fill=theme.bad)
+            colour = theme.panel
+            ends = [box.x, *(xs or (left, right))]
+            yield Line(min(ends), y, max(ends), y, theme.bad, 2)
+            yield from (Symbol(x, y, CIRCLE, theme.bad, theme.panel, width=2) for x in xs)
+        else:
+            colour = {"network-cut": theme.bad, "network-held": theme.warn}.get(kind, theme.muted)
+            yield Line(left, y, right, y, theme.line if kind == "round-started" else colour, 1)
+        yield box
+        yield from _centred(lines, Text(box.x, y, "", colour, bold=True), LINE_HEIGHT_PX)
+
+
+def _nodes_in_violation(timeline: Timeline, number: int) -> list[str]:
+    names = set(timeline.run.beside(number)["between"])
+    events = timeline.run.events[:number]
+    return sorted({one.node for one in events if one.node and one.state and one.name in names})
+
+
+def _clear_of(xs: list[float], width: float, left: float, right: float) -> float:
+    """The centre of a box that covers none of the `xs`, or else the middle of the diagram."""
+    for start, end in [*pairwise([*sorted(xs), right]), (left, min(xs, default=right))]:
+        if end - start >= width + 12:
+            return (start + end) / 2
+    return (left + right) / 2
+
+
+def _centred(lines: list[str], style: Text, line_height: float) -> Iterator[Text]:
+    for row, line in enumerate(lines):
+        yield style._replace(y=style.y + (row - (len(lines) - 1) / 2) * line_height, text=line)
+
+
+def draw_final_states(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[Text]:
+    """Below its lifeline: that a node is down, or its lasting status and what it waits for."""
+    down = {one.node for one in timeline.periods if one.kind == "down" and one.end is None}
+    for node, x in layout.lanes.x.items():
+        status, waits = timeline.statuses.get(node), timeline.waits.get(node)
+        if node in down:
+            kind, name, reason = "down", "down", ""
+        elif status and status["lasts"]:
+            kind, name, reason = status["lasts"], status["name"], status["reason"]
+        elif waits:
+            kind, name, reason = "waiting", "", f"waits for {waits}"
+        else:
+            continue
+        y = layout.bottom + 2
+        colour = _note_colours(kind, theme)[0]
+        for text, fill, bold in ((name, colour, True), (reason, theme.muted, False)):
+            for line in wrap(text, layout.lanes.gap - 12, NOTE_PX, bold, lines_max=4):
+                y += NOTE_LINE_PX
+                yield Text(x, y, line, fill, bold, size=NOTE_PX)

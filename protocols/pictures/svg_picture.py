@@ -1,0 +1,61 @@
+"""A run as an SVG document, or as the SVG frames of an animation."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from math import ceil
+from typing import Final
+
+from protocols.kernel.common.errors import Malformed
+from protocols.kernel.run import Run
+from protocols.pictures.drawing import Drawing, draw
+from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+from protocols.pictures.shapes import Shape, above, element, xml_text
+from protocols.pictures.text_width import FONT_FAMILY
+from protocols.pictures.themes import THEMES
+
+FRAME_STEP_MIN_PX: Final = 10
+
+
+def svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
+    """The picture of a run, which it finishes first. The same input gives the same text.
+
+    Of a very long run it draws the beginning and says which ticks are missing. Raises Malformed if
+    `options.ticks` begins after the run.
+    """
+    drawing = draw(run, options)
+    return _document(run, options, drawing, [*drawing.diagram, *drawing.result])
+
+
+def animation_frames(run: Run, options: PictureOptions, frames_max: int) -> Iterator[str]:
+    """At most `frames_max` SVGs of one size, in which the diagram grows downwards.
+
+    Only the last one draws the result; it equals `svg(run, options)`. Raises Malformed like `svg`,
+    and if `frames_max` is less than 1.
+    """
+    if frames_max < 1:
+        raise Malformed(f"An animation needs at least 1 frame, not {frames_max}.")
+    drawing = draw(run, options)
+    top, height = drawing.layout.top, drawing.layout.bottom - drawing.layout.top
+    count = min(frames_max, ceil(height / FRAME_STEP_MIN_PX))
+    for frame in range(1, count):
+        so_far = above(drawing.diagram, top + height * frame / count)
+        yield _document(run, options, drawing, [*so_far, *drawing.opening])
+    yield _document(run, options, drawing, [*drawing.diagram, *drawing.result])
+
+
+def _document(run: Run, options: PictureOptions, drawing: Drawing, shapes: list[Shape]) -> str:
+    width, height = drawing.layout.lanes.width, drawing.height
+    size = f'width="{width}" height="{height}"'
+    root = f'{size} viewBox="0 0 {width} {height}" role="img" font-family="{FONT_FAMILY}"'
+    lines = [
+        # Without geometricPrecision, browsers round the width of each character.
+        f'<svg xmlns="http://www.w3.org/2000/svg" {root} text-rendering="geometricPrecision">',
+        f"<title>{xml_text(drawing.title)}</title>",
+        f"<desc>{xml_text(drawing.description)}</desc>",
+        f'<metadata id="parley-link">{xml_text(options.link(run.scenario))}</metadata>',
+        f'<rect {size} fill="{THEMES[options.theme].panel}"/>',
+        *map(element, [*drawing.fixed, *shapes]),
+        "</svg>\n",
+    ]
+    return "\n".join(lines)
