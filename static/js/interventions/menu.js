@@ -1,4 +1,4 @@
-// The menu of the selected thing on the page that compares two runs. Escape closes it, and the focus
+// The menu of the selected thing on the compare and embed pages. Escape closes it, and the focus
 // returns to where it was.
 import { drawActions, keyInActions } from "./action-list.js";
 import { actionsFor, describeSelected } from "./actions.js";
@@ -43,7 +43,7 @@ export function createMenu(root, view, { act, back }) {
     now = null;
     hideOnTop(root);
     if (!within) return;
-    if (opener?.isConnected && opener !== root.ownerDocument.body) opener.focus();
+    if (opener?.isConnected && opener !== root.ownerDocument.body) opener.focus({ preventScroll: true });
     else back(held);
   }
 
@@ -72,7 +72,7 @@ export function createMenu(root, view, { act, back }) {
  * @param {HTMLElement} root */
 function focusFirst(root) {
   const field = root.querySelector(".menu-form select, .menu-form input");
-  /** @type {HTMLElement | null} */ (field ?? root.querySelector("h2"))?.focus();
+  /** @type {HTMLElement | null} */ (field ?? root.querySelector("h2"))?.focus({ preventScroll: !field });
 }
 
 /** Beside its anchor where there is room; the style sheet docks it at the bottom of a phone.

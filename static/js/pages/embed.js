@@ -32,9 +32,10 @@ const description = JSON.parse(byId("description").textContent ?? "{}");
 const store = createStore(initialState(description, original));
 const toast = createToasts(byId("toasts"));
 const status = createStatus(toast, () => socket.retry());
+let hasOpenedMenu = false;
 
 const socket = createStageSocket({
-  origin: location.origin,
+  origin: location.origin, idle: true,
   opening: () => session.opening(),
   onTrace: (frame) => session.hear(frame),
   onAck: (ack) => session.understood(ack),
@@ -85,7 +86,12 @@ listenToKeys(document, playbackShortcuts(store, player), { single: () => true, b
 
 const forerun = document.getElementById("forerun")?.textContent;
 if (forerun) session.hear(JSON.parse(forerun));
+if (!store.get().trace.done) socket.retry();
 
+// A worker accepts a limited number of sockets. Readers who only watch must not use them up.
+store.watch(["trace"], ({ trace }) => {
+  if (trace.done && !hasOpenedMenu) socket.rest();
+});
 status.follow(store);
 store.watch(["selection"], ({ selection }) => diagram.update({ selection }));
 store.watch(["scenario"], ({ scenario }) => byId("reset").toggleAttribute("disabled", scenario === original));
@@ -93,13 +99,14 @@ store.watch(["scenario", "trace", "count"], ({ scenario, trace, count }) => {
   if (trace.header) set(byId("open-stage"), { href: addressOf(scenario, count, trace.done ? trace.digest : "") });
 });
 byId("reset").addEventListener("click", reset);
-window.addEventListener("online", () => socket.retry());
 // The browser does not load a frame again when only the fragment of its `src` changes.
 window.addEventListener("hashchange", () => location.reload());
 
 /** @param {import("../interventions/intervention.js").Held} held @param {DOMRect} anchor */
 function openMenu(held, anchor) {
   if (!allowsFaults) return;
+  hasOpenedMenu = true;
+  socket.retry();
   playback.pause();
   menu.open(held, anchor);
 }
