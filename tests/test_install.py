@@ -89,6 +89,12 @@ def test_data_are_kept_in_the_users_folder(server: str, installed: Installation)
     assert not any(installed.packages.rglob("*.sqlite3*"))
 
 
+def test_the_command_deletes_a_short_link(server: str, installed: Installation):
+    with urllib.request.urlopen(f"{server}s/", b"/raft/", timeout=30) as answer:
+        path = json.load(answer)["path"]
+    assert installed.parley("delete-short-link", path).startswith(f"Deleted {path}, ")
+
+
 def test_a_git_repository_can_be_installed(tmp_path: Path):
     run("git", "clone", "--quiet", ROOT, "clone", cwd=tmp_path)
     source = f"git+file://{tmp_path}/clone"

@@ -1,0 +1,29 @@
+"""Short links that a release has stored lead to the same runs in this version.
+
+short_links.sql is the dump of a database in which Parley had created them.
+"""
+
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+from tests.released.keeping import HERE
+from tests.serving import Site, migrate
+from tests.short_link_client import request, shorten, target_of
+
+
+def test_stored_links_open_and_keep_their_ids(statics: Path, tmp_path: Path):
+    path = tmp_path / "links.sqlite3"
+    with closing(sqlite3.connect(path)) as database:
+        database.executescript((HERE / "short_links.sql").read_text("utf-8"))
+        rows = database.execute("SELECT id, target FROM playground_shortlink").fetchall()
+    assert rows
+    migrate(statics, DATABASE_URL=f"sqlite:///{path}")
+    site = Site(statics, tmp_path / "site.log", DATABASE_URL=f"sqlite:///{path}")
+    try:
+        for link_id, target in rows:
+            assert target_of(site, f"/s/{link_id}") == target
+            assert request(site, target.partition("#")[0]).status == 200
+            assert shorten(site, target) == f"/s/{link_id}"
+    finally:
+        site.stop()
