@@ -18,7 +18,8 @@ from protocols import catalogue
 
 
 @xframe_options_exempt
-@csp_replace({"frame-ancestors": None})  # `*` would exclude slides that are opened from a file
+# No directive at all: `*` would exclude slides that are opened from a file.
+@csp_replace({"frame-ancestors": None})  # type: ignore[arg-type]  # its types allow no `slug`
 @require_safe
 def embed(request: HttpRequest, slug: str) -> HttpResponse:
     """The run, or what is wrong with its link.

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_POST, require_safe
 from playground.pages.errors import problem_page
 from playground.rooms.model.refusals import Busy
 from playground.rooms.storage.database_threads import the_database
-from playground.security.address_limits import AddressLimits, address_of
+from playground.security.address_limits import AddressLimits, request_address
 from playground.security.origin import allowed
 from playground.short_links import store
 from playground.short_links.target import canonical_target
@@ -34,9 +34,9 @@ CREATION_LIMITS: Final = AddressLimits(REQUESTS_PER_HOUR, HOUR_S)
 @require_POST
 async def create(request: ASGIRequest) -> HttpResponse:
     """Answers the body `/SLUG/?QUERY#FRAGMENT` with `{"path": "/s/ID"}`, or with a sentence."""
-    if not allowed(request.scope):
+    if not allowed(dict(request.scope)):
         return _refusal(403, "Only the pages of this server can create short links.")
-    if not CREATION_LIMITS.take(address_of(request.scope), monotonic()):
+    if not CREATION_LIMITS.take(request_address(request), monotonic()):
         wait_s = HOUR_S // REQUESTS_PER_HOUR
         sentence = (
             f"Your address has asked for more than {REQUESTS_PER_HOUR} short links in an hour. "
