@@ -122,3 +122,14 @@ def setting(slug: str, mutation: str) -> Setting:
     Raises Malformed with the known mutations.
     """
     return _setting(get(slug), mutation)
+
+
+def _notebook_picture(run: Run) -> str:
+    """The whole run as SVG. Displaying an unfinished run does not advance it."""
+    from protocols.pictures import svg  # noqa: PLC0415 (keeps `import protocols` fast)
+
+    return svg(run if run.done else Run(run.scenario))
+
+
+# IPython and Jupyter call this method. It is added here because the kernel imports no pictures.
+Run._repr_svg_ = _notebook_picture  # type: ignore[attr-defined]

@@ -20,7 +20,7 @@ from typing import Any, Final
 import protocols
 from protocols import pictures
 from protocols.analysis.shortest_violation import shrunk
-from protocols.cli import search_output
+from protocols.cli import run_output, search_output
 from protocols.cli.arguments import USAGE, read, scenario_text, search_for
 from protocols.cli.measure_output import (
     chart_of,
@@ -121,17 +121,24 @@ def _print_as(options: argparse.Namespace, found: Any, rows: Iterable[Row]) -> i
 
 def _run(options: argparse.Namespace, plain: list[str]) -> int:
     scenario = protocols.parse(scenario_text(options, plain))
+    options.format = run_output.chosen_format(options.format, options.output)
+    picture = run_output.picture_options(options)
     if options.format == "url":
-        _write([_link(scenario.text)])
+        _write([Row(escape_markup(picture.link(scenario)))])
         return 0
     run = protocols.Run(scenario).finish()
     report = run.report()
-    if options.format == "json":
-        _print_as(options, pictures.run_json(run), ())
+    if options.output != run_output.STANDARD_OUTPUT or options.format not in ("text", "json"):
+        content = run_output.exported(run, options.format, picture, options.width)
+        run_output.write_output(content, options.output)
+    elif options.format == "json":
+        _print_as(options, pictures.run_json(run, picture), ())
+    elif picture.ticks is not None or picture.events is not None:
+        _write(draw(run, options.width, picture))  # the summary would reveal later events
     else:
         head = protocols.header(scenario)
         told = summary(head, report, run.digest(), options.width, options.program)
-        _write([*draw(run, options.width, pictures.PictureOptions()), *told])
+        _write([*draw(run, options.width, picture), *told])
     broken = [one for one in report["properties"] if one["status"] == "violated"]
     return int(any(one["type"] == "safety" for one in broken))
 

@@ -10,17 +10,21 @@ from urllib.parse import quote
 
 import protocols
 from protocols.cli.measure_output import SEEDS
+from protocols.cli.run_output import STANDARD_OUTPUT
 from protocols.cli.search_arguments import Search, count_of, faults_of, seconds_of, setting_for
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 from protocols.kernel.scenario.link_parser import protocol_and_pieces
 from protocols.kernel.scenario.link_text import split_link
 from protocols.kernel.search.mutation_setting import without_faults
+from protocols.pictures.themes import THEMES
 
 USAGE: Final = {
     "list": "list [--format text|json]",
     "show": "show SLUG [--format text|json]",
     "run": "run SLUG [name=value …] [--preset NAME] [--seed N] [--net LO-HI] [--loss P]"
-    " [--fifo 0|1] [--do INTERVENTION …] [--until TICKS] [--format text|json|url]",
+    " [--fifo 0|1] [--do INTERVENTION …] [--until TICKS]"
+    " [--format text|json|url|svg|png|gif|mermaid] [--output FILE] [--theme light|dark|print]"
+    " [--ticks FROM-TO] [--events N]",
     "measure": "measure SLUG [name=value …] [--seeds K] [--sweep NAME=FROM..TO[/STEP]]"
     " [--formula N] [and run's options] [--format text|json|csv|csv-semicolon|svg|lines]"
     " [--of MEASURE]",
@@ -31,7 +35,7 @@ USAGE: Final = {
     " [--format text|json|url]",
 }
 FORMATS: Final = {
-    "run": ["text", "json", "url"],
+    "run": ["text", "json", "url", "svg", "png", "gif", "mermaid"],
     "measure": ["text", "json", "csv", "csv-semicolon", "svg", "lines"],
     "find": ["text", "json", "url", "lines"],
     "shrink": ["text", "json", "url"],
@@ -62,6 +66,8 @@ def _parser(command: str, program: str) -> Parser:
     formats = FORMATS.get(command, ["text", "json"])
     parser.add_argument("--format", choices=formats, default="text")
     parser.add_argument("--width", type=int, help="columns of the text (those of the terminal)")
+    if command == "run":
+        _add_picture_options(parser)
     if command == "measure":
         parser.add_argument("--seeds", metavar="K", default=str(SEEDS), help="how many runs")
         parser.add_argument("--sweep", metavar="NAME=VALUES", help="n=3..15, n=3,5,8")
@@ -79,6 +85,16 @@ def _parser(command: str, program: str) -> Parser:
             parser.add_argument(f"--{key}", metavar=key.upper())
         parser.add_argument("--do", metavar="INTERVENTION", nargs="+", action="extend", default=[])
     return parser
+
+
+def _add_picture_options(parser: Parser) -> None:
+    parser.set_defaults(format=None)  # the suffix of --output may name it
+    parser.add_argument(
+        "--output", metavar="FILE", default=STANDARD_OUTPUT, help="its suffix selects the format"
+    )
+    parser.add_argument("--theme", choices=tuple(THEMES), default="light")
+    parser.add_argument("--ticks", metavar="FROM-TO", help="draw only these ticks")
+    parser.add_argument("--events", metavar="N", type=int, help="draw only the first N events")
 
 
 def _add_bounds(parser: Parser, several: dict[str, Any]) -> None:

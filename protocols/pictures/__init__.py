@@ -12,17 +12,33 @@ from protocols.pictures.json_export import run_json
 from protocols.pictures.mermaid_diagram import mermaid
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
 from protocols.pictures.preview_card import neutral_preview_svg, preview_headline, preview_svg
+from protocols.pictures.svg_picture import animation_frames, svg
 from protocols.pictures.text_diagram import text
 
 __all__ = [
     "PictureOptions",
+    "animation_frames",
+    "gif",
     "mermaid",
     "neutral_preview_png",
+    "png",
     "preview_headline",
     "preview_png",
     "run_json",
+    "svg",
     "text",
 ]
+
+
+def png(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> bytes:
+    """The picture of `svg` as PNG. Raises LimitReached if it is too large to be readable."""
+    return raster.with_link(raster.sharp_png(svg(run, options)), options.link(run.scenario))
+
+
+def gif(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> bytes:
+    """The run as a looping animation. Raises LimitReached if it is too large to be readable."""
+    frames = animation_frames(run, options, raster.GIF_FRAMES_MAX)
+    return raster.animated_gif(frames, options.link(run.scenario))
 
 
 def preview_png(run: Run) -> bytes:

@@ -15,8 +15,8 @@ from protocols.kernel.reporting.sentences import named
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.kernel.simulation.event import Event
-from protocols.pictures.excerpt import selected_events, visible_result
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+from protocols.pictures.selection import headline, selected_events
 
 CHARACTERS_MAX: Final = 50_000  # Mermaid's default `maxTextSize`
 OMISSION_CHARACTERS: Final = 200  # kept free for the note that says what is left out
@@ -44,8 +44,8 @@ def mermaid(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     selected = selected_events(run, options)
     writer = _Writer(run)
     lines = ["sequenceDiagram", f"%% {options.link(run.scenario)}", *writer.participants()]
-    result = visible_result(run, selected)
-    ending = [writer.note(f"Result: {result}")] if result else []
+    result = headline(run, options).text
+    ending = [writer.note(f"Result: {result}")] if selected.stop == len(run.events) else []
     room = CHARACTERS_MAX - OMISSION_CHARACTERS - len(_joined([*lines, *ending]))
     for tick, line in writer.statements(selected):
         room -= len(_joined(["", line]))

@@ -6,13 +6,13 @@ Chat programs show it about 300 px wide, so it has few and large parts.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from html import escape
 from itertools import groupby
 from math import atan2, copysign, degrees, hypot
 from typing import Final
 
 from protocols.kernel.run import Run
 from protocols.pictures.preview_summary import PreviewArrow, PreviewNode, Summary, summarize
+from protocols.pictures.shapes import xml_text
 from protocols.pictures.text_width import FONT_FAMILY, shorten, text_width, wrap
 from protocols.pictures.themes import LIGHT
 
@@ -99,9 +99,8 @@ def _text(
 ) -> Iterator[str]:
     for number, line in enumerate(lines):
         y = middle + size * ((number - (len(lines) - 1) / 2) * LINE_HEIGHT_EM + 0.35)
-        words = escape("".join(filter(str.isprintable, line)))  # XML forbids control characters
         place = f'x="{x:.0f}" y="{y:.0f}" font-size="{size}"'
-        yield f'<text {place} fill="{colour}" {attributes}>{words}</text>'
+        yield f'<text {place} fill="{colour}" {attributes}>{xml_text(line)}</text>'
 
 
 def _diagram(summary: Summary) -> Iterator[str]:

@@ -97,7 +97,7 @@ def _pixels(svg: str) -> float:
 
 
 def _zoom(svg: str, wanted: float, pixels_max: int) -> float:
-    zoom = min(wanted, sqrt(pixels_max / _pixels(svg)))
+    zoom = min(wanted, 0.998 * sqrt(pixels_max / _pixels(svg)))  # resvg may round the sides up
     if zoom < ZOOM_MIN:
         raise LimitReached(
             f"This run is too large to be readable in a picture of {pixels_max:,} pixels.",

@@ -13,8 +13,8 @@ from protocols.kernel.common import values
 from protocols.kernel.reporting.sentences import label, timer_title
 from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import Event
-from protocols.pictures.excerpt import selected_events, visible_result
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+from protocols.pictures.selection import headline, selected_events
 from protocols.pictures.text_canvas import DOWN, LIVING, PAUSED, TRAITOR, Row, TextCanvas, Words
 
 TEXT_COLUMNS: Final = 100
@@ -203,8 +203,8 @@ def draw(run: Run, width: int, options: PictureOptions) -> list[Row]:
 
 
 def text(run: Run, options: PictureOptions = DEFAULT_OPTIONS, width: int = TEXT_COLUMNS) -> str:
-    """Title, result, diagram and link as plain text, for a font of fixed width."""
-    result = wrap(visible_result(run, selected_events(run, options)), width)
+    """Headline, diagram and link as plain text, for a font of fixed width."""
+    heading = wrap(headline(run, options).text, width)
     rows = [row.text for row in draw(run, width, options)]
     link = options.link(run.scenario)
-    return "\n".join([run.scenario.protocol.title, *result, "", *rows, "", link, ""])
+    return "\n".join([*heading, "", *rows, "", link, ""])

@@ -1,0 +1,86 @@
+"""Writes a run as a picture or another export, to a file or to standard output."""
+
+from __future__ import annotations
+
+import argparse
+import io
+import json
+import re
+import sys
+from typing import Final
+
+from protocols import Refused, Run, pictures
+
+FORMAT_OF_SUFFIX: Final = {
+    "svg": "svg",
+    "png": "png",
+    "gif": "gif",
+    "mmd": "mermaid",
+    "mermaid": "mermaid",
+    "txt": "text",
+    "json": "json",
+}
+BINARY_FORMATS: Final = ("png", "gif")
+STANDARD_OUTPUT: Final = "-"
+
+
+def chosen_format(asked: str | None, output: str) -> str:
+    """The format that `--format` or the suffix of `--output` names. Raises Refused."""
+    if output == STANDARD_OUTPUT:
+        if asked in BINARY_FORMATS and sys.stdout.isatty():
+            hint = f"Add --output run.{asked}, or redirect the output to a file."
+            raise Refused(f"A terminal cannot show a {asked.upper()} file.", hint)
+        return asked or "text"
+    if asked == "url":
+        raise Refused("--format url prints one line and writes no file.", "Leave out --output.")
+    implied = FORMAT_OF_SUFFIX.get(output.rpartition(".")[2].lower()) if "." in output else None
+    if asked and implied and asked != implied:
+        raise Refused(f"--format {asked} does not match “{output}”.", "Change one of them.")
+    if chosen := asked or implied:
+        return chosen
+    suffixes = ", ".join(f".{suffix}" for suffix in FORMAT_OF_SUFFIX)
+    raise Refused(f"“{output}” has no known suffix.", f"Use one of {suffixes}, or add --format.")
+
+
+def picture_options(options: argparse.Namespace) -> pictures.PictureOptions:
+    """`--theme`, `--ticks` and `--events`. Raises Refused."""
+    ticks = None
+    if options.ticks is not None:
+        found = re.fullmatch(r"(\d{1,9})-(\d{1,9})", options.ticks)
+        if found is None:
+            raise Refused(f"--ticks must be a range such as 10-40, not “{options.ticks[:40]}”.")
+        ticks = (int(found[1]), int(found[2]))
+    return pictures.PictureOptions(options.theme, ticks, options.events)
+
+
+def exported(run: Run, name: str, options: pictures.PictureOptions, width: int) -> bytes:
+    """The file in the format of that name. Text is UTF-8, whatever the terminal's encoding."""
+    match name:
+        case "png":
+            return pictures.png(run, options)
+        case "gif":
+            return pictures.gif(run, options)
+        case "svg":
+            text = pictures.svg(run, options)
+        case "mermaid":
+            text = pictures.mermaid(run, options)
+        case "json":
+            text = json.dumps(pictures.run_json(run, options), ensure_ascii=False) + "\n"
+        case _:
+            text = pictures.text(run, options, width)
+    return text.encode()
+
+
+def write_output(content: bytes, output: str) -> None:
+    """Replaces the file, or writes to standard output. Raises Refused if the system cannot."""
+    try:
+        if output == STANDARD_OUTPUT:
+            sys.stdout.buffer.write(content)
+            sys.stdout.flush()
+        else:
+            with open(output, "wb") as file:  # noqa: PTH123 (the simulation does not import pathlib)
+                file.write(content)
+    except BrokenPipeError:
+        sys.stdout = io.StringIO()  # otherwise Python flushes again when it exits, and complains
+    except OSError as error:
+        raise Refused(f"Cannot write “{output}”: {error.strerror}.") from error

@@ -1,0 +1,69 @@
+"""`run` with the formats and options of pictures."""
+
+import json
+import sys
+
+import pytest
+
+import protocols
+from protocols import pictures
+from protocols.__main__ import main
+
+SLUG = "byzantine-generals"
+
+
+@pytest.mark.parametrize(
+    ("name", "export"),
+    [
+        ("run.svg", pictures.svg),
+        ("Übung 1.2.PNG", pictures.png),
+        ("run.gif", pictures.gif),
+        ("run.mmd", pictures.mermaid),
+        ("run.txt", pictures.text),
+    ],
+)
+def test_the_suffix_selects_the_format(name, export, tmp_path):
+    options = "--theme dark --ticks 0-3 --events 12 --width 100".split()
+    assert main(["run", SLUG, *options, "--output", str(tmp_path / name)]) == 0
+    run = protocols.Run(protocols.parse(SLUG))
+    expected = export(run, pictures.PictureOptions("dark", (0, 3), 12))
+    content = (tmp_path / name).read_bytes()
+    assert (content.decode() if isinstance(expected, str) else content) == expected
+
+
+def test_json_carries_the_link(tmp_path):
+    assert main(["run", SLUG, "n=5", "--output", str(tmp_path / "run.json")]) == 0
+    link = json.loads((tmp_path / "run.json").read_bytes())["link"]
+    assert link == "/" + protocols.parse(f"{SLUG}/?n=5").text
+
+
+def test_a_png_goes_to_a_pipe_but_not_to_a_terminal(capsysbinary, monkeypatch):
+    assert main(["run", SLUG, "--format", "png"]) == 0
+    assert capsysbinary.readouterr().out.startswith(b"\x89PNG")
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
+    assert main(["run", SLUG, "--format", "png"]) == 2
+    out, err = capsysbinary.readouterr()
+    assert not out and b"--output run.png" in err
+
+
+@pytest.mark.parametrize(
+    ("options", "sentence"),
+    [
+        ("--ticks 5", "such as 10-40"),
+        ("--ticks 9-2", "smaller one first"),
+        ("--events -1", "whole number"),
+        ("--theme blue", "dark"),
+        ("--format png", "does not match"),
+        ("--format url", "writes no file"),
+        ("--output run.pdf", ".svg, .png"),
+        ("--output missing/run.svg", "Cannot write"),
+    ],
+)
+def test_a_bad_option_is_explained_and_changes_no_file(
+    options, sentence, tmp_path, monkeypatch, capsys
+):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "old.svg").write_text("old")
+    assert main(["run", SLUG, "--output", "old.svg", *options.split()]) == 2
+    assert sentence in capsys.readouterr().err
+    assert [one.read_text() for one in tmp_path.iterdir()] == ["old"]
