@@ -29,6 +29,8 @@ from twisted.internet import reactor as _reactor
 from playground.asgi import application, long_polling
 from playground.monitoring import metrics
 from playground.monitoring.health import Readiness
+from playground.rendering import render_limits
+from playground.rendering.renderer import RENDERER
 from playground.rooms.live.process_hub import the_hub
 from playground.rooms.model import room_limits
 from playground.rooms.storage.database_threads import the_database
@@ -70,6 +72,7 @@ class ParleyServer(Server):
         for number in (signal.SIGTERM, signal.SIGINT):
             signal.signal(number, lambda *_: reactor.callFromThread(self.drain))
         reactor.callWhenRunning(the_hub)
+        reactor.callLater(render_limits.warm_up_after_seconds, RENDERER.warm_up)
         for kind in ("room", "stage"):
             metrics.SOCKETS.labels(kind).set_function(partial(self.open, kind))
 

@@ -20,6 +20,7 @@ from playground.pages import (
     typed_address,
 )
 from playground.pages.catalogue.view import catalogue
+from playground.pictures import views as picture_views
 from playground.rooms import views as room_views
 from playground.rooms.consumer import RoomSocket
 from playground.run_socket.consumer import RunSocket
@@ -53,6 +54,10 @@ urlpatterns = [
     path("room/<str:code>/screen", room_views.screen, name="screen"),
     path("<slug:slug>/", stage.stage, name="stage"),
     path("<slug:slug>/parameters/", stage.parameters, name="parameters"),
+    path("<slug:slug>/run.<str:suffix>", picture_views.run_file, name="run_file"),
+    path("<slug:slug>/preview.png", picture_views.run_preview, name="run_preview"),
+    path("preview.png", picture_views.neutral_preview, name="neutral_preview"),
+    path("qr.<str:suffix>", picture_views.qr, name="qr"),
 ]
 sockets = [
     path("ws/room/", RoomSocket.as_asgi()),

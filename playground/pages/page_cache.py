@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import gzip
 from collections.abc import Callable
-from hashlib import sha256
 from threading import Lock
 from typing import Any, Final
 
@@ -18,7 +17,7 @@ from django.middleware.gzip import re_accepts_gzip
 from django.template.loader import render_to_string
 from django.utils.cache import get_conditional_response
 
-from playground.pages.page_store import Page, PageStore
+from playground.body_store import Body, BodyStore, compressed
 
 PROXY_SECONDS: Final = 10
 """how long nginx keeps a page, and so how long it may serve the previous release after an update"""
@@ -27,8 +26,8 @@ OTHER_GZIP_LEVEL: Final = 1
 """Many of these pages are sent only once, so the time to compress them counts more than size."""
 
 # Two stores, so that no number of other links displaces a known page.
-KNOWN_PAGES: Final = PageStore(bytes_max=32_000_000)
-OTHER_PAGES: Final = PageStore(bytes_max=8_000_000)
+KNOWN_PAGES: Final = BodyStore(bytes_max=32_000_000)
+OTHER_PAGES: Final = BodyStore(bytes_max=8_000_000)
 
 # Those who ask for a page while it is rendered wait for it. The key's hash chooses the lock.
 _RENDER_LOCKS: Final = tuple(Lock() for _ in range(64))
@@ -54,26 +53,24 @@ def cached_page(
     if (page := store.get(key)) is None:
         with _RENDER_LOCKS[hash(key) % len(_RENDER_LOCKS)]:
             if (page := store.get(key)) is None:
-                page = _compressed(render_to_string(template, context()).encode(), level)
+                page = compressed(render_to_string(template, context()).encode(), level)
                 store.add(key, page)
-    return _response(request, page)
-
-
-def _compressed(html: bytes, level: int) -> Page:
-    """The ETag is a hash of the HTML, so all workers agree. It is weak: both encodings share it."""
-    return Page(gzip.compress(html, level, mtime=0), f'W/"{sha256(html).hexdigest()[:32]}"')
-
-
-def _response(request: HttpRequest, page: Page) -> HttpResponse:
-    if re_accepts_gzip.search(request.META.get("HTTP_ACCEPT_ENCODING", "")):
-        whole = HttpResponse(page.gzipped, headers={"Content-Encoding": "gzip"})
-    else:
-        whole = HttpResponse(gzip.decompress(page.gzipped))
-    whole["ETag"] = page.etag
-    whole["Vary"] = "Accept-Encoding"
-    response = get_conditional_response(request, etag=page.etag, response=whole) or whole
+    response = conditional_response(request, page)
     if response.has_header("ETag"):  # 200 or 304; nginx must not keep one client's 412 for all
         # In this order: nginx 1.22 stores nothing if it reads "no-cache" first.
         response["X-Accel-Expires"] = PROXY_SECONDS
         response["Cache-Control"] = "no-cache"  # browsers revalidate, so they notice an update
     return response
+
+
+def conditional_response(
+    request: HttpRequest, body: Body, content_type: str | None = None
+) -> HttpResponse:
+    """The body (by default HTML) in an encoding that the client accepts, or 304 or 412."""
+    if re_accepts_gzip.search(request.META.get("HTTP_ACCEPT_ENCODING", "")):
+        whole = HttpResponse(body.gzipped, content_type, headers={"Content-Encoding": "gzip"})
+    else:
+        whole = HttpResponse(gzip.decompress(body.gzipped), content_type)
+    whole["ETag"] = body.etag
+    whole["Vary"] = "Accept-Encoding"
+    return get_conditional_response(request, etag=body.etag, response=whole) or whole

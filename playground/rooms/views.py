@@ -18,13 +18,14 @@ from django.views.decorators.http import require_safe
 
 from playground.pages.errors import problem_page
 from playground.pages.page_cache import cached_page
+from playground.pages.public_origin import public_origin
 from playground.pages.stage import on_stage
+from playground.rendering.qr_code import qr_code
 from playground.rooms.consumer import RoomSocket
 from playground.rooms.live.process_hub import the_hub
 from playground.rooms.model import access_codes
 from playground.rooms.model.refusals import Busy, NoRoom, no_room
 from playground.rooms.model.state import RoomState
-from playground.rooms.qr_code import qr_code
 from playground.rooms.session.rate_limits import TOO_MANY_CODES
 from playground.security.address_limits import request_address
 from protocols import errors, parse
@@ -80,8 +81,8 @@ async def _room(request: HttpRequest, code: str, mode: Mode) -> HttpResponse:
     except errors.Refused as why:
         return _no_way_in(request, why, code)
     tidy = access_codes.normalise(code)
-    link = _absolute(request, reverse("viewer", args=[tidy]))
-    place = _absolute(request, reverse("join")).split("://", 1)[1].rstrip("/")
+    link = public_origin(request) + reverse("viewer", args=[tidy])
+    place = (public_origin(request) + reverse("join")).split("://", 1)[1].rstrip("/")
     room: dict[str, Any] = {"code": tidy, "mode": mode, "link": link, "place": place}
     room |= {"spelt": f"{tidy[:4]} {tidy[4:]}", "hours": settings.ROOM_HOURS}
     room["qr"] = qr_code(link.upper())  # capitals need fewer squares
@@ -134,10 +135,3 @@ def _no_way_in(request: HttpRequest, why: errors.Refused, typed: str) -> HttpRes
     status = 429 if why is TOO_MANY_CODES else 404
     context = {"code": typed[:CODE_MAX], "problem": why}
     return render(request, "join.html", context, status=status)
-
-
-def _absolute(request: HttpRequest, path: str) -> str:
-    """The address with scheme and host. A request may name any host, so the public address is used
-    if it is set.
-    """
-    return f"{settings.BASE_URL}{path}" if settings.BASE_URL else request.build_absolute_uri(path)

@@ -7,11 +7,11 @@ import pytest
 import segno
 from django.test import Client
 
+from playground.rendering.qr_code import QUIET, qr_code
 from playground.rooms.consumer import RoomSocket
 from playground.rooms.model import access_codes, room_limits
 from playground.rooms.model.commands import Decision
 from playground.rooms.model.state import RoomState
-from playground.rooms.qr_code import QUIET, qr_code
 from playground.rooms.session.rate_limits import JoinLimits
 from playground.rooms.storage import store
 

@@ -1,0 +1,1 @@
+"""Renders pictures in child processes, within limits, and caches them."""

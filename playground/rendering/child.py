@@ -1,0 +1,76 @@
+"""The process that renders: python -m playground.rendering.child DESCRIPTOR
+
+On the connection with that descriptor it sends None when it is ready. It then answers each Job with
+a Body, a Refused or a RenderBug. It does not import Django.
+"""
+
+from __future__ import annotations
+
+import json
+import sys
+import traceback
+from collections.abc import Callable
+from contextlib import suppress
+from multiprocessing.connection import Connection
+from typing import Final
+
+from playground.body_store import Body, compressed
+from playground.child_limits import limit_this_process
+from playground.rendering import render_limits
+from playground.rendering.job import Job, RenderBug
+from playground.rendering.qr_code import qr_file
+from protocols import Refused, Run, errors, parse, pictures
+
+GZIP_LEVEL: Final = 6
+SMALLER: Final = "Choose a shorter run, or a part of it, for example with ticks=0-50."
+FROM_RUN: Final[dict[str, Callable[[Run, pictures.PictureOptions], str | bytes]]] = {
+    "run.svg": pictures.svg,
+    "run.png": pictures.png,
+    "run.gif": pictures.gif,
+    "run.mmd": pictures.mermaid,
+    "run.txt": pictures.text,
+    "run.json": lambda run, options: json.dumps(pictures.run_json(run, options)),
+    "preview.png": lambda run, _: pictures.preview_png(run),
+    "result.txt": lambda run, _: run.report()["result"]["text"],
+}
+FROM_TEXT: Final[dict[str, Callable[[str], bytes]]] = {
+    "neutral.png": pictures.neutral_preview_png,
+    "qr.svg": lambda link: qr_file(link, "svg"),
+    "qr.png": lambda link: qr_file(link, "png"),
+}
+
+
+def main() -> None:
+    """Answer jobs until the parent ends."""
+    limit_this_process(render_limits.nice, render_limits.memory_max_bytes)
+    with Connection(int(sys.argv[1])) as parent, suppress(EOFError, ConnectionError):
+        parent.send(None)
+        while True:
+            parent.send(answer(parent.recv()))
+
+
+def answer(job: Job) -> Body | Refused | RenderBug:
+    """The job's file, or the exception that the parent shall raise."""
+    try:
+        return compressed(_render(job), GZIP_LEVEL)
+    except Refused as refused:
+        return refused
+    except MemoryError:
+        return errors.LimitReached("This picture needs too much memory.", SMALLER)
+    except Exception:
+        return RenderBug(traceback.format_exc())
+
+
+def _render(job: Job) -> bytes:
+    if job.kind in FROM_TEXT:
+        return FROM_TEXT[job.kind](job.subject)
+    made = FROM_RUN[job.kind](Run(parse(job.subject)).finish(), job.options)
+    content = made.encode() if isinstance(made, str) else made
+    if len(content) > (most := render_limits.file_max_bytes):
+        sentence = f"This file has {len(content):,} bytes; the server sends at most {most:,}."
+        raise errors.LimitReached(sentence, SMALLER)
+    return content
+
+
+if __name__ == "__main__":
+    main()
