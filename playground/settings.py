@@ -48,7 +48,7 @@ MIDDLEWARE = [
     "django.middleware.csrf.CsrfViewMiddleware",
 ]
 
-# Rooms alone live in a database: a run is a pure function of its link, nothing of it is kept.
+# The database holds rooms and short links.
 DATABASES: dict[str, Any] = {
     "default": database(ENVIRONMENT.database_url, FOLDERS.data / "parley.sqlite3")
 }
@@ -62,6 +62,7 @@ TEMPLATES = [
     {
         "BACKEND": "django.template.backends.django.DjangoTemplates",
         "DIRS": [FOLDERS.files / "templates"],
+        "OPTIONS": {"context_processors": ["playground.pages.public_origin.origin_context"]},
     }
 ]
 

@@ -22,6 +22,7 @@ from playground.pages.compare_link import (
     shared_accidents,
 )
 from playground.pages.errors import unknown
+from playground.pages.link_preview import preview_path, results, vary_by_crawler
 from playground.pages.page_cache import cached_page
 from playground.pages.protocol_list import description
 from protocols import catalogue, header
@@ -36,11 +37,18 @@ def compare(request: HttpRequest, left: str, right: str) -> HttpResponse:
         if slug not in catalogue():
             return unknown(slug)
     found = read_pair(left, right, request.META["QUERY_STRING"])
-    if found.problem:
-        return render(request, "compare.html", told(found), status=400)
-    variant = repr((found.text, found.pieces, found.refused, [run.text for run in found.scenarios]))
     known = not found.pieces and right in partners(left)
-    return cached_page(request, "compare.html", lambda: told(found), variant=variant, known=known)
+    sentences = results(request, found.scenarios, known=known)
+
+    def context() -> dict[str, Any]:
+        return told(found) | _preview(found, sentences)
+
+    if found.problem:
+        return render(request, "compare.html", context(), status=400)
+    runs = [run.text for run in found.scenarios]
+    variant = repr((found.text, found.pieces, found.refused, runs, sentences))
+    page = cached_page(request, "compare.html", context, variant=variant, known=known)
+    return vary_by_crawler(page, known=known)
 
 
 @require_safe
@@ -71,6 +79,16 @@ def told(found: Pair) -> dict[str, Any]:
         "happening": accident_of(found.slugs[0], found.accident),
         "lines": [_line(found, piece, names, sentences) for piece in found.pieces],
         "problem": found.problem and found.problem._asdict(),
+    }
+
+
+def _preview(found: Pair, sentences: list[str]) -> dict[str, str]:
+    """The link preview has both results in its text, and the left run in its picture."""
+    named = zip(_names(found).values(), sentences, strict=True)
+    summary = " ".join(f"{name}: {result}" for name, result in named if result)
+    return {
+        "summary": summary or "Two runs with the same fault, on one time axis.",
+        "image": preview_path(found.scenarios[0].text),
     }
 
 

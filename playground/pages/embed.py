@@ -13,8 +13,9 @@ from django.views.decorators.http import require_safe
 from playground.pages.first_frame import first_frame
 from playground.pages.page_cache import cached_page
 from playground.pages.protocol_list import description, linked_scenarios
-from playground.pages.stage import _read, title_of_run
-from protocols import catalogue
+from playground.pages.run_title import title_of_run
+from playground.pages.stage import read_link
+from protocols import catalogue, header
 
 
 @xframe_options_exempt
@@ -30,13 +31,13 @@ def embed(request: HttpRequest, slug: str) -> HttpResponse:
     if slug not in catalogue():
         return _bad_link(request, 404, f"No protocol is called “{slug[:60]}”.", "/")
     query = request.META["QUERY_STRING"]
-    scenario, problem = _read(slug, query)
+    scenario, problem = read_link(slug, query)
     if problem:
         return _bad_link(request, 400, f"{problem.sentence} {problem.hint}", f"/{slug}/?{query}")
 
     def context() -> dict[str, Any]:
         return {
-            "title": title_of_run(scenario.text),
+            "title": title_of_run(header(scenario)),
             "description": description(slug),
             "scenario": scenario.text,
             "forerun": first_frame(scenario.text),

@@ -18,6 +18,7 @@ from django.template.loader import render_to_string
 from django.utils.cache import get_conditional_response
 
 from playground.body_store import Body, BodyStore, compressed
+from playground.pages.public_origin import public_origin
 
 PROXY_SECONDS: Final = 10
 """how long nginx keeps a page, and so how long it may serve the previous release after an update"""
@@ -47,13 +48,13 @@ def cached_page(
     if it is one of the limited number that Parley itself links to.
     """
     if settings.DEBUG:  # templates change while the server runs
-        return HttpResponse(render_to_string(template, context()))
+        return HttpResponse(render_to_string(template, context(), request))
     store, level = (KNOWN_PAGES, KNOWN_GZIP_LEVEL) if known else (OTHER_PAGES, OTHER_GZIP_LEVEL)
-    key = f"{template} {variant}"
+    key = f"{public_origin(request)} {template} {variant}"
     if (page := store.get(key)) is None:
         with _RENDER_LOCKS[hash(key) % len(_RENDER_LOCKS)]:
             if (page := store.get(key)) is None:
-                page = compressed(render_to_string(template, context()).encode(), level)
+                page = compressed(render_to_string(template, context(), request).encode(), level)
                 store.add(key, page)
     response = conditional_response(request, page)
     if response.has_header("ETag"):  # 200 or 304; nginx must not keep one client's 412 for all

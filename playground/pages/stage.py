@@ -1,6 +1,6 @@
 """The page of a run, and the answers to its parameter form.
 
-No page simulates a visitor's run: the socket does.
+No page simulates a visitor's run: the socket does. For link previews see `link_preview.py`.
 """
 
 from __future__ import annotations
@@ -15,10 +15,12 @@ from playground.pages.compare_link import partners
 from playground.pages.errors import unknown
 from playground.pages.essay_sources import split_source
 from playground.pages.first_frame import first_frame
+from playground.pages.link_preview import preview_path, results, vary_by_crawler
 from playground.pages.link_repair import Problem, nearest_scenario
 from playground.pages.page_cache import cached_page
 from playground.pages.parameter_form import ScenarioForm, form_of
 from playground.pages.protocol_list import description, families, first_scenario, linked_scenarios
+from playground.pages.run_title import title_of_run
 from protocols import Scenario, header, link_text, parse
 from protocols import catalogue as slugs
 
@@ -28,37 +30,36 @@ def stage(request: HttpRequest, slug: str) -> HttpResponse:
     """The page of a run. For a bad link it says what was wrong and shows the nearest valid run."""
     if slug not in slugs():
         return unknown(slug)
-    scenario, problem = _read(slug, request.META["QUERY_STRING"])
+    scenario, problem = read_link(slug, request.META["QUERY_STRING"])
+
+    known = scenario.text in linked_scenarios(slug)
+    (result,) = results(request, [scenario], known=known)
 
     def context() -> dict[str, Any]:
-        return on_stage(scenario) | {"forerun": first_frame(scenario.text)}
+        return on_stage(scenario) | {
+            "forerun": first_frame(scenario.text),
+            "summary": f"{result} {description(slug)['subtitle']}".strip(),
+            "image": preview_path(scenario.text),
+        }
 
     if problem:
         return render(request, "stage.html", context() | {"problem": problem._asdict()}, status=400)
-    known = scenario.text in linked_scenarios(slug)
-    return cached_page(request, "stage.html", context, variant=scenario.text, known=known)
+    variant = f"{scenario.text} {result}"
+    page = cached_page(request, "stage.html", context, variant=variant, known=known)
+    return vary_by_crawler(page, known=known)
 
 
 def on_stage(scenario: Scenario) -> dict[str, Any]:
     """The template's context for a run."""
     slug = scenario.text.partition("/")[0]
+    head = header(scenario)
     return _about(slug) | {
-        "title_of_run": title_of_run(scenario.text),
+        "title_of_run": title_of_run(head),
         "families": families(),
         "scenario": scenario.text,
-        "header": header(scenario),
+        "header": head,
         "form": form_of(scenario, description(slug)),
     }
-
-
-def title_of_run(text: str) -> str:
-    """The page's title: it tells tabs, bookmarks and entries of the history apart.
-
-    The page's script keeps it up to date when the run changes.
-    """
-    about = description(text.partition("/")[0])
-    found = (one["title"] for one in about["presets"] if one["query"] == text)
-    return f"{next(found, 'Custom scenario')} · {about['title']} · Parley"
 
 
 @require_safe
@@ -93,7 +94,8 @@ def _about(slug: str) -> dict[str, Any]:
     }
 
 
-def _read(slug: str, query: str) -> tuple[Scenario, Problem | None]:
+def read_link(slug: str, query: str) -> tuple[Scenario, Problem | None]:
+    """The nearest valid scenario, and what was wrong. An empty query means the first preset."""
     if not link_text.query_pieces(query, [one["name"] for one in description(slug)["parameters"]]):
         return parse(first_scenario(slug)), None
     return nearest_scenario(slug, query)

@@ -36,7 +36,7 @@ def qr_code(link: str) -> QrCode:
 
 
 def qr_file(link: str, suffix: str) -> bytes:
-    """The QR code as "svg" or "png", black on white. Raises LimitReached if the link is too long."""
+    """The QR code as "svg" or "png", black on white. Raises LimitReached for too long a link."""
     if len(link) > LINK_MAX_CHARS:
         raise errors.LimitReached(
             f"This link has {len(link):,} characters; a QR code holds at most {LINK_MAX_CHARS:,}.",

@@ -50,7 +50,7 @@ class RenderProcess:
         self.stop()
         self._connection, theirs = Pipe()
         with theirs:
-            self.child = Popen(
+            self.child = Popen(  # noqa: S603 - no argument comes from a client
                 [sys.executable, "-m", "playground.rendering.child", str(theirs.fileno())],
                 stdin=PIPE,  # the child ends when this closes
                 pass_fds=[theirs.fileno()],

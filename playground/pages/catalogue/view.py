@@ -12,11 +12,12 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 from django.views.decorators.vary import vary_on_headers
 
-from playground.pages.catalogue.preset_results import result_of, starting_scenario
 from playground.pages.catalogue.search import Index, build_index, nearest_searches, search
+from playground.pages.catalogue.starting_scenario import starting_scenario
 from playground.pages.catalogue.stemming import stems
 from playground.pages.catalogue.synonyms import EXAMPLES, REQUIREMENTS
 from playground.pages.compare_link import opens_on, pairs
+from playground.pages.known_results import result_of
 from playground.pages.page_cache import cached_page
 from playground.pages.protocol_list import FAMILIES, cards, description, families
 from protocols import __version__, glossary

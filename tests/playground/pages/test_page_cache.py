@@ -4,7 +4,7 @@ import gzip
 import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
-from urllib.request import urlopen
+from urllib.request import Request, urlopen
 
 import pytest
 from django.template.loader import render_to_string
@@ -62,7 +62,8 @@ def test_the_etag_of_another_page_gets_the_whole_page(web: Client) -> None:
 
 def test_two_workers_send_the_same_etags(site: Site, own_site: Site) -> None:
     def etag(worker: Site, address: str) -> str:
-        with urlopen(worker.url + address[1:]) as answer:
+        same_host = {"Host": "localhost"}  # as behind nginx; a page contains its origin
+        with urlopen(Request(worker.url + address[1:], headers=same_host)) as answer:
             return answer.headers["ETag"]
 
     for address in [*KNOWN, *OTHER, *(f"/{slug}/" for slug in catalogue())]:

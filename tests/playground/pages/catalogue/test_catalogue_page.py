@@ -8,9 +8,10 @@ from html import escape
 import pytest
 from django.test import Client
 
-from playground.pages.catalogue import preset_results
-from playground.pages.catalogue.preset_results import result_of, starting_scenario
+from playground.pages import known_results
+from playground.pages.catalogue.starting_scenario import starting_scenario
 from playground.pages.catalogue.view import QUERY_MAX, SCENARIOS_PER_PAGE
+from playground.pages.known_results import result_of
 from playground.pages.protocol_list import FAMILIES
 from protocols import Run, catalogue, describe, preset
 
@@ -95,7 +96,7 @@ def test_a_protocol_that_raises_is_shown_without_results(
 ) -> None:
     logged = []
     monkeypatch.setattr(Run, "finish", lambda _: 1 / 0)
-    monkeypatch.setattr(preset_results, "log_bug", lambda query, _: logged.append(query))
+    monkeypatch.setattr(known_results, "log_bug", lambda query, _: logged.append(query))
     text = web.get("/?q=2pc").text
     assert "scenarios for “2pc”" in text
     assert 'class="outcome' not in text
@@ -105,7 +106,7 @@ def test_a_protocol_that_raises_is_shown_without_results(
 def test_the_page_works_without_its_starting_protocol(
     web: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(preset_results, "STARTING_PROTOCOL", "removed")
+    monkeypatch.setattr("playground.pages.catalogue.starting_scenario.STARTING_PROTOCOL", "removed")
     page = web.get("/")
     assert page.status_code == 200
     assert "Start here" not in page.text
