@@ -37,7 +37,7 @@ async def main() -> list[Measure]:
     """Both forms of the server."""
     with one_worker() as school:
         (site,) = school.sites
-        measures = beside("one worker", site, lambda: len(children(site.pid)))
+        measures = beside("one worker", site, lambda: sum(map(is_search, children(site.pid))))
     with several_workers(1, PARLEY_LAB="workers") as school, ExitStack() as stack:
         assert school.redis
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
@@ -47,6 +47,14 @@ async def main() -> list[Measure]:
         all_there(*some)
         at_work = lambda: sum(len(one.children()) for one in some)
         return measures + beside("with lab workers", school.sites[0], at_work)
+
+
+def is_search(pid: int) -> bool:
+    """A worker also has child processes that render pictures."""
+    try:
+        return b"playground.lab.child" in Path(f"/proc/{pid}/cmdline").read_bytes()
+    except OSError:
+        return False
 
 
 def beside(name: str, site: Site, busy: Busy) -> list[Measure]:

@@ -49,6 +49,13 @@ PAGES = {  # at least one for each route, with the scenarios that must stand on 
     "/raft/?seed=2&do=cut:s1/s2,s3@6": [RAFT + CUT],
     "/raft/?do=cut%3As1%2Fs2%2Cs3%406&seed=2": [RAFT + CUT],
     "/raft/?n=99&seed=2": [RAFT],
+    "/raft/run.svg?seed=2&theme=dark&ticks=0-20&events=30": [RAFT],
+    "/raft/preview.png?seed=2": [],
+    "/preview.png?page=class": [],
+    "/qr.svg?path=/raft/": [],
+    "/embed/raft/?seed=2": [RAFT],
+    "/s/": [],
+    "/s/no-link": [],
     "/raft/parameters/?seed=2": [RAFT],
     "/compare/raft/paxos/?accident=none&seed=2&left.do=cut:s1/s2,s3@6": [RAFT + CUT],
     "/compare/raft/raft/pair/?left.seed=2&left.do=cut:s1/s2,s3@6&right.seed=4": [
@@ -86,7 +93,7 @@ def page(path: str, scenarios: list[str]) -> dict[str, Any]:
     web = Client(headers=headers, REMOTE_ADDR="127.0.0.2")
     with override_settings(METRICS_TOKEN="token", STORAGES=storages):
         answer = web.get(path)
-    kind, text = answer["Content-Type"].partition(";")[0], answer.content.decode()
+    kind, text = answer["Content-Type"].partition(";")[0], answer.content.decode(errors="replace")
     found = {
         "status": answer.status_code,
         "type": kind,
