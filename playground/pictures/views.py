@@ -7,6 +7,7 @@ from functools import wraps
 from typing import Final
 
 from django.http import HttpRequest, HttpResponse
+from django.utils.log import log_response
 from django.views.decorators.http import require_safe
 
 from playground.pages.page_cache import conditional_response
@@ -121,6 +122,8 @@ def _refusal(refused: Refused) -> HttpResponse:
         return _sentence(404 if isinstance(refused, NotFound) else 400, str(refused))
     response = _sentence(429 if isinstance(refused, TooManyPictures) else 503, str(refused))
     response["Retry-After"] = RETRY_SECONDS
+    # Otherwise Django logs each 503 as an error, and a flood of requests fills the log.
+    log_response("A picture was refused: %s", refused.sentence, response=response, level="info")
     return response
 
 
