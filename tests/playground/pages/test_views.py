@@ -57,12 +57,14 @@ def pages() -> list[str]:
 def test_every_answer_is_guarded_and_sets_no_cookie(address: str, web: Client) -> None:
     answer = web.get(address)
     assert answer.status_code < 500
-    assert set(answer["Content-Security-Policy"].split("; ")) == POLICY
-    assert answer["X-Frame-Options"] == "DENY"
+    embed, picture = address.startswith("/embed/"), re.search(r"/(run|preview|qr)\.", address)
+    policy = POLICY - {"frame-ancestors 'none'"} if embed else POLICY
+    assert set(answer["Content-Security-Policy"].split("; ")) == policy
+    assert answer.get("X-Frame-Options") == (None if embed else "DENY")
     assert answer["X-Content-Type-Options"] == "nosniff"
     assert answer["Referrer-Policy"] == "same-origin"
     assert answer["Cross-Origin-Opener-Policy"] == "same-origin"
-    assert answer["Cross-Origin-Resource-Policy"] == "same-origin"
+    assert answer["Cross-Origin-Resource-Policy"] == ("cross-origin" if picture else "same-origin")
     assert not answer.cookies
 
 
