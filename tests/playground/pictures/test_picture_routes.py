@@ -33,7 +33,7 @@ def test_any_site_may_show_and_cache_a_file(web: Client, suffix: str, content_ty
     address = f"/two-generals/run.{suffix}?r=1"
     answer = web.get(address)
     assert (answer.status_code, answer["Content-Type"]) == (200, content_type)
-    assert b"http://localhost/two-generals/?r=1" in answer.content
+    assert b"http://localhost/two-generals/?variant=chain" in answer.content
     again = web.get(address, headers={"if-none-match": answer["ETag"]})
     assert again.status_code == 304
     for one in (answer, again):
