@@ -21,7 +21,7 @@ LOOP_PX: Final = 26
 LABEL_HEIGHT_PX: Final = 14
 LABEL_WIDTH_MAX_PX: Final = 300
 LABEL_DISTANCE_PX: Final = 8.5
-LABEL_SLOPE_MAX: Final = 1.2
+LABEL_SLOPE_MAX: Final = 2
 LABEL_POSITIONS: Final = (0.5, 0.3, 0.7, 0.12, 0.88, 0, 1)  # as shares of the room on an arrow
 COVERED_MAX_COLUMNS: Final = 9
 BROADCAST_TRIES_MAX: Final = 4
@@ -56,11 +56,15 @@ def route(arrow: Arrow, style: ArrowStyle, timeline: Timeline, layout: Layout) -
 
 
 def _walls(arrow: Arrow, timeline: Timeline, layout: Layout) -> Iterator[float]:
-    """The walls between sender and receiver at the moment when the message is dropped."""
+    """The walls between sender and receiver while the message is in flight."""
     assert arrow.end is not None
     left, right = sorted(layout.lanes.x[node] for node in (arrow.sender, arrow.receiver))
     for one in timeline.periods:
-        if one.kind == "cut" and one.start < arrow.end < (one.end or timeline.shown.stop):
+        if (
+            one.kind == "cut"
+            and one.start < arrow.end
+            and (one.end is None or one.end > arrow.sent)
+        ):
             walls = layout.lanes.walls(timeline.run.events[one.start])
             yield from (wall for wall in walls if left < wall < right)
 
@@ -105,8 +109,9 @@ def _places(lines: list[Line], width: float, fill: str) -> Iterator[Box]:
     for side, line, share in product((1, -1), lines, LABEL_POSITIONS):
         dx, dy = line.x2 - line.x, line.y2 - line.y
         if dy >= abs(dx) * LABEL_SLOPE_MAX:
-            x = line.x + dx * share + side * (width / 2 + LABEL_DISTANCE_PX)
-            yield Box(x, line.y + dy * share, width, LABEL_HEIGHT_PX, fill)
+            along = 0.3 + 0.4 * share  # near an end, it would seem to belong to another arrow
+            x = line.x + dx * along + side * (width / 2 + LABEL_DISTANCE_PX)
+            yield Box(x, line.y + dy * along, width, LABEL_HEIGHT_PX, fill)
             continue
         along = 0.5 + (share - 0.5) * abs(1 - (width + 12) / hypot(dx, dy))
         angle = atan(dy / dx)

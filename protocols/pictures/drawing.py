@@ -25,7 +25,7 @@ from protocols.pictures.themes import THEMES, Theme
 from protocols.pictures.timeline import ARROWS_MAX, SENDS, Timeline, read_timeline
 
 EVENTS_MAX: Final = 2_000
-DIAGRAM_HEIGHT_MAX_PX: Final = 4_500
+DIAGRAM_HEIGHT_MAX_PX: Final = 6_000
 HEADLINE_PX: Final = 17
 LINE_HEIGHT_EM: Final = 1.35
 
@@ -77,7 +77,7 @@ def draw(run: Run, options: PictureOptions) -> Drawing:
     y = max(y, _lowest(fixed)) + 4
     remarks = [*_violations(run, options, title), *_omissions(timeline, options)]
     if mutation := protocol.mutations.get(protocol.mutation):
-        remarks.insert(0, mutation.plate())
+        remarks.insert(0, f"{mutation.plate()}.")
     for remark in remarks:
         result += _paragraph(Text(MARGIN_PX, y + 21, remark, theme.text, anchor="start"), room)
         y = _lowest(result)

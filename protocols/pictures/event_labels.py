@@ -14,6 +14,7 @@ from protocols.kernel.simulation.event import Event
 Status = dict[str, Any]  # as in Run.beside
 # Field names that add nothing to a value such as “aborted”, as in static/js/node-state/chips.js.
 GENERIC_FIELDS: Final = ("state", "status", "role", "phase", "mode", "duty", "section", "news")
+WORDS: Final = re.compile(r"\w+")
 SEPARATOR: Final = " · "
 COUNTED_DISPLAYS: Final = ("grid", "history", "ledger", "list")
 
@@ -66,7 +67,7 @@ def _action(protocol: Protocol, event: Event) -> str:
             return f"◷ {timer_title(protocol.places, more['timer'])}"
         case "request-made":
             args = [("to " if key == "to" else "") + text(one) for key, one in more["args"].items()]
-            return " ".join(["▷", more["request"].replace("_", " "), *args])
+            return f"▷ {more['request'].replace('_', ' ')} {', '.join(args)}".rstrip()
         case "coin-tossed":
             return f"random: {more['outcome']}"
         case _:
@@ -89,14 +90,18 @@ def _changed_fields(protocol: Protocol, event: Event, status: str) -> Iterator[s
 
 
 def _repeats(status: str, title: str, value: str) -> bool:
-    """A number in the status may be that of another field, so its name has to be there too."""
-    has_value = re.search(rf"(?<!\w){re.escape(value)}s?(?!\w)", status) is not None
-    return has_value and (not value.isdigit() or title[:4] in status)
+    """Whether the status has every word of the value, as “attacks” has “attack”."""
+    said = {word.removesuffix("s") for word in WORDS.findall(status.lower())}
+    if len(value) == 1 and value.isdigit():  # “term 1” does not repeat “commit: 1”
+        return title.removesuffix("s") in status and value in (*said, "1")
+    return all(word.removesuffix("s") in said for word in WORDS.findall(value.lower()))
 
 
 def _value(value: Hashable, display: str) -> str:
     if isinstance(value, FrozenDict | FrozenList | frozenset):
-        return str(len(value)) if display in COUNTED_DISPLAYS else text(value)[1:-1]
+        return (
+            str(len(value)) if display in COUNTED_DISPLAYS else text(value)[1:-1].replace(": ", " ")
+        )
     return "" if value is None else text(value)
 
 

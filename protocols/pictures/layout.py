@@ -25,6 +25,7 @@ GAP_MIN_PX: Final = 96
 GAP_PREFERRED_PX: Final = (150, 250)
 NOTE_PX: Final = 11
 NOTE_LINE_PX: Final = 14
+NOTE_PREFERRED_MAX_PX: Final = 150  # wider notes hide too much of the arrows
 NOTE_LINES_MAX: Final = 3
 EVENT_STEP_PX: Final = 7
 # An arrow descends further if more labels and arrows begin in its tick.
@@ -117,6 +118,7 @@ class _Rows:
         self._events = timeline.run.events
         self._free = dict.fromkeys(layout.lanes.x, layout.top)  # the next height on each lifeline
         self._last: dict[str, str] = {}  # for each node: "arrival", "note" or the label it sent
+        self._free_at_wall: dict[str, float] = {}
         self._next_tick = layout.top + 10
         self._sends = {one.sent: one for one in timeline.arrows}
         self._arrivals = {one.end: one for one in timeline.arrows if one.end != one.sent}
@@ -134,7 +136,7 @@ class _Rows:
 
     def add_tick(self, tick: int, numbers: list[int]) -> None:
         ends = [self.earliest_end(self._arrivals[n].sent) for n in numbers if n in self._arrivals]
-        top = self.layout.ticks[tick] = max(self.lowest() + 4, self._next_tick, *ends)
+        top = self.layout.ticks[tick] = max(self.lowest() + 8, self._next_tick, *ends)
         self._next_tick = top + LINE_HEIGHT_PX
         self._free = dict.fromkeys(self._free, top)
         self._last = {}
@@ -168,6 +170,9 @@ class _Rows:
             step = EVENT_STEP_PX if last else 0
             self._free[node] = max(self._free[node] + step, self.earliest_end(arrow.sent))
             self._last[node] = "arrival"
+            if arrow.fate == "partition":  # or the arrows of a broadcast would coincide at the wall
+                self._free[node] = max(self._free[node], self._free_at_wall.get(arrow.sender, 0))
+                self._free_at_wall[arrow.sender] = self._free[node] + EVENT_STEP_PX + 2
         elif arrow := self._sends.get(number):
             # The arrows of a broadcast begin at one point and share a label.
             sending = self._last[node] = f"send {arrow.label}"
@@ -176,6 +181,8 @@ class _Rows:
             elif last == "arrival":
                 self._free[node] += 4
         self.layout.y[number] = self._free[node]
+        if arrow and arrow.end == number and arrow.fate in ("you", "loss"):
+            self._free[node] += LINE_HEIGHT_PX  # keeps the next arrow off the cross
         if notes := self._timeline.notes.get(number):
             self.add_notes(node, notes)
             placed = self.layout.notes[-len(notes) :]
@@ -184,7 +191,7 @@ class _Rows:
 
 def _note_lines(text: str, width: float, bold: bool) -> list[str]:
     """A note that is too wide breaks between its parts first."""
-    if text_width(text, NOTE_PX, bold) <= width:
+    if text_width(text, NOTE_PX, bold) <= min(width, NOTE_PREFERRED_MAX_PX):
         return [text]
     parts = text.split(SEPARATOR, maxsplit=1)
     return [line for part in parts for line in wrap(part, width, NOTE_PX, bold, NOTE_LINES_MAX)]

@@ -1,0 +1,264 @@
+"""The SVG picture of a run: what it shows, that it is legible, and that it is reproducible."""
+
+import os
+import re
+import subprocess
+import sys
+from dataclasses import asdict
+from pathlib import Path
+from random import Random
+from xml.etree import ElementTree as ET
+
+import pytest
+
+import protocols
+from protocols.kernel.common.errors import Malformed
+from protocols.pictures import arrow_styles, drawing, shapes
+from protocols.pictures.options import PictureOptions
+from protocols.pictures.svg_picture import animation_frames, svg
+from protocols.pictures.text_width import character_widths, shorten, text_width, wrap
+from protocols.pictures.themes import THEMES
+from tests.pictures.svg_geometry import defects, elements, numbers, size, texts
+from tests.random_scenarios import random_scenario
+
+ROOT = Path(__file__).parents[2]
+SLUGS = list(protocols.catalogue())
+BLOCKED = "two-phase-commit/blocked"
+
+
+def run_of(name):
+    scenario = protocols.parse(name) if "?" in name else protocols.preset(*name.split("/"))
+    return protocols.Run(scenario).finish()
+
+
+def presets(slug):
+    return [run_of(f"{slug}/{one.name}") for one in protocols.get(slug).presets]
+
+
+def words(document):
+    return " ".join(texts(document))
+
+
+@pytest.mark.parametrize("slug", SLUGS)
+def test_every_preset_is_complete_and_legible(slug):
+    for run in presets(slug):
+        picture, report = svg(run), run.report()
+        said = words(picture)
+        assert defects(picture) == [], run.scenario
+        assert report["result"]["text"] in said
+        assert "for one picture" not in said
+        assert set(said) <= character_widths(True).keys() & character_widths(False).keys()
+        assert all(kind in said for kind in report["counts"]["by_kind"])
+        dropped = report["counts"]["dropped"]
+        assert picture.count(arrow_styles.CROSS) == dropped + bool(dropped)  # one in the legend
+        for one in report["properties"]:
+            assert (f"“{one['sentence']}.”" in said) == (one["status"] == "violated")
+
+
+@pytest.mark.parametrize("seeds", [range(1), pytest.param(range(1, 16), marks=pytest.mark.soak)])
+@pytest.mark.parametrize("slug", SLUGS)
+def test_random_faults_and_random_parts_are_legible(slug, seeds):
+    for seed in seeds:
+        rng = Random(f"{slug} {seed}")
+        run = protocols.Run(random_scenario(slug, rng)).finish()
+        first = rng.randint(0, run.events[-1].at)
+        for options in (
+            PictureOptions(),
+            PictureOptions("dark", ticks=(first, first + rng.randrange(12))),
+            PictureOptions("print", events=rng.randrange(len(run.events))),
+        ):
+            assert defects(svg(run, options)) == [], (run.scenario.text, options)
+
+
+def test_the_check_finds_overlaps_and_cut_off_text():
+    labels = [
+        shapes.Text(50, 50, "a long turned label", "#000", angle=80),
+        shapes.Text(50, 80, "level", "#000"),
+        shapes.Text(95, 50, "edge", "#000"),
+    ]
+    document = f'<svg viewBox="0 0 100 200">{"".join(map(shapes.element, labels))}</svg>'
+    assert {"edge is cut off", "a long turned label overlaps level"} <= set(defects(document))
+
+
+# Chromium's boxes include the space between lines and are rounded outwards, hence the inset.
+MEASURE = """() => [...document.querySelectorAll("text")].map((text) => {
+  const { x, y, width, height } = text.getBBox();
+  const [top, bottom] = [y + 0.5, y + height - 0.5];
+  return [[x, top], [x + width, top], [x + width, bottom], [x, bottom]]
+    .map((corner) => new DOMPoint(...corner).matrixTransform(text.getCTM()))
+    .map((point) => [point.x, point.y]);
+})"""
+
+
+@pytest.mark.soak
+def test_every_preset_is_legible_as_chromium_measures_it():
+    from playwright.sync_api import sync_playwright
+
+    from tests.chromium import launched
+
+    with sync_playwright() as playwright, launched(playwright) as browser:
+        page = browser.new_page()
+        for run in (run for slug in SLUGS for run in presets(slug)):
+            picture = svg(run)
+            page.set_content(picture)
+            assert defects(picture, page.evaluate(MEASURE)) == [], run.scenario
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        (BLOCKED, ["✕ crashes", "in doubt", "waits for the decision", "Termination is broken"]),
+        ("byzantine-generals/one-liar", ["traitor", "(lie) 0.3: retreat", "Round 2", "attacks"]),
+        ("two-generals/late", ["(late) Ack 2"]),
+        ("two-generals/copied", ["copy"]),
+        ("signed-generals/silent", ["not sent"]),
+        ("raft/two-leaders", ["Partition: S1, S2 | S3, S4, S5", "The network heals", "in flight"]),
+        ("raft/leader-returns", ["leader · term 1", "↻ restarts", "◷ election timeout"]),
+        ("lease/sleeper", ["is paused", "resumes"]),
+    ],
+)
+def test_faults_roles_and_decisions_are_named(name, expected):
+    assert set(expected) <= set(texts(svg(run_of(name))))
+
+
+def test_each_arrow_joins_the_nodes_and_ticks_of_its_message():
+    run = run_of("paxos/duel-ends")
+    picture = svg(run)
+    labels = elements(picture, "text")
+    nodes = {one["title"]: node for node, one in run.report()["nodes"].items()}
+    lanes = {nodes[one.text]: float(one.get("x")) for one in labels if one.text in nodes}
+    ticks = {int(one.text): float(one.get("y")) - 4 for one in labels if one.text.isdigit()}
+
+    def place(line, end):
+        x, y = numbers(f"{line.get(f'x{end}')} {line.get(f'y{end}')}")
+        node = min(lanes, key=lambda node: abs(lanes[node] - x))
+        return node, max(tick for tick, top in ticks.items() if top <= y)
+
+    drawn = [
+        (*place(one, 1), *place(one, 2))
+        for one in elements(picture, "line")
+        if one.get("stroke") in THEMES["light"].hues and one.get("y1") != one.get("y2")
+    ]
+    ends = {one.message: one.at for one in run.events}
+    sent = [one for one in run.events if one.kind == "message-sent"]
+    assert drawn == [(one.sender, one.at, one.receiver, ends[one.message]) for one in sent]
+
+
+def test_the_first_events_reveal_nothing_later():
+    crashing = run_of(BLOCKED)
+    healthy = protocols.Run(crashing.scenario.doing([])).finish()
+    crash = next(n for n, one in enumerate(crashing.events) if one.kind == "node-crashed")
+    for count in range(crash + 1):
+        one, other = (svg(run, PictureOptions(events=count)) for run in (crashing, healthy))
+        assert re.sub("<metadata.*", "", one) == re.sub("<metadata.*", "", other)
+
+
+def test_a_part_shows_what_began_before_it():
+    said = texts(svg(run_of("raft/two-leaders"), PictureOptions(ticks=(22, 25))))
+    assert said.count("Raft, ticks 22 to 25") == 2
+    assert {"Partition: S1, S2 | S3, S4, S5", "leader · term 1"} <= set(said)
+    assert "Arrows that begin at the top edge were sent earlier." in said
+    assert [one for one in said if one.isdigit()] == ["22", "23", "24", "25"]
+
+
+def test_a_long_run_names_its_next_part_until_every_tick_is_drawn():
+    run = run_of("raft/?n=5&until=700&do=crash:s1@650")
+    parts = [svg(run)]
+    while found := re.search(r"ticks=(\d+)-(\d+)", words(parts[-1])):
+        parts.append(svg(run, PictureOptions(ticks=(int(found[1]), int(found[2])))))
+    assert len(parts) > 1
+    assert all(size(part)[1] < drawing.DIAGRAM_HEIGHT_MAX_PX + 600 for part in parts)
+    drawn = [int(one) for part in parts for one in texts(part) if one.isdigit()]
+    assert drawn == sorted({one.at for one in run.events})
+
+
+def test_a_tick_with_too_many_messages_says_so():
+    run = run_of("byzantine-generals/?n=10&m=2")
+    assert "Tick 12 has too many events" in words(svg(run, PictureOptions(ticks=(12, 12))))
+    assert "Only 400 of these 504 messages" in words(svg(run, PictureOptions(ticks=(13, 13))))
+
+
+def test_frames_grow_and_only_the_last_has_the_result():
+    run, options = run_of(BLOCKED), PictureOptions("dark")
+    *early, last = frames = list(animation_frames(run, options, 12))
+    assert len(set(frames)) == 12
+    assert len(set(map(size, frames))) == 1
+    assert last == svg(run, options)
+    assert not any(run.report()["result"]["text"] in words(one) or defects(one) for one in early)
+    assert list(animation_frames(run, options, 1)) == [last]
+    with pytest.raises(Malformed, match="at least 1 frame"):
+        list(animation_frames(run, options, 0))
+
+
+def test_the_document_is_self_contained_and_carries_its_link():
+    run = run_of("raft/two-leaders")
+    picture = svg(run, PictureOptions(events=90, origin="https://parley.example"))
+    tags = {one.tag.partition("}")[2] for one in ET.fromstring(picture).iter()}
+    assert tags == {"svg", "title", "desc", "metadata", "rect", "line", "path", "text"}
+    assert not re.search(r"style=|class=|href|url\(", picture)
+    (link,) = elements(picture, "metadata")
+    assert link.text == f"https://parley.example/{run.scenario.text}#e=90"
+
+
+def test_any_text_gives_well_formed_xml():
+    element = shapes.element(shapes.Text(0, 0, '<b> & "\x01', "#000"))
+    assert ET.fromstring(element).text == '<b> & "\ufffd'
+
+
+@pytest.mark.parametrize("seed", ["1", "2"])
+def test_the_bytes_do_not_depend_on_the_hash_seed(seed):
+    names = ["crdt/add-wins", "pbft/small-quorum", "gossip/six"]
+    program = (
+        "import sys, protocols as p; from protocols.pictures.svg_picture import svg\n"
+        f"for n in {names}: sys.stdout.buffer.write(svg(p.Run(p.preset(*n.split('/')))).encode())"
+    )
+    env = os.environ | {"PYTHONHASHSEED": seed}
+    written = subprocess.check_output([sys.executable, "-c", program], cwd=ROOT, env=env)
+    assert written.decode() == "".join(svg(run_of(name)) for name in names)
+
+
+@pytest.mark.parametrize(
+    ("name", "theme"),
+    [(BLOCKED, "light"), ("byzantine-generals/one-liar", "dark"), ("two-generals/cut", "print")],
+)
+def test_golden_pictures(golden, name, theme):
+    golden(f"pictures/{name.replace('/', '-')}.svg", svg(run_of(name), PictureOptions(theme)))
+
+
+@pytest.mark.parametrize("theme", ["light", "dark"])
+def test_the_colours_are_those_of_the_page(theme):
+    tokens = (ROOT / "static/css/tokens.css").read_text()
+    colours = asdict(THEMES[theme])
+    colours |= {f"hue-{index}": hue for index, hue in enumerate(colours.pop("hues"))}
+    for name, colour in colours.items():
+        assert re.search(rf"--{name.replace('_', '-')}:.*--{theme}, (#\w+)", tokens)[1] == colour
+
+
+def test_print_has_only_greys():
+    picture = svg(run_of("pbft/equivocate"), PictureOptions("print"))
+    assert {len(set(rgb)) for rgb in re.findall(r'"#(..)(..)(..)"', picture)} == {1}
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("theme", "sepia"),
+        ("ticks", (5, 2)),
+        ("ticks", "2-5"),
+        ("ticks", (900, 901)),
+        ("events", -1),
+        ("events", True),
+        ("origin", "parley.example"),
+    ],
+)
+def test_a_bad_option_is_named(name, value):
+    with pytest.raises(Malformed, match=f"“{name}” must"):
+        svg(run_of(BLOCKED), PictureOptions(**{name: value}))
+
+
+@pytest.mark.parametrize("text", ["a few short words " * 3, "W" * 30, "Жук λόγος 漢字 " * 3])
+def test_wrapped_and_shortened_text_fits(text):
+    lines = wrap(text, 90, 12)
+    assert "".join(lines).replace(" ", "") == text.replace(" ", "")
+    assert all(text_width(one, 12) <= 90 for one in [*lines, shorten(text, 90, 12)])
+    assert wrap(text, 90, 12, lines_max=2)[1].endswith("…")
