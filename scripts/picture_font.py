@@ -11,7 +11,7 @@ import argparse
 import json
 from pathlib import Path
 
-from fontTools import subset, ttLib  # type: ignore[import-not-found]
+from fontTools import subset, ttLib  # type: ignore[import-not-found, import-untyped, unused-ignore]
 
 TARGET = Path(__file__).resolve().parent.parent / "protocols/pictures/fonts"
 FILES = {"regular": "DejaVuSans.ttf", "bold": "DejaVuSans-Bold.ttf"}
