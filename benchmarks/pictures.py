@@ -8,22 +8,24 @@ run on the stage and asks for new pictures from another address.
 from __future__ import annotations
 
 import asyncio
+import tempfile
 import time
 from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
 from contextlib import closing
 from http.client import HTTPConnection
 from itertools import cycle, islice
 from multiprocessing import get_context
+from pathlib import Path
 from statistics import median
 
 from benchmarks.pages import new_scenario
-from benchmarks.school import Measure, judge, number, one_worker, percentile
+from benchmarks.school import Measure, judge, number, percentile
 from benchmarks.searching import steps
 from playground.pages.link_preview import preview_path
 from playground.rendering import render_limits
 from protocols import catalogue
 from tests.playground.socket_client import SMALL, page_on
-from tests.serving import Site
+from tests.serving import Site, static_root
 
 LINKS = number("LINKS", 1_000)
 CONNECTIONS = number("CONNECTIONS", 16)
@@ -34,12 +36,16 @@ HEADERS = {"Accept-Encoding": "gzip", "User-Agent": "Slackbot-LinkExpanding 1.0"
 
 async def main() -> list[Measure]:
     """Previews on an idle server, and a stage on a busy one."""
-    with one_worker() as school:
-        (site,) = school.sites
-        milliseconds(site, "/")  # imports the protocols
-        await asyncio.sleep(render_limits.warm_up_after_seconds + 2)
-        measures = previews(site) + beside_a_crawler(site)
-        return [*measures, Measure("lines of complaint in the log", school.complaints, most=0)]
+    with tempfile.TemporaryDirectory() as folder:
+        site = Site(static_root(Path(folder, "static")), Path(folder, "log"))
+        try:
+            milliseconds(site, "/")  # imports the protocols
+            await asyncio.sleep(render_limits.warm_up_after_seconds + 2)
+            measures = previews(site) + beside_a_crawler(site)
+        finally:
+            site.stop()
+        complaints = len(site.complaints().splitlines())
+    return [*measures, Measure("lines of complaint in the log", complaints, most=0)]
 
 
 def previews(site: Site) -> list[Measure]:
