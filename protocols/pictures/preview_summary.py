@@ -67,7 +67,8 @@ def summarize(run: Run) -> Summary:
     arrows: list[PreviewArrow] = []
     for arrow in _by_relevance(events, {node: outcomes[node] for node in subjects}):
         needed = shown | {arrow.sender, arrow.receiver}
-        if len(arrows) < ARROWS_MAX and arrow not in arrows and len(needed) <= NODES_MAX:
+        is_new = not any(_coincide(arrow, other) for other in arrows)
+        if len(arrows) < ARROWS_MAX and is_new and len(needed) <= NODES_MAX:
             arrows.append(arrow)
             shown = needed
     if len(places) <= NODES_MAX or not violation:
@@ -86,6 +87,11 @@ def summarize(run: Run) -> Summary:
         if node in shown
     )
     return Summary(nodes, tuple(arrows))
+
+
+def _coincide(one: PreviewArrow, other: PreviewArrow) -> bool:
+    """Whether they are one message, or would both end in a cross before the same receiver."""
+    return one == other or (one.receiver == other.receiver and not (one.arrives or other.arrives))
 
 
 def _statuses(run: Run, moment: int) -> dict[str, str]:

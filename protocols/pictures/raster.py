@@ -24,7 +24,7 @@ GIF_ZOOM: Final = 1.25
 GIF_FRAME_PIXELS_MAX: Final = 2_000_000
 GIF_TOTAL_PIXELS_MAX: Final = 20_000_000  # of all frames: bounds time, memory and file size
 GIF_FRAMES_MAX: Final = 24
-GIF_FRAME_MS: Final = 500
+GIF_FRAME_MS: Final = 300
 GIF_LAST_FRAME_MS: Final = 4_000  # time to read the result
 ZOOM_MIN: Final = 0.5  # below it nobody can read the labels
 

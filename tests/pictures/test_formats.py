@@ -46,12 +46,17 @@ def mermaid_errors(texts):
     return json.loads(done.stdout)
 
 
-def test_mermaid_parses_every_preset_and_no_message_is_missing(presets):
-    texts = [pictures.mermaid(run) for run in presets]
+@pytest.mark.parametrize("every", [7, pytest.param(1, marks=pytest.mark.soak)])
+def test_mermaid_parses_the_presets(presets, every):
+    texts = [pictures.mermaid(run) for run in presets[::every]]
     *errors, control = mermaid_errors([*texts, "sequenceDiagram\na->>b: one; two"])
-    assert errors == [""] * len(presets)
+    assert errors == [""] * len(texts)
     assert "Parse error" in control
-    for run, text in zip(presets, texts, strict=True):
+
+
+def test_mermaid_has_an_arrow_for_every_message_of_every_preset(presets):
+    for run in presets:
+        text = pictures.mermaid(run)
         counts = run.report()["counts"]
         for name, arrow in {"delivered": "--?>>", "dropped": "-x", "in_flight": r"--\)"}.items():
             assert len(re.findall(rf"n\d+{arrow}n", text)) == counts[name], run.scenario.text
@@ -117,8 +122,8 @@ def test_a_gif_loops_within_its_limit_and_stays_on_the_result(monkeypatch):
     assert image.info["duration"] >= raster.GIF_LAST_FRAME_MS
 
 
-def test_a_gif_of_no_events_is_one_frame():
-    content = pictures.gif(run_of(MERE_DROP), PictureOptions(events=0))
+def test_a_gif_may_have_a_single_frame():
+    content = raster.animated_gif([pictures.svg(run_of(MERE_DROP))], "/")
     assert Image.open(BytesIO(content)).n_frames == 1
 
 
