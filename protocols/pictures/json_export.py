@@ -14,10 +14,10 @@ def run_json(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> dict[str, A
     head = header(run.finish().scenario)
     return {
         "protocol": run.scenario.slug,
-        "link": options.link(run.scenario),
         **{key: head[key] for key in ("parameters", "network", "seed", "until")},
         "do": [str(one) for one in run.scenario.do],
         "events": [{"seq": i, **event.as_dict()} for i, event in enumerate(run.events)],
         **run.report(),
         "digest": run.digest(),
+        "link": options.link(run.scenario),
     }

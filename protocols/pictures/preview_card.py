@@ -11,7 +11,9 @@ from math import atan2, copysign, degrees, hypot
 from typing import Final
 
 from protocols.kernel.run import Run
+from protocols.pictures.options import DEFAULT_OPTIONS
 from protocols.pictures.preview_summary import PreviewArrow, PreviewNode, Summary, summarize
+from protocols.pictures.selection import headline
 from protocols.pictures.shapes import xml_text
 from protocols.pictures.text_width import FONT_FAMILY, shorten, text_width, wrap
 from protocols.pictures.themes import LIGHT
@@ -39,8 +41,8 @@ FLAG: Final = (
 
 
 def preview_headline(run: Run) -> str:
-    """The sentence on the card: the result of the run, or else the protocol's subtitle."""
-    return str(run.finish().report()["result"]["text"] or run.scenario.protocol.subtitle)
+    """The sentence on the card: the result of the run, or else the protocol's title."""
+    return headline(run, DEFAULT_OPTIONS).text
 
 
 def preview_svg(run: Run) -> str:
@@ -49,9 +51,9 @@ def preview_svg(run: Run) -> str:
     caption = protocol.title
     if len(summary.nodes) < len(protocol.places):
         caption += f" · {len(summary.nodes)} of {len(protocol.places)} nodes"
-    colour = LIGHT.bad if run.report()["result"]["broken"] else LIGHT.text
-    headline = _headline(preview_headline(run), HEADLINE_Y, HEADLINE_SIZES, colour)
-    return _card([*_brand(), *_caption(caption), *headline, *_diagram(summary)])
+    result, broken = headline(run, DEFAULT_OPTIONS)
+    lines = _headline(result, HEADLINE_Y, HEADLINE_SIZES, LIGHT.bad if broken else LIGHT.text)
+    return _card([*_brand(), *_caption(caption), *lines, *_diagram(summary)])
 
 
 def neutral_preview_svg(title: str) -> str:
