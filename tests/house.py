@@ -72,13 +72,17 @@ def standard(module: str) -> bool:
 
 
 def pure_imports(name: str, text: str) -> list[str]:
-    """protocols/ imports the standard library and itself, and nothing that must be installed."""
+    """protocols/ imports the standard library and itself, and nothing that must be installed.
+
+    The exception is the module that writes PNG and GIF: it imports two packages on first use.
+    """
+    packages = ("resvg_py", "PIL") if name == "protocols/pictures/raster.py" else ()
     if not name.endswith(".py") or not name.startswith("protocols/"):
         return []
     return [
         f"{name} imports {module}"
         for module in imports(text)
-        if not (standard(module) or within(module, "protocols"))
+        if not (standard(module) or within(module, "protocols", *packages))
     ]
 
 

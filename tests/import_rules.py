@@ -42,6 +42,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.measure": (*SIMULATION, "protocols.kernel.run"),
     "protocols.kernel": AUTHORING,  # what a protocol file may use
     "protocols.stage": (*KERNEL, *RUN),
+    "protocols.pictures": (*KERNEL, *RUN),
     "protocols.glossary": (),
     "protocols.challenges": ("protocols.kernel",),
     "protocols.services": ("protocols.kernel",),
@@ -51,36 +52,60 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.cards": KERNEL,
     "protocols.playing": (*KERNEL, *RUN, "protocols.cards"),
     "protocols.loader": (*KERNEL, *RUN, "protocols.challenges", "protocols.library"),
-    "protocols": (*KERNEL, *RUN, *GAME, "protocols.glossary", "protocols.loader"),
+    "protocols": (
+        *KERNEL,
+        *RUN,
+        *GAME,
+        "protocols.glossary",
+        "protocols.loader",
+        "protocols.pictures",
+    ),
     "protocols.analysis": (*KERNEL, *RUN, "protocols.explain", "protocols"),
-    "protocols.cli": (*KERNEL, *RUN, "protocols.analysis", "protocols"),
-    "protocols.__main__": (*KERNEL, "protocols.analysis", "protocols.cli", "protocols"),
+    "protocols.cli": (*KERNEL, *RUN, "protocols.analysis", "protocols.pictures", "protocols"),
+    "protocols.__main__": (
+        *KERNEL,
+        "protocols.analysis",
+        "protocols.cli",
+        "protocols.pictures",
+        "protocols",
+    ),
 }
 
 BASE = ("playground.config", "playground.monitoring", "playground.socket_limits")
 RUNS = ("playground.security", "playground.wire", "playground.simulation")
+RENDERING = ("playground.body_store", "playground.rendering")
 ROOMS = ("playground.rooms.model", "playground.rooms.storage", "playground.rooms.live")
 
 SERVER: dict[str, tuple[str, ...]] = {
     "playground.models": (),
     "playground.socket_limits": (),
+    "playground.child_limits": (),
+    "playground.body_store": (),
     "playground.config": (),
     "playground.monitoring": (),
     "playground.security": BASE,
     "playground.wire": BASE,
     "playground.simulation": (*BASE, "playground.wire"),
     "playground.run_socket": (*BASE, *RUNS),
-    "playground.pages": (*BASE, "playground.wire", "playground.simulation"),
+    "playground.rendering": (*BASE, *RUNS, "playground.body_store", "playground.child_limits"),
+    "playground.pages": (*BASE, *RUNS, *RENDERING),
     "playground.pages.catalogue": (*BASE, "playground.pages"),
-    "playground.lab": (*BASE, "playground.security", "playground.wire"),
+    "playground.lab": (*BASE, "playground.security", "playground.wire", "playground.child_limits"),
     "playground.rooms.model": (*BASE, "playground.wire"),
     "playground.rooms.storage": (*BASE, "playground.models", "playground.rooms.model"),
     "playground.rooms.live": (*BASE, *RUNS, "playground.rooms.model", "playground.rooms.storage"),
     "playground.rooms.session": (*BASE, *RUNS, *ROOMS),
-    "playground.rooms": (*BASE, *RUNS, *ROOMS, "playground.rooms.session", "playground.pages"),
+    "playground.rooms": (
+        *BASE,
+        *RUNS,
+        *ROOMS,
+        *RENDERING,
+        "playground.rooms.session",
+        "playground.pages",
+    ),
     "playground.serving": (*BASE, *RUNS, "playground.rooms.model"),
     "playground.long_polling": (*BASE, *RUNS, "playground.rooms.model", "playground.serving"),
-    "playground.pictures": (*BASE, *RUNS, "playground.pages"),
+    "playground.pictures": (*BASE, *RUNS, *RENDERING, "playground.pages"),
     "playground.short_links": (*BASE, *RUNS, *ROOMS, "playground.models", "playground.pages"),
     "playground.management": (
         "playground.wire",

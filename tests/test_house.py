@@ -191,8 +191,10 @@ def test_every_runtime_requirement_is_used():
     text = "\n".join(path.read_text("utf-8") for path in files_asked)
     asked = re.findall(r"^[A-Za-z][\w-]*", text, re.MULTILINE)
     modules = {"django-csp": "csp", "prometheus-client": "prometheus_client"}
-    modules["python-json-logger"] = "pythonjsonlogger"
-    source = "\n".join(text for name, text in TREE if name.startswith("playground/"))
+    modules |= {"python-json-logger": "pythonjsonlogger", "pillow": "PIL", "resvg-py": "resvg_py"}
+    source = "\n".join(
+        text for name, text in TREE if name.startswith(("playground/", "protocols/"))
+    )
     words = {n.split(".")[0] for n in re.findall(r"[\w.]+", source)}
     unused = [p for p in asked if modules.get(p, p.lower()) not in words]
     assert not unused, unused

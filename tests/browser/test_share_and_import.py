@@ -85,6 +85,9 @@ def test_the_stage_loads_the_dialog_late_and_the_saved_picture_is_the_preview(pa
     page.get_by_label("Up to now").check()
     preview = page.get_by_alt_text("The picture of this run")
     expect(preview).to_have_attribute("src", re.compile("theme=dark&events=6"))
+    page.get_by_label("Ticks…").check()
+    page.get_by_label("to tick").fill("4")
+    expect(preview).to_have_attribute("src", re.compile("theme=dark&ticks=0-4$"))
     assert saved(page, "Save SVG")[1] == page.request.get(preview.get_attribute("src")).body()
 
 

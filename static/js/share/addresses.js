@@ -1,12 +1,12 @@
 // The addresses and the HTML with which a run leaves Parley (docs/sharing.md).
 
-/** @typedef {{theme: string, events: number | null}} PictureOptions `events: null` is the whole run */
+/** @typedef {{theme: string, part: string}} PictureOptions `part` is `events=N`, `ticks=A-B` or empty */
 
-const EMBED_HEIGHT_PX = 520;
+const EMBED_HEIGHT_PX = 600;
 
 /** @param {URL} link of the run @param {string} suffix @param {PictureOptions} options */
-export function fileAddress({ pathname, search }, suffix, { theme, events }) {
-  return `${pathname}run.${suffix}${search}&theme=${theme}${events === null ? "" : `&events=${events}`}`;
+export function fileAddress({ pathname, search }, suffix, { theme, part }) {
+  return `${pathname}run.${suffix}${search}&theme=${theme}${part && `&${part}`}`;
 }
 
 /** @param {URL} link */

@@ -25,7 +25,7 @@ export async function openShareDialog(state, address, copying) {
   const link = new URL(address);
   const notice = el("div", { class: "share-notice", role: "alert" });
   // While the stage hides the future, the picture must not show it.
-  const options = { theme: "light", events: state.spoilers ? null : state.count };
+  const options = { theme: "light", part: state.spoilers ? "" : `events=${state.count}` };
   /** @type {Shared} */
   const shared = {
     state, link, options, buttons: createButtons(notice),
@@ -64,10 +64,26 @@ function pictureColumn({ state, options, address, name, buttons: { action, save,
     el("div", { class: "share-preview", tabindex: 0, role: "group", "aria-label": "Preview" }, ...preview.nodes),
     el("div", { class: "share-line" },
       choice("Colours", { Light: "light", Dark: "dark", Print: "print" }, options.theme, (theme) => choose({ theme })),
-      choice("Part", { "Whole run": null, "Up to now": state.count }, options.events, (events) => choose({ events }))),
+      ...partChoice(state, options.part, (part) => choose({ part }))),
     el("div", { class: "share-line" }, main,
       action("Save PNG", "Save PNG picture", () => save(name("png"), address("png"))),
       action("Save SVG", "Save SVG picture", () => save(name("svg"), address("svg")))));
+}
+
+/** The choice of the part of the run, and the fields for a range of ticks.
+ * @param {State} state @param {string} chosen @param {(part: string) => void} onChoice */
+function partChoice({ trace, count }, chosen, onChoice) {
+  const max = trace.events[trace.events.length - 1]?.at ?? 0;
+  const [first, last] = [0, max].map((value) =>
+    /** @type {HTMLInputElement} */ (el("input", { class: "field", type: "number", min: 0, max, value })));
+  const ticks = () => `ticks=${first.value || 0}-${last.value || max}`;
+  const range = el("div", { class: "share-ticks", hidden: true }, el("label", {}, "From tick ", first), el("label", {}, " to tick ", last));
+  range.addEventListener("input", () => onChoice(ticks()));
+  const parts = choice("Part", { "Whole run": "", "Up to now": `events=${count}`, "Ticks…": "ticks" }, chosen, (part) => {
+    show(range, part === "ticks");
+    onChoice(part === "ticks" ? ticks() : part);
+  });
+  return [parts, range];
 }
 
 /** @param {Shared} shared */
@@ -129,8 +145,8 @@ function row(title, detail, ...actions) {
     el("div", {}, el("strong", {}, title), el("div", { class: "small muted" }, detail)), ...actions);
 }
 
-/** @template T @param {string} name @param {{[label: string]: T}} values @param {T} chosen
- * @param {(value: T) => void} onChoice */
+/** @param {string} name @param {{[label: string]: string}} values @param {string} chosen
+ * @param {(value: string) => void} onChoice */
 function choice(name, values, chosen, onChoice) {
   return el("div", { class: "share-choice", role: "radiogroup", "aria-label": name },
     ...Object.entries(values).map(([label, value]) => {
