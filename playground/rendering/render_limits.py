@@ -32,3 +32,7 @@ address_seconds: Final = 90
 """seconds of rendering that one address may use in each queue within the window"""
 address_window_seconds: Final = 300
 """seconds in which an address regains all of them"""
+refusal_delay_seconds: Final = 1.0
+"""seconds that an address beyond its limits waits for the refusal"""
+delayed_refusals_max: Final = 200
+"""requests that wait for their refusal, each on a thread; further ones are refused at once"""

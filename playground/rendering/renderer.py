@@ -9,14 +9,14 @@ from __future__ import annotations
 from concurrent.futures import Future
 from contextlib import suppress
 from threading import Lock, Semaphore, Thread
-from time import monotonic
+from time import monotonic, sleep
 from typing import Final, NamedTuple
 
 from playground.body_store import Body, BodyStore
 from playground.monitoring.bug_log import log_bug
 from playground.rendering import render_limits
 from playground.rendering.fair_queue import FairQueue, busy
-from playground.rendering.job import Interrupted, Job, RenderBug, Unavailable
+from playground.rendering.job import Interrupted, Job, RenderBug, TooManyPictures, Unavailable
 from playground.rendering.render_process import RenderProcess
 
 
@@ -46,6 +46,7 @@ class Renderer:
         self.slow = QueuedProcess(render_limits.slow_seconds)
         self._pending: dict[Job, _Pending] = {}
         self._repeated_requests = Semaphore(render_limits.repeated_requests_max)
+        self._delayed_refusals = Semaphore(render_limits.delayed_refusals_max)
         self._lock = Lock()
 
     def render(self, job: Job, address: str, seconds: float = render_limits.answer_seconds) -> Body:
@@ -53,6 +54,21 @@ class Renderer:
 
         Raises Unavailable at a limit, another Refused for what cannot be drawn, or RenderBug.
         """
+        try:
+            return self._cached_or_rendered(job, address, seconds)
+        except TooManyPictures:
+            # A crawler sends its next request as soon as it is refused, so slow it down.
+            if self._delayed_refusals.acquire(blocking=False):
+                sleep(min(seconds, render_limits.refusal_delay_seconds))
+                self._delayed_refusals.release()
+            raise
+
+    def warm_up(self) -> None:
+        """Have the quick process start and load its libraries, without waiting for it."""
+        with suppress(Unavailable):
+            self.render(Job("neutral.png", "Parley"), address="", seconds=0)
+
+    def _cached_or_rendered(self, job: Job, address: str, seconds: float) -> Body:
         with self._lock:
             if cached := self.cache.get(repr(job)):
                 return cached
@@ -70,11 +86,6 @@ class Renderer:
         finally:
             if earlier:
                 self._repeated_requests.release()
-
-    def warm_up(self) -> None:
-        """Have the quick process start and load its libraries, without waiting for it."""
-        with suppress(Unavailable):
-            self.render(Job("neutral.png", "Parley"), address="", seconds=0)
 
     def _enqueue(self, target: QueuedProcess, address: str, job: Job) -> None:
         """The caller holds the lock."""
