@@ -50,11 +50,13 @@ def cached_page(
     if settings.DEBUG:  # templates change while the server runs
         return HttpResponse(render_to_string(template, context(), request))
     store, level = (KNOWN_PAGES, KNOWN_GZIP_LEVEL) if known else (OTHER_PAGES, OTHER_GZIP_LEVEL)
-    key = f"{public_origin(request)} {template} {variant}"
+    origin = public_origin(request)
+    key = f"{origin} {template} {variant}"
     if (page := store.get(key)) is None:
         with _RENDER_LOCKS[hash(key) % len(_RENDER_LOCKS)]:
             if (page := store.get(key)) is None:
-                page = compressed(render_to_string(template, context(), request).encode(), level)
+                html = render_to_string(template, context() | {"origin": origin})
+                page = compressed(html.encode(), level)
                 store.add(key, page)
     response = conditional_response(request, page)
     if response.has_header("ETag"):  # 200 or 304; nginx must not keep one client's 412 for all

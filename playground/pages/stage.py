@@ -31,20 +31,20 @@ def stage(request: HttpRequest, slug: str) -> HttpResponse:
     if slug not in slugs():
         return unknown(slug)
     scenario, problem = read_link(slug, request.META["QUERY_STRING"])
-
-    known = scenario.text in linked_scenarios(slug)
+    text = scenario.text
+    known = text in linked_scenarios(slug)
     (result,) = results(request, [scenario], known=known)
 
     def context() -> dict[str, Any]:
         return on_stage(scenario) | {
-            "forerun": first_frame(scenario.text),
+            "forerun": first_frame(text),
             "summary": f"{result} {description(slug)['subtitle']}".strip(),
-            "image": preview_path(scenario.text),
+            "image": preview_path(text),
         }
 
     if problem:
         return render(request, "stage.html", context() | {"problem": problem._asdict()}, status=400)
-    variant = f"{scenario.text} {result}"
+    variant = f"{text} {result}"
     page = cached_page(request, "stage.html", context, variant=variant, known=known)
     return vary_by_crawler(page, known=known)
 
