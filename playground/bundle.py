@@ -46,6 +46,26 @@ class Joined(NamedTuple):
     text: str
 
 
+def script_entries(modules: Mapping[str, str]) -> set[str]:
+    """The modules that a browser requests: those loaded by `import()`, and those that only a page
+    loads. A script without imports stays as it is, because it may be a classic script.
+    """
+    texts = {name: bare(text) for name, text in modules.items()}
+
+    def targets(pattern: re.Pattern[str]) -> set[str]:
+        found = ((name, one) for name, text in texts.items() for one in pattern.finditer(text))
+        return {_resolved(name, one.groups()[-1]) for name, one in found}
+
+    importing = {name for name, text in texts.items() if IMPORT.search(text)}
+    return targets(LATER) | (importing - targets(IMPORT) - targets(AGAIN))
+
+
+def sheet_entries(sheets: Mapping[str, str]) -> set[str]:
+    """The style sheets that import others, or that no other imports."""
+    imported = {name for text in sheets.values() for name in SHEET.findall(text)}
+    return {name for name, text in sheets.items() if SHEET.search(text) or name not in imported}
+
+
 def join_modules(read: Read, entry: str) -> str:
     """The module `entry` and all it imports as one module.
 

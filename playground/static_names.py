@@ -9,36 +9,8 @@ from typing import Any
 
 from whitenoise.storage import CompressedManifestStaticFilesStorage
 
-from playground.bundle import join_modules, join_sheets
+from playground.bundle import join_modules, join_sheets, script_entries, sheet_entries
 
-# The entry points. Each is joined with all that it imports into one file. Those scripts that no
-# template names are loaded by another script when they are first needed.
-SCRIPTS = (
-    "pages/stage",
-    "pages/compare",
-    "pages/catalogue",
-    "pages/challenges",
-    "pages/embed",
-    "pages/plain",
-    "import/open",
-    "share/dialog",
-    "interventions/traitor/panel",
-    "map/map",
-    "lab/statistics-tab",
-    "lab/counterexample-tab",
-    "glossary/mark-terms",
-    "challenges/progress-and-hints",
-    "challenges/create-dialog",
-    "room/open-room",
-    "room/enter-room",
-    "room/polls/voting-and-host-buttons",
-    "room/polls/ask-dialog",
-    "room/game/card-or-board",
-    "room/game/start-dialog",
-)
-SHEETS = ("stage", "compare", "room", "glossary", "challenges", "catalogue", "embed", "plain")
-JOINED = {f"js/{name}.js": (join_modules, name) for name in SCRIPTS}
-JOINED |= {f"css/{name}.css": (join_sheets, name) for name in SHEETS}
 COMMENT = re.compile(r"\s*(//|/?\*)")
 COMPILE_HINT = "//# allFunctionsCalledOnLoad\n"
 """lets Chromium compile a page's script on another thread while it loads"""
@@ -62,23 +34,11 @@ class HashedModules(CompressedManifestStaticFilesStorage):
     ) -> Iterator[Any]:
         """Join the entry points first; what they import stays beside them, to be read."""
         if not dry_run:
-            joined = {name: self._joined(paths, name) for name in JOINED if name in paths}
-            paths = {**paths, **joined}
+            joined = dict(_joined_files(paths))
+            for name, text in joined.items():
+                Path(self.path(name)).write_text(text, "utf-8")
+            paths = paths | {name: (self, name) for name in joined}
         yield from super().post_process(paths, dry_run, **options)
-
-    def _joined(self, paths: dict[str, Any], name: str) -> tuple[Any, str]:
-        """The entry point as one file of this storage, read from the sources."""
-        join, entry = JOINED[name]
-        folder, ending = name.partition("/")[0], name.rpartition(".")[2]
-
-        def read(module: str) -> str:
-            storage, path = paths[f"{folder}/{module}.{ending}"]
-            with storage.open(path) as source:
-                return bytes(source.read()).decode()
-
-        text = (COMPILE_HINT if name.startswith("js/pages/") else "") + join(read, entry)
-        Path(self.path(name)).write_text(text, "utf-8")
-        return self, name
 
     def url_converter(
         self, name: str, hashed_files: dict[str, str], template: str | None = None
@@ -92,6 +52,25 @@ class HashedModules(CompressedManifestStaticFilesStorage):
             return str(convert(match))
 
         return kept_or_converted
+
+
+def _joined_files(paths: dict[str, Any]) -> Iterator[tuple[str, str]]:
+    """The name of each entry point, and its text with all that it imports."""
+    modules, sheets = _sources(paths, "js"), _sources(paths, "css")
+    for entry in script_entries(modules):
+        hint = COMPILE_HINT if entry.startswith("pages/") else ""
+        yield f"js/{entry}.js", hint + join_modules(modules.__getitem__, entry)
+    for entry in sheet_entries(sheets):
+        yield f"css/{entry}.css", join_sheets(sheets.__getitem__, entry)
+
+
+def _sources(paths: dict[str, Any], kind: str) -> dict[str, str]:
+    """The texts in the folder `js` or `css`, by their paths in it without the ending."""
+    return {
+        found[1]: Path(storage.path(path)).read_text("utf-8")
+        for name, (storage, path) in paths.items()
+        if (found := re.fullmatch(rf"{kind}/(.+)\.{kind}", name))
+    }
 
 
 def in_comment(match: re.Match[str]) -> bool:

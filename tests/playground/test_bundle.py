@@ -8,7 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from playground.bundle import Unknown, bare, join_modules, join_sheets
+from playground.bundle import (
+    Unknown,
+    bare,
+    join_modules,
+    join_sheets,
+    script_entries,
+    sheet_entries,
+)
 
 STATIC = Path(__file__).parents[2] / "static"
 NODE = shutil.which("node")
@@ -139,3 +146,17 @@ def test_every_sheet_of_a_page_is_there(entry: str) -> None:
     text = join_sheets(lambda name: (STATIC / f"css/{name}.css").read_text("utf-8"), entry)
     assert "@import" not in text
     assert "--accent:" in text
+
+
+def test_entry_points_are_found_from_the_imports() -> None:
+    modules = {
+        "pages/main": 'import { a } from "../part.js";\n',
+        "part": '/** @type {import("./types.js").A} */\nexport const a = import("./late.js");\n',
+        "late": "export const b = 1;\n",
+        "types": "export {};\n",
+    }
+    assert script_entries(modules) == {"pages/main", "late"}
+    assert sheet_entries({"page": '@import "./base.css";\n', "base": "", "late": ""}) == {
+        "page",
+        "late",
+    }
