@@ -19,7 +19,6 @@ const ALONE = "There is only this run so far. Change something, and B switches b
 
 /** @param {Store} store @param {Hands} hands */
 export function createRunList(store, { go, parted, toast }) {
-  const { presets } = store.get().description;
   let restored = reloaded() ? validBranches(JSON.parse(recallInTab(KEY, "null"))) : null;
 
   /** @param {Branches} branches */
@@ -38,6 +37,7 @@ export function createRunList(store, { go, parted, toast }) {
     restored = null;
     const { branches, dropped } = visit(known ?? startAt(original), text);
     put(other === null ? branches : included(branches, other));
+    const { presets } = store.get().description;
     for (const old of dropped) {
       toast(`“${branchName(old, branches.root, presets)}” was removed from the list of runs, which is full.`);
     }

@@ -39,6 +39,9 @@ export function createComparison(parts) {
   let announced;
   /** The original of each run that was shown, for Undo and Redo. @type {Map<string, string>} */
   const originals = new Map();
+  /** After an edit of the protocol, the run `text` is compared with what the earlier code did.
+   * @type {{text: string, past: Past} | null} */
+  let beforeEdit = null;
 
   const put = (/** @type {Partial<Comparison>} */ patch) =>
     store.set({ whatif: { ...store.get().whatif, ...patch } });
@@ -61,8 +64,10 @@ export function createComparison(parts) {
     if (announced !== undefined || !related) original = announced ?? text;
     announced = undefined;
     shown = text;
+    if (beforeEdit?.text !== text) beforeEdit = null;
     originals.set(text, original);
-    const other = text === original ? parts.sibling(text) : original;
+    const usual = text === original ? parts.sibling(text) : original;
+    const other = beforeEdit ? null : usual;
     put({ ...NO_COMPARISON, ghosts: store.get().whatif.ghosts, other });
     parts.turned(text, original, other);
   }
@@ -79,10 +84,10 @@ export function createComparison(parts) {
     pending = false;
     const { whatif, trace, story, description } = store.get();
     const { other } = whatif;
-    if (!trace.done || other === null) return draw();
-    const past = memory.get(other);
-    if (!past) return seekOut(other);
-    if (!sameNodes(past.trace, trace)) return change({ other: null });
+    if (!trace.done) return draw();
+    const past = other === null ? beforeEdit?.past : memory.get(other);
+    if (!past) return other === null ? draw() : seekOut(other);
+    if (!sameNodes(past.trace, trace)) return change({ other: null, past: null, result: null });
     if (whatif.past !== past || judged !== trace.events || !whatif.result) {
       judged = trace.events;
       put({ past, result: compareRuns({ trace, story }, past, description) });
@@ -128,6 +133,12 @@ export function createComparison(parts) {
     changing: (text) => announce(text, original),
     /** @param {string} text a run that Undo or Redo returns to */
     returning: (text) => announce(text, originals.get(text) ?? null),
+    /** @param {string} text the run that comes @param {Past | null} past the run before the edit */
+    edited: (text, past) => {
+      beforeEdit = past && { text, past };
+      if (text !== shown) announced = null;
+      if (past || !store.get().whatif.other) change({ other: null, past: null, result: null });
+    },
     dismiss: () => change({ ...NO_COMPARISON, ghosts: store.get().whatif.ghosts }),
     toggle: () => change({ ghosts: !store.get().whatif.ghosts }),
     /** @param {string} node */

@@ -24,15 +24,16 @@ export function presetToCompare(presets, text) {
   return presets.find((one) => one.name === sibling)?.query ?? null;
 }
 
-/** @param {Parts} parts @param {string} origin @param {string} fragment */
-export function createBranches({ store, memory, toast, session, showGhosts }, origin, fragment) {
-  const { description, scenario } = store.get();
-  const sibling = (/** @type {string} */ text) => presetToCompare(description.presets, text);
+/** @param {Parts} parts @param {() => import("../connection/stage-socket.js").Wire} connect
+ * @param {string} fragment */
+export function createBranches({ store, memory, toast, session, showGhosts }, connect, fragment) {
+  const { scenario } = store.get();
+  const sibling = (/** @type {string} */ text) => presetToCompare(store.get().description.presets, text);
   const comparing = createComparison({
     store, memory, showGhosts, sibling,
     noted: session.noted,
     turned: (text, original, other) => runs.turned(text, original, other),
-    bring: (text) => loadRun(origin, text),
+    bring: (text) => loadRun("", text, { connect }),
     sorry: (sentence) => toast("The run to compare with could not be loaded.",
       { hint: sentence, bad: true }),
   });
@@ -46,6 +47,7 @@ export function createBranches({ store, memory, toast, session, showGhosts }, or
   return {
     flip: runs.flip,
     toggle: comparing.toggle,
+    edited: comparing.edited,
     changing: comparing.changing,
     /** @param {string} text a run that Undo or Redo returns to */
     returning: (text) => {

@@ -33,8 +33,10 @@ function draw(state, hands) {
   if (!result) return;
   const { branches, description, whatif: { other } } = state;
   const sibling = other === branches.root ? undefined : description.presets.find(({ query }) => query === other);
-  setText(byId("whatif-title"), `Compared with ${sibling ? `“${sibling.title}”` : "the original run"}`);
-  const [main, more] = outcomes(result).map((rows) => rows.length > 0 && table(rows, sibling ? "There" : "Original"));
+  const [name, column] = sibling ? [`“${sibling.title}”`, "There"]
+    : other === null ? ["the run before the edit", "Before"] : ["the original run", "Original"];
+  setText(byId("whatif-title"), `Compared with ${name}`);
+  const [main, more] = outcomes(result).map((rows) => rows.length > 0 && table(rows, column));
   fill(byId("whatif-outcome"), main || el("p", { class: "muted" }, "The outcome is the same."));
   fill(byId("whatif-body"), ...parting(result, hands), ...views(state, result, hands), more, arrows(result));
 }

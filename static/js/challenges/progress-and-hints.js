@@ -31,11 +31,11 @@ const SECONDS = 10;
  * @param {object} stage
  * @param {import("../store.js").Store} stage.store
  * @param {{noted: () => void}} stage.session
- * @param {string} stage.origin
+ * @param {import("../connection/lab-socket.js").Connect} stage.connect
  * @param {(text: string) => void} stage.open shows another run
  * @param {(tab: string) => void} stage.openTab of the side panel
  */
-export function createChallenge({ store, session, origin, open, openTab }) {
+export function createChallenge({ store, session, connect, open, openTab }) {
   const { description } = store.get();
   const body = byId("stage").ownerDocument.body;
   /** @type {Held | null} */
@@ -43,7 +43,7 @@ export function createChallenge({ store, session, origin, open, openTab }) {
   /** @type {((answer: Answer) => void) | null} what waits for the search */
   let then = null;
   const panel = createChallengePanel({ hint, solution, impossible, again, leave });
-  const lab = createLabSocket(origin, "c", {
+  const lab = createLabSocket(connect, "c", {
     line: ({ finding }) => finding && learn(finding),
     said: (sentence) => held?.done || panel.say(sentence),
     over: (sentence) => sentence && panel.say(sentence, true),

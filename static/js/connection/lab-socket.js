@@ -1,7 +1,6 @@
 // The socket for long work (searches and statistics), which the server does in other processes. One
 // job at a time: its lines of results as they come, and its end.
 import { createReconnectingSocket } from "./reconnecting-socket.js";
-import { openConnection } from "./transport.js";
 
 /**
  * @typedef {{text: string, seq: number}} Moment a sentence and the event it tells; -1: none
@@ -34,12 +33,15 @@ import { openConnection } from "./transport.js";
  *   where it did not go as asked, `bad` where what was asked was
  */
 
-/** @param {string} origin @param {string} name before the numbers of its commands @param {Ears} ears */
-export function createLabSocket(origin, name, ears) {
+/** Opens a connection to whatever runs the protocol. `busy`: whether a reconnect would lose work.
+ * @typedef {(path: "" | "lab/", busy?: () => boolean) => import("./reconnecting-socket.js").Wire} Connect */
+
+/** @param {Connect} connect @param {string} name before the numbers of its commands @param {Ears} ears */
+export function createLabSocket(connect, name, ears) {
   let id = "";
   const line = createReconnectingSocket({
     name,
-    connect: () => openConnection(origin, "lab/", () => id !== ""),
+    connect: () => connect("lab/", () => id !== ""),
     greet: (pending) => pending,
     onFrame: hear,
     onLink: (link) => link === "lost" && id && end("The connection was lost. Start again."),

@@ -15,10 +15,11 @@ const MINIMAL = "No counterexample has fewer faults: the search has tried all su
 
 /**
  * @param {import("../challenges/create-dialog.js").Stage & {open: (text: string) => void,
+ *   connect: import("../connection/lab-socket.js").Connect,
  *   seek: (count: number) => void}} stage open: shows another run
  */
 export function createAttack(stage) {
-  const { store, origin, open, seek } = stage;
+  const { store, connect, open, seek } = stage;
   const { description, trace } = store.get();
   const offers = faultChoices(description.menu, trace.report?.budget.tolerated ?? {});
   const parts = createAttackForm(description.properties, offers, Boolean(trace.header?.mutation));
@@ -30,7 +31,7 @@ export function createAttack(stage) {
   let asked = {};
   let ended = "";
 
-  const lab = createLabSocket(origin, "a", {
+  const lab = createLabSocket(connect, "a", {
     line: hear,
     said: (sentence) => setText(parts.status, sentence),
     over: (sentence) => rest(sentence || ended),

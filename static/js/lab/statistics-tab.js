@@ -8,8 +8,8 @@ import { button, byId, el, fill, inputById, set, setText, show } from "../ui/dom
 /** @typedef {import("./statistics-choices-and-rows.js").Point} Point */
 /** @typedef {import("./statistics-choices-and-rows.js").Sweep} Sweep */
 
-/** @param {{store: import("../store.js").Store, origin: string}} stage */
-export function createMeasure({ store, origin }) {
+/** @param {{store: import("../store.js").Store, connect: import("../connection/lab-socket.js").Connect}} stage */
+export function createMeasure({ store, connect }) {
   const parts = partsOf();
   /** @type {Point[]} */
   let points = [];
@@ -19,7 +19,7 @@ export function createMeasure({ store, origin }) {
   let charts = {};
   let wanted = "";
 
-  const lab = createLabSocket(origin, "m", {
+  const lab = createLabSocket(connect, "m", {
     line: take,
     said: (sentence) => setText(parts.status, sentence),
     over: (sentence, bad) => end(sentence || `${sweep?.seeds ?? 0} runs per value.`, bad),

@@ -5,7 +5,7 @@ import { createStatus } from "../connection/status.js";
 import { createDiagram } from "../diagram/diagram.js";
 import { createMenu } from "../interventions/menu.js";
 import { nodesUpTo } from "../interventions/partition-actions.js";
-import { initialState } from "./initial-state.js";
+import { initialState } from "../stage/initial-state.js";
 import { createNarration } from "../panels/narration.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { listenToKeys, playbackShortcuts } from "../panels/shortcuts.js";

@@ -10,9 +10,8 @@ import { byId, set, setText } from "../ui/dom.js";
 
 /** @param {Store} store @param {Open} open */
 export function createScenarioList(store, open) {
-  const { presets } = store.get().description;
-  byId("presets").addEventListener("click", (event) => choose(event, presets, open));
-  store.watch(["branches"], drawPresets);
+  byId("presets").addEventListener("click", (event) => choose(event, store.get().description.presets, open));
+  store.watch(["branches", "description"], drawPresets);
 }
 
 /** A plain click opens the preset here; any other is left to the browser.

@@ -20,7 +20,7 @@ function versionsOf({ root, texts, current, previous }) {
 
 /** @param {Store} store @param {Hands} hands */
 export function createNextStep(store, { perform, show, dismiss }) {
-  store.watch(["branches", "compared", "aim"], (state) => {
+  store.watch(["branches", "compared", "aim", "description"], (state) => {
     const versions = state.compared ? versionsOf(state.branches) : null;
     const suggestion = state.aim ? null
       : state.description.presets.find(({ query }) => query === state.branches.current)?.action;

@@ -29,7 +29,7 @@ export function createRunCache(most = EVENTS) {
     return past;
   }
 
-  return { keep, get, has: (/** @type {string} */ text) => known.has(text) };
+  return { keep, get, clear: () => known.clear(), has: (/** @type {string} */ text) => known.has(text) };
 }
 
 /** @typedef {ReturnType<typeof createRunCache>} RunCache */

@@ -66,6 +66,7 @@ export function createSession(parts, fragment) {
     follow: (/** @type {Trace} */ trace, /** @type {Beginning | null} */ beginning) =>
       showRoomsRun(session, trace, beginning),
     own: () => stopFollowing(session),
+    rerun: (/** @type {string} */ text) => rerun(session, text),
     noted: () => writeAddressSoon(session),
     flip: (/** @type {string} */ text) => flip(session, text),
     understood: (/** @type {{id: string, revision: number}} */ ack) => acknowledged(session, ack),
@@ -216,6 +217,19 @@ function open(session, text, atResult) {
   if (atResult) Object.assign(session, { wanted: "best", untouched: true });
   if (atResult) store.set({ fresh: true, selection: null });
   socket.open(opening(session, text));
+}
+
+/** The protocol's code has changed. A digest does not cover texts, so no event is reused; a new
+ * connection has none either. @param {Session} session @param {string} text */
+function rerun(session, text) {
+  const { socket, history, memory, playback } = session.parts;
+  playback.pause();
+  memory.clear();
+  history.settle(text);
+  Object.assign(session, { trace: { ...session.trace, digest: "" }, ignoresUntil: "" });
+  socket.rest();
+  socket.open({ scenario: text, have: 0, digest: "" });
+  socket.retry();
 }
 
 /** Somebody else says which run it is to be, and where in it to stand.

@@ -1,0 +1,43 @@
+// The parts of the stage that need a protocol which the server knows: the parameter form, sharing,
+// rooms and challenges. All but the form are loaded when they are first used.
+import { markSolved } from "../challenges/remember-solved.js";
+import { createParameterForm } from "../panels/parameter-form.js";
+import { copyText } from "../ui/clipboard.js";
+import { byId } from "../ui/dom.js";
+
+/** @typedef {import("./create-stage.js").Stage} Stage */
+
+/** @param {Stage} stage */
+export function addServerFeatures(stage) {
+  createParameterForm(stage.store, (text) => stage.openChanged(text, false));
+  byId("share").addEventListener("click", async () => {
+    const link = stage.link();
+    const copied = copyText(link); // before any `await`, for Safari
+    (await import("../share/dialog.js")).openShareDialog(stage.store.get(), link, copied);
+  });
+  if (stage.inRoom.code) void enter(stage);
+  else alone(stage);
+}
+
+/** @param {Stage} stage */
+async function enter(stage) {
+  const { enterRoom } = await import("../room/enter-room.js");
+  enterRoom(stage, stage.inRoom);
+}
+
+/** What there is on a stage that is nobody else's: a room to open, challenges to take and to set.
+ * @param {Stage} stage */
+function alone(stage) {
+  const { store, origin, toast } = stage;
+  byId("present").addEventListener("click", async () =>
+    (await import("../room/open-room.js")).openRoom(store.get(), origin, toast));
+  byId("challenge-set").addEventListener("click", async () =>
+    (await import("../challenges/create-dialog.js")).openCreateDialog(stage));
+  markSolved(byId("challenges"));
+  let begun = false;
+  store.watch(["aim"], async ({ aim }) => {
+    if (!aim || begun) return;
+    begun = true;
+    (await import("../challenges/progress-and-hints.js")).createChallenge(stage);
+  });
+}
