@@ -38,7 +38,16 @@ from protocols.kernel.search.mutation_setting import setting as _setting
 from protocols.kernel.search.random_walk.walk import Wandering, wander
 from protocols.kernel.simulation.event import KINDS, Event
 from protocols.kernel.simulation.simulation import Simulation, simulate
-from protocols.loader import catalogue, challenges_of, describe, get, mistakes
+from protocols.loader import (
+    catalogue,
+    challenges_of,
+    describe,
+    forget_source,
+    get,
+    mistakes,
+    own_slugs,
+    use_source,
+)
 
 __all__ = [
     "KINDS",
@@ -69,6 +78,7 @@ __all__ = [
     "errors",
     "explore",
     "find",
+    "forget_source",
     "get",
     "glossary",
     "happened_before",
@@ -80,6 +90,7 @@ __all__ = [
     "measure",
     "mistakes",
     "narrate",
+    "own_slugs",
     "parse",
     "playing",
     "preset",
@@ -89,6 +100,7 @@ __all__ = [
     "setting",
     "shrink",
     "simulate",
+    "use_source",
     "wander",
 ]
 

@@ -1,7 +1,12 @@
-"""Finds the protocols in library/ and their challenges, loads them, and looks them up by slug."""
+"""Finds the protocols in library/ and their challenges, loads them, and looks them up by slug.
+
+`use_source` adds a person's own protocols. They come first, and hide those with the same slug.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from difflib import get_close_matches
 from functools import cache
 from importlib import import_module
@@ -13,9 +18,11 @@ from typing import Any, NamedTuple
 from protocols import challenges, library
 from protocols.kernel.authoring.challenge import Challenge
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.common.author_lines import mistake_in, shown
+from protocols.kernel.common.author_lines import mistake_in, shown, source
 from protocols.kernel.common.errors import Malformed, Misdeclared, ProtocolMistake, Refused
+from protocols.kernel.common.source_modules import SourceModules
 from protocols.kernel.declaration_checks import check, check_links, protocol_in
+from protocols.kernel.own_protocols import own_protocols_in
 from protocols.kernel.reporting.protocol_json import describe as _describe
 
 NEAR_MAX = 4  # names of protocols in an answer to somebody who has mistyped one
@@ -35,6 +42,80 @@ class _Loaded(NamedTuple):
     about: dict[str, Any]
 
 
+class _Own(NamedTuple):
+    """A person's own files, and their protocols by slug."""
+
+    modules: SourceModules | None
+    loaded: dict[str, _Loaded]
+
+
+_own = _Own(None, {})
+
+
+def use_source(main: str, files: Mapping[str, str]) -> str:
+    """Runs a person's own files in this process, and offers the protocols that `main` defines.
+
+    `files` has the text of each new or edited file by its path, such as `library/raft.py` or
+    `services/quorums.py`. Returns the slug of the first protocol. A later call replaces them all.
+    Raises ProtocolMistake with such a path and a line; the protocols from before then stay.
+    """
+    text = files[main] if main in files else _library_text(main)
+    modules, before = SourceModules(main, {**files, main: text}), _own
+    _activate(before._replace(modules=modules))
+    try:
+        found = own_protocols_in(import_module(modules.main))
+        for one in found:
+            check(one, [*_files(), *(other.slug() for other in found)])
+        _activate(_Own(modules, {one.slug(): _described(one) for one in found}))
+    except (Exception, SystemExit) as error:
+        mistake = _mistake(error, main)  # reads the new text, so it comes before the next line
+        _activate(before)
+        raise mistake from error
+    return found[0].slug()
+
+
+def forget_source() -> None:
+    """Undoes `use_source`: only the library is offered."""
+    _activate(_Own(None, {}))
+
+
+def own_slugs() -> tuple[str, ...]:
+    """The slugs of the protocols from `use_source`, in the order of their file."""
+    return tuple(_own.loaded)
+
+
+def _activate(own: _Own) -> None:
+    global _own  # noqa: PLW0603 (one for the process, like `sys.modules`)
+    if _own.modules:
+        _own.modules.uninstall()
+    if own.modules:
+        own.modules.install()
+    _own = own
+
+
+def _library_text(path: str) -> str:
+    name = path.removeprefix("library/").removesuffix(".py")
+    if name not in _files().values():
+        raise ProtocolMistake(
+            "This file is missing, and the library has none of its name.", path, 1
+        )
+    return source(f"{library.__name__}.{name}")
+
+
+@contextmanager
+def _original_services() -> Iterator[None]:
+    """The library's protocols never use an edited service."""
+    own = _own
+    if not (own.modules and own.modules.edits_services):
+        yield
+        return
+    forget_source()
+    try:
+        yield
+    finally:
+        _activate(own)
+
+
 @cache
 def _load(slug: str) -> _Loaded | ProtocolMistake:
     """The protocol of that file, or the first mistake that its author has made."""
@@ -42,17 +123,29 @@ def _load(slug: str) -> _Loaded | ProtocolMistake:
     spec = find_spec(f"{library.__name__}.{name}")
     file = spec.origin if spec and spec.origin else name
     try:
-        protocol = protocol_in(import_module(f"{library.__name__}.{name}"))
+        with _original_services():
+            protocol = protocol_in(import_module(f"{library.__name__}.{name}"))
         check(protocol, _files())
-        challenges, module = _challenges(name)
-        try:
-            about = _describe(protocol, lambda _: protocol, challenges)
-        except Refused:
-            check_links(protocol, challenges, module)
-            raise
+        return _described(protocol, *_challenges(name))
     except (Exception, SystemExit) as error:
-        return mistake_in(error, file) or ProtocolMistake(str(error), shown(file), 1)
-    return _Loaded(protocol, challenges, about)
+        return _mistake(error, file)
+
+
+def _described(
+    protocol: type[Protocol],
+    challenges: tuple[Challenge, ...] = (),
+    module: ModuleType | None = None,
+) -> _Loaded:
+    """`module` defines the challenges. Raises Misdeclared for a query that is not a scenario."""
+    try:
+        return _Loaded(protocol, challenges, _describe(protocol, lambda _: protocol, challenges))
+    except Refused:
+        check_links(protocol, challenges, module)
+        raise
+
+
+def _mistake(error: BaseException, file: str) -> ProtocolMistake:
+    return mistake_in(error, file) or ProtocolMistake(str(error), shown(file), 1)
 
 
 def _challenges(name: str) -> tuple[tuple[Challenge, ...], ModuleType | None]:
@@ -81,7 +174,7 @@ def mistakes() -> dict[str, ProtocolMistake]:
 
 def catalogue() -> tuple[str, ...]:
     """The slugs of all protocols, in the order of the catalogue."""
-    return tuple(_shelf())
+    return tuple(_own.loaded | _shelf())
 
 
 def get(slug: str) -> type[Protocol]:
@@ -90,6 +183,8 @@ def get(slug: str) -> type[Protocol]:
     Raises Malformed with the most similar slugs, or with the mistake in the protocol's file as its
     cause.
     """
+    if own := _own.loaded.get(slug):
+        return own.protocol
     if slug in _files():
         found = _load(slug)
         if isinstance(found, ProtocolMistake):
@@ -103,16 +198,15 @@ def get(slug: str) -> type[Protocol]:
     return _shelf()[slug]
 
 
-@cache
 def describe(slug: str) -> dict[str, Any]:
     """The protocol as JSON: parameters, roles, messages, strategies, presets, essay."""
     protocol = get(slug)
-    found = _load(slug) if slug in _files() else None
+    found = _own.loaded.get(slug) or (_load(slug) if slug in _files() else None)
     return found.about if isinstance(found, _Loaded) else _describe(protocol, get)
 
 
 def challenges_of(slug: str) -> tuple[Challenge, ...]:
     """The challenges of that protocol, in the order in which they are shown."""
     get(slug)
-    found = _load(slug) if slug in _files() else None
+    found = _own.loaded.get(slug) or (_load(slug) if slug in _files() else None)
     return found.challenges if isinstance(found, _Loaded) else ()

@@ -50,8 +50,8 @@ NOT_PLAIN: Final = 0x20 | 0x80 | 0x200
 """the flags of generators, coroutines and asynchronous generators: calling one runs nothing"""
 
 
-def protocol_in(module: ModuleType) -> Kind:
-    """The one protocol that a file defines. Raises Misdeclared where there is none, or another."""
+def protocols_in(module: ModuleType) -> list[Kind]:
+    """The protocols that a file defines. Raises Misdeclared where there is none."""
     found = [
         one
         for one in vars(module).values()
@@ -60,6 +60,12 @@ def protocol_in(module: ModuleType) -> Kind:
     if not found:
         said = "This file defines no protocol. Write a class that is derived from Protocol."
         raise Misdeclared(said, module)
+    return list(dict.fromkeys(found))
+
+
+def protocol_in(module: ModuleType) -> Kind:
+    """The one protocol that a file defines. Raises Misdeclared where there is none, or another."""
+    found = protocols_in(module)
     if len(found) > 1:
         one, two = found[0].__name__, found[1].__name__
         said = f"This file defines two protocols, {one} and {two}. Move {two} to a file of its own."
@@ -242,8 +248,9 @@ def _known(names: Iterable[str]) -> str:
 
 def _messages(protocol: Kind) -> Wrong:
     own = [one for one in _classes(protocol, Message) if one.__module__ == protocol.__module__]
+    listed = {kind for one in _in_same_file(protocol) for kind in one.messages}
     for kind in own:
-        if kind not in protocol.messages and not any(kind in one.__bases__ for one in own):
+        if kind not in listed and not any(kind in one.__bases__ for one in own):
             said = f"The message {kind.__name__} is missing from `messages` of {protocol.__name__}."
             yield Misdeclared(f"{said} Add it there.", kind)
     for kind in protocol.messages:
@@ -407,9 +414,10 @@ def _calls(protocol: Kind) -> Wrong:
     """Timers without a handler, and mutations that are not declared."""
     module = sys.modules[protocol.__module__]
     timers = {name for role in _classes(protocol, Node) for name in role.handlers.timers}
+    mutations = {name for one in _in_same_file(protocol) for name in one.mutations}
     for call, name, other in set(CALLS.findall(source(module.__name__))):
         asked = name or other
-        known = set(protocol.mutations) if call == "mutated" else timers
+        known = mutations if call == "mutated" else timers
         if asked not in known and (line := _line_of_call(module, call, asked)):
             if call == "mutated":
                 said = f'`mutated("{asked}")` asks for a mutation that is not in `mutations`.'
@@ -495,6 +503,16 @@ def _roles(protocol: Kind) -> Iterator[type[Node[Any]]]:
     """The roles, and those of their base classes that the protocol's file defines."""
     own = (one for one in _classes(protocol, Node) if one.__module__ == protocol.__module__)
     yield from dict.fromkeys([*protocol.roles, *own])
+
+
+def _in_same_file(protocol: Kind) -> list[Kind]:
+    """This protocol, and the others of its file whose messages and mutations can be read."""
+    known = (one for one in _classes(protocol, Protocol) if one.__module__ == protocol.__module__)
+    are_messages = _all_classes(Message)
+    return [
+        protocol,
+        *(p for p in known if are_messages(p.messages) and _are_mutations(p.mutations)),
+    ]
 
 
 def _classes(protocol: Kind, kind: type[Any]) -> list[type[Any]]:

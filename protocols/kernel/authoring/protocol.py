@@ -61,6 +61,7 @@ class Protocol:
     properties: ClassVar[tuple[Property, ...]] = ()
     formulas: ClassVar[tuple[Formula, ...]] = ()
     mutation: str = NONE
+    _slug: ClassVar[str] = ""  # set for the second and later protocols of one file
 
     def __init_subclass__(cls) -> None:
         """Collects parameters (its own first, then the base class's), properties and formulas."""
@@ -88,7 +89,7 @@ class Protocol:
     @classmethod
     def slug(cls) -> str:
         """The name in links: the name of the file, with hyphens."""
-        return cls.__module__.rpartition(".")[2].replace("_", "-")
+        return cls._slug or cls.__module__.rpartition(".")[2].replace("_", "-")
 
     @classmethod
     def essay(cls) -> str:

@@ -15,6 +15,7 @@ from types import CodeType, FrameType, ModuleType
 from typing import Any, Final
 
 from protocols.kernel.common.errors import Misdeclared, ProtocolMistake
+from protocols.kernel.common.source_modules import SourceModules
 
 KERNEL: Final = __file__.rpartition("common")[0]
 ROOT: Final = KERNEL.rpartition("protocols")[0]
@@ -42,7 +43,7 @@ def mistake_in(error: BaseException, file: str, context: str = "") -> ProtocolMi
     frames = [(frame, line) for frame, line in _frames(error) if _is_authors(frame.f_code)]
     if not frames:
         return None
-    own = [one for one in frames if one[0].f_code.co_filename == file]
+    own = [one for one in frames if one[0].f_code.co_filename == file or is_own(one[0])]
     frame, line = (own or frames)[-1]
     innermost, there = frames[-1]
     said = str(error) if isinstance(error, Misdeclared) else _in_words(error, innermost, context)
@@ -50,6 +51,11 @@ def mistake_in(error: BaseException, file: str, context: str = "") -> ProtocolMi
     if deeper != frame.f_code.co_filename and deeper.startswith(f"{ROOT}protocols"):
         said += f" It was raised in {shown(deeper)}, line {there}."
     return ProtocolMistake(said, shown(frame.f_code.co_filename), line)
+
+
+def is_own(frame: FrameType) -> bool:
+    """Whether the frame runs a person's own file, and none that came with Parley."""
+    return isinstance(frame.f_globals.get("__loader__"), SourceModules)
 
 
 def shown(file: str) -> str:

@@ -221,7 +221,11 @@ def machine_for(protocol: Protocol, key: str) -> StateMachine:
     The most recently used ones are kept as long as their states together are within the limit.
     """
     machine = _machines.pop(key, None)
-    if machine is None or machine.weight > memo_values_max:
+    if (
+        machine is None
+        or machine.weight > memo_values_max
+        or type(machine.protocol) is not type(protocol)  # its file was edited
+    ):
         machine = StateMachine(protocol)
     _machines[key] = machine
     while len(_machines) > 1 and sum(map(_weight, _machines.values())) > memo_values_max:

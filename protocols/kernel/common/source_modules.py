@@ -1,0 +1,99 @@
+"""Makes texts importable as modules: a person's own protocol, its helpers and edited services."""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Mapping
+from importlib.machinery import ModuleSpec
+from types import ModuleType
+from typing import Final
+from unicodedata import normalize
+
+OWN_PACKAGE: Final = "parley_own"
+"""The package of the main file, so that a copy of raft.py does not replace the library's module."""
+SERVICES: Final = "protocols.services"
+
+
+def slug_of(name: str) -> str:
+    """The name in links for a file's path: `course/My Lock.py` becomes `my-lock`."""
+    stem = name.rpartition("/")[2].lower().removesuffix(".py")
+    letters = normalize("NFKD", stem.casefold()).encode("ascii", "ignore").decode()
+    return "-".join(re.findall("[a-z0-9]+", letters)) or "protocol"
+
+
+class SourceModules:
+    """A finder and loader for `sys.meta_path`. Tracebacks name each file by its key in `files`.
+
+    `services/x.py` is imported as `protocols.services.x`, any other `a/b.py` as `a.b`.
+    """
+
+    def __init__(self, main: str, files: Mapping[str, str]) -> None:
+        self.main = f"{OWN_PACKAGE}.{slug_of(main).replace('-', '_')}"
+        self._files = dict(files)
+        self._paths = {self.main if path == main else _module_name(path): path for path in files}
+        self._packages = {
+            name[: dot.start()]
+            for name in self._paths
+            if not name.startswith(SERVICES)
+            for dot in re.finditer(r"\.", name)
+        }
+        self.edits_services = any(name.startswith(SERVICES) for name in self._paths)
+        self._set_aside: dict[str, ModuleType] = {}
+
+    def install(self) -> None:
+        """From now on, imports find these files."""
+        sys.meta_path.insert(0, self)
+        self._swap_modules()
+
+    def uninstall(self) -> None:
+        """Restores the modules from before `install`, which may be called again later."""
+        sys.meta_path.remove(self)
+        self._swap_modules()
+
+    def _swap_modules(self) -> None:
+        # Services import each other, so all are imported again if one is edited.
+        affected = [
+            name
+            for name in tuple(sys.modules)
+            if name in self._paths
+            or name in self._packages
+            or (self.edits_services and name.startswith(SERVICES))
+        ]
+        removed = {name: sys.modules.pop(name) for name in affected}
+        sys.modules.update(self._set_aside)
+        self._set_aside = removed
+        attributes = vars(sys.modules["protocols"])  # `from protocols import services` reads these
+        attributes.pop("services", None)
+        if SERVICES in sys.modules:
+            attributes["services"] = sys.modules[SERVICES]
+
+    def find_spec(
+        self, name: str, _path: object = None, _target: object = None
+    ) -> ModuleSpec | None:
+        """None for a module that is not among the files."""
+        is_package = name in self._packages
+        if name not in self._paths and not is_package:
+            return None
+        path = self._paths.get(name)
+        spec = ModuleSpec(name, self, origin=path, is_package=is_package)  # type: ignore[arg-type]
+        spec.has_location = path is not None
+        return spec
+
+    def create_module(self, _spec: ModuleSpec) -> None:
+        """Python creates an ordinary module."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        """Runs the file's text in the module."""
+        if path := self._paths.get(module.__name__):
+            code = compile(self.get_source(module.__name__), path, "exec", dont_inherit=True)
+            exec(code, vars(module))  # noqa: S102 (this is the import)
+
+    def get_source(self, name: str) -> str:
+        """The module's text; empty for a folder without `__init__.py`."""
+        return self._files.get(self._paths.get(name, ""), "").removeprefix("\ufeff")
+
+
+def _module_name(path: str) -> str:
+    name = path.removesuffix(".py").removesuffix("/__init__").replace("/", ".")
+    return f"protocols.{name}" if name.startswith("services.") else name

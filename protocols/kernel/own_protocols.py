@@ -1,0 +1,51 @@
+"""Finds the protocols in a person's own file, and fills in what only the library must declare."""
+
+from __future__ import annotations
+
+import re
+from types import ModuleType
+from typing import Any, Final
+
+from protocols.kernel.authoring.fault import Budget
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.source_modules import slug_of
+from protocols.kernel.declaration_checks import protocols_in
+
+FAMILY: Final = "Your protocols"
+
+
+def own_protocols_in(module: ModuleType) -> list[type[Protocol]]:
+    """The module's protocols in the order of the file. Raises Misdeclared if there is none.
+
+    The first has the file's slug, which therefore stays when a second is added below. The others
+    append their class name: `lock`, `lock-with-lease`. A base class without a title is left out.
+    """
+    classes = protocols_in(module)
+    for one in classes:
+        _inherit_properties(one)
+    found = [one for one in classes if hasattr(one, "title") or not one.__subclasses__()]
+    for one in found:
+        _add_defaults(one)
+    for one in found[1:]:
+        words = re.sub("(?<=[a-z0-9])(?=[A-Z])", "-", one.__name__)
+        one._slug = f"{found[0].slug()}-{slug_of(words)}"
+    return found
+
+
+def _add_defaults(protocol: Any) -> None:
+    if not hasattr(protocol, "family"):
+        protocol.family = FAMILY
+    if protocol.tolerates is Protocol.tolerates:
+        protocol.tolerates = lambda _: Budget()
+
+
+def _inherit_properties(protocol: type[Protocol]) -> None:
+    """A variant of a protocol is checked against the properties that it does not replace."""
+    inherited = {
+        one.name: one
+        for base in protocol.__bases__
+        if issubclass(base, Protocol) and not base.__module__.startswith("protocols.services")
+        for one in base.properties
+        if one.name not in vars(protocol)
+    }
+    protocol.properties = (*inherited.values(), *protocol.properties)
