@@ -19,8 +19,9 @@ Read = Callable[[str], str]
 BLOCK = re.compile(r"^[ \t]*/\*(?:(?!\*/).)*\*/[ \t]*\n", re.MULTILINE | re.DOTALL)
 CAST = re.compile(r"/\*\* @type [^\n]*?\*/ ?")
 LINE = re.compile(r"^[ \t]*//.*\n|^[ \t]*\n", re.MULTILINE)
-PLACE = r'"(\.\.?/[a-z0-9./-]+)\.js"'
+PLACE = r'"(?![./]+vendor/)(\.\.?/[a-z0-9./-]+)\.js"'
 IMPORT = re.compile(rf"^import\s*\{{([^}}]*)\}}\s*from\s*{PLACE};\n", re.MULTILINE)
+VENDORED = re.compile(r'^import\s*\{([^}]*)\}\s*from\s*"[./]+(vendor/[\w./-]+)";\n', re.MULTILINE)
 AGAIN = re.compile(rf"^export\s*\{{([^}}]*)\}}\s*from\s*{PLACE};\n", re.MULTILINE)
 LATER = re.compile(rf"\bimport\({PLACE}\)")
 EXPORT = re.compile(r"^export ((?:async )?function|const) (\w+)", re.MULTILINE)
@@ -71,7 +72,7 @@ def join_modules(read: Read, entry: str) -> str:
 
     Modules are named by their path without ending: `read("ui/dom")` is the text of ui/dom.js. The
     joined module exports what the entry exports. What it loads later, by `import()`, is not joined:
-    that is an entry point of its own.
+    that is an entry point of its own. Nor is a library in static/vendor/, which stays an import.
     """
     done: dict[str, Joined] = {}
     _visit(read, entry, done, ())
@@ -111,6 +112,12 @@ def _visit(read: Read, name: str, done: dict[str, Joined], above: tuple[str, ...
     for pattern in (IMPORT, AGAIN):
         for _, target in pattern.findall(text):
             _visit(read, _resolved(name, target), done, (*above, name))
+    for _, library in VENDORED.findall(text):
+        variable = f"${len(done)}"
+        up = "../" * len((*above, name)[0].split("/"))  # from the entry to static/
+        done.setdefault(
+            library, Joined(variable, f'import * as {variable} from "{up}{library}";\n')
+        )
     variable = f"${len(done)}"
     done[name] = Joined(variable, f"const {variable}={_wrapped(name, text, done)}")
 
@@ -127,9 +134,11 @@ def _wrapped(module: str, text: str, done: Mapping[str, Joined]) -> str:
 
     def taken(found: re.Match[str]) -> str:
         names = (old if old == new else f"{old}:{new}" for old, new in _pairs(found[1]))
-        return f"const{{{','.join(names)}}}={done[_resolved(module, found[2])].variable};\n"
+        target = found[2] if found.re is VENDORED else _resolved(module, found[2])
+        return f"const{{{','.join(names)}}}={done[target].variable};\n"
 
     text = IMPORT.sub(taken, AGAIN.sub("", EMPTY.sub("", text)))
+    text = VENDORED.sub(taken, text)
     text = LATER.sub(lambda found: f'import("./{_resolved(module, found[1])}.js")', text)
     text = EXPORT.sub(r"\1 \2", text)
     left = LEFT.search(text)
