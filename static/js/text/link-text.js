@@ -3,7 +3,7 @@
 
 /** How often a link may have been percent-encoded. */
 const ENCODINGS_MAX = 3;
-const ENCODED_FRAGMENT = /%(?:25)*23((?:goal|with|locked|vs|[ebdtkc])\b.*)/;
+const ENCODED_FRAGMENT = /%(?:25)*23((?:goal|with|locked|src|vs|[ebdtkc])\b.*)/;
 const AMPERSAND = /&(?:amp;|amp%3B|#0*38;|#x26;)*/i;
 const NEVER_IN_A_LINK = /[\s\p{Cf}\p{Quotation_Mark}\x60\\]/gu;
 

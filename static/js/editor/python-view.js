@@ -1,0 +1,54 @@
+// CodeMirror set up for Python: what the source editor and the code fields have in common.
+import {
+  acceptCompletion, autocompletion, bracketMatching, closeBrackets, closeBracketsKeymap, defaultKeymap,
+  EditorState, EditorView, highlightSpecialChars, history, historyKeymap, indentOnInput, indentUnit,
+  indentWithTab, keymap, lineNumbers, python, search, searchKeymap,
+} from "../../vendor/codemirror/codemirror.js";
+import { mistakeLine, nearestLine } from "./mistake-line.js";
+import { theme } from "./theme.js";
+
+/** @typedef {import("../../vendor/codemirror/codemirror.js").Extension} Extension */
+
+export const KEYS = "Tab indents. Escape, then Tab leaves the editor. F1 explains the name at the cursor.";
+
+/** @param {string} text @param {string} label for screen readers @param {Extension} extensions */
+export function pythonState(text, label, extensions) {
+  return EditorState.create({
+    doc: text,
+    extensions: [
+      lineNumbers(), extensions, theme, mistakeLine, history(), highlightSpecialChars(),
+      python(), indentUnit.of("    "), indentOnInput(), bracketMatching(), closeBrackets(),
+      autocompletion({ icons: false }), search({ top: true }),
+      keymap.of([
+        ...closeBracketsKeymap, ...searchKeymap, ...defaultKeymap, ...historyKeymap,
+        { key: "Tab", run: acceptCompletion }, indentWithTab,
+      ]),
+      EditorView.contentAttributes.of({ "aria-label": label, "aria-description": KEYS }),
+    ],
+  });
+}
+
+/** Shows the state in a shadow root of `host`: the Content-Security-Policy forbids the <style>
+ * element that CodeMirror would add to the document.
+ * @param {HTMLElement} host @param {EditorState} state */
+export function createPythonView(host, state) {
+  const root = host.attachShadow({ mode: "open" });
+  const view = new EditorView({ root, parent: root, state });
+  // The page would take these for shortcuts, or for a link to open.
+  for (const type of ["keydown", "paste", "drop"]) host.addEventListener(type, (event) => event.stopPropagation());
+  // Tab indents only after a click or a key in the editor, so that Tab alone passes through it.
+  host.addEventListener("focusout", () => view.setTabFocusMode(true));
+  host.addEventListener("click", () => view.setTabFocusMode(false));
+  host.addEventListener("keydown", ({ key }) => {
+    if (key !== "Tab" && key !== "Shift") view.setTabFocusMode(key === "Escape");
+  });
+  view.setTabFocusMode(true);
+  return view;
+}
+
+/** @param {EditorView} view @param {number} number counted from 1 */
+export function goToLine(view, number) {
+  const anchor = nearestLine(view.state.doc, number).to;
+  view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
+  view.focus();
+}
