@@ -29,7 +29,7 @@ function loadHtmxWithDrawer() {
 
 /** The form carries the changes along, and shows the run that is on the stage.
  * @param {State} state */
-function drawForm({ trace }) {
+export function drawForm({ trace }) {
   const form = /** @type {HTMLFormElement} */ (byId("parameters"));
   const { header } = trace;
   if (!header || form.dataset.scenario === header.text) return;

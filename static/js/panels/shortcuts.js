@@ -153,7 +153,7 @@ export function listenToKeys(target, bindings, { single, busy }) {
     const event = /** @type {KeyboardEvent} */ (raised);
     const word = keyName(event);
     const binding = table.get(word);
-    const at = /** @type {HTMLElement} */ (event.target);
+    const at = /** @type {HTMLElement} */ (event.composedPath()[0]); // the code editor is in a shadow root
     if (!binding || event.defaultPrevented || busy(word) || isForElement(at, word)) return;
     if (isSingleCharacter(word) && !single()) return;
     event.preventDefault();
