@@ -1,0 +1,98 @@
+"""Reads a protocol's file and the modules beside it that it imports."""
+
+from __future__ import annotations
+
+import ast
+import sys
+from codecs import BOM_UTF16_BE, BOM_UTF16_LE
+from functools import lru_cache
+from importlib.util import decode_source
+from pathlib import Path
+from typing import Final
+
+from protocols.kernel.common.errors import ProtocolMistake, Refused
+from protocols.loader import use_source
+from protocols.own_file.watchdog import start_watchdog
+
+NOT_HELPERS: Final = sys.stdlib_module_names | {"protocols", "playground"}
+"""A helper with such a name would replace that module for Parley too."""
+PARSED_FILES_MAX: Final = 128
+
+
+def names_file(argument: str) -> bool:
+    """Whether an argument of the command line is a file, and neither a slug nor a link."""
+    return argument.lower().endswith(".py") and "?" not in argument
+
+
+def existing_file(name: str | Path) -> Path:
+    """The absolute path. Raises Refused if there is no such file."""
+    path = Path(name).absolute()
+    try:
+        if path.is_file():
+            return path
+    except OSError as error:
+        raise Refused(f"The file “{name}” cannot be read: {error.strerror}.") from error
+    raise Refused(f"There is no file “{name}”.", "`parley new NAME` writes one.")
+
+
+def use_file(name: str | Path) -> str:
+    """`protocols.use_source` for a file; endless loops in it are stopped. Returns the first slug.
+
+    Raises Refused if there is no such file, and ProtocolMistake for a mistake in it.
+    """
+    path = existing_file(name)
+    start_watchdog()
+    return use_source(path.name, read_files(path))
+
+
+def read_files(main: Path) -> dict[str, str]:
+    """The texts of the file and its helpers, by their paths from its folder. Runs none of them.
+
+    Raises ProtocolMistake for a file that cannot be read.
+    """
+    files: dict[str, str] = {}
+    waiting = [main.name]
+    while waiting:
+        if (path := waiting.pop()) not in files:
+            files[path] = _read(main.parent, path)
+            candidates = _imported_paths(path, files[path])
+            waiting += [one for one in candidates if (main.parent / one).is_file()]
+    return files
+
+
+def _read(folder: Path, path: str) -> str:
+    try:
+        content = (folder / path).read_bytes()
+    except OSError as error:
+        raise ProtocolMistake(f"The file cannot be read: {error.strerror}.", path, 1) from error
+    try:
+        if content.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):  # from `>` in Windows PowerShell
+            return content.decode("utf-16")
+        return decode_source(content)
+    except (UnicodeError, SyntaxError, LookupError) as error:
+        line = content.count(b"\n", 0, getattr(error, "start", 0)) + 1
+        raise ProtocolMistake("This is not UTF-8. Save the file as UTF-8.", path, line) from error
+
+
+@lru_cache(PARSED_FILES_MAX)  # a server reads the same texts several times a second
+def _imported_paths(path: str, text: str) -> tuple[str, ...]:
+    """The paths at which the modules that a file imports would be, if they are helpers."""
+    try:
+        nodes = ast.walk(ast.parse(text, path))
+    except (SyntaxError, ValueError, RecursionError, MemoryError):
+        return ()  # loading the file reports it
+    modules: list[list[str]] = []
+    for node in nodes:
+        if isinstance(node, ast.Import):
+            modules += [alias.name.split(".") for alias in node.names]
+        elif isinstance(node, ast.ImportFrom):
+            package = path.split("/")[: -node.level] if node.level else []
+            package += node.module.split(".") if node.module else []
+            modules += [[*package, alias.name] for alias in node.names]
+    return tuple(
+        "/".join(parts[:length]) + ending
+        for parts in modules
+        if parts[0] not in NOT_HELPERS
+        for length in range(1, len(parts) + 1)
+        for ending in (".py", "/__init__.py")
+    )

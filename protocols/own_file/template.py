@@ -1,0 +1,142 @@
+"""The first protocol of a new author and its test, for `parley new` and the empty editor."""
+
+from __future__ import annotations
+
+from string import Template
+from typing import Final
+
+from protocols.kernel.common.source_modules import slug_of
+
+PROTOCOL: Final = Template('''\
+"""Each client asks a server to add 1 to a counter, and repeats its request until it is answered."""
+
+from protocols.kernel import (
+    Budget, Fault, Message, Node, Preset, Protocol, Seat, View,
+    faults, liveness, param, safety, started, timeout, upon,
+)  # fmt: skip
+
+
+class Add(Message):
+    """A client asks the server to add 1."""
+
+
+class Done(Message, label="Done {total}"):
+    """The server answers with the counter's value."""
+
+    total: int
+
+
+class Client(Node):
+    """Sends one request, and repeats it after a timeout."""
+
+    done: bool = False  # annotated fields are the node's state
+
+    @started
+    @timeout("retry")
+    def ask(self) -> None:
+        """{self} asks the server to add 1."""  # the page shows this sentence for the step
+        self.send("server", Add(), why="it has no answer yet")
+        self.set_timer("retry", 4, why="the request or its answer may get lost")
+
+    @upon(Done)
+    def finish(self, sender: str, message: Done) -> None:
+        """{self} learns that the counter is {total}."""
+        self.done = True
+        self.cancel_timer("retry", why="the answer has arrived")
+
+
+class Server(Node):
+    """Counts each client once."""
+
+    total: int = 0
+    counted: set[str] = set()
+
+    @upon(Add)
+    def add(self, sender: str, message: Add) -> None:
+        """{self} answers {sender}. The counter is {total}."""
+        # Try `if True:` here. One lost answer then violates the property "At most once".
+        if sender not in self.counted:
+            self.counted.add(sender)
+            self.total += 1
+        self.send(sender, Done(self.total), why="every request gets an answer")
+
+
+class Counter(Protocol):
+    """The nodes, the faults that users and the search may cause, and what must hold."""
+
+    title = "$title"
+    roles = (Client, Server)
+    messages = (Add, Done)
+    faults = faults(Fault.DROP, Fault.DUPLICATE, Fault.DELAY, Fault.CRASH)
+
+    n: int = param(2, lo=1, hi=5, label="Clients")
+
+    def seats(self) -> list[Seat]:
+        """The nodes from left to right: id, role and title."""
+        clients = [Seat(f"c{i}", Client, f"Client {i}") for i in range(1, self.n + 1)]
+        return [Seat("server", Server, "Server"), *clients]
+
+    def tolerates(self) -> Budget:
+        """The faults under which the properties must still hold."""
+        return Budget(free=faults(Fault.DROP, Fault.DUPLICATE, Fault.DELAY))
+
+    @safety("The server counts each client at most once", title="At most once")
+    def at_most_once(self, view: View) -> str | None:
+        """A property returns None if it holds, and otherwise says what is wrong."""
+        server = view.get("server", Server)
+        return "Server has counted a client twice." if server.total > len(server.counted) else None
+
+    @liveness("Every client eventually gets an answer", title="Termination")
+    def termination(self, view: View) -> str | None:
+        """Safety must hold after every step, liveness at the end of the run."""
+        waiting = [client.title for client in view.correct(Client) if not client.done]
+        return f"{waiting[0]} has no answer." if waiting else None
+
+    presets = (
+        Preset(
+            "lost-answer", "A lost answer", "n=2&do=drop:server~c1.Done",
+            "The answer to Client 1 is dropped, so Client 1 repeats its request.",
+            "Drop the second answer too.",
+        ),
+    )  # fmt: skip
+''')
+TEST: Final = Template('''\
+"""Tests of $name.py. Run them with `python test_$name.py`, or with pytest."""
+
+import unittest
+from pathlib import Path
+
+import protocols
+from protocols.own_file.loading import use_file
+
+
+class ProtocolTest(unittest.TestCase):
+    def setUp(self):
+        self.slug = use_file(Path(__file__).with_name("$name.py"))
+
+    def test_a_lost_answer_costs_two_more_messages(self):
+        run = protocols.Run(protocols.preset(self.slug, "lost-answer")).finish()
+        self.assertEqual(run.report()["counts"]["sent"], 6)
+
+    def test_no_lost_message_makes_the_server_count_twice(self):
+        # `explore` tries every order of events within these limits.
+        scenario = protocols.parse(f"{self.slug}/?n=2")
+        faults = {protocols.Fault.DROP: 1}
+        result = protocols.explore(scenario, faults, properties=("at_most_once",), timeouts_max=2)
+        self.assertEqual(result.verdict, "none")
+
+
+if __name__ == "__main__":
+    unittest.main()
+''')
+
+
+def protocol_text(name: str) -> str:
+    """A small working protocol. Its title comes from `name`, such as `my_lock`."""
+    return PROTOCOL.substitute(title=slug_of(name).replace("-", " ").capitalize())
+
+
+def new_files(name: str) -> dict[str, str]:
+    """The texts of the protocol and of its test, by the names of their files."""
+    stem = slug_of(name).replace("-", "_")
+    return {f"{stem}.py": protocol_text(stem), f"test_{stem}.py": TEST.substitute(name=stem)}
