@@ -8,11 +8,10 @@ from time import monotonic
 from typing import Any, ClassVar, Final
 
 from channels.exceptions import StopConsumer
-from msgspec import UNSET, Raw
+from msgspec import UNSET, Raw, to_builtins
 
 from playground.lab import lab_limits
 from playground.lab.frames import LabBegun, LabCommand, LabDone, read_command, write
-from playground.lab.job_arguments import arguments_for
 from playground.lab.jobs import Jobs, the_jobs
 from playground.lab.run_job import FAILED
 from playground.monitoring.bug_log import log_bug
@@ -21,6 +20,7 @@ from playground.wire.close_codes import CloseCode
 from playground.wire.consumer import SocketConsumer
 from playground.wire.frames import Pong, Refusal, id_of
 from protocols import errors
+from protocols.job_arguments import arguments_for
 
 TOO_FAST: Final = errors.LimitReached(
     "Too many commands at once.",
@@ -68,7 +68,7 @@ class LabSocket(SocketConsumer):
             await self.put(write(pong=Pong(command.id)))
             return
         self._stop()
-        words = arguments_for(command)
+        words = arguments_for(to_builtins(command))
         if words:
             assert self.jobs
             await self.put(write(begun=LabBegun(command.id, await self.jobs.waiting())))

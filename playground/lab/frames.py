@@ -9,6 +9,7 @@ from msgspec import UNSET, Meta, Raw, Struct, UnsetType
 
 from playground.lab import lab_limits
 from playground.wire.frames import Id, Pong, Refusal, Text, asked_in
+from protocols.job_arguments import DEFAULT_SECONDS, DEFAULT_SEEDS
 
 Sweep = Annotated[str, Meta(max_length=200)]
 Name = Annotated[str, Meta(max_length=40, pattern="^[a-z][a-z0-9_]*$|^$")]
@@ -23,7 +24,7 @@ class Measuring(Struct, forbid_unknown_fields=True, frozen=True):
 
     scenario: Text
     sweep: Sweep
-    seeds: Annotated[int, Meta(ge=1, le=lab_limits.seeds_max)] = 100
+    seeds: Annotated[int, Meta(ge=1, le=lab_limits.seeds_max)] = DEFAULT_SEEDS
     formula: Annotated[int, Meta(ge=1, le=99)] | UnsetType = UNSET
 
 
@@ -38,7 +39,7 @@ class Seeking(Struct, forbid_unknown_fields=True, frozen=True):
     scenario: Text
     property: Name = ""
     faults: Annotated[dict[Name, Count], Meta(max_length=lab_limits.kinds_max)] | UnsetType = UNSET
-    seconds: Annotated[int, Meta(ge=1, le=lab_limits.search_seconds_max)] = 10
+    seconds: Annotated[int, Meta(ge=1, le=lab_limits.search_seconds_max)] = DEFAULT_SECONDS
     fewer: Count | UnsetType = UNSET
     unlike: Annotated[list[Text], Meta(max_length=lab_limits.known_max)] = msgspec.field(
         default_factory=list

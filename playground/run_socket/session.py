@@ -18,7 +18,6 @@ from playground.wire.frames import (
     Command,
     Down,
     FrameTrace,
-    Opening,
     Pong,
     ServerFault,
     id_of,
@@ -26,25 +25,21 @@ from playground.wire.frames import (
     refusal,
     trace_frame,
 )
-from protocols import Run, Scenario, errors, parse
-from protocols.stage import Claim, Held, RunStream, StartedRun
+from protocols import errors, parse
+from protocols.stage import Revisions, RunStream
 
 Outcome = FrameTrace | Exception | None
 
 
-class Session:
-    """One client's scenario, its run, and what the client has of it.
+class Session(Revisions):
+    """The revisions of one socket, with its commands read strictly and its answers remembered.
 
     `receive` answers a frame at once and never simulates; `pump` simulates a little and gives the
     next frame of the run. A newer command supersedes a run under way.
     """
 
     def __init__(self) -> None:
-        self.revision = 0
-        self.scenario: Scenario | None = None
-        self.run: Run | None = None
-        self.held: Held | None = None
-        self.stream: RunStream | None = None
+        super().__init__(start_run, simulate)
         self.weight = 0  # bytes of events in the run that is kept
         self.answers: OrderedDict[str, tuple[Command, Down]] = OrderedDict()
 
@@ -83,9 +78,8 @@ class Session:
             return None
         if isinstance(outcome, Exception):
             return self._broken(stream, outcome)
-        self.run, self.held, self.weight = stream.run, stream.held, stream.volume
-        if stream.done:
-            self.stream = None
+        self.advanced(stream)
+        self.weight = stream.volume
         return Down(trace=outcome) if outcome else None
 
     def forget(self) -> None:
@@ -109,44 +103,17 @@ class Session:
         if command.ping is not UNSET:
             return Down(pong=Pong(command.id))
         if command.open is not UNSET:
-            self._show(parse(command.open.scenario), command.open)
+            self.open(parse(command.open.scenario), command.open.have, command.open.digest)
         elif command.add is not UNSET:
-            self._edit(self._opened().add(command.add))
+            self.add(command.add)
         elif command.remove is not UNSET:
-            self._edit(self._opened().remove(command.remove))
+            self.remove(command.remove)
         return Down(ack=Ack(command.id, self.revision))
 
-    def _opened(self) -> Scenario:
-        if self.scenario is None:
-            raise errors.NotEnabled("No scenario is open on this socket.", "Open one first.")
-        return self.scenario
-
-    def _edit(self, scenario: Scenario) -> None:
-        """An edit that changes nothing makes no new revision: it was made before."""
-        if scenario != self.scenario:
-            self._show(scenario, None)
-
-    def _show(self, scenario: Scenario, opening: Opening | None) -> None:
-        """Begin a new revision. What the client says that it has counts more than our
-        memory of it.
-        """
-        before, self.scenario = self.run, scenario
-        self.revision += 1
-        base = self.held if opening is None or opening.have else None
-        claim = Claim(opening.have, opening.digest) if opening and opening.have else None
-        if claim or not base:
-            self.held = None  # until the claim is checked, we do not know what it has
-        self.stream = RunStream(
-            self.revision, lambda: _begin(before, scenario), base, claim, simulate=simulate
-        )
-
     def _broken(self, stream: RunStream, error: Exception) -> Down:
-        """The simulation raised an exception: this run ends here, and the next command
-        starts anew.
-        """
         assert self.scenario is not None
         text = self.scenario.text
-        self.stream, self.run, self.held = None, None, stream.held
+        self.failed(stream)
         return Down(error=ServerFault(stream.number, report_broken(text, error), text))
 
 
@@ -157,10 +124,3 @@ def attempt(stream: RunStream, count: int) -> Outcome:
         return trace_frame(frame) if frame else None
     except Exception as error:
         return error
-
-
-def _begin(before: Run | None, scenario: Scenario) -> StartedRun:
-    """The run before if the scenario is the same, else a branch of it."""
-    if before is not None and before.scenario == scenario:
-        return StartedRun(before, len(before.events))
-    return start_run(scenario, before)

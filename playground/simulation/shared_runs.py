@@ -13,7 +13,7 @@ from weakref import WeakValueDictionary
 
 from playground.monitoring.bug_log import log_bug
 from protocols import Run, Scenario, errors
-from protocols.stage import StartedRun
+from protocols.stage import StartedRun, branch_or_start
 
 BROKEN: Final = "The simulation of this run failed. The server has logged the error."
 _runs: WeakValueDictionary[str, Run] = WeakValueDictionary()
@@ -24,7 +24,7 @@ def start_run(scenario: Scenario, near: Run | None) -> StartedRun:
     found = _runs.get(scenario.text)
     if found is not None:
         return StartedRun(found, len(found.events) if found is near else 0)
-    begun = StartedRun(*near.branch(scenario)) if near else StartedRun(Run(scenario), 0)
+    begun = branch_or_start(scenario, near)
     _runs[scenario.text] = begun.run
     return begun
 

@@ -6,6 +6,17 @@ Python inside a browser. Reading what strangers send is not done here.
 
 from protocols.stage.diff import Claim, Held, RunDiff
 from protocols.stage.digests import PrefixDigests
+from protocols.stage.revisions import Revisions, branch_or_start
 from protocols.stage.stream import Frame, RunStream, StartedRun
 
-__all__ = ["Claim", "Frame", "Held", "PrefixDigests", "RunDiff", "RunStream", "StartedRun"]
+__all__ = [
+    "Claim",
+    "Frame",
+    "Held",
+    "PrefixDigests",
+    "Revisions",
+    "RunDiff",
+    "RunStream",
+    "StartedRun",
+    "branch_or_start",
+]

@@ -1,0 +1,85 @@
+"""The scenario that one client has open, and a new revision of its run for each change."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from protocols.kernel.common.errors import NotEnabled
+from protocols.kernel.run import Run
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.stage.diff import Claim, Held
+from protocols.stage.stream import RunStream, StartedRun
+
+
+def branch_or_start(scenario: Scenario, near: Run | None) -> StartedRun:
+    """A branch of `near`, or a new run if there is none."""
+    return StartedRun(*near.branch(scenario)) if near else StartedRun(Run(scenario), 0)
+
+
+class Revisions:
+    """One client's scenario, its run, and what the client has of it.
+
+    No method simulates. The caller makes the turns of `stream` and reports each with `advanced` or
+    `failed`. A server that shares or times runs brings its own `start` and `simulate`.
+    """
+
+    def __init__(
+        self,
+        start: Callable[[Scenario, Run | None], StartedRun] = branch_or_start,
+        simulate: Callable[[Run, int], bool] = Run.extend,
+    ) -> None:
+        self.revision = 0
+        self.scenario: Scenario | None = None
+        self.run: Run | None = None
+        self.held: Held | None = None
+        self.stream: RunStream | None = None
+        self._start = start
+        self._simulate = simulate
+
+    def open(self, scenario: Scenario, have: int = 0, digest: str = "") -> None:
+        """Begin a revision for a client that says it has `have` events with that digest."""
+        base, self.held = self.held, None  # unknown until the claim is checked
+        if have:
+            self._begin(scenario, base, Claim(have, digest))
+        else:
+            self._begin(scenario, None, None)
+
+    def add(self, intervention: str) -> None:
+        """Add an intervention, given as in a link. Raises Refused."""
+        self._edit(self._opened().add(intervention))
+
+    def remove(self, intervention: str) -> None:
+        """Remove an intervention, given as in a link. Raises Refused."""
+        self._edit(self._opened().remove(intervention))
+
+    def advanced(self, stream: RunStream) -> None:
+        """The stream has made a turn, and the client gets its frame."""
+        self.run, self.held = stream.run, stream.held
+        if stream.done:
+            self.stream = None
+
+    def failed(self, stream: RunStream) -> None:
+        """The simulation raised an exception: this run ends, and the next command starts anew."""
+        self.stream, self.run, self.held = None, None, stream.held
+
+    def _opened(self) -> Scenario:
+        if self.scenario is None:
+            raise NotEnabled("No scenario is open on this socket.", "Open one first.")
+        return self.scenario
+
+    def _edit(self, scenario: Scenario) -> None:
+        """An edit that changes nothing makes no new revision: it was made before."""
+        if scenario != self.scenario:
+            self._begin(scenario, self.held, None)
+
+    def _begin(self, scenario: Scenario, base: Held | None, claim: Claim | None) -> None:
+        before, start = self.run, self._start
+
+        def started() -> StartedRun:
+            if before is not None and before.scenario == scenario:
+                return StartedRun(before, len(before.events))
+            return start(scenario, before)
+
+        self.scenario = scenario
+        self.revision += 1
+        self.stream = RunStream(self.revision, started, base, claim, simulate=self._simulate)
