@@ -27,6 +27,7 @@ from tests.serving import Site
 
 HERE = Path(__file__).parent
 PATIENCE_MS = 10_000
+PYTHON_START_MS = 60_000
 COLOUR_RULES = ["color-contrast", "link-in-text-block"]
 
 expect.set_options(timeout=PATIENCE_MS)
@@ -135,6 +136,25 @@ def person(profile: Profiles) -> Callable[..., Page]:
 def page(person: Callable[..., Page]) -> Page:
     """A page of somebody new: `page.goto("/bully/")`."""
     return person()
+
+
+@pytest.fixture(scope="session")
+def python_profile(browser: Browser, shared_site: Site, ears: Watch) -> BrowserContext:
+    """Keeps the sandbox's snapshot, so that only the first test waits for Python's first start."""
+    context = new_profile(browser, shared_site, ears, {})
+    context.set_default_timeout(PYTHON_START_MS)
+    return context
+
+
+@pytest.fixture
+def python_page(python_profile: BrowserContext, shared_site: Site, watch: Watch) -> Iterator[Page]:  # noqa: ARG001
+    """A page for tests that run Python in the browser, with an empty localStorage."""
+    page = python_profile.new_page()
+    storage = {"origin": shared_site.url, "storageTypes": "local_storage"}
+    python_profile.new_cdp_session(page).send("Storage.clearDataForOrigin", storage)
+    yield page
+    for opened in python_profile.pages:
+        opened.close()
 
 
 @pytest.fixture(scope="session")

@@ -1,0 +1,37 @@
+"""The files of protocols/ for Python in the browser, as one JSON object: path to text."""
+
+from __future__ import annotations
+
+import gzip
+import json
+from functools import cache
+from hashlib import sha256
+from pathlib import Path
+from typing import Final, NamedTuple
+
+import protocols
+
+PACKAGE: Final = Path(protocols.__file__).parent
+SUFFIXES: Final = (".py", ".json")
+GZIP_LEVEL: Final = 6
+
+
+class Archive(NamedTuple):
+    """The compressed JSON, and the digest that its address carries."""
+
+    gzipped: bytes
+    digest: str
+
+
+@cache
+def archive() -> Archive:
+    """Built once: the package does not change while the process runs."""
+    paths = sorted(path.relative_to(PACKAGE) for path in PACKAGE.rglob("*"))
+    files = {one.as_posix(): (PACKAGE / one).read_text("utf-8") for one in paths if _is_sent(one)}
+    content = json.dumps(files).encode()
+    return Archive(gzip.compress(content, GZIP_LEVEL, mtime=0), sha256(content).hexdigest()[:16])
+
+
+def _is_sent(path: Path) -> bool:
+    hidden = any(part.startswith(".") for part in path.parts)  # such as an editor's lock file
+    return path.suffix in SUFFIXES and not hidden and "answers" not in path.parts

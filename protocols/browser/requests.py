@@ -1,0 +1,78 @@
+"""Answers the requests of static/js/sandbox/, one at a time.
+
+A request is `{"name": …, "args": {…}}`. Each reply is a line of JSON with one key: any number of
+`line`, then one of `result`, `refusal`, `mistake` and `stopped`.
+"""
+
+from __future__ import annotations
+
+import json
+import sys
+from collections.abc import Callable, Generator
+from pkgutil import resolve_name
+from typing import Any, Final
+
+from protocols import errors
+from protocols.kernel.common.author_lines import mistake_in
+
+FUNCTIONS: Final = {
+    "load": "protocols.browser.stage_commands:load",
+    "nearest": "protocols.browser.stage_commands:nearest",
+    "command": "protocols.browser.stage_commands:command",
+    "turn": "protocols.browser.stage_commands:turn",
+    "close": "protocols.browser.stage_commands:close",
+    "lab": "protocols.browser.lab_jobs:lines",
+    "svg": "protocols.browser.exports:svg",
+    "mermaid": "protocols.browser.exports:mermaid",
+    "text": "protocols.browser.exports:text",
+    "json": "protocols.browser.exports:run_json",
+}
+"""What the page may call, with `args` as keyword arguments. A generator yields lines and returns
+the result. Modules are imported on first use, because the browser compiles them slowly."""
+Reply = dict[str, Any]
+
+
+def serve() -> None:
+    """Answer one request from standard input on standard error. `print` keeps standard output."""
+    sys.stderr = sys.stdout
+
+    def send(reply: Reply) -> None:
+        sys.stdout.flush()
+        print(json.dumps(reply, separators=(",", ":")), file=sys.__stderr__, flush=True)
+
+    answer(json.loads(sys.stdin.readline()), send)
+
+
+def answer(request: dict[str, Any], send: Callable[[Reply], None]) -> None:
+    """Call the function and send its replies. Every exception becomes a reply."""
+    try:
+        result = resolve_name(FUNCTIONS[request["name"]])(**request["args"])
+        send({"result": _stream(result, send) if isinstance(result, Generator) else result})
+    except BaseException as error:  # noqa: BLE001 (a protocol may also call sys.exit)
+        send(_failure(error))
+
+
+def _stream(lines: Generator[Any, None, Any], send: Callable[[Reply], None]) -> Any:
+    while True:
+        try:
+            send({"line": next(lines)})
+        except StopIteration as end:
+            return end.value
+
+
+def _failure(error: BaseException) -> Reply:
+    if _out_of_memory(error):
+        return {"stopped": "memory"}
+    if isinstance(error, errors.Refused):
+        if not isinstance(error.__cause__, errors.ProtocolMistake):
+            return {"refusal": {"code": error.code, "sentence": error.sentence, "hint": error.hint}}
+        error = error.__cause__
+    found = mistake_in(error, "") or errors.ProtocolMistake(f"{type(error).__name__}: {error}")
+    file = found.file.removeprefix("protocols/")
+    return {"mistake": {"sentence": found.said, "file": file, "line": found.line}}
+
+
+def _out_of_memory(error: BaseException | None) -> bool:
+    while error is not None and not isinstance(error, MemoryError):
+        error = error.__cause__ or error.__context__
+    return error is not None

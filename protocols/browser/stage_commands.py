@@ -1,0 +1,67 @@
+"""Loads a visitor's source, and does for the page's connections what /ws/ does on the server."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from protocols import describe, parse, salvage, use_source
+from protocols.stage import Revisions
+
+_connections: dict[int, Revisions] = {}
+
+
+def load(main: str, files: dict[str, str]) -> dict[str, Any]:
+    """Use this source from now on; returns its description. Raises ProtocolMistake."""
+    description = describe(use_source(main, files))
+    _connections.clear()  # their runs belong to the code before
+    return description
+
+
+def nearest(scenario: str) -> dict[str, Any]:
+    """The nearest valid `scenario`, and a sentence for each of the text's `problems`."""
+    valid, problems = salvage(scenario)
+    return {"scenario": valid.text, "problems": [str(one) for one in problems]}
+
+
+def command(connection: int, asked: dict[str, Any], revision: int, scenario: str) -> dict[str, Any]:
+    """Perform `open`, `add` or `remove`; returns the new `revision` and `scenario`. Raises Refused.
+
+    The page passes the last ones back, so that a connection outlives a new source or a new worker.
+    """
+    revisions = _connections.setdefault(connection, Revisions())
+    revisions.revision = revision
+    if "open" in asked:
+        # The page's events are not reused: other code may give the same digest but other reasons.
+        revisions.open(parse(asked["open"]["scenario"]))
+    else:
+        if revisions.scenario is None and scenario:
+            revisions.scenario = parse(scenario)
+        if "add" in asked:
+            revisions.add(asked["add"])
+        else:
+            revisions.remove(asked["remove"])
+    assert revisions.scenario is not None
+    return {"revision": revisions.revision, "scenario": revisions.scenario.text}
+
+
+def turn(connection: int, count: int) -> dict[str, Any] | None:
+    """The next `trace` frame, with at most `count` events. None if no run is under way."""
+    revisions = _connections.get(connection)
+    if revisions is None or (stream := revisions.stream) is None:
+        return None
+    try:
+        frame = stream.turn(count)
+    except BaseException:
+        revisions.failed(stream)
+        raise
+    assert frame is not None  # only a claim delays a frame
+    revisions.advanced(stream)
+    fields = {name: value for name, value in frame._asdict().items() if value is not None}
+    events = [json.loads(one) if isinstance(one, bytes) else one for one in frame.events]
+    return fields | {"events": events}
+
+
+def close(connection: int) -> None:
+    """Free the connection's run."""
+    _connections.pop(connection, None)

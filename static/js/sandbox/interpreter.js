@@ -1,0 +1,96 @@
+// One Python worker as the page uses it: one request at a time, each with a deadline. A worker that
+// passes a limit is ended, and the next request starts another with the last good source.
+import { OUTPUT_MAX_BYTES, STEP_SECONDS, outOfTime, stoppedFor } from "./limits.js";
+
+/** @typedef {import("./sandbox.js").Source} Source */
+/** @typedef {{port: MessagePort, shapes: Record<string, any>, source?: Source}} PythonWorker */
+/** @typedef {{onLine?: (line: any) => void, seconds?: number, signal?: AbortSignal}} CallOptions */
+/**
+ * Rejects with the reason of `signal`, or with an Error whose message is a sentence for the user and
+ * whose `cause` is `{refusal}`, `{mistake}` or `{stopped: true}`.
+ * @typedef {(name: string, args: any, options?: CallOptions) => Promise<any>} Call
+ */
+
+/**
+ * @param {() => Promise<PythonWorker>} launch
+ * @param {{source?: Source}} current the last source that loaded; a successful `load` sets it
+ * @param {(text: string) => void} [onOutput] without it, prints are discarded
+ * @returns {Call}
+ */
+export function createInterpreter(launch, current, onOutput) {
+  /** @type {PythonWorker | undefined} */
+  let worker;
+  let queue = Promise.resolve();
+  let printed = 0;
+
+  /** @param {string} text */
+  function print(text) {
+    onOutput?.(text.slice(0, OUTPUT_MAX_BYTES - printed));
+    printed += text.length;
+    if (printed > OUTPUT_MAX_BYTES) throw stoppedFor("output");
+  }
+
+  /** The last reply to one request.
+   * @param {PythonWorker} to @param {string} name @param {any} args @param {CallOptions} options */
+  function exchange({ port }, name, args, { onLine, seconds = STEP_SECONDS, signal }) {
+    signal?.throwIfAborted();
+    if (name !== "turn") printed = 0;
+    const { promise, resolve, reject } = Promise.withResolvers();
+    const end = (/** @type {unknown} */ error) => {
+      port.onmessage = null;
+      port.postMessage(null);
+      worker = undefined;
+      reject(error);
+    };
+    const abort = () => end(signal?.reason);
+    const deadline = setTimeout(() => end(outOfTime(seconds)), seconds * 1000);
+    signal?.addEventListener("abort", abort);
+    port.onmessage = ({ data }) => {
+      try {
+        const reply = JSON.parse(data);
+        if ("stopped" in reply) end(stoppedFor(reply.stopped));
+        else if ("output" in reply) print(reply.output);
+        else if ("line" in reply) onLine?.(reply.line);
+        else {
+          port.onmessage = end; // a worker that was not asked has nothing to send
+          resolve(reply);
+        }
+      } catch (error) {
+        end(error);
+      }
+    };
+    port.postMessage({ request: JSON.stringify({ name, args }), quiet: !onOutput });
+    return promise.finally(() => {
+      clearTimeout(deadline);
+      signal?.removeEventListener("abort", abort);
+    });
+  }
+
+  /** @type {Call} */
+  async function perform(name, args, options = {}) {
+    options.signal?.throwIfAborted();
+    const to = (worker ??= await launch());
+    const { source } = current;
+    if (name !== "load" && to.source !== source) {
+      resultOf(await exchange(to, "load", source, { signal: options.signal }));
+      to.source = source;
+    }
+    const result = resultOf(await exchange(to, name, args, options));
+    if (name === "load") current.source = to.source = args;
+    return result;
+  }
+
+  return (name, args, options) => {
+    const answer = queue.then(() => perform(name, args, options));
+    queue = answer.catch(() => {});
+    return answer;
+  };
+}
+
+/** @param {any} reply */
+function resultOf({ result, refusal, mistake }) {
+  if (refusal) throw new Error(`${refusal.sentence} ${refusal.hint}`.trim(), { cause: { refusal } });
+  if (!mistake) return result;
+  const place = mistake.file ? `${mistake.file}, line ${mistake.line}: ` : "";
+  throw new Error(place + mistake.sentence, { cause: { mistake } });
+}

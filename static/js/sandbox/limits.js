@@ -1,0 +1,39 @@
+// The limits of a visitor's protocol, and the sentence for each.
+
+/** For loading a source, and for each frame of a run. */
+export const STEP_SECONDS = 10;
+/** For all frames of one run. */
+export const RUN_SECONDS = 60;
+/** For a search or a measurement, as on the server. */
+export const JOB_SECONDS = 75;
+/** For starting Python, without the download. */
+export const START_SECONDS = 120;
+/** Of each worker. */
+export const MEMORY_MAX_MB = 512;
+/** Printed since the last command or load. */
+export const OUTPUT_MAX_BYTES = 100_000;
+/** Of one reply, such as a frame or an exported picture. */
+export const REPLY_MAX_BYTES = 4_000_000;
+/** Of all replies to one request, and of all events of one run. */
+export const TOTAL_MAX_BYTES = 40_000_000;
+/** Messages from a worker during one request: so many at once, and so many more each second. */
+export const MESSAGES_BURST = 200;
+export const MESSAGES_PER_SECOND = 20;
+
+const REASONS = new Map([
+  ["memory", `it needed more than ${MEMORY_MAX_MB} MB of memory`],
+  ["output", `it printed more than ${OUTPUT_MAX_BYTES / 1000} kB. Remove some print() calls`],
+  ["messages", "it sent too many messages to the page"],
+  ["size", "it produced more data than the page can show"],
+  ["access", "it tried to use the browser, the network or a file. A protocol can only compute"],
+  ["crash", "Python crashed. Look for a recursion that never ends"],
+]);
+
+/** The error of a request after which the worker is replaced. @param {string} because */
+export const stopped = (because) => new Error(`The protocol was stopped because ${because}.`, { cause: { stopped: true } });
+
+/** @param {string} reason a key of REASONS; any other counts as a crash */
+export const stoppedFor = (reason) => stopped(`${REASONS.get(reason) ?? REASONS.get("crash")}`);
+
+/** @param {number} seconds */
+export const outOfTime = (seconds) => stopped(`it ran for more than ${seconds} seconds. Look for a loop that never ends`);

@@ -1,0 +1,57 @@
+// Runs a visitor's protocol in this browser. The page must include _partials/sandbox.html.
+import { createInterpreter } from "./interpreter.js";
+import { createLauncher } from "./launcher.js";
+import { labWire, stageWire } from "./wires.js";
+
+/** @typedef {{main: string, files: Record<string, string>}} Source paths are below protocols/ */
+/** @typedef {{sentence: string, file: string, line: number}} Mistake without a place: "" and 0 */
+/** @typedef {ReturnType<typeof createSandbox>} Sandbox */
+/**
+ * @typedef {object} Listeners
+ * @property {(sentence: string) => void} [onStopped] a limit was passed, or Python could not start
+ * @property {(text: string) => void} [onOutput] what the protocol prints, except in the second worker
+ * @property {(mistake: Mistake) => void} [onMistake] an exception after the source has loaded
+ * @property {(sentence: string) => void} [onProgress] while Python starts
+ */
+
+/** Nothing is downloaded until the first request. @param {Listeners} [listeners] */
+export function createSandbox({ onStopped, onOutput, onMistake, onProgress } = {}) {
+  const launch = createLauncher((sentence) => onProgress?.(sentence));
+  const current = {};
+  const stage = createInterpreter(launch, current, (text) => onOutput?.(text));
+  const jobs = createInterpreter(launch, current);
+  /** @type {Promise<unknown>} */
+  let loading = Promise.resolve();
+  let connections = 0;
+
+  /** Calls a function of protocols/browser/requests.py. With `onLine` or `signal` it runs in the
+   * second worker, so the stage stays usable. @type {import("./interpreter.js").Call} */
+  async function call(name, args, options = {}) {
+    try {
+      if (!options.onLine && !options.signal) return await stage(name, args, options);
+      await loading;
+      return await jobs(name, args, options);
+    } catch (/** @type {any} */ error) {
+      if (error.cause?.stopped) onStopped?.(error.message);
+      if (error.cause?.mistake && name !== "load") onMistake?.(error.cause.mistake);
+      throw error;
+    }
+  }
+
+  /** Never rejects. After a mistake or a stop, the source before stays in use.
+   * @param {Source} source
+   * @returns {Promise<{description: import("../wire.js").Description} | {mistake: Mistake}>} */
+  function load({ main, files }) {
+    const loaded = call("load", { main, files: { ...files } }).then(
+      (description) => ({ description }),
+      (error) => ({ mistake: error.cause?.mistake ?? { sentence: error.message, file: "", line: 0 } }),
+    );
+    loading = loaded;
+    return loaded;
+  }
+
+  /** @param {"" | "lab/"} path as below /ws/ */
+  const connect = (path) => (path === "lab/" ? labWire(call) : stageWire(call, ++connections));
+
+  return { load, connect, call };
+}

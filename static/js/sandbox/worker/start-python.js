@@ -1,0 +1,55 @@
+// Starts Pyodide in a worker without network, from the files that the page has downloaded.
+
+/**
+ * @typedef {object} Start
+ * @property {Record<string, Blob>} files by the keys of the manifest's addresses
+ * @property {WebAssembly.Module} module
+ * @property {Blob} [snapshot] Python's memory after PRELOAD
+ */
+
+const ROOT = "/parley";
+const PRELOAD = "import protocols.browser.requests, protocols.browser.stage_commands";
+
+/** @param {Blob} file */
+const importFile = async (file) => import(URL.createObjectURL(new Blob([await file.arrayBuffer()], { type: "text/javascript" })));
+
+/** Returns Pyodide, and a new snapshot if none was given.
+ * @param {Start} start @param {(imports: any) => void} adapt may change what the WebAssembly imports
+ * @returns {Promise<{pyodide: any, snapshot?: Blob}>} */
+export async function startPython({ files, module, snapshot }, adapt) {
+  // Pyodide refuses classic workers, which it recognises by importScripts; an opaque origin cannot
+  // start a module worker. The only download whose content it reads is the standard library.
+  Object.assign(globalThis, { importScripts: undefined, "fetch": async () => new Response(files.library) });
+  WebAssembly.instantiateStreaming = async (_, imports) => {
+    adapt(imports);
+    return { module, instance: await WebAssembly.instantiate(module, imports) };
+  };
+  const [loader, runtime, archive, memory] = await Promise.all([
+    importFile(files.loader), importFile(files.runtime), files.archive.text(), snapshot?.arrayBuffer(),
+  ]);
+  const pyodide = await loader.loadPyodide({
+    indexURL: "https://sandbox.invalid/",
+    packageBaseUrl: "https://sandbox.invalid/",
+    createPyodideModule: runtime.default,
+    lockFileContents: { info: { abi_version: "2026_0" }, packages: {} },
+    jsglobals: Object.create(null),
+    env: { PYTHONPATH: ROOT, PYTHONDONTWRITEBYTECODE: "1" },
+    fsInit: (/** @type {any} */ disk) => unpack(JSON.parse(archive), disk),
+    _loadSnapshot: memory,
+    _makeSnapshot: !memory,
+  });
+  if (memory) return { pyodide };
+  pyodide.runPython(PRELOAD);
+  return { pyodide, snapshot: new Blob([pyodide.makeMemorySnapshot()]) };
+}
+
+/** A snapshot contains no files, so every start writes them.
+ * @param {Record<string, string>} archive @param {any} disk Emscripten's file system */
+function unpack(archive, disk) {
+  const encoder = new TextEncoder();
+  for (const [name, text] of Object.entries(archive)) {
+    const path = `${ROOT}/protocols/${name}`;
+    disk.mkdirTree(path.slice(0, path.lastIndexOf("/")));
+    disk.writeFile(path, encoder.encode(text));
+  }
+}
