@@ -16,6 +16,7 @@ from playground.pages import (
     errors,
     favicon,
     glossary,
+    source_files,
     stage,
     typed_address,
 )
@@ -24,6 +25,7 @@ from playground.pictures import views as picture_views
 from playground.rooms import views as room_views
 from playground.rooms.consumer import RoomSocket
 from playground.run_socket.consumer import RunSocket
+from playground.sandbox import views as sandbox_views
 from playground.serving.static_archive import archived_file
 from playground.short_links import views as short_links
 from playground.wire.consumer import refuse
@@ -42,6 +44,13 @@ urlpatterns = [
     path("s/", short_links.create, name="create_short_link"),
     re_path(r"^[sS]/(?P<link_id>[^/]+)/?$", short_links.follow, name="short_link"),
     path("embed/<slug:slug>/", embed.embed, name="embed"),
+    path("source/<path:path>", source_files.source_file, name="source_file"),
+    path("sandbox/frame.html", sandbox_views.frame, name="sandbox_frame"),
+    path(
+        "sandbox/protocols.<slug:digest>.json",
+        sandbox_views.protocols_archive,
+        name="sandbox_archive",
+    ),
     path("<mistyped:address>", typed_address.redirect_to_page, name="mistyped"),
     path("challenges/", challenges.challenges, name="challenges"),
     path("glossary/", glossary.glossary_page, name="glossary"),
