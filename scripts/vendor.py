@@ -58,6 +58,10 @@ def check(folder: Path = FOLDER, root: Path = ROOT) -> list[str]:
 def fetch(package: str, version: str, into: Path) -> Path:
     """The package as npm publishes it; npm itself checks its integrity."""
     command = ["npm", "pack", "--silent", f"{package}@{version}"]
+    if package.startswith("./"):  # a folder of ours, which builds from its own package-lock.json
+        install = ["npm", "ci", "--silent", "--ignore-scripts"]
+        subprocess.run(install, cwd=ROOT / package, check=True)
+        command[-1] = str(ROOT / package)
     done = subprocess.run(command, cwd=into, check=True, capture_output=True, text=True)
     return into / done.stdout.split()[-1]
 
