@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gzip
 import re
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -15,6 +16,7 @@ COMMENT = re.compile(r"\s*(//|/?\*)")
 COMPILE_HINT = "//# allFunctionsCalledOnLoad\n"
 """lets Chromium compile a page's script on another thread while it loads"""
 VENDORED = "vendor/"
+PYODIDE = "vendor/pyodide/"
 
 
 class HashedModules(CompressedManifestStaticFilesStorage):
@@ -39,6 +41,17 @@ class HashedModules(CompressedManifestStaticFilesStorage):
                 Path(self.path(name)).write_text(text, "utf-8")
             paths = paths | {name: (self, name) for name in joined}
         yield from super().post_process(paths, dry_run, **options)
+
+    def compress_files(self, paths: set[str]) -> Iterator[tuple[str, str]]:
+        """Pyodide has 13 MB: compress only its hashed copies, only once, and at a quick level."""
+        large = {name for name in paths if name.startswith(PYODIDE)}
+        yield from super().compress_files(paths - large)
+        for name in large & set(self.hashed_files.values()):
+            if not name.endswith(".zip") and not self.exists(f"{name}.gz"):
+                partial = Path(self.path(f"{name}.partial"))
+                partial.write_bytes(gzip.compress(Path(self.path(name)).read_bytes(), 5, mtime=0))
+                partial.replace(self.path(f"{name}.gz"))
+                yield name, f"{name}.gz"
 
     def url_converter(
         self, name: str, hashed_files: dict[str, str], template: str | None = None
