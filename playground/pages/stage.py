@@ -21,7 +21,7 @@ from playground.pages.page_cache import cached_page
 from playground.pages.parameter_form import ScenarioForm, form_of
 from playground.pages.protocol_list import description, families, first_scenario, linked_scenarios
 from playground.pages.run_title import title_of_run
-from protocols import Scenario, header, link_text, parse
+from protocols import Scenario, header, link_text, own_slugs, parse
 from protocols import catalogue as slugs
 
 
@@ -58,6 +58,7 @@ def on_stage(scenario: Scenario) -> dict[str, Any]:
         "families": families(),
         "scenario": scenario.text,
         "header": head,
+        "editable": slug not in own_slugs(),
         "form": form_of(scenario, description(slug)),
     }
 

@@ -6,7 +6,7 @@ const LINK_KEYWORD = "parley-link\0";
 /** Mail programs do not wrap shorter lines. */
 const WRAPPED_LINE_MIN_CHARS = 60;
 const HOST = /(?:https?:\/\/([^\s\/<>"]+)|([\w.-]{1,253}[.:]\w{1,63}(?=\/)))?/.source;
-const PAGE = /(?:\/embed)?\/?(compare\/[\w-]+\/[\w-]+\/|s\/[\w-]+|[a-z][\w-]{0,63}\/)(?:run\.\w+|preview\.png)?/.source;
+const PAGE = /(?:\/embed)?\/?(compare\/[\w-]+\/[\w-]+\/|s\/[\w-]+|[a-z][\w-]{0,63}\/(?:edit\/)?)(?:run\.\w+|preview\.png)?/.source;
 const LINK = new RegExp(`(?:^|[\\s<>("'“„«*_\\x60:=])${HOST}${PAGE}((?:[?#]|%3F)[^\\s<>"'|)\\]]*|(?![\\w/-]))`, "gi");
 const PICTURE_OPTION = /([?&])(?:theme|ticks|events)=[^&#]*/g;
 
@@ -36,7 +36,7 @@ export function linksIn(text) {
   const redirects = plain.match(/https?%3A%2F%2F[^\s&"<>]+/gi) ?? []; // as mail filters write links
   const found = [...[...redirects.map((one) => new URLSearchParams(`u=${one}`).get("u")), plain].join("\n").matchAll(LINK)];
   const links = found.map(([, host, bareHost, page, rest]) => ({ host: host ?? bareHost ?? "", path: `/${page}${withoutPictureOptions(rest)}` }));
-  const hasQuery = (/** @type {Link} */ { path }) => /\?|%3F/i.test(path);
+  const hasQuery = (/** @type {Link} */ { path }) => /\?|%3F|#src=/i.test(path);
   return [...links.filter(hasQuery), ...links.filter((link) => link.host && !hasQuery(link))];
 }
 

@@ -1,17 +1,21 @@
 // Opens the run in a dropped or pasted file or text. The browser reads it; nothing is uploaded.
 import { request } from "../connection/request.js";
+import { encodeSource } from "../editor/source-link.js";
+import { rememberInTab } from "../ui/dom.js";
 import { showProblem } from "../ui/modal.js";
 import { linksIn, textOfFile } from "./find-links.js";
 
 const FILE_MAX_MB = 50;
+const NAME_MAX_CHARS = 60;
 const LINKS_TRIED_MAX = 8;
-const ALLOWED = "Parley opens the PNG, GIF, SVG and JSON files that it wrote, and any text that contains a link to a run.";
+const ALLOWED = "Parley opens the PNG, GIF, SVG and JSON files that it wrote, a protocol in a .py file, and any text that contains a link to a run.";
 const LOST_LINK = "A screenshot has no link inside, and clipboards, chat programs and image editors remove it. Drop the original file.";
 
 /** @param {File | undefined} file @param {string[]} texts the same text in several formats
  * @param {Location} location */
 export async function openImported(file, texts, location) {
   try {
+    if (file && /\.py$/i.test(file.name)) return go(await editorPath(file), location);
     const contents = [...(file ? [await read(file)] : []), ...texts];
     const path = await firstRun(contents.flatMap(linksIn), location.host);
     if (path) return go(path, location);
@@ -27,6 +31,19 @@ async function read(file) {
   const megabytes = Math.ceil(file.size / 1e6);
   if (megabytes > FILE_MAX_MB) throw new Error(`The file has ${megabytes} MB. Parley reads up to ${FILE_MAX_MB} MB.`);
   return textOfFile(new Uint8Array(await file.arrayBuffer()));
+}
+
+/** The editor with this file. A file with the name of a library protocol is compared with that one.
+ * @param {File} file */
+async function editorPath(file) {
+  // Browsers add " (1)" to the name of a second download.
+  const words = file.name.toLowerCase().replace(/(?: ?\(\d+\))?\.py$/, "").normalize("NFKD").replace(/\p{M}/gu, "").match(/[a-z0-9]+/g);
+  const name = words?.join("_").slice(0, NAME_MAX_CHARS) ?? "protocol";
+  const main = `library/${name}.py`;
+  const encoded = await encodeSource({ main, files: { [main]: (await read(file)).replace(/\r\n?/g, "\n") } });
+  const page = await firstRun([{ host: "", path: `/${name.replaceAll("_", "-")}/edit/` }], "") ?? "/new/";
+  rememberInTab(`parley.draft:${page}`, encoded); // so that the editor does not call it somebody else's link
+  return `${page}#src=${encoded}`;
 }
 
 /** The path of the first link whose protocol this server has.

@@ -20,9 +20,8 @@ const MINIMAL = "No counterexample has fewer faults: the search has tried all su
  */
 export function createAttack(stage) {
   const { store, connect, open, seek } = stage;
-  const { description, trace } = store.get();
-  const offers = faultChoices(description.menu, trace.report?.budget.tolerated ?? {});
-  const parts = createAttackForm(description.properties, offers, Boolean(trace.header?.mutation));
+  let searched = store.get().description;
+  let parts = createForm();
   /** @type {Card[]} what this question came to, the newest first */
   let cards = [];
   /** @type {Attack | null} one that there may be a smaller one to */
@@ -114,23 +113,39 @@ export function createAttack(stage) {
       minimal && el("p", { class: "small muted" }, MINIMAL),
       el("div", { class: "measure-hands" }, !here && button(
         { class: "button button-small button-main" }, () => open(found.scenario), "Open this run"),
-      here && button({ class: "button button-small" }, dare, "Create a challenge"), ...hands),
+      here && button({ class: "button button-small create-challenge" }, dare, "Create a challenge"), ...hands),
       el("ol", { class: "attack-told" }, ...rest.map(line)));
   }
 
-  parts.form.addEventListener("submit", (event) => {
-    event.preventDefault();
-    cards = [];
-    asked = { scenario: store.get().scenario, ...readForm(parts) };
-    draw();
-    again({});
-  });
-  parts.stop.addEventListener("click", () => {
+  function createForm() {
+    const { description, trace } = store.get();
+    const offers = faultChoices(description.menu, trace.report?.budget.tolerated ?? {});
+    const created = createAttackForm(description.properties, offers, Boolean(trace.header?.mutation));
+    created.form.addEventListener("submit", (event) => {
+      event.preventDefault();
+      cards = [];
+      asked = { scenario: store.get().scenario, ...readForm(parts) };
+      draw();
+      again({});
+    });
+    created.stop.addEventListener("click", () => {
+      lab.stop();
+      keep(best, false);
+      rest(cards.length ? "Stopped. What was found stays." : "Stopped.");
+    });
+    created.shrink.addEventListener("click", () => begin({ shrink: { scenario: store.get().scenario } }));
+    return created;
+  }
+
+  // After an edit of the protocol the results are out of date. The form stays if it still fits.
+  store.watch(["description"], ({ description }) => {
+    if (description === searched) return;
+    const [before, now] = [searched, description].map(({ menu, properties }) => JSON.stringify([menu, properties]));
+    if (before !== now) parts = createForm();
+    [searched, cards, best] = [description, [], null];
     lab.stop();
-    keep(best, false);
-    rest(cards.length ? "Stopped. What was found stays." : "Stopped.");
+    rest("");
   });
-  parts.shrink.addEventListener("click", () => begin({ shrink: { scenario: store.get().scenario } }));
   store.watch(["trace"], ({ trace: { header, report } }) => {
     const broken = report?.properties.some(({ status }) => status === "violated") ?? false;
     show(parts.own, broken && (header?.do.length ?? 0) > 1);

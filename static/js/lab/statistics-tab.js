@@ -4,6 +4,7 @@ import { createLabSocket } from "../connection/lab-socket.js";
 import { forSpreadsheet } from "../text/spreadsheet.js";
 import { COLUMNS, csvOf, keysOf, rowsOf, subjects, walks } from "./statistics-choices-and-rows.js";
 import { button, byId, el, fill, inputById, set, setText, show } from "../ui/dom.js";
+import { safeSvg } from "../ui/safe-svg.js";
 
 /** @typedef {import("./statistics-choices-and-rows.js").Point} Point */
 /** @typedef {import("./statistics-choices-and-rows.js").Sweep} Sweep */
@@ -84,7 +85,7 @@ export function createMeasure({ store, connect }) {
   function draw() {
     const key = parts.key.value;
     show(parts.result, points.length > 0);
-    picture(parts.chart, charts[key] ?? "");
+    fill(parts.chart, key in charts && chartOf(charts[key]));
     fill(parts.table, tableOf(parts.walk.value, rowsOf(points, key)));
     const said = sweep?.formulas.find(({ name, unit }) => `${name} (${unit})` === key);
     setText(parts.formula, said ? `In theory: ${said.text}${said.source ? `. ${said.source}` : ""}` : "");
@@ -94,14 +95,15 @@ export function createMeasure({ store, connect }) {
       set(parts.csv, { href: asData("text/csv", csv) });
     }
     show(parts.svg, key in charts);
-    if (key in charts) set(parts.svg, { href: asData("image/svg+xml", charts[key]) });
+    if (key in charts) set(parts.svg, { href: asData("image/svg+xml", chartFile(charts[key])) });
   }
 
-  const { description } = store.get();
-  const known = subjects(description);
+  /** @type {ReturnType<typeof subjects>} */
+  let known = [];
+  let offered = "";
   const subject = () => known[parts.subject.selectedIndex] ?? known[0];
   const choices = () => {
-    const { trace, scenario } = store.get();
+    const { trace, scenario, description } = store.get();
     const own = subject().number === null && scenario.includes("do=");
     return walks(description, trace.header?.parameters ?? {}, own);
   };
@@ -113,9 +115,20 @@ export function createMeasure({ store, connect }) {
     wanted = subject().measure;
     suggest();
   };
-  fill(parts.subject, ...known.map(({ label }) => el("option", {}, label)));
-  fill(parts.walk, ...choices().map(({ name, label }) => el("option", { value: name }, label)));
-  turn();
+  // After an edit of the protocol the figures are out of date. The form stays if it still fits.
+  store.watch(["description"], ({ description }) => {
+    if (offered) lab.stop();
+    [points, sweep, charts] = [[], null, {}];
+    end("");
+    draw();
+    const offers = JSON.stringify([description.formulas, description.parameters]);
+    if (offers === offered) return;
+    offered = offers;
+    known = subjects(description);
+    fill(parts.subject, ...known.map(({ label }) => el("option", {}, label)));
+    fill(parts.walk, ...choices().map(({ name, label }) => el("option", { value: name }, label)));
+    turn();
+  });
   parts.subject.addEventListener("change", turn);
   parts.walk.addEventListener("change", suggest);
   parts.key.addEventListener("change", () => {
@@ -132,15 +145,17 @@ export function createMeasure({ store, connect }) {
 const asData = (/** @type {string} */ type, /** @type {string} */ content) =>
   `data:${type};charset=utf-8,${encodeURIComponent(content)}`;
 
-const SHEET = /<style>[^]*<\/style>/;
+/** A style sheet that cannot refer to another file. In the editor, a stranger's code draws the chart. */
+const SHEET = /<style>[\w\s.,:;#{}-]*<\/style>/;
+const CHART_CLASSES = /^(?:axis|grid|spread|mean|dot|theory|title)$/;
 
 /** The chart in the page's own colours: its style sheet is for when it stands alone.
- * @param {HTMLElement} root @param {string} text */
-function picture(root, text) {
-  if (!text) return fill(root);
-  const parsed = new DOMParser().parseFromString(text.replace(SHEET, ""), "image/svg+xml");
-  return fill(root, root.ownerDocument.importNode(parsed.documentElement, true));
-}
+ * @param {string} text */
+const chartOf = (text) => safeSvg(text.replace(SHEET, ""), CHART_CLASSES);
+
+/** @param {string} text */
+const chartFile = (text) => new XMLSerializer().serializeToString(chartOf(text))
+  .replace(/<\/svg>$/, `${SHEET.exec(text)?.[0] ?? ""}</svg>`);
 
 /** @param {string} parameter @param {string[][]} rows */
 const tableOf = (parameter, rows) => el("table", { class: "measures" },

@@ -47,7 +47,7 @@ export function createDescribedForm({ store, openChanged }, nearest) {
 function row({ name, label, help, type, lo, hi, choices, labels }) {
   const common = { name, id: `p-${name}`, "aria-describedby": help ? `p-${name}_helptext` : null };
   const control = type === "switch" ? el("input", { ...common, type: "checkbox", value: 1 })
-    : type === "choice" ? el("select", common, ...choices.map(String).map((value) => el("option", { value }, labels[value] ?? value)))
+    : type === "choice" ? el("select", common, ...(choices ?? []).map(String).map((value) => el("option", { value }, labels?.[value] ?? value)))
       : el("input", { ...common, type: "number", min: lo, max: hi, step: type === "int" ? 1 : "any" });
   return el("div", { class: "row" },
     el("label", { for: common.id }, label),

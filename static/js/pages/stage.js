@@ -1,5 +1,8 @@
 // The page of a run that the server simulates.
+import { createParameterForm } from "../panels/parameter-form.js";
 import { createStage } from "../stage/create-stage.js";
 import { addServerFeatures } from "../stage/server-features.js";
 
-addServerFeatures(createStage());
+const stage = createStage();
+createParameterForm(stage.store, (text) => stage.openChanged(text, false));
+addServerFeatures(stage);

@@ -78,8 +78,9 @@ function draw(state) {
     return narrate(root, narratedEvent(trace.events, count), trace.events.length ? START : "\u00a0");
   }
   const original = whatif.past?.trace.report?.result?.text;
-  const differs = whatif.other === state.branches.root && original && original !== result.text;
-  const before = differs ? `Original: ${original}` : "";
+  const edited = whatif.other === null; // then `past` is the run of the earlier code
+  const differs = (edited || whatif.other === state.branches.root) && original && original !== result.text;
+  const before = differs ? `${edited ? "Before the edit" : "Original"}: ${original}` : "";
   if (root.textContent === `${result.broken ? "Broken:" : ""}${result.text}${before}`) return undefined;
   root.toggleAttribute("data-long", result.text.length + before.length > LONG);
   fill(root, result.broken && el("strong", { class: "tone tone-bad" }, "Broken:"), result.text,

@@ -1,13 +1,9 @@
 // The buttons of the share dialog, which copy or save something and then say what they did.
-import { request } from "../connection/request.js";
 import { copyWhenLoaded } from "../ui/clipboard.js";
 import { button, el, fill, set } from "../ui/dom.js";
 import { saveAs } from "../ui/save-file.js";
 
 const CONFIRMATION_MS = 2_000;
-
-/** @param {string} address */
-const load = async (address) => (await request(address)).blob();
 
 /** @param {HTMLElement} notice where errors appear, and texts to copy by hand */
 export function createButtons(notice) {
@@ -29,16 +25,15 @@ export function createButtons(notice) {
     return node;
   }
 
-  /** @param {string} name @param {string} address */
-  async function save(name, address) {
-    const file = await load(address);
+  /** @param {string} name @param {Promise<Blob>} loading */
+  async function save(name, loading) {
+    const file = await loading;
     saveAs(name, file, file.type);
     return "Saved";
   }
 
-  /** @param {string} name of the file, if the browser refuses @param {string} address */
-  async function copyPicture(name, address) {
-    const picture = load(address);
+  /** @param {string} name of the file, if the browser refuses @param {Promise<Blob>} picture */
+  async function copyPicture(name, picture) {
     const [copied, file] = await Promise.all([copyWhenLoaded("image/png", picture), picture]);
     if (copied) return "Copied";
     saveAs(name, file, file.type);

@@ -1,15 +1,14 @@
-// The parts of the stage that need a protocol which the server knows: the parameter form, sharing,
-// rooms and challenges. All but the form are loaded when they are first used.
+// The parts of the stage that need a protocol which the server knows: sharing, rooms and
+// challenges. They are loaded when they are first used.
 import { markSolved } from "../challenges/remember-solved.js";
-import { createParameterForm } from "../panels/parameter-form.js";
+import { addressOf } from "../player/undo-history.js";
 import { copyText } from "../ui/clipboard.js";
-import { byId } from "../ui/dom.js";
+import { byId, set } from "../ui/dom.js";
 
 /** @typedef {import("./create-stage.js").Stage} Stage */
 
 /** @param {Stage} stage */
 export function addServerFeatures(stage) {
-  createParameterForm(stage.store, (text) => stage.openChanged(text, false));
   byId("share").addEventListener("click", async () => {
     const link = stage.link();
     const copied = copyText(link); // before any `await`, for Safari
@@ -33,6 +32,11 @@ function alone(stage) {
     (await import("../room/open-room.js")).openRoom(store.get(), origin, toast));
   byId("challenge-set").addEventListener("click", async () =>
     (await import("../challenges/create-dialog.js")).openCreateDialog(stage));
+  const editLinks = document.querySelectorAll("[data-edit]");
+  store.watch(["scenario", "count", "playing"], ({ scenario, count, playing, trace }) => {
+    const href = addressOf(scenario.replace("/", "/edit/"), trace.header && !playing ? count : null, "");
+    for (const link of editLinks) set(link, { href });
+  });
   markSolved(byId("challenges"));
   let begun = false;
   store.watch(["aim"], async ({ aim }) => {

@@ -1,0 +1,40 @@
+// The run of an edited protocol as pictures and texts. The sandbox writes them, so they are a
+// stranger's data. Each gets the editor's link in place of the link to the library's protocol.
+import { asPng, dataAddress } from "../share/svg-to-png.js";
+import { safeSvg } from "../ui/safe-svg.js";
+
+/** @typedef {import("../share/addresses.js").PictureOptions} PictureOptions */
+
+const DRAWING_SECONDS = 20;
+
+/** @param {import("../sandbox/sandbox.js").Sandbox} sandbox @param {string} scenario @param {string} link
+ * @returns {import("../share/dialog.js").Files} */
+export function sandboxFiles(sandbox, scenario, link) {
+  const { origin } = new URL(link);
+
+  /** @param {string} format @param {PictureOptions} options */
+  async function write(format, { theme, part }) {
+    const [name, value] = part.split("=");
+    const ticks = name === "ticks" ? value.split("-").map(Number) : null;
+    const events = name === "events" ? Number(value) : null;
+    return String(await sandbox.call(format, { scenario, origin, theme, ticks, events }, { seconds: DRAWING_SECONDS }));
+  }
+
+  /** @param {PictureOptions} options */
+  async function svg(options) {
+    const picture = safeSvg(await write("svg", options));
+    const metadata = picture.querySelector("metadata");
+    if (metadata) Object.assign(metadata, { id: "parley-link", textContent: link });
+    return new XMLSerializer().serializeToString(picture);
+  }
+
+  /** @param {string} suffix @param {PictureOptions} options */
+  async function load(suffix, options) {
+    if (suffix === "svg") return new Blob([await svg(options)], { type: "image/svg+xml" });
+    if (suffix === "png") return asPng(await svg(options), link);
+    const text = await write(suffix === "mmd" ? "mermaid" : "text", options);
+    return new Blob([text.replace(/\S+/g, (word) => (word.startsWith(`${origin}/`) ? link : word))], { type: "text/plain" });
+  }
+
+  return { load, preview: async (options) => dataAddress(await svg(options)) };
+}

@@ -1,0 +1,122 @@
+// A stage whose protocol runs in this browser. Its page extends templates/sandbox-stage.html.
+import { openConnection } from "../connection/transport.js";
+import { createSandbox } from "../sandbox/sandbox.js";
+import { createStage } from "../stage/create-stage.js";
+import { rerun, shownRun } from "../stage/rerun.js";
+import { byId, el, fill, set, setText, show } from "../ui/dom.js";
+import { followDescription } from "./described-parts.js";
+import { createDescribedForm } from "./parameter-form.js";
+import { scenarioAfterEdit } from "./scenario-after-edit.js";
+
+/** @typedef {import("../sandbox/sandbox.js").Source} Source */
+/** @typedef {import("../sandbox/sandbox.js").Mistake} Mistake */
+/**
+ * @typedef {object} Options
+ * @property {typeof import("../player/undo-history.js").addressOf} address
+ * @property {string} [scenario] without a query: the first preset
+ * @property {string} [fragment]
+ * @property {boolean} [startsOnServer] shows the library's run until Python is ready
+ * @property {boolean} [accumulatesEdits] compares with the run before the first edit, not the last
+ * @property {(mistake: Mistake | null) => void} onMistake null: the code has loaded, or a run has ended
+ * @property {(text: string) => void} [onOutput]
+ * @property {(sentence: string) => void} [onProgress]
+ */
+
+/** @param {Options} options */
+export function createSandboxStage({ address, scenario, fragment, startsOnServer, accumulatesEdits, onMistake, onOutput, onProgress }) {
+  let loaded = false;
+  /** Whether the newest source has failed to load, so that older code is running. */
+  let outdated = false;
+  let requests = 0;
+  let queue = Promise.resolve(false);
+  /** @type {import("../types.js").Past | null} */
+  let lastGood = null;
+  /** A scenario that the code could not run, and the one shown instead. The next edit tries again. */
+  let postponed = { wanted: "", shown: "" };
+
+  const loadingText = /** @type {Element} */ (byId("loading").lastElementChild);
+  const sandbox = createSandbox({
+    onOutput, onMistake: report, onStopped: (sentence) => report({ sentence, file: "", line: 0 }),
+    onProgress: (sentence) => {
+      if (loaded) return; // the second worker starts, for a search
+      setText(loadingText, sentence);
+      onProgress?.(sentence);
+    },
+  });
+  const stage = createStage({
+    address, scenario, fragment, idle: !startsOnServer, onFault: keepLastGoodRun,
+    connect: (path) => (startsOnServer && !loaded && path === "" ? openConnection(location.origin, "") : sandbox.connect(path)),
+  });
+  const { store } = stage;
+  /** @type {import("./parameter-form.js").Nearest} */
+  const nearest = (text) => sandbox.call("nearest", { scenario: text });
+
+  /** @param {Mistake | null} mistake */
+  function report(mistake) {
+    set(byId("narration"), { "data-prefix": mistake && lastGood && "Run before the error:" });
+    if (mistake) setText(loadingText, "The run appears here when the code has no error.");
+    onMistake(mistake);
+  }
+
+  /** The sandbox has already reported the error. @param {{scenario: string}} fault */
+  function keepLastGoodRun(fault) {
+    if (lastGood && !store.get().trace.done) {
+      stage.session.follow(lastGood.trace, { header: lastGood.trace.header ?? undefined, keep: 0 });
+      stage.session.own();
+    }
+    postponed = { wanted: fault.scenario, shown: store.get().scenario };
+  }
+
+  /** @param {Source} source @param {string | undefined} text */
+  async function loadAndRun(source, text) {
+    const result = await sandbox.load(source);
+    outdated = "mistake" in result;
+    if ("mistake" in result) {
+      report(result.mistake);
+      return false;
+    }
+    const description = /** @type {import("../store.js").Description} */ (result.description);
+    const state = store.get();
+    const current = state.scenario === postponed.shown ? postponed.wanted : state.scenario;
+    // A link names its run exactly, even if the library has that run as a preset.
+    const wanted = text ?? scenarioAfterEdit(current, loaded ? state.description.presets : [], description);
+    const { scenario: possible, problems } = await nearest(wanted);
+    const edited = loaded || Object.keys(source.files).length > 0;
+    const earliest = accumulatesEdits && state.whatif.other === null ? state.whatif.past : null;
+    loaded = true;
+    postponed = { wanted, shown: problems.length > 0 ? possible : "" };
+    report(null);
+    rerun(stage, description, possible, edited && !text ? earliest ?? shownRun(stage) : null);
+    showMisfits(problems);
+    return true;
+  }
+
+  /** Loads the source and runs a scenario, by default the one on the stage.
+   * @param {Source} source @param {string} [text]
+   * @returns {Promise<boolean>} false after a mistake, or if a newer source came before its turn */
+  function run(source, text) {
+    const request = ++requests;
+    queue = queue.then(() => request === requests && loadAndRun(source, text)).catch((error) => {
+      report(error.cause?.mistake ?? { sentence: error.message, file: "", line: 0 });
+      return false;
+    });
+    return queue;
+  }
+
+  followDescription(stage, address);
+  createDescribedForm(stage, nearest);
+  store.watch(["scenario"], (state) => state.scenario === postponed.shown || showMisfits([]));
+  store.watch(["trace"], ({ trace }) => {
+    if (!trace.done || trace.report === lastGood?.trace.report) return;
+    lastGood = shownRun(stage);
+    if (loaded && !outdated) report(null);
+  });
+  return { stage, sandbox, run };
+}
+
+/** @param {string[]} problems */
+function showMisfits(problems) {
+  fill(byId("misfits"), el("p", {},
+    el("strong", {}, "Parts of the scenario do not fit this code and were left out. "), problems.join(" ")));
+  show(byId("misfits"), problems.length > 0);
+}

@@ -1,0 +1,21 @@
+// The notes above the source, which say where the code came from.
+import { changesLabel } from "../editor/changes.js";
+import { button, byId, el, icon } from "../ui/dom.js";
+
+/** @param {import("../ui/dom.js").Child[]} content */
+export function addNote(...content) {
+  const note = el("div", { class: "source-row source-note" }, el("p", {}, ...content),
+    button({ class: "button button-small button-icon button-quiet", "aria-label": "Dismiss" }, () => note.remove(), icon("close")));
+  byId("source-notes").append(note);
+}
+
+/** @param {{slug: string, title: string}} original from the server, so the code cannot forge it
+ * @param {ReturnType<typeof import("../editor/source-editor.js").createSourceEditor>} editor */
+export function noteForeignCode({ slug, title }, editor) {
+  const names = Object.keys(editor.source().files).map((path) => path.split("/").pop()).join(", ");
+  const what = slug
+    ? ["This is Parley’s ", el("a", { href: `/${slug}/` }, title), ` with ${changesLabel(editor.changes())}${names && ` in ${names}`}.`]
+    : ["This protocol is not part of Parley."];
+  addNote(el("strong", {}, ...what), " Unless the link is yours, somebody else wrote this code. It runs in your browser, "
+    + "without access to the network or your data.");
+}

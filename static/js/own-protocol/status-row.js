@@ -1,0 +1,47 @@
+// The row below the source: the error, or what the edit did to the run; and what the code prints.
+import { plural } from "../text/format.js";
+import { button, byId, el, fill, icon, set, show } from "../ui/dom.js";
+
+const OUTPUT_SHOWN_MAX_CHARS = 20_000;
+
+/** @param {(file: string, line: number) => void} goTo */
+export function createStatusRow(goTo) {
+  const row = byId("source-status");
+  let output = "";
+
+  /** @param {"waiting" | "holds" | "broken"} state @param {import("../ui/dom.js").Child[]} content */
+  function draw(state, ...content) {
+    set(row, { "data-state": state });
+    fill(row, icon(state), el("p", {}, ...content));
+  }
+
+  /** @param {string} text */
+  function showOutput(text) {
+    output = text.slice(-OUTPUT_SHOWN_MAX_CHARS);
+    byId("output-text").textContent = output;
+    show(byId("output"), output !== "");
+  }
+
+  return {
+    waiting: (/** @type {string} */ sentence) => draw("waiting", sentence),
+    /** @param {import("../sandbox/sandbox.js").Mistake} mistake */
+    mistake: ({ sentence, file, line }) => draw("broken",
+      file && button({ class: "source-place" }, () => goTo(file, line), `${file.split("/").pop()}${line ? `, line ${line}` : ""}:`),
+      ` ${sentence}`),
+    /** @param {import("../store.js").State} state */
+    noErrors: (state) => draw("holds", el("strong", {}, "No errors "), el("span", { class: "muted" }, effectOfEdit(state))),
+    print: (/** @type {string} */ text) => showOutput(output + text),
+    clearOutput: () => showOutput(""),
+  };
+}
+
+/** @param {import("../store.js").State} state */
+function effectOfEdit({ whatif: { other, past, result }, trace }) {
+  if (other !== null || !result) return "The code runs and stays in your browser.";
+  if (!result.divergence) return "The edit does not change this run.";
+  const [known, unused] = [past?.trace, trace].map((run) =>
+    new Set(run?.report?.ineffective.map((/** @type {{text: string}} */ one) => one.text)));
+  const sentences = trace.header?.do.filter(({ text }) => unused.has(text) && !known.has(text)).map(({ sentence }) => sentence) ?? [];
+  const note = sentences.length > 0 ? ` It leaves ${plural(sentences.length, "change")} without effect: ${sentences.join(" ")}` : "";
+  return `The edit changes this run from tick ${result.divergence.at}.${note}`;
+}

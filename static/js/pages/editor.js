@@ -1,0 +1,172 @@
+// The editor: a protocol's source beside the stage, which runs it in this browser after each edit.
+import { loadRun } from "../branches/load-run.js";
+import { fetchOriginal } from "../connection/source-files.js";
+import { createSourceEditor } from "../editor/source-editor.js";
+import { readSource } from "../own-protocol/editor-link.js";
+import { sandboxFiles } from "../own-protocol/sandbox-files.js";
+import { createSandboxStage } from "../own-protocol/sandbox-stage.js";
+import { createSavedSource } from "../own-protocol/saved-source.js";
+import { scenarioAfterEdit } from "../own-protocol/scenario-after-edit.js";
+import { createSearchRow } from "../own-protocol/search-row.js";
+import { addNote, noteForeignCode } from "../own-protocol/source-notes.js";
+import { createStatusRow } from "../own-protocol/status-row.js";
+import { addressOf } from "../player/undo-history.js";
+import { rerun } from "../stage/rerun.js";
+import { copyText } from "../ui/clipboard.js";
+import { byId, el, inputById, set, setText, show } from "../ui/dom.js";
+import { saveAs } from "../ui/save-file.js";
+
+/** @typedef {import("../sandbox/sandbox.js").Source} Source */
+/** @typedef {import("../stage/create-stage.js").Stage} Stage */
+
+/** The pause in typing after which the code runs. */
+const RUN_DELAY_MS = 500;
+
+/** At /new/ its slug is empty. @type {import("../store.js").Description} */
+const original = JSON.parse(byId("description").textContent ?? "");
+/** The library's file, or the template. @type {{path: string, text: string}} */
+const firstFile = JSON.parse(byId("first-file").textContent ?? "");
+const inLibrary = original.slug !== "";
+const saved = createSavedSource();
+
+void openedSource().then(startEditor);
+
+/** The link's source, or else the page's own, with the library's version of each file. */
+async function openedSource() {
+  const own = { [firstFile.path]: firstFile.text };
+  const originals = inLibrary ? { ...own } : {};
+  try {
+    if (saved.opened) {
+      const source = await readSource(saved.opened, inLibrary ? firstFile.path : null);
+      await Promise.all(Object.keys(source.files).filter((path) => path !== source.main).map(async (path) => {
+        const text = await fetchOriginal(path).catch(() => null); // the file then opens without a comparison
+        if (text !== null) originals[path] = text;
+      }));
+      return { source, originals, isForeign: saved.isForeign };
+    }
+  } catch (error) {
+    addNote(el("strong", {}, /** @type {Error} */ (error).message), ` You see ${inLibrary ? "the original code" : "the template"}.`);
+  }
+  const source = { main: firstFile.path, files: inLibrary ? {} : own };
+  await saved.startWith(source);
+  return { source, originals, isForeign: false };
+}
+
+/** @param {{source: Source, originals: Record<string, string>, isForeign: boolean}} opened */
+function startEditor({ source, originals, isForeign }) {
+  let runTimer = 0;
+  let works = false;
+  const status = createStatusRow((file, line) => {
+    showCode(true);
+    editor.goTo(file, line);
+  });
+  const { stage, sandbox, run } = createSandboxStage({
+    address: (...place) => saved.address(addressOf(...place)),
+    scenario: saved.opened ? `${original.slug}/${location.search}` : scenarioAfterEdit(location.search, [], original),
+    startsOnServer: inLibrary && !saved.opened, accumulatesEdits: inLibrary,
+    onOutput: status.print, onProgress: status.waiting,
+    onMistake: (mistake) => {
+      works = !mistake;
+      editor.showMistake(mistake);
+      if (mistake) status.mistake(mistake);
+      else status.noErrors(stage.store.get());
+    },
+  });
+  let loaded = run(source);
+  const editor = createSourceEditor(byId("source"), { source, originals, onChange });
+
+  /** @param {Source} edited */
+  function onChange(edited) {
+    saved.save(edited).catch((error) => stage.toast(error.message, { hint: "Download the code to keep it.", bad: true }));
+    markEdited(edited);
+    clearTimeout(runTimer);
+    runTimer = setTimeout(loadEdits, RUN_DELAY_MS);
+  }
+
+  /** Runs the edits that are waiting for a pause; resolves to whether the code has loaded. */
+  function loadEdits() {
+    if (!runTimer) return loaded;
+    clearTimeout(runTimer);
+    runTimer = 0;
+    status.clearOutput();
+    return (loaded = run(editor.source()));
+  }
+
+  async function share() {
+    const link = stage.link();
+    const copied = copyText(link); // before any `await`, for Safari
+    const { openShareDialog } = await import("../share/dialog.js");
+    const refuse = () => Promise.reject(new Error("Pictures need code that runs without an error. The link works already."));
+    const files = works && await loadEdits() ? sandboxFiles(sandbox, stage.store.get().scenario, link) : { load: refuse, preview: refuse };
+    await openShareDialog(stage.store.get(), link, copied, files);
+  }
+
+  markEdited(source);
+  editor.bar.append(byId("editor-close"));
+  if (isForeign) noteForeignCode(original, editor);
+  if (saved.draftAddress) addNote(el("a", { href: saved.draftAddress }, "Open your earlier edits"), ". A new edit here replaces them.");
+  createSearchRow(stage, loadEdits);
+  stage.store.watch(["whatif"], (state) => works && status.noErrors(state));
+  stage.store.watch(["scenario"], (state) => set(byId("editor-close"), { href: inLibrary ? `/${originalScenario(state)}` : "/" }));
+  byId("share").addEventListener("click", share);
+  byId("compare-original").addEventListener("click", () => compareWithOriginal(stage));
+  byId("download").addEventListener("click", () => download(editor.source()));
+  byId("code-or-run").addEventListener("click", () => showCode(byId("source-pane").dataset.shows !== "code"));
+  listenForFiles();
+}
+
+/** @param {Source} source */
+function markEdited({ files }) {
+  const edited = inLibrary && Object.keys(files).length > 0;
+  show(byId("edited"), edited);
+  show(byId("compare-original"), edited);
+}
+
+/** The scenario without the parameters that only the edited code has.
+ * @param {import("../store.js").State} state */
+function originalScenario({ scenario, description }) {
+  const added = description.parameters.filter(({ name }) => !original.parameters.some((one) => one.name === name));
+  const pieces = (scenario.split("?")[1] ?? "").split("&").filter((piece) => !added.some(({ name }) => piece.startsWith(`${name}=`)));
+  return `${original.slug}/?${pieces.join("&")}`;
+}
+
+/** The server runs the library's code; it receives only the scenario. @param {Stage} stage */
+async function compareWithOriginal(stage) {
+  try {
+    const { scenario } = stage.store.get();
+    const past = await loadRun(location.origin, originalScenario(stage.store.get()));
+    rerun(stage, stage.store.get().description, scenario, past);
+    stage.openTab("tab-why");
+  } catch (error) {
+    stage.toast("The original code could not run this scenario.", { hint: /** @type {Error} */ (error).message, bad: true });
+  }
+}
+
+/** Saves the protocol's file and each edited service. @param {Source} source */
+function download({ main, files }) {
+  for (const [path, text] of Object.entries({ [main]: firstFile.text, ...files })) {
+    saveAs(path.split("/")[1], text, "text/x-python");
+  }
+}
+
+/** A narrow window has room for only one of the code and the run. @param {boolean} code */
+function showCode(code) {
+  byId("source-pane").dataset.shows = code ? "code" : "run";
+  setText(byId("code-or-run"), code ? "Show the run" : "Show the code");
+}
+
+function listenForFiles() {
+  const open = async (/** @type {File | undefined} */ file) =>
+    file && (await import("../import/open.js")).openImported(file, [], location);
+  const chooser = inputById("file-chooser");
+  byId("open-file").addEventListener("click", () => chooser.click());
+  chooser.addEventListener("change", () => open(chooser.files?.[0]));
+  // CodeMirror would insert a dropped file at the pointer.
+  byId("source").addEventListener("drop", (event) => {
+    const file = event.dataTransfer?.files[0];
+    if (!file) return;
+    event.preventDefault();
+    event.stopPropagation();
+    void open(file);
+  }, { capture: true });
+}
