@@ -12,6 +12,7 @@ from playground.monitoring.metrics import metrics
 from playground.pages import (
     challenges,
     compare,
+    editor,
     embed,
     errors,
     favicon,
@@ -61,6 +62,8 @@ urlpatterns = [
     path("j/<str:code>", room_views.viewer, name="viewer"),
     path("room/<str:code>/host", room_views.host, name="host"),
     path("room/<str:code>/screen", room_views.screen, name="screen"),
+    path("new/", editor.new, name="new"),
+    path("<slug:slug>/edit/", editor.edit, name="edit"),
     path("<slug:slug>/", stage.stage, name="stage"),
     path("<slug:slug>/parameters/", stage.parameters, name="parameters"),
     path("<slug:slug>/run.<str:suffix>", picture_views.run_file, name="run_file"),
