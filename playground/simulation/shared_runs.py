@@ -22,7 +22,7 @@ _runs: WeakValueDictionary[str, Run] = WeakValueDictionary()
 def start_run(scenario: Scenario, near: Run | None) -> StartedRun:
     """The run that somebody already has, else a branch of `near`, else a new run."""
     found = _runs.get(scenario.text)
-    if found is not None:
+    if found is not None and found.scenario == scenario:  # else its file was edited since
         return StartedRun(found, len(found.events) if found is near else 0)
     begun = branch_or_start(scenario, near)
     _runs[scenario.text] = begun.run
