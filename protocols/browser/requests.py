@@ -22,13 +22,19 @@ FUNCTIONS: Final = {
     "turn": "protocols.browser.stage_commands:turn",
     "close": "protocols.browser.stage_commands:close",
     "lab": "protocols.browser.lab_jobs:lines",
+    "worksheet": "protocols.exercises.page_calls:loaded_worksheet",
+    "check": "protocols.exercises.page_calls:results",
+    "example": "protocols.browser.example:run_example",
     "svg": "protocols.browser.exports:svg",
     "mermaid": "protocols.browser.exports:mermaid",
     "text": "protocols.browser.exports:text",
     "json": "protocols.browser.exports:run_json",
 }
 """What the page may call, with `args` as keyword arguments. A generator yields lines and returns
-the result. Modules are imported on first use, because the browser compiles them slowly."""
+the result. Modules are imported on first use, because the browser compiles them slowly.
+Each also needs its row in playground/sandbox/reply_shapes.py."""
+SENTENCE_MAX_CHARS: Final = 1_000
+"""of a mistake: an exception may quote a large value"""
 Reply = dict[str, Any]
 
 
@@ -69,7 +75,7 @@ def _failure(error: BaseException) -> Reply:
         error = error.__cause__
     found = mistake_in(error, "") or errors.ProtocolMistake(f"{type(error).__name__}: {error}")
     file = found.file.removeprefix("protocols/")
-    return {"mistake": {"sentence": found.said, "file": file, "line": found.line}}
+    return {"mistake": {"sentence": found.said[:SENTENCE_MAX_CHARS], "file": file, "line": found.line}}
 
 
 def _out_of_memory(error: BaseException | None) -> bool:
