@@ -11,6 +11,7 @@ COPY --from=packages /opt/parley /opt/parley
 WORKDIR /srv/parley
 COPY manage.py ./
 COPY protocols protocols
+COPY docs docs
 COPY templates templates
 COPY static static
 COPY playground playground

@@ -29,7 +29,7 @@ COMMAND = "python -m protocols "
 def blocks(page: str, language: str) -> list[str]:
     """The code blocks of a page in that language."""
     text = (ROOT / page).read_text("utf-8")
-    return re.findall(rf"^```{language}\n(.*?)^```$", text, re.MULTILINE | re.DOTALL)
+    return re.findall(rf"^```{language}(?: [^\n]*)?\n(.*?)^```$", text, re.MULTILINE | re.DOTALL)
 
 
 def prose(page: Path) -> str:
@@ -84,8 +84,9 @@ challenges.__path__.append({challenges!r})
 
 def test_the_example_protocol_keeps_the_rules_for_every_protocol(tmp_path: Path):
     """Its file, its challenges and its test, put where the page says that they belong."""
+    pages = ("docs/writing-a-protocol.md", "docs/adding-to-the-library.md")
     protocol, challenges, test = (
-        next(code for code in blocks("docs/writing-a-protocol.md", "python") if start in code)
+        next(code for page in pages for code in blocks(page, "python") if start in code)
         for start in ("class StopAndWait(Protocol)", "CHALLENGES = (", "def test_")
     )
     for folder, text in (("library", protocol), ("challenges", challenges)):

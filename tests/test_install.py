@@ -89,6 +89,11 @@ def test_data_are_kept_in_the_users_folder(server: str, installed: Installation)
     assert not any(installed.packages.rglob("*.sqlite3*"))
 
 
+def test_the_guide_for_authors_is_served(server: str):
+    with urllib.request.urlopen(f"{server}write/", timeout=30) as answer:
+        assert b'id="tutorial"' in answer.read()
+
+
 def test_the_command_deletes_a_short_link(server: str, installed: Installation):
     with urllib.request.urlopen(f"{server}s/", b"/raft/", timeout=30) as answer:
         path = json.load(answer)["path"]
@@ -110,6 +115,6 @@ def test_the_sdist_holds_all_that_a_wheel_is_built_from(built: Path):
         packed = {name for name in wheel.namelist() if ".dist-info/" not in name}
     with tarfile.open(next(built.glob("*.tar.gz"))) as sdist:
         sources = {name.partition("/")[2] for name in sdist.getnames()}
-    mapped = {re.sub(r"^playground/(?=static/|templates/)", "", name) for name in packed}
+    mapped = {re.sub(r"^playground/(?=docs/|static/|templates/)", "", name) for name in packed}
     assert {"pyproject.toml", "README.md", "LICENSE"} < sources
     assert mapped - sources == set()

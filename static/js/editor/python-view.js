@@ -4,12 +4,13 @@ import {
   EditorState, EditorView, highlightSpecialChars, history, historyKeymap, indentOnInput, indentUnit,
   indentWithTab, keymap, lineNumbers, python, search, searchKeymap,
 } from "../../vendor/codemirror/codemirror.js";
+import { completionAndHelp } from "./completion-and-help.js";
 import { mistakeLine, nearestLine } from "./mistake-line.js";
 import { theme } from "./theme.js";
 
 /** @typedef {import("../../vendor/codemirror/codemirror.js").Extension} Extension */
 
-export const KEYS = "Tab indents. Escape, then Tab leaves the editor. F1 explains the name at the cursor.";
+const KEYS = "Tab indents. Escape, then Tab leaves the editor. F1 explains the name at the cursor.";
 
 /** @param {string} text @param {string} label for screen readers @param {Extension} extensions */
 export function pythonState(text, label, extensions) {
@@ -18,7 +19,7 @@ export function pythonState(text, label, extensions) {
     extensions: [
       lineNumbers(), extensions, theme, mistakeLine, history(), highlightSpecialChars(),
       python(), indentUnit.of("    "), indentOnInput(), bracketMatching(), closeBrackets(),
-      autocompletion({ icons: false }), search({ top: true }),
+      autocompletion({ icons: false }), completionAndHelp, search({ top: true }),
       keymap.of([
         ...closeBracketsKeymap, ...searchKeymap, ...defaultKeymap, ...historyKeymap,
         { key: "Tab", run: acceptCompletion }, indentWithTab,
