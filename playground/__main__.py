@@ -9,12 +9,14 @@ import os
 import sys
 from argparse import ArgumentParser, ArgumentTypeError, RawDescriptionHelpFormatter
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Final
 
 import protocols
 from playground.serving.listening import FIRST
 from protocols.__main__ import COMMANDS, usage
 from protocols.__main__ import main as run_command
+from protocols.own_file.loading import existing_file, names_file
 
 PROGRAM: Final = "parley"
 SERVE: Final = "serve"
@@ -28,7 +30,9 @@ def main(argv: Sequence[str] | None = None) -> int:
         return run_command(words, PROGRAM)
     if words and words[0] == DELETE_SHORT_LINK:
         return _delete_short_link(words[1:])
-    options = parser().parse_args(["--help"] if words == ["help"] else words)
+    if words and words[0] != SERVE and any(map(names_file, words)):
+        words.insert(0, SERVE)
+    options = parser().parse_intermixed_args(["--help"] if words == ["help"] else words)
     if sys.platform == "win32":
         raise SystemExit(
             "Parley's server needs Linux or macOS; on Windows, install Parley in WSL. "
@@ -36,12 +40,14 @@ def main(argv: Sequence[str] | None = None) -> int:
         )
     if options.listen:
         os.environ["PARLEY_LISTEN"] = options.listen
+    if options.file:
+        os.environ["DJANGO_SETTINGS_MODULE"] = "playground.watched_file.settings"
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "playground.settings")
     # Only now: the other commands do not need Django, which takes most of a second to import.
     from playground.local_server import serve  # noqa: PLC0415
 
     try:
-        serve(options.port, browser=options.browser)
+        serve(options.port, browser=options.browser, file=options.file)
     except KeyboardInterrupt:
         return 130
     return 0
@@ -53,13 +59,21 @@ def parser() -> ArgumentParser:
     others = "\n".join(f"  {line}" for line in lines)
     made = ArgumentParser(
         prog=PROGRAM,
-        usage=f"{PROGRAM} [{SERVE}] [--port PORT] [--listen ADDRESS] [--no-browser]",
+        usage=f"{PROGRAM} [{SERVE}] [--port PORT] [--listen ADDRESS] [--no-browser] [FILE.py]",
         description="Serves the playground on this machine and opens it in the browser.",
         epilog=f"other commands:\n{others}",
         formatter_class=RawDescriptionHelpFormatter,
         allow_abbrev=False,
     )
     made.add_argument("command", nargs="?", type=_serve, metavar=SERVE, help="may be left out")
+    made.add_argument(
+        "file",
+        nargs="?",
+        type=_file,
+        metavar="FILE.py",
+        help="your own protocol; the page follows when you save it. "
+        "The other commands take it in place of SLUG",
+    )
     made.add_argument("--port", type=_port, default=FIRST, help=f"the first port to try ({FIRST})")
     made.add_argument(
         "--listen",
@@ -91,6 +105,15 @@ def _serve(text: str) -> str:
         return text
     known = ", ".join([SERVE, *COMMANDS, DELETE_SHORT_LINK])
     raise ArgumentTypeError(f"the first word must be one of {known}; got {text[:40]!r}")
+
+
+def _file(text: str) -> Path:
+    if not names_file(text):
+        raise ArgumentTypeError(f"the name of a protocol's file ends with .py; got {text[:40]!r}")
+    try:
+        return existing_file(text)
+    except protocols.Refused as refused:
+        raise ArgumentTypeError(str(refused)) from refused
 
 
 def _port(text: str) -> int:

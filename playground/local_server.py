@@ -31,19 +31,20 @@ SCREENS: Final = ("DISPLAY", "WAYLAND_DISPLAY", "BROWSER")
 """variables of which one is set where a browser can open a window"""
 
 
-def serve(port: int, *, browser: bool) -> None:
+def serve(port: int, *, browser: bool, file: Path | None = None) -> None:
     """Serve on the first free port from `port` on, until Ctrl+C. Raises SystemExit with a sentence
-    if that is not possible.
+    if that is not possible. `file` has protocols to serve first; see `watched_file/`.
     """
     try:
         django.setup()
         lock_database()  # for as long as this process lives
         prepare()
+        page = _watch(file) if file else ""
     except (ImproperlyConfigured, DatabaseError, OSError) as error:
         raise SystemExit(f"Parley cannot start: {error}") from error
     environment: Environment = settings.ENVIRONMENT
     server = listen(port, host=environment.listen)
-    home = address(environment, server.getsockname()[1])
+    home = address(environment, server.getsockname()[1]) + page
     print(f"Parley: {home}  (Ctrl+C stops it)", flush=True)
     # Only now: its import reads the list of the static files.
     from playground.server import ParleyServer  # noqa: PLC0415
@@ -52,6 +53,18 @@ def serve(port: int, *, browser: bool) -> None:
         # A browser in the terminal would not return before it has got its page.
         Thread(target=webbrowser.open, args=[home], daemon=True).start()
     ParleyServer(server.detach()).run()
+
+
+def _watch(file: Path) -> str:
+    """Loads the file and has the server follow it. Returns the path of its page."""
+    # These need Django's apps and the list of the static files.
+    from playground.rooms.live.process_hub import the_hub  # noqa: PLC0415
+    from playground.server import reactor  # noqa: PLC0415
+    from playground.watched_file.watcher import WATCHER  # noqa: PLC0415
+
+    WATCHER.open(file)
+    reactor.callLater(0, lambda: the_hub().start(WATCHER.follow()))
+    return f"{WATCHER.slug}/"
 
 
 def prepare() -> None:

@@ -13,7 +13,7 @@ import json
 import sys
 import traceback
 from collections.abc import Iterable, Sequence
-from shlex import join
+from shlex import join, quote
 from time import monotonic
 from typing import Any, Final
 
@@ -21,7 +21,7 @@ import protocols
 from protocols import pictures
 from protocols.analysis.shortest_violation import shrunk
 from protocols.cli import run_output, search_output
-from protocols.cli.arguments import USAGE, read, scenario_text, search_for
+from protocols.cli.arguments import FILE_HELP, USAGE, read, scenario_text, search_for
 from protocols.cli.measure_output import (
     chart_of,
     comma_separated,
@@ -37,6 +37,7 @@ from protocols.cli.search_arguments import seconds_of
 from protocols.cli.text_pages import catalogue_page, protocol_page, summary
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.kernel.scenario.link_text import escape_markup, split_link
+from protocols.own_file.commands import create_files, run_command, with_file_loaded
 from protocols.pictures.text_canvas import LETTERS, Row, plain_letters
 from protocols.pictures.text_diagram import draw
 
@@ -54,11 +55,14 @@ def main(argv: Sequence[str] | None = None, program: str = PROGRAM) -> int:
         status = 4 if isinstance(refused.__cause__, ProtocolMistake) else 2
         return _complain(str(refused), status, program)
     except ProtocolMistake as mistake:
-        again = f"run '{mistake.scenario}'" if mistake.scenario else join(words)
-        return _complain(f"{mistake.sentence} To see it again: {program} {again}", 4, program)
+        run = f"{run_command(program, words)} '{mistake.scenario}'"
+        again = run if mistake.scenario else f"{program} {join(words)}"
+        return _complain(f"{mistake.sentence} To see it again: {again}", 4, program)
     except ProtocolBug as bug:
         traceback.print_exception(bug)
-        return _complain(f"a bug of ours: {program} run '{bug.scenario}'", 4, program)
+        return _complain(
+            f"a bug of ours: {run_command(program, words)} '{bug.scenario}'", 4, program
+        )
     except SystemExit as left:  # argparse, after --help
         return int(left.code or 0)
     except KeyboardInterrupt:
@@ -80,15 +84,35 @@ def _complain(sentence: str, status: int, program: str = PROGRAM) -> int:
 def _obey(words: list[str], program: str) -> int:
     command = words[0] if words else ""
     if command in ("-h", "--help", "help"):
-        print("\n".join(["usage:", *(f"  {line}" for line in usage(program))]))
+        print("\n".join(["usage:", *(f"  {line}" for line in usage(program)), FILE_HELP]))
         return 0
     if command not in USAGE:
         said = f"There is no command “{command[:40]}”." if command else "No command."
         raise protocols.Refused(said, f"Commands: {', '.join(USAGE)}; --help says more.")
     options, plain = read(command, words[1:], program)
+    if command == "new":
+        return _new(plain, program)
+    options.run_command = run_command(program, plain)
+    plain = with_file_loaded(plain, needs_protocol=command != "list")
     doers = {"list": _list, "show": _show, "run": _run, "measure": _measure, "find": _find}
     doers["shrink"] = _shrink
     return doers[command](options, plain)
+
+
+def _new(plain: list[str], program: str) -> int:
+    if len(plain) != 1:
+        said = f"“{plain[1][:40]}” is too much." if plain else "Which name?"
+        raise protocols.Refused(said, f"It is written {USAGE['new']}.")
+    protocol, test = (quote(str(path)) for path in create_files(plain[0]))
+    serve = "./dev run" if program == PROGRAM else program
+    lines = (
+        f"Wrote {protocol} and {test}.",
+        f"Open it in the browser:  {serve} {protocol}",
+        f"Run it in the terminal:  {program} run {protocol}",
+        f"Test it:                 {quote(sys.executable)} {test}",
+    )
+    _write(map(Row, lines))
+    return 0
 
 
 def _list(options: argparse.Namespace, plain: list[str]) -> int:
@@ -137,7 +161,7 @@ def _run(options: argparse.Namespace, plain: list[str]) -> int:
         _write(draw(run, options.width, picture))  # the summary would reveal later events
     else:
         head = protocols.header(scenario)
-        told = summary(head, report, run.digest(), options.width, options.program)
+        told = summary(head, report, run.digest(), options.width, options.run_command)
         _write([*draw(run, options.width, picture), *told])
     broken = [one for one in report["properties"] if one["status"] == "violated"]
     return int(any(one["type"] == "safety" for one in broken))
@@ -179,7 +203,7 @@ def _find(options: argparse.Namespace, plain: list[str]) -> int:
     elif options.format == "url":
         _write([_link(finding["found"]["scenario"])] if finding["found"] else [])
     elif options.format == "text":
-        _write(search_output.page(asked["asked"], finding, options.width, options.program))
+        _write(search_output.page(asked["asked"], finding, options.width, options.run_command))
     return {"found": 1, "none": 0, "gave up": 3}[str(finding["verdict"])]
 
 
@@ -190,7 +214,7 @@ def _shrink(options: argparse.Namespace, plain: list[str]) -> int:
     if options.format == "url":
         _write([_link(short["scenario"])])
     else:
-        told = search_output.short_page(short, options.width, options.program)
+        told = search_output.short_page(short, options.width, options.run_command)
         _print_as(options, {"shrunk": short}, told)
     return 0
 

@@ -9,12 +9,15 @@ from hashlib import sha256
 
 from django.conf import settings
 
+from playground import own_source
+
 
 def key_of(words: Sequence[str]) -> str:
     """The key of a job. It changes with the code, so nobody gets the results of an
     older version.
     """
-    return sha256(json.dumps([code_version(), *words]).encode()).hexdigest()[:32]
+    version = code_version() + own_source.version()
+    return sha256(json.dumps([version, *words]).encode()).hexdigest()[:32]
 
 
 @cache

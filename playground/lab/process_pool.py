@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import os
+import re
 import signal
 import sys
 from asyncio.subprocess import PIPE, Process
@@ -15,8 +16,10 @@ import msgspec
 from django.conf import settings
 
 from playground.lab import lab_limits
-from protocols import errors
+from protocols import errors, own_slugs
 
+MISTAKE = re.compile(r"protocols: (.+, line \d+: .+) To see it again: .*")
+"""how the command line reports a mistake in a protocol's file"""
 REFUSED: Final = 2
 """the command line's status where it refuses what it was asked"""
 
@@ -97,6 +100,8 @@ async def _ended(process: Process, last: bytes) -> None:
     status = await process.wait()
     if status < 0 or "MemoryError" in complaint:
         raise _stopped("at its limit of time or memory", last)
+    if own_slugs() and (mistake := MISTAKE.fullmatch(complaint)):
+        raise errors.Refused(mistake[1], "Correct the file and save it.")
     if status == REFUSED:
         raise errors.Refused(complaint.removeprefix("protocols: "))
     if status and complaint:

@@ -6,12 +6,17 @@ import logging
 from collections import OrderedDict
 from typing import Final
 
-from protocols import errors
+from protocols import errors, own_slugs
 
 logger = logging.getLogger("parley")
 NOTED_MAX: Final = 1_000
 """scenarios remembered as noted"""
 _noted: OrderedDict[str, None] = OrderedDict()
+
+
+def forget_logged() -> None:
+    """After a protocol's file has changed, the same run may fail for another reason."""
+    _noted.clear()
 
 
 def log_bug(scenario: str, error: BaseException) -> None:
@@ -23,6 +28,9 @@ def log_bug(scenario: str, error: BaseException) -> None:
     _noted[scenario] = None
     if len(_noted) > NOTED_MAX:
         _noted.popitem(last=False)
+    if isinstance(error, errors.ProtocolMistake) and scenario.partition("/")[0] in own_slugs():
+        logger.error("%s The scenario: %s", error.sentence, scenario)
+        return
     if isinstance(error, errors.ProtocolMistake):
         logger.error("%s To see it again: python -m protocols run '%s'", error.sentence, scenario)
         return

@@ -6,8 +6,10 @@ from functools import cache
 from typing import Any, Final
 
 from playground.monitoring.bug_log import logger
-from protocols import catalogue, describe, mistakes, parse
+from protocols import catalogue, describe, mistakes, own_slugs, parse
 
+OWN_FAMILY: Final = "Your protocols"
+"""those of `parley FILE`, whatever family they declare"""
 FAMILIES: Final = {
     "Agreement": "Nodes reach the same decision, although nodes lie or messages are lost.",
     "Election": "Nodes choose one node as their leader.",
@@ -24,8 +26,8 @@ FAMILIES: Final = {
 
 @cache
 def description(slug: str) -> dict[str, Any]:
-    """`describe(slug)`, cached: protocols do not change while the process runs."""
-    return describe(slug)
+    """`describe(slug)`, with the family under which the pages list it."""
+    return describe(slug) | {"family": OWN_FAMILY} if slug in own_slugs() else describe(slug)
 
 
 @cache
@@ -38,7 +40,7 @@ def cards() -> dict[str, dict[str, str]]:
 
 def families() -> dict[str, list[dict[str, str]]]:
     """The families that have a protocol, each with its cards, in the order of the page."""
-    found: dict[str, list[dict[str, str]]] = {name: [] for name in FAMILIES}
+    found: dict[str, list[dict[str, str]]] = {name: [] for name in (OWN_FAMILY, *FAMILIES)}
     for card in cards().values():
         found.setdefault(card["family"], []).append(card)
     return {name: some for name, some in found.items() if some}

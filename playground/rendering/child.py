@@ -14,6 +14,7 @@ from contextlib import suppress
 from multiprocessing.connection import Connection
 from typing import Final
 
+from playground import own_source
 from playground.body_store import Body, compressed
 from playground.child_limits import limit_this_process
 from playground.rendering import render_limits
@@ -52,12 +53,15 @@ def main() -> None:
 def answer(job: Job) -> Body | Refused | RenderBug:
     """The job's file, or the exception that the parent shall raise."""
     try:
+        own_source.load_in_child()
         return compressed(_render(job), GZIP_LEVEL)
     except Refused as refused:
         return refused
     except MemoryError:
         return errors.LimitReached("This picture needs too much memory.", SMALLER)
-    except Exception:
+    except Exception as error:
+        if job.version and isinstance(error, errors.ProtocolMistake):
+            return Refused(error.sentence)
         return RenderBug(traceback.format_exc())
 
 

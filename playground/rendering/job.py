@@ -18,6 +18,7 @@ class Job(NamedTuple):
     kind: str
     subject: str
     options: PictureOptions = PictureOptions()
+    version: str = ""  # of the file of `parley FILE`; the renderer sets it
 
 
 class RenderBug(Exception):

@@ -12,6 +12,7 @@ from threading import Lock, Semaphore, Thread
 from time import monotonic, sleep
 from typing import Final, NamedTuple
 
+from playground import own_source
 from playground.body_store import Body, BodyStore
 from playground.monitoring.bug_log import log_bug
 from playground.rendering import render_limits
@@ -54,6 +55,7 @@ class Renderer:
 
         Raises Unavailable at a limit, another Refused for what cannot be drawn, or RenderBug.
         """
+        job = job._replace(version=own_source.version())
         try:
             return self._cached_or_rendered(job, address, seconds)
         except TooManyPictures:

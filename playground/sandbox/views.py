@@ -36,7 +36,7 @@ def allows_sandbox(view: View) -> View:
 
 
 @require_safe
-def frame(request: HttpRequest) -> HttpResponse:  # noqa: ARG001
+def frame(request: HttpRequest) -> HttpResponse:
     """A page with an opaque origin that may load nothing, so its script is inline."""
     script, worker = _joined("sandbox/worker/frame"), _joined("sandbox/worker/worker")
     addresses = {key: static(f"vendor/pyodide/{name}") for key, name in PYODIDE.items()}
@@ -58,7 +58,7 @@ def frame(request: HttpRequest) -> HttpResponse:  # noqa: ARG001
 
 
 @require_safe
-def protocols_archive(request: HttpRequest, digest: str) -> HttpResponse:  # noqa: ARG001
+def protocols_archive(request: HttpRequest, digest: str) -> HttpResponse:
     """The archive, which browsers may keep for good; 404 for that of another release."""
     if digest != archive().digest:
         sentence = "Parley has been updated. Reload the page."

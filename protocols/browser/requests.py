@@ -54,7 +54,7 @@ def answer(request: dict[str, Any], send: Callable[[Reply], None]) -> None:
     try:
         result = resolve_name(FUNCTIONS[request["name"]])(**request["args"])
         send({"result": _stream(result, send) if isinstance(result, Generator) else result})
-    except BaseException as error:  # noqa: BLE001 (a protocol may also call sys.exit)
+    except BaseException as error:
         send(_failure(error))
 
 

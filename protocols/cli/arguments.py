@@ -33,6 +33,7 @@ USAGE: Final = {
     " [--format text|json|url|lines]",
     "shrink": "shrink LINK [--property P] [--within 10s] [and run's options]"
     " [--format text|json|url]",
+    "new": "new NAME",
 }
 FORMATS: Final = {
     "run": ["text", "json", "url", "svg", "png", "gif", "mermaid"],
@@ -40,6 +41,7 @@ FORMATS: Final = {
     "find": ["text", "json", "url", "lines"],
     "shrink": ["text", "json", "url"],
 }
+FILE_HELP: Final = "For a protocol of your own, write FILE.py in place of SLUG, or before a link."
 KEYS: Final = ("seed", "net", "loss", "fifo", "until")
 WITHIN: Final = "10s"  # a search, where nobody says how long
 WIDTH_MIN: Final = 40
@@ -59,10 +61,14 @@ def _parser(command: str, program: str) -> Parser:
     parser = Parser(
         prog=f"{program} {command}",
         usage=f"{program} {USAGE[command]}",
+        description=FILE_HELP if command not in ("list", "new") else None,
         epilog=f"interventions:\n{forms}" if command in FORMATS else None,
         formatter_class=argparse.RawDescriptionHelpFormatter,
         allow_abbrev=False,
     )
+    if command == "new":
+        parser.set_defaults(width=None)
+        return parser
     formats = FORMATS.get(command, ["text", "json"])
     parser.add_argument("--format", choices=formats, default="text")
     parser.add_argument("--width", type=int, help="columns of the text (those of the terminal)")
@@ -131,7 +137,7 @@ def read(command: str, words: list[str], program: str) -> tuple[argparse.Namespa
     """The options, and all arguments that are none, wherever they are."""
     parser = _parser(command, program)
     options, plain = parser.parse_known_args(words)
-    options.command, options.program = command, program
+    options.command = command
     unknown = next((word for word in plain if word.startswith("-") and word != "--"), None)
     if unknown is not None:
         known = ", ".join(key for key in parser._option_string_actions if key.startswith("--"))

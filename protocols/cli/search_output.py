@@ -163,14 +163,14 @@ def _nothing_allowed(search: Search) -> str:
     return f" It tried no run with a {menu[0]} fault. Allow one and search again: {menu[0]}=1."
 
 
-def story_page(found: Attack, width: int, program: str) -> Iterator[Row]:
-    """The explanation of a violation, and the command of `program` that shows it."""
+def story_page(found: Attack, width: int, run: str) -> Iterator[Row]:
+    """The explanation of a violation, and the command that shows it, which begins with `run`."""
     for one in found["told"]:
         yield from paragraph(one["text"], width, 2)
-    yield Row(f"See it: {program} run '{found['scenario']}'", "faint")
+    yield Row(f"See it: {run} '{found['scenario']}'", "faint")
 
 
-def page(asked: dict[str, Any], finding: dict[str, Any], width: int, program: str) -> Iterator[Row]:
+def page(asked: dict[str, Any], finding: dict[str, Any], width: int, run: str) -> Iterator[Row]:
     """The result of a search as text: what was searched, the verdict, and the violation with its
     link.
     """
@@ -183,15 +183,15 @@ def page(asked: dict[str, Any], finding: dict[str, Any], width: int, program: st
     tone = {"found": "bad", "none": "good", "gave up": "warn"}[finding["verdict"]]
     yield Row(finding["said"], tone)
     if found:
-        yield from story_page(found, width, program)
+        yield from story_page(found, width, run)
     counts = f"{finding['walks']} random walks, {finding['states']:,} states"
     yield Row(f"{counts}, {finding['moves']:,} steps in {finding['seconds']} s", "faint")
 
 
-def short_page(found: Attack, width: int, program: str) -> Iterator[Row]:
+def short_page(found: Attack, width: int, run: str) -> Iterator[Row]:
     """The result of shrinking a run, and what was removed."""
     yield Row(f"{found['after']} of {found['before']} interventions are needed.", "head")
-    yield from story_page(found, width, program)
+    yield from story_page(found, width, run)
     if found["left_out"]:
         gone = "; ".join(found["left_out"])
         yield from paragraph(f"Removed or simplified: {gone}.", width, 0, "faint")

@@ -150,10 +150,10 @@ def _preset(one: dict[str, Any], width: int) -> Rows:
 
 
 def summary(
-    scenario: dict[str, Any], report: dict[str, Any], digest: str, width: int, program: str
+    scenario: dict[str, Any], report: dict[str, Any], digest: str, width: int, run: str
 ) -> Rows:
     """The summary of a run: messages, verdicts, fault budget, interventions without effect, and
-    how `program` shows it again.
+    the command that shows it again, which begins with `run`.
     """
     counts = report["counts"]
     words = ("sent", "delivered", "dropped", "duplicated", "in_flight")
@@ -166,7 +166,7 @@ def summary(
     yield from _budget(report, width)
     for one in report["ineffective"]:
         yield from paragraph(f"Had no effect: {one['text']} ({one['sentence']})", width, 0, "warn")
-    yield Row(f"To run it again: {program} run '{scenario['text']}'", "faint")
+    yield Row(f"To run it again: {run} '{scenario['text']}'", "faint")
     yield Row(f"Digest: {digest}", "faint")
 
 

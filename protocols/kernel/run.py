@@ -113,7 +113,7 @@ class Run:
         """
         try:
             return self._annotations.beside(number)
-        except Exception as error:
+        except (Exception, SystemExit) as error:
             self._simulation.live.raise_bug("in what a node is or waits for", error)
 
     def digest(self, count: int | None = None) -> str:

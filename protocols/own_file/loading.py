@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Final
 
 from protocols.kernel.common.errors import ProtocolMistake, Refused
+from protocols.kernel.common.source_modules import slug_of
 from protocols.loader import use_source
 from protocols.own_file.watchdog import start_watchdog
 
@@ -33,6 +34,11 @@ def existing_file(name: str | Path) -> Path:
     except OSError as error:
         raise Refused(f"The file “{name}” cannot be read: {error.strerror}.") from error
     raise Refused(f"There is no file “{name}”.", "`parley new NAME` writes one.")
+
+
+def first_slug(path: Path) -> str:
+    """The slug that the file's first protocol has, or will have once the file is correct."""
+    return slug_of(path.name)
 
 
 def use_file(name: str | Path) -> str:

@@ -106,6 +106,10 @@ def _index() -> Index:
 @cache
 def _pairs() -> tuple[dict[str, Any], ...]:
     return tuple(
-        {"left": cards()[left], "right": cards()[right], "fault": opens_on(left, right)["title"]}
+        {
+            "left": cards()[left],
+            "right": cards()[right],
+            "fault": opens_on(left, right).get("title", ""),
+        }
         for left, right in pairs()
     )

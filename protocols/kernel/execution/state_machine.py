@@ -65,7 +65,7 @@ class StateMachine:
         self._seen: dict[str, tuple[int, Node[Any]]] = {}
         try:
             fresh = {node: one.fresh() for node, one in self.places.items()}
-        except Exception as error:
+        except (Exception, SystemExit) as error:
             raise self.mistake(error, "in the first state of the nodes") from error
         self.fresh = {node: self._number(node, state) for node, state in fresh.items()}
 
@@ -128,14 +128,14 @@ class StateMachine:
         """What one property says of a situation."""
         try:
             said: object = one.judge(self.protocol, view)
-        except Exception as error:
+        except (Exception, SystemExit) as error:
             raise self.mistake(error, f"in the property `{one.name}`") from error
         if said is None or isinstance(said, str):
             return said
         wrong = f"The property `{one.name}` returned {said!r}. Return None or a sentence."
         raise ProtocolMistake(wrong, *first_line(one.judge))
 
-    def mistake(self, error: Exception, context: str) -> Exception:
+    def mistake(self, error: BaseException, context: str) -> Exception:
         """The author's mistake that the exception comes from; else a bug of the kernel's own."""
         return mistake_in(error, file_of(type(self.protocol)), context) or error
 
@@ -182,7 +182,7 @@ class StateMachine:
             found = run_handler(place, self._states[state], stimulus, outcomes)
         except Toss as toss:
             return toss
-        except Exception as error:
+        except (Exception, SystemExit) as error:
             raise self.mistake(error, context_of(place, stimulus)) from error
         if found is None:
             return None

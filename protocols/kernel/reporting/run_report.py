@@ -43,7 +43,7 @@ def result(live: LiveRun) -> dict[str, Any]:
     protocol = live.scenario.protocol
     try:
         text = protocol.result_of(live.machine.view(situation(live, idle=bool(live.world.ended))))
-    except Exception as error:
+    except (Exception, SystemExit) as error:
         live.raise_bug("in the result of a run", error)
     return {"broken": False, "text": text}
 

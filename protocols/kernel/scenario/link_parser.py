@@ -141,7 +141,7 @@ def _with_parameters(protocol: type[Protocol], given: dict[str, Any]) -> Protoco
         model.places, model.budget(), model.rounds()
     except Refused:
         raise
-    except Exception as error:
+    except (Exception, SystemExit) as error:
         mistake = mistake_in(error, file_of(protocol))
         if mistake is None:
             raise

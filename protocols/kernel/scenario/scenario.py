@@ -73,7 +73,11 @@ class Scenario(NamedTuple):
         return self.text
 
     def __eq__(self, other: object) -> bool:
-        return isinstance(other, Scenario) and self.text == other.text
+        return (
+            isinstance(other, Scenario)
+            and self.text == other.text
+            and type(self.protocol) is type(other.protocol)  # an edited protocol keeps its slug
+        )
 
     def __ne__(self, other: object) -> bool:
         return not self == other

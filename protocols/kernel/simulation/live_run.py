@@ -93,7 +93,7 @@ class LiveRun:
         self.events.append(Event(world.now, "coin-tossed", node, more=more))
         return outcome
 
-    def raise_bug(self, context: str, error: Exception) -> NoReturn:
+    def raise_bug(self, context: str, error: BaseException) -> NoReturn:
         """Stops the run because of a bug, with the scenario that shows it again.
 
         `context` says where the bug is: “in the strategy flip”.

@@ -25,7 +25,7 @@ def sent_by_traitor(live: LiveRun, node: str, name: str, send: Send) -> Message 
     index = live.places[send.to].number
     try:
         said = strategy.forge(Lie(message, send.to, index, self_view, (live.seed, name)))
-    except Exception as error:
+    except (Exception, SystemExit) as error:
         live.raise_bug(f"in the strategy {strategy.name}", error)
     if said is not None and said != message and _forged(message, said, node):
         wrong = f"The strategy {strategy.name} forges {said!r} in place of {message!r}."

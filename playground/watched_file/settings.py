@@ -1,0 +1,22 @@
+"""The settings of `parley FILE`. A server without a file has none of these routes and templates."""
+
+from typing import Any
+
+from playground import settings as ordinary
+from playground.settings import *  # noqa: F403
+
+ROOT_URLCONF = "playground.watched_file.urls"
+MIDDLEWARE = [*ordinary.MIDDLEWARE, "playground.watched_file.middleware.WatchedFileMiddleware"]
+
+_engine: dict[str, Any] = ordinary.TEMPLATES[0]
+TEMPLATES = [
+    {
+        **_engine,
+        # Each template there extends the ordinary one of the same name.
+        "DIRS": [ordinary.FOLDERS.files / "templates/watched-file", *_engine["DIRS"]],
+        "OPTIONS": {
+            **_engine["OPTIONS"],
+            "libraries": {"watched_file": "playground.watched_file.views"},
+        },
+    }
+]

@@ -1,0 +1,65 @@
+// With `parley FILE`: the stage of one of the file's protocols. It runs its scenario again when the
+// file is saved, and keeps the last good run while the file has a mistake.
+import { request } from "../connection/request.js";
+import { followDescription } from "../own-protocol/described-parts.js";
+import { createDescribedForm } from "../own-protocol/parameter-form.js";
+import { createStage } from "../stage/create-stage.js";
+import { rerun } from "../stage/rerun.js";
+import { addServerFeatures } from "../stage/server-features.js";
+import { byId, el, fill, show } from "../ui/dom.js";
+import { followFile, renderedState } from "../watched-file/file-state.js";
+
+const ASK_EVERY_MS = 200;
+
+const notice = el("div", { id: "file-mistake", class: "notice notice-bad", role: "alert", hidden: true });
+byId("notices").prepend(notice);
+let fileMistake = renderedState().mistake;
+/** The scenario whose run failed. The next version of the file runs it, because it may be the correction. */
+let failed = "";
+
+const stage = createStage({
+  onFault: ({ sentence, scenario }) => {
+    failed = scenario;
+    show(byId("loading"), false);
+    showMistake(sentence);
+  },
+});
+addServerFeatures(stage);
+followDescription(stage);
+createDescribedForm(stage, async (text) => {
+  const { mistake, scenario = text, problems = [mistake] } = await ask("nearest", text);
+  return { scenario, problems };
+});
+stage.store.watch(["trace"], ({ trace }) => {
+  if (!trace.done) return;
+  failed = "";
+  showMistake(fileMistake);
+});
+
+void followFile(ASK_EVERY_MS, async ({ mistake }) => {
+  fileMistake = mistake;
+  showMistake(mistake || await runAgain());
+});
+
+/** @returns {Promise<string>} the mistake that prevents it, if any */
+async function runAgain() {
+  const shown = stage.store.get().scenario;
+  const { mistake, description, scenario, problems } = await ask("trial", failed || shown);
+  if (shown !== stage.store.get().scenario) return runAgain(); // the user has changed it meanwhile
+  if (mistake) return mistake;
+  rerun(stage, description, scenario);
+  if (problems.length > 0) stage.toast("Parts of the scenario no longer fit and were left out.", { hint: problems.join(" ") });
+  return "";
+}
+
+/** See playground/watched_file/views.py. @param {"nearest" | "trial"} what @param {string} scenario */
+async function ask(what, scenario) {
+  return (await request(`/watched-file/${what}?${new URLSearchParams({ scenario })}`)).json();
+}
+
+/** @param {string} sentence empty hides the notice */
+function showMistake(sentence) {
+  const kept = stage.store.get().trace.done && " You see the last run that worked.";
+  fill(notice, el("p", {}, el("strong", {}, sentence), kept));
+  show(notice, sentence !== "");
+}
