@@ -1,0 +1,103 @@
+"""Checks a student's answer: runs the presets, then searches for a counterexample.
+
+The searches are limited by work and not by time, so a slow computer gives the same result.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Final, NamedTuple
+
+import protocols
+from protocols.exercises.exercise import Search, exercise_of
+
+STATES_MAX: Final = 20_000
+"""states after which a search ends without having tried every run"""
+WALKS_MAX: Final = 200
+"""random runs after which a search ends"""
+EVENTS_MAX: Final = 2_000
+"""events after which the run of a preset counts as endless"""
+ENOUGH: Final = re.compile(r"(.+) (is|are) enough\.")
+
+
+class Result(NamedTuple):
+    """The result of one preset or search, which `title` names.
+
+    A failure has a `headline`, an `explanation` and the `scenario` whose run shows it.
+    `complete` is False for a search that ended at a limit.
+    """
+
+    title: str
+    passed: bool
+    complete: bool = True
+    headline: str = ""
+    explanation: str = ""
+    scenario: str = ""
+
+
+def check(slug: str) -> Iterator[Result]:
+    """The results for the loaded exercise with this slug, up to the first failure.
+
+    Raises ProtocolMistake if the answer raises an exception in one of the runs.
+    """
+    for result in _results(slug):
+        yield result
+        if not result.passed:
+            return
+
+
+def _results(slug: str) -> Iterator[Result]:
+    protocol = protocols.get(slug)
+    for preset in protocol.presets:
+        yield _run_preset(preset.title, protocols.preset(slug, preset.name))
+    for search in exercise_of(protocol).searches:
+        yield _search(search, protocols.parse(f"{slug}/?{search.query}"))
+
+
+def _run_preset(title: str, scenario: protocols.Scenario) -> Result:
+    run = protocols.Run(scenario)
+    run.extend(EVENTS_MAX)
+    report = run.report()
+    unreached = [
+        one["reason"]
+        for one in report["properties"]
+        if one["type"] == "liveness" and one["status"] != "holds"
+    ]
+    if report["result"]["broken"]:
+        explanation = report["result"]["text"]
+    elif not run.done or (report["end"]["reason"] == "horizon" and report["counts"]["in_flight"]):
+        explanation = f"The nodes have sent {report['counts']['sent']} messages and do not stop."
+    elif unreached:
+        explanation = unreached[0]
+    else:
+        return Result(title, passed=True)
+    shown = scenario if run.done else scenario._replace(until=max(run.world.now, 1))
+    return _failure(title, f"The scenario “{title}” fails", explanation, shown)
+
+
+def _search(search: Search, scenario: protocols.Scenario) -> Result:
+    spent = False
+    steps = protocols.find(scenario, search.faults, prove=False, stop=lambda: spent)
+    for step in steps:
+        spent = step.states >= STATES_MAX or step.walks >= WALKS_MAX
+    assert isinstance(step, protocols.Finding)
+    if step.found is None:
+        return Result(search.title, passed=True, complete=step.verdict == "none")
+    run = protocols.Run(step.found.scenario).finish()
+    faults, *story = (moment.text for moment in protocols.narrate(run, step.found.name))
+    return _failure(search.title, _headline(faults), " ".join(story), run.scenario)
+
+
+def _headline(faults: str) -> str:
+    """“One crash breaks it” for “One crash is enough.”"""
+    match = ENOUGH.fullmatch(faults)
+    if match is None:
+        return "It breaks without any fault"
+    return f"{match[1]} {'breaks' if match[2] == 'is' else 'break'} it"
+
+
+def _failure(title: str, headline: str, explanation: str, scenario: protocols.Scenario) -> Result:
+    return Result(
+        title, passed=False, headline=headline, explanation=explanation, scenario=scenario.text
+    )

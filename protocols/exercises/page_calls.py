@@ -1,0 +1,21 @@
+"""What the page of an exercise calls in the browser, after it has loaded the exercise's file."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+import protocols
+from protocols.exercises.checker import check
+from protocols.exercises.worksheet import Worksheet, worksheet
+
+
+def loaded_worksheet(slug: str) -> Worksheet:
+    """For a teacher's own exercise, which the server never sees."""
+    return worksheet(protocols.get(slug))
+
+
+def results(slug: str) -> Iterator[dict[str, Any]]:
+    """Each `Result` as JSON, as soon as it is known."""
+    for result in check(slug):
+        yield result._asdict()

@@ -1,0 +1,1 @@
+"""One file for each exercise: a protocol with a missing handler, then `EXERCISE`."""

@@ -1,0 +1,140 @@
+"""A client sends numbered pings, and a server answers each of them."""
+
+from __future__ import annotations
+
+from protocols.exercises import Exercise, Search
+from protocols.kernel import (
+    Budget,
+    Fault,
+    Message,
+    Node,
+    Preset,
+    Protocol,
+    Seat,
+    Status,
+    View,
+    faults,
+    liveness,
+    param,
+    safety,
+    started,
+    timeout,
+    upon,
+)
+
+
+class Ping(Message, label="Ping {number}"):
+    """The client asks for an answer."""
+
+    number: int
+
+
+class Pong(Message, label="Pong {number}"):
+    """The server answers the ping with this number."""
+
+    number: int
+
+
+class Client(Node["PingPong"]):
+    """Sends one ping after another without waiting for the answers."""
+
+    sent: int = 0
+    answered: list[int] = []
+
+    @started
+    @timeout("next", title="ping timer")
+    def ping(self) -> None:
+        """{self} sends ping {sent}."""
+        self.sent += 1
+        self.send("server", Ping(self.sent))
+        if self.sent < self.protocol.n:
+            self.set_timer("next", 2)
+
+    @upon(Pong)
+    def note(self, sender: str, pong: Pong) -> None:
+        """{self} receives the answer to ping {number}."""
+        self.answered.append(pong.number)
+
+
+class Server(Node["PingPong"]):
+    """Answers the pings."""
+
+    highest: int = 0
+
+    @upon(Ping)
+    def answer(self, sender: str, ping: Ping) -> None:
+        """{self} receives ping {number}."""
+        # Write your answer here.
+
+    def shown_as(self) -> Status:
+        """The highest number so far."""
+        return Status(f"highest: {self.highest}")
+
+
+class PingPong(Protocol):
+    """One client and one server."""
+
+    title = "Ping"
+    family = "Exercises"
+    faults = faults(Fault.DELAY, Fault.OVERTAKE, Fault.TIMER)
+    roles = (Client, Server)
+    messages = (Ping, Pong)
+
+    n: int = param(3, lo=1, hi=5, label="Pings")
+
+    def seats(self) -> list[Seat]:
+        """The two nodes."""
+        return [Seat("client", Client, "Client"), Seat("server", Server, "Server")]
+
+    def tolerates(self) -> Budget:
+        """Any delay and any order."""
+        return Budget(free=self.faults)
+
+    @safety("The client receives at most one answer to each of its pings")
+    def integrity(self, view: View) -> str | None:
+        """Nor an answer to a ping that it never sent."""
+        client = view.get("client", Client)
+        for number in client.answered:
+            if number not in range(1, client.sent + 1):
+                return f"Client has received Pong {number}, but has sent no such ping."
+            if client.answered.count(number) > 1:
+                return f"Client has received Pong {number} twice."
+        return None
+
+    @liveness("The client receives an answer to every ping")
+    def termination(self, view: View) -> str | None:
+        """Names the first ping without an answer."""
+        missing = set(range(1, self.n + 1)) - set(view.get("client", Client).answered)
+        return f"Client has no answer to ping {min(missing)}." if missing else None
+
+    @liveness("In the end the server knows the highest number")
+    def highest_number(self, view: View) -> str | None:
+        """The last ping has the highest number."""
+        highest = view.get("server", Server).highest
+        return (
+            None
+            if highest == self.n
+            else f"Server has {highest} as the highest number, not {self.n}."
+        )
+
+    presets = (
+        Preset("one", "One ping", "n=1", "The client sends one ping."),
+        Preset("three", "Three pings", "n=3", "The client sends three pings."),
+    )
+
+
+EXERCISE = Exercise(
+    title="Answer the ping",
+    task="Answer each Ping with a Pong that has the same number, and remember the highest number "
+    "that you have received. Messages can arrive in any order.",
+    names={
+        "ping.number": "the number of this ping",
+        "self.highest": "the highest number so far; 0 at first",
+        "self.send(sender, Pong(7))": "sends Pong 7 to the client",
+    },
+    hints=(
+        "You need two lines: one sets `self.highest`, and one sends the Pong.",
+        "Ping 1 can arrive after ping 2. Its Pong must still say 1, and `self.highest` stays 2.",
+    ),
+    searches=(Search("Any order", "n=3"),),
+)
