@@ -12,7 +12,7 @@ from django.views.decorators.http import require_safe
 
 from protocols import catalogue, link_text
 
-PAGES: Final = ("challenges", "glossary", "privacy", "join", "write")
+PAGES: Final = ("challenges", "glossary", "privacy", "join", "write", "new", "exercises")
 
 
 class MistypedPath(PathConverter):
