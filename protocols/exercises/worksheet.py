@@ -33,7 +33,7 @@ METHOD: Final = re.compile(r"^(?:    @.*\n)*    def ", re.MULTILINE)
 
 
 class Worksheet(TypedDict):
-    """JSON for the page. The file `main` consists of `before`, the student's lines and `after`.
+    """JSON for the page. The file `main` consists of `before`, `gap` or an answer, and `after`.
 
     `given` is the end of `before`: the method's first lines, without the indentation of the class.
     `checks` has the titles of the presets and the searches, `query` is the first preset's.
@@ -50,6 +50,7 @@ class Worksheet(TypedDict):
     main: str
     before: str
     given: str
+    gap: str
     after: str
 
 
@@ -75,6 +76,7 @@ def worksheet(protocol: type[Protocol]) -> Worksheet:
         main=f"library/{protocol.slug().replace('-', '_')}.py",
         before=before,
         given=dedent(before[methods[-1].start() :]),
+        gap=GAP,
         after=rest[0],
     )
 

@@ -1,0 +1,22 @@
+// What this browser remembers of each exercise: the answer, and whether an answer has passed.
+import { recall, remember } from "../ui/dom.js";
+
+const keyOf = (/** @type {string} */ name, /** @type {string} */ what) => `parley.exercise.${name}.${what}`;
+
+/** @param {string} name as in /exercises/NAME/ */
+export const isSolved = (name) => recall(keyOf(name, "solved"), "") !== "";
+
+/** @param {string} name */
+export const rememberSolved = (name) => remember(keyOf(name, "solved"), "1");
+
+/** Empty if there is none. @param {string} name */
+export const savedAnswer = (name) => recall(keyOf(name, "answer"), "");
+
+/** @param {string} name @param {string} answer */
+export const saveAnswer = (name, answer) => remember(keyOf(name, "answer"), answer);
+
+/** Marks the links to solved exercises, and returns their number. @param {ParentNode} root */
+export function markSolved(root) {
+  const links = [...root.querySelectorAll("a[data-exercise]")];
+  return links.filter((link) => link.toggleAttribute("data-solved", isSolved(link.getAttribute("data-exercise") ?? ""))).length;
+}

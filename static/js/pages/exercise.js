@@ -1,0 +1,146 @@
+// An exercise: the student writes one handler, the sandbox checks it, and the stage shows the first failure.
+import { createCodeField } from "../editor/code-field.js";
+import { INDENT, fileWith, lineInField } from "../exercises/answer-file.js";
+import { offerLinks, readLink, writeLink } from "../exercises/links.js";
+import { markSolved, rememberSolved, saveAnswer, savedAnswer } from "../exercises/progress.js";
+import { showChecks, showVerdict, verdictOf } from "../exercises/results.js";
+import { offerHints, showTask } from "../exercises/task.js";
+import { showWholeProtocol } from "../exercises/whole-protocol.js";
+import { readSource } from "../own-protocol/editor-link.js";
+import { createSandboxStage } from "../own-protocol/sandbox-stage.js";
+import { byId, setText, show } from "../ui/dom.js";
+
+/** @typedef {import("../exercises/answer-file.js").Worksheet} Worksheet */
+/** @typedef {import("../sandbox/sandbox.js").Mistake} Mistake */
+
+/** For all presets and searches of one check. */
+const CHECK_SECONDS = 30;
+/** How much of the printed output is kept. */
+const PRINTED_MAX_CHARS = 10_000;
+
+/** Null for a teacher's own exercise. @type {Worksheet | null} */
+const builtIn = JSON.parse(byId("worksheet").textContent ?? "");
+const link = readLink(location);
+/** Set once the handler is on the page. @type {((mistake: Mistake) => void) | undefined} */
+let onMistake;
+
+// A run depends on the answer, which no link contains. So the address names only the exercise.
+const { stage, sandbox, run } = createSandboxStage({
+  address: () => writeLink(link), fragment: "",
+  onMistake: (mistake) => mistake && onMistake?.(mistake),
+  onOutput: (text) => showPrinted(byId("printed-text").textContent + text),
+});
+
+offerLinks(link, stage.toast);
+markSolved(byId("exercise-menu"));
+window.addEventListener("hashchange", () => [link.src, ""].includes(readLink(location).src) || location.reload());
+if (builtIn) startExercise(builtIn, builtIn.name);
+else {
+  showVerdict({ text: "Opening the exercise…" });
+  sheetInLink().then((sheet) => startExercise(sheet, `own.${sheet.name}.${sheet.title}`)).catch((error) => {
+    show(byId("loading"), false);
+    showVerdict({ tone: "bad", headline: "This exercise cannot be opened", text: error.message });
+  });
+}
+
+/** Rejects with an Error whose message is for the reader. @returns {Promise<Worksheet>} */
+async function sheetInLink() {
+  const loaded = await sandbox.load(await readSource(link.src, null));
+  if ("description" in loaded) return sandbox.call("worksheet", { slug: loaded.description.slug });
+  const { line, sentence } = loaded.mistake;
+  throw new Error(line ? `Line ${line}: ${sentence}` : sentence);
+}
+
+/** @param {Worksheet} sheet @param {string} key under which this browser remembers the answer */
+function startExercise(sheet, key) {
+  const firstScenario = `${sheet.name}/?${sheet.query}`;
+  let checking = new AbortController();
+  /** The answer that the sandbox has. */
+  let submitted = "";
+  const field = createCodeField(byId("answer"), {
+    before: sheet.given, text: savedAnswer(key) || INDENT, label: "Your handler", onSubmit: check,
+    onChange: (answer) => {
+      saveAnswer(key, answer);
+      // A failure stays on the page, because the student reads it while correcting the handler.
+      if (byId("verdict").dataset.tone !== "bad") reset("Your changes are not checked yet.");
+    },
+  });
+
+  /** Ends a check that is still running. @param {string} text */
+  function reset(text) {
+    checking.abort();
+    checking = new AbortController();
+    field.showMistake(null);
+    showChecks(sheet.checks, []);
+    showVerdict({ text });
+  }
+
+  function runAnswer() {
+    submitted = field.text();
+    showPrinted("");
+    return run({ main: sheet.main, files: { [sheet.main]: fileWith(sheet, submitted) } }, firstScenario);
+  }
+
+  async function check() {
+    reset("Checking…");
+    const { signal } = checking;
+    /** @type {import("../exercises/results.js").Result[]} */
+    const results = [];
+    try {
+      if (!await runAnswer() || signal.aborted) return;
+      await sandbox.call("check", { slug: sheet.name }, {
+        signal, seconds: CHECK_SECONDS,
+        onLine: (result) => {
+          results.push(result);
+          showChecks(sheet.checks, results);
+        },
+      });
+      if (!signal.aborted) finish(results);
+    } catch (/** @type {any} */ error) {
+      if (!signal.aborted) showMistake({ sentence: error.message, file: "", line: 0 });
+    }
+  }
+
+  /** @param {import("../exercises/results.js").Result[]} results */
+  function finish(results) {
+    const failure = results.find(({ passed }) => !passed);
+    if (failure) stage.open(failure.scenario);
+    else rememberSolved(key);
+    markSolved(byId("exercise-menu"));
+    showVerdict(verdictOf(results));
+    byId("answer").scrollIntoView({ block: "nearest" });
+  }
+
+  /** @param {Mistake} mistake */
+  function showMistake({ sentence, file, line }) {
+    checking.abort();
+    const inFile = file === sheet.main;
+    const shown = inFile ? lineInField(sheet, submitted, line) : 0;
+    if (shown && field.text() === submitted) field.showMistake({ sentence, line: shown });
+    const elsewhere = inFile ? `Your handler causes an error in line ${line} of the whole protocol` : "The check could not finish";
+    showVerdict({ tone: "bad", headline: shown ? `Error in line ${shown}` : elsewhere, text: sentence });
+  }
+
+  onMistake = showMistake;
+  showTask(sheet);
+  offerHints(link.hints ? sheet.hints : []);
+  reset("Write your Python below the grey lines, then check it.");
+  show(byId("exercise-actions"), true);
+  byId("check").addEventListener("click", check);
+  byId("whole-protocol").addEventListener("click", () => showWholeProtocol(sheet, field.text(), link.hints));
+  byId("code-or-run").addEventListener("click", toggleCodeAndRun);
+  if (matchMedia("(pointer: fine)").matches) field.focus(); // a phone's keyboard would cover the task
+  void runAnswer();
+}
+
+/** @param {string} text */
+function showPrinted(text) {
+  byId("printed-text").textContent = text.slice(-PRINTED_MAX_CHARS);
+  show(byId("printed"), text !== "");
+}
+
+function toggleCodeAndRun() {
+  const { dataset } = byId("exercise");
+  setText(byId("code-or-run"), `Show the ${dataset.shows}`);
+  dataset.shows = dataset.shows === "code" ? "run" : "code";
+}
