@@ -40,7 +40,9 @@ async function editorPath(file) {
   const words = file.name.toLowerCase().replace(/(?: ?\(\d+\))?\.py$/, "").normalize("NFKD").replace(/\p{M}/gu, "").match(/[a-z0-9]+/g);
   const name = words?.join("_").slice(0, NAME_MAX_CHARS) ?? "protocol";
   const main = `library/${name}.py`;
-  const encoded = await encodeSource({ main, files: { [main]: (await read(file)).replace(/\r\n?/g, "\n") } });
+  const text = (await read(file)).replace(/\r\n?/g, "\n");
+  const encoded = await encodeSource({ main, files: { [main]: text } });
+  if (/^EXERCISE\b/m.test(text)) return `/exercises/own/#src=${encoded}`;
   const page = await firstRun([{ host: "", path: `/${name.replaceAll("_", "-")}/edit/` }], "") ?? "/new/";
   rememberInTab(`parley.draft:${page}`, encoded); // so that the editor does not call it somebody else's link
   return `${page}#src=${encoded}`;

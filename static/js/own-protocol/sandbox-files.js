@@ -7,13 +7,15 @@ import { safeSvg } from "../ui/safe-svg.js";
 
 const DRAWING_SECONDS = 20;
 
-/** @param {import("../sandbox/sandbox.js").Sandbox} sandbox @param {string} scenario @param {string} link
+/** @param {import("../sandbox/sandbox.js").Sandbox} sandbox @param {string} link
+ * @param {() => Promise<string>} loadedScenario resolves when the sandbox has the code of the link
  * @returns {import("../share/dialog.js").Files} */
-export function sandboxFiles(sandbox, scenario, link) {
+export function sandboxFiles(sandbox, link, loadedScenario) {
   const { origin } = new URL(link);
 
   /** @param {string} format @param {PictureOptions} options */
   async function write(format, { theme, part }) {
+    const scenario = await loadedScenario();
     const [name, value] = part.split("=");
     const ticks = name === "ticks" ? value.split("-").map(Number) : null;
     const events = name === "events" ? Number(value) : null;

@@ -17,7 +17,7 @@ import { scenarioAfterEdit } from "./scenario-after-edit.js";
  * @property {string} [fragment]
  * @property {boolean} [startsOnServer] shows the library's run until Python is ready
  * @property {boolean} [accumulatesEdits] compares with the run before the first edit, not the last
- * @property {(mistake: Mistake | null) => void} onMistake null: the code has loaded, or a run has ended
+ * @property {(mistake: Mistake | null) => void} onMistake null: a run of the newest code has ended
  * @property {(text: string) => void} [onOutput]
  * @property {(sentence: string) => void} [onProgress]
  */
@@ -85,7 +85,6 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
     const earliest = accumulatesEdits && state.whatif.other === null ? state.whatif.past : null;
     loaded = true;
     postponed = { wanted, shown: problems.length > 0 ? possible : "" };
-    report(null);
     rerun(stage, description, possible, edited && !text ? earliest ?? shownRun(stage) : null);
     showMisfits(problems);
     return true;

@@ -1,5 +1,6 @@
 // The row that searches the edited code for a counterexample, with the faults that it should tolerate.
 import { createLabSocket } from "../connection/lab-socket.js";
+import { bestCount } from "../player/opening-position.js";
 import { button, byId, el, fill, set } from "../ui/dom.js";
 
 const SEARCH_SECONDS = 10;
@@ -7,7 +8,7 @@ const INVITATION = "The search tries the faults that this protocol should tolera
 
 /** @param {import("../stage/create-stage.js").Stage} stage
  * @param {() => Promise<boolean>} loadEdits resolves to whether the code in the editor has loaded */
-export function createSearchRow({ store, connect, open, openTab }, loadEdits) {
+export function createSearchRow({ store, connect, open, seek, openTab }, loadEdits) {
   const row = byId("source-search");
   let [started, clock] = [0, 0];
   const seconds = () => (performance.now() - started) / 1000;
@@ -22,11 +23,14 @@ export function createSearchRow({ store, connect, open, openTab }, loadEdits) {
     if (found) {
       if (!finding) lab.stop();
       end(`Counterexample found in ${seconds().toFixed(1)} s`, found.told[0].text, true);
-      open(found.scenario);
+      const { scenario, trace } = store.get();
+      if (found.scenario === scenario) seek(bestCount(trace.events));
+      else open(found.scenario);
     } else if (finding) end(`No counterexample found in ${Math.ceil(seconds())} s`, finding.said);
   }
 
   async function start() {
+    draw("", "The search starts when the code has loaded.");
     if (!await loadEdits()) return end("", "Correct the error first.");
     const tick = () => draw(`Searching, ${Math.floor(seconds())} s`, INVITATION);
     started = performance.now();

@@ -13,7 +13,7 @@ import { createStatusRow } from "../own-protocol/status-row.js";
 import { addressOf } from "../player/undo-history.js";
 import { rerun } from "../stage/rerun.js";
 import { copyText } from "../ui/clipboard.js";
-import { byId, el, inputById, set, setText, show } from "../ui/dom.js";
+import { byId, el, focused, inputById, set, setText, show } from "../ui/dom.js";
 import { saveAs } from "../ui/save-file.js";
 
 /** @typedef {import("../sandbox/sandbox.js").Source} Source */
@@ -88,6 +88,8 @@ function startEditor({ source, originals, isForeign }) {
     if (!runTimer) return loaded;
     clearTimeout(runTimer);
     runTimer = 0;
+    works = false;
+    status.waiting("Running…");
     status.clearOutput();
     return (loaded = run(editor.source()));
   }
@@ -96,13 +98,16 @@ function startEditor({ source, originals, isForeign }) {
     const link = stage.link();
     const copied = copyText(link); // before any `await`, for Safari
     const { openShareDialog } = await import("../share/dialog.js");
-    const refuse = () => Promise.reject(new Error("Pictures need code that runs without an error. The link works already."));
-    const files = works && await loadEdits() ? sandboxFiles(sandbox, stage.store.get().scenario, link) : { load: refuse, preview: refuse };
+    const files = sandboxFiles(sandbox, link, async () => {
+      if (await loadEdits()) return stage.store.get().scenario;
+      throw new Error("The code has an error, so there is no picture. You can still share the link.");
+    });
     await openShareDialog(stage.store.get(), link, copied, files);
   }
 
   markEdited(source);
   editor.bar.append(byId("editor-close"));
+  if (inLibrary && !saved.opened) showFirstHandler(editor);
   if (isForeign) noteForeignCode(original, editor);
   if (saved.draftAddress) addNote(el("a", { href: saved.draftAddress }, "Open your earlier edits"), ". A new edit here replaces them.");
   createSearchRow(stage, loadEdits);
@@ -113,6 +118,14 @@ function startEditor({ source, originals, isForeign }) {
   byId("download").addEventListener("click", () => download(editor.source()));
   byId("code-or-run").addEventListener("click", () => showCode(byId("source-pane").dataset.shows !== "code"));
   listenForFiles();
+}
+
+/** A library file begins with its essay, which fills several screens.
+ * @param {ReturnType<typeof createSourceEditor>} editor */
+function showFirstHandler(editor) {
+  const index = firstFile.text.split("\n").findIndex((line) => /^ +@(?:started|upon|timeout)\b/.test(line));
+  editor.goTo(firstFile.path, Math.max(index, 0) + 1);
+  focused()?.blur(); // a phone would open its keyboard
 }
 
 /** @param {Source} source */

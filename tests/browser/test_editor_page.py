@@ -1,0 +1,185 @@
+"""The editor's page: the stage follows the edited code, and links and files carry that code."""
+
+import re
+from base64 import b64encode
+from io import BytesIO
+
+import pytest
+from PIL import Image
+from playwright.sync_api import expect
+
+from protocols import catalogue
+from protocols.own_file.template import protocol_text
+from tests.browser.conftest import PYTHON_START_MS
+from tests.browser.stage import choose
+from tests.browser.test_share_and_import import DROP, saved
+
+TEMPLATE = protocol_text("my_protocol")
+COUNTS_TWICE = TEMPLATE.replace("if sender not in self.counted:", "if True:")
+
+
+def wait_for_run(page):
+    expect(page.locator("#source-status")).to_contain_text("No errors", timeout=PYTHON_START_MS)
+
+
+def opened(page, address):
+    page.goto(address)
+    wait_for_run(page)
+    return page
+
+
+def write(page, text):
+    page.locator(".cm-content").focus()
+    page.keyboard.press("Control+a")
+    page.keyboard.insert_text(text)
+
+
+def drop(page, name, content):
+    page.evaluate(DROP, [name, "", b64encode(content).decode()])
+
+
+@pytest.mark.parametrize("new_profile", [False, pytest.param(True, marks=pytest.mark.soak)])
+def test_half_as_majority_elects_two_leaders_and_the_link_shows_them(
+    python_page, person, accessible, new_profile
+):
+    page, sent = python_page, []
+    page.on("request", lambda request: sent.append(f"{request.url} {request.post_data}"))
+    page.on("websocket", lambda socket: socket.on("framesent", lambda frame: sent.append(frame)))
+    page.goto("/raft/?n=4&do=cut:s4~s1,s2@1")
+    expect(page.locator("#narration")).to_contain_text("S3 leads")
+    page.get_by_role("link", name="Edit this protocol").click()
+    page.get_by_role("tab", name="quorums.py").click()
+    page.locator(".cm-line", has_text="return n // 2 + 1").click()
+    page.keyboard.press("End")
+    page.keyboard.type(" - 1  # private")
+    page.locator("#narration", has_text="both elected").wait_for()
+    expect(page.locator("#source-status")).to_contain_text("changes this run from tick 19")
+
+    page.locator("#source-search").get_by_role("button", name="Find a counterexample").click()
+    page.get_by_text("Counterexample found").wait_for()
+    accessible(page)
+    choose(page, "#share")
+    link = page.input_value("#share-link")
+    assert b"both elected" in saved(page, "Save SVG")[1]
+    assert Image.open(BytesIO(saved(page, "Save PNG")[1])).text == {"parley-link": link}
+    assert not [one for one in sent if re.search(r"private|src=|run\.svg", one)]
+
+    page.evaluate("localStorage.clear()")
+    reader = opened(person() if new_profile else page.context.new_page(), link)
+    expect(reader.locator("#source-notes")).to_contain_text(
+        re.compile("Raft with 1 line changed in quorums.py.*somebody else wrote this code")
+    )
+    expect(reader.locator("#narration")).to_have_text(page.locator("#narration").text_content())
+    choose(reader, "#share")
+    expect(reader.locator("#share-link")).to_have_value(link)  # with the digest of the run
+
+
+def test_the_stage_follows_the_code_and_keeps_it_after_back_and_reload(python_page):
+    page = opened(python_page, "/new/")
+    code = (
+        TEMPLATE.replace("My protocol", "<b>Tally</b>")
+        .replace("A lost answer", "No reply")
+        .replace("    n: int", '    step: int = param(1, lo=1, hi=9, label="Step")\n    n: int')
+        .replace("self.total += 1", "self.total += self.protocol.step; print('total', self.total)")
+    )
+    write(page, code)
+    expect(page.locator("h1")).to_contain_text("<b>Tally</b>")
+    expect(page.locator("#about-title")).to_have_text("<b>Tally</b>")
+    expect(page.locator("#scenario-name")).to_have_text("No reply")
+    expect(page.locator("#output-text")).to_have_text("total 1 total 2")
+
+    page.click("#parameters-open")
+    for value, place, text in (("99", "#parameters .error", "99"), ("3", "#narration", "Broken")):
+        page.fill("#p-step", value)
+        page.keyboard.press("Enter")
+        expect(page.locator(place)).to_contain_text(text)
+    page.reload()
+    wait_for_run(page)
+    expect(page.locator("#p-step")).to_have_value("3")
+    expect(page.locator("#source-notes")).to_be_empty()
+
+    write(page, code := code.replace("Tally", "Sum"))
+    expect(page.locator("h1")).to_contain_text("Sum")
+    page.go_back()
+    expect(page.locator("#p-step")).to_have_value("1")
+    assert saved(page, "Download .py") == ("my_protocol.py", code.encode())
+    page.goto("/new/")
+    page.get_by_role("link", name="Open your earlier edits").click()
+    expect(page.locator("h1")).to_contain_text("Sum")
+
+
+def test_errors_keep_the_last_run_and_a_fault_returns_when_it_fits_again(python_page):
+    page = opened(python_page, "/new/?n=3&do=crash:c3@1")
+    narration, status = page.locator("#narration"), page.locator("#source-status")
+    result = narration.text_content()
+    line = TEMPLATE[: TEMPLATE.index("+= 1")].count("\n") + 1
+    for wrong, reason in (("+=", "not valid Python"), ("+= 1 // 0", "zero")):
+        write(page, TEMPLATE.replace("+= 1", wrong))
+        expect(status).to_contain_text(re.compile(f"my_protocol.py, line {line}: .*{reason}"))
+        expect(narration).to_have_attribute("data-prefix", "Run before the error:")
+        expect(narration).to_have_text(result)
+
+    write(page, TEMPLATE.replace("self.n + 1", "3"))
+    expect(page.locator("#misfits")).to_contain_text("c3")
+    expect(page.locator("#changes-title")).to_contain_text("none")
+    expect(page.locator("[data-prefix]")).to_have_count(0)
+    write(page, TEMPLATE)
+    expect(page.locator("#misfits")).to_be_hidden()
+    expect(page).to_have_url(re.compile("do=crash:c3@1"))
+
+
+def test_a_dropped_windows_file_opens_and_can_be_measured_and_searched(python_page, watch):
+    watch.allow("404")  # the library has no protocol of this name
+    page = python_page
+    page.goto("/")
+    drop(page, "My Counter (1).py", COUNTS_TWICE.replace("\n", "\r\n").encode("utf-8-sig"))
+    wait_for_run(page)
+    expect(page.get_by_role("tab", name="my_counter.py")).to_be_visible()
+    expect(page.locator("#narration")).to_contain_text("counted a client twice")
+
+    choose(page, '[data-tab="tab-statistics"]')
+    page.fill("#measure-seeds", "2")
+    page.get_by_role("button", name="Measure").click()
+    page.locator(".measure-chart .dot").first.wait_for()
+    choose(page, '[data-tab="tab-counterexample"]')
+    page.get_by_role("button", name="Start the search").click()
+    page.locator(".attack").wait_for()
+
+    page.click("#sheet-close")
+    write(page, TEMPLATE.replace('title="At most once"', 'title="Once only"'))
+    expect(page.locator("#attack-goal")).to_contain_text("Once only")
+    expect(page.locator(".attack, .measure-chart svg")).to_have_count(0)
+
+
+def test_a_phone_shows_code_or_run_and_a_cut_link_opens_the_original(python_page):
+    page = python_page
+    page.set_viewport_size({"width": 390, "height": 800})
+    opened(page, "/bully/edit/#src=1cut")
+    expect(page.locator("#source-notes")).to_contain_text("incomplete or damaged")
+    expect(page.locator("#diagram")).to_be_hidden()
+    page.get_by_role("button", name="Show the run").click()
+    expect(page.locator("#diagram")).to_be_visible()
+    expect(page.locator("#source")).to_be_hidden()
+
+
+def test_only_shapes_and_texts_of_a_picture_are_kept(page):
+    page.goto("/privacy/")
+    svg = '<svg xmlns="http://www.w3.org/2000/svg"'
+    kept = page.evaluate(
+        """async (text) => new XMLSerializer().serializeToString(
+            (await import("/static/js/ui/safe-svg.js")).safeSvg(text))""",
+        f'{svg} id="stage" class="dialog"><script>1</script><foreignObject/><a href="/"/>'
+        '<text x="1" onclick="1" fill="url(/a)">&lt;b</text></svg>',
+    )
+    assert kept == f'{svg}><text x="1">&lt;b</text></svg>'
+
+
+@pytest.mark.soak
+def test_every_protocol_opens_and_takes_its_suggested_change(python_page):
+    for slug in catalogue():
+        page = opened(python_page, f"/{slug}/edit/")
+        if page.locator('[data-key="suggested"]').count():
+            page.click('[data-key="suggested"]')
+            original = page.get_by_role("button", name="Original", exact=True)
+            original.click()
+            expect(original).to_have_attribute("aria-pressed", "true")
