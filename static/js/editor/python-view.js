@@ -10,6 +10,8 @@ import { theme } from "./theme.js";
 
 /** @typedef {import("../../vendor/codemirror/codemirror.js").Extension} Extension */
 
+/** Room for an error's sentence below the line being typed. */
+const CURSOR_MARGIN_PX = 48;
 const KEYS = "Tab indents. Escape, then Tab leaves the editor. F1 explains the name at the cursor.";
 
 /** @param {string} text @param {string} label for screen readers @param {Extension} extensions */
@@ -19,7 +21,9 @@ export function pythonState(text, label, extensions) {
     extensions: [
       lineNumbers(), extensions, theme, mistakeLine, history(), highlightSpecialChars(),
       python(), indentUnit.of("    "), indentOnInput(), bracketMatching(), closeBrackets(),
-      autocompletion({ icons: false }), completionAndHelp, search({ top: true }),
+      autocompletion({ icons: false }), completionAndHelp,
+      search({ top: true, scrollToMatch: (match) => EditorView.scrollIntoView(match, { y: "center" }) }),
+      EditorView.cursorScrollMargin.of({ x: 0, y: CURSOR_MARGIN_PX }),
       keymap.of([
         ...closeBracketsKeymap, ...searchKeymap, ...defaultKeymap, ...historyKeymap,
         { key: "Tab", run: acceptCompletion }, indentWithTab,

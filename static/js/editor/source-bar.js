@@ -54,6 +54,8 @@ export function createSourceBar({ select, search, goTo, restore }) {
       fill(list, ...changes.map(changeRow));
       setText(label, changesLabel(changes));
       show(menu, changes.length > 0);
+      const selectedTab = tabList.querySelector("[aria-selected=true]");
+      selectedTab?.scrollIntoView({ block: "nearest", inline: "nearest" });
     },
   };
 }

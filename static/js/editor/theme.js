@@ -42,6 +42,7 @@ const layout = EditorView.theme({
   },
   ".cm-panel.cm-search label": { display: "inline-block", fontSize: "inherit" },
   ".cm-panel.cm-search [name=close]": { width: "24px", color: "inherit", fontSize: "var(--size-3)" },
+  ".cm-search [name=select]": { display: "none" }, // would need several cursors
   ".cm-searchMatch": { background: wash("warn", 20) },
   ".cm-searchMatch-selected": { outline: "2px solid var(--warn)" },
 
