@@ -50,7 +50,7 @@ class Watcher:
         if resolve(f"/{self.slug}/").url_name != "stage":
             raise ImproperlyConfigured(f"/{self.slug}/ is one of its pages. Rename {path.name}.")
         if settings.LAB_WORKERS:
-            raise ImproperlyConfigured("lab workers cannot load a file. Unset PARLEY_LAB_WORKERS.")
+            raise ImproperlyConfigured("lab workers cannot load a file. Unset PARLEY_LAB.")
         start_watchdog()
         self.state = self._load(self._read())
 

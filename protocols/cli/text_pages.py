@@ -43,7 +43,8 @@ def protocol_page(one: dict[str, Any], width: int) -> Rows:
     """A protocol from its description: essay, parameters, roles, messages, faults, presets."""
     yield Row(f"{one['title']} ({one['slug']}, {one['family']})", "head")
     yield from paragraph(one["subtitle"], width, 0)
-    for section in [*one["essay"], {"heading": "Sources", "paragraphs": one["sources"]}]:
+    sources = [{"heading": "Sources", "paragraphs": one["sources"]}] if one["sources"] else []
+    for section in [*one["essay"], *sources]:
         yield from _heading(section["heading"], width)
         listed = section["heading"] in LISTS
         for number, part in enumerate(section["paragraphs"]):

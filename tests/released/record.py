@@ -16,7 +16,13 @@ import django
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "playground.settings")
 django.setup()  # the tests of routes import models
 
-from tests.released import test_command_line, test_names, test_routes, test_runs  # noqa: E402
+from tests.released import (  # noqa: E402
+    test_command_line,
+    test_names,
+    test_routes,
+    test_runs,
+    test_shared_protocols,
+)
 from tests.released.keeping import load, lost, save  # noqa: E402
 
 
@@ -27,6 +33,7 @@ def main() -> int:
         "commands.json": test_command_line.commands(),
         "addresses.json": test_routes.addresses(),
         "variables.json": test_routes.variables(),
+        "shared_protocols.json": test_shared_protocols.outcomes(),
     }
     python = test_names.python_names()
     gone = [line for name, entries in found.items() for line in lost(load(name), entries)]

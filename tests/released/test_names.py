@@ -13,19 +13,24 @@ from collections import Counter
 from collections.abc import Iterator
 from enum import Enum
 from importlib import import_module
+from pkgutil import iter_modules
+from symtable import symtable
 from textwrap import dedent
-from types import GenericAlias
-from typing import Any
+from typing import Any, get_origin
 
 import pytest
 
 import protocols
+from protocols import services
+from protocols.kernel import Message
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
+from protocols.own_file.loading import use_file
 from tests.released.keeping import Entries, canonical, load, lost
 
 IDENTIFIERS = load("identifiers.json")
 PYTHON = load("python.json")
 MODULES = ("protocols", "protocols.kernel", "protocols.cards", "protocols.playing")
+SERVICES = tuple(one.name for one in iter_modules(services.__path__, "protocols.services."))
 FACES = {"protocols.errors": protocols.errors, "protocols.limits": protocols.limits}
 
 
@@ -89,14 +94,19 @@ def formulas(protocol: type[protocols.Protocol]) -> Iterator[tuple[str, Any]]:
 
 def python_names() -> Entries:
     """Everything public of the modules that others import, by its dotted name."""
-    modules = {name: import_module(name) for name in MODULES} | FACES
-    found = {}
+    modules = {name: import_module(name) for name in (*MODULES, *SERVICES)} | FACES
+    found = {"protocols.own_file.loading.use_file": called(use_file)}
     for place, module in modules.items():
-        for name in getattr(module, "__all__", None) or own_names(module):
+        names = defined_names(module) if place in SERVICES else own_names(module)
+        for name in getattr(module, "__all__", names):
             thing = getattr(module, name)
             found[f"{place}.{name}"] = called(thing)
             if inspect.isclass(thing):
-                members = {one: called(getattr(thing, one, None)) for one in members_of(thing)}
+                # What a service inherits from the kernel is recorded there.
+                package = "protocols.services" if place in SERVICES else "protocols"
+                members = {
+                    one: called(getattr(thing, one, None)) for one in members_of(thing, package)
+                }
                 found |= {f"{place}.{name}.{one}": how for one, how in members.items()}
     return found
 
@@ -108,11 +118,18 @@ def own_names(module: Any) -> list[str]:
     return [name for name, place in known if not name.startswith("_") and place in own]
 
 
-def members_of(kind: type) -> set[str]:
+def defined_names(module: Any) -> list[str]:
+    """The public names that a module assigns or defines, whatever the type of their values."""
+    symbols = symtable(inspect.getsource(module), module.__name__, "exec").get_symbols()
+    names = (one.get_name() for one in symbols if one.is_assigned())
+    return [name for name in names if name in vars(module) and not name.startswith("_")]
+
+
+def members_of(kind: type, package: str) -> set[str]:
     """Public methods, properties, fields, and attributes that its methods assign."""
     found = set(getattr(kind, "__members__", ()))
     for one in kind.__mro__:
-        if one.__module__.startswith("protocols"):
+        if one.__module__.startswith(package):
             tree = ast.walk(ast.parse(dedent(inspect.getsource(one))))
             stored = (
                 n for n in tree if isinstance(n, ast.Attribute) and isinstance(n.ctx, ast.Store)
@@ -123,9 +140,11 @@ def members_of(kind: type) -> set[str]:
 
 def called(thing: Any) -> dict[str, list[str]] | None:
     """The parameters of what can be called: `name=` has a default. None for any other value."""
-    alias = isinstance(thing, GenericAlias)
+    alias = get_origin(thing) is not None
     if alias or not callable(thing) or (inspect.isclass(thing) and issubclass(thing, Enum)):
         return None
+    if inspect.isclass(thing) and issubclass(thing, Message) and thing is not Message:
+        return {"positional": [one.name for one in thing.fields], "named": []}
     stars = {inspect.Parameter.VAR_POSITIONAL: "*", inspect.Parameter.VAR_KEYWORD: "**"}
     found: dict[str, list[str]] = {"positional": [], "named": []}
     for one in inspect.signature(thing).parameters.values():

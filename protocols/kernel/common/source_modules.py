@@ -25,13 +25,16 @@ def slug_of(name: str) -> str:
 class SourceModules:
     """A finder and loader for `sys.meta_path`. Tracebacks name each file by its key in `files`.
 
-    `services/x.py` is imported as `protocols.services.x`, any other `a/b.py` as `a.b`.
+    `a/b.py` is imported as `a.b`. If the main file is in a folder, such as `library/`, the paths
+    are those below protocols/, and `services/x.py` replaces `protocols.services.x`.
     """
 
     def __init__(self, main: str, files: Mapping[str, str]) -> None:
         self.main = f"{OWN_PACKAGE}.{slug_of(main).replace('-', '_')}"
         self._files = dict(files)
-        self._paths = {self.main if path == main else _module_name(path): path for path in files}
+        self._paths = {
+            self.main if path == main else _module_name(path, main): path for path in files
+        }
         self._packages = {
             name[: dot.start()]
             for name in self._paths
@@ -94,6 +97,6 @@ class SourceModules:
         return self._files.get(self._paths.get(name, ""), "").removeprefix("\ufeff")
 
 
-def _module_name(path: str) -> str:
+def _module_name(path: str, main: str) -> str:
     name = path.removesuffix(".py").removesuffix("/__init__").replace("/", ".")
-    return f"protocols.{name}" if name.startswith("services.") else name
+    return f"protocols.{name}" if "/" in main and name.startswith("services.") else name

@@ -1,0 +1,132 @@
+"""`parley FILE`: pages, pictures, searches and rooms follow the file when it is saved."""
+
+import json
+import re
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import expect
+from websockets.sync.client import connect
+
+from playground.serving.listening import listen_at
+from tests.browser.stage import Stage, choose
+from tests.own_file.texts import COUNTS_TWICE, GOOD, STEP_LINE, with_step
+from tests.serving import ROOT, environment
+
+# As `parley`, but with the static files that the tests have collected already.
+PARLEY = """
+from playground import __main__, local_server
+local_server.prepare = lambda: local_server.call_command("migrate", verbosity=0)
+__main__.main()
+"""
+PLACE = f"Raft.py, line {STEP_LINE}: "
+
+
+class FileServer:
+    """Serves a file that has a mistake at first, and the name of a protocol of the library."""
+
+    def __init__(self, folder: Path, statics: Path) -> None:
+        self.file = folder / "Raft.py"
+        self.save(with_step("self.total +="))
+        with listen_at("127.0.0.1", 0) as free:
+            port = str(free.getsockname()[1])
+        self.process = subprocess.Popen(
+            [sys.executable, "-c", PARLEY, self.file, "--no-browser", "--port", port],
+            cwd=ROOT,
+            env=environment(statics, DATABASE_URL=f"sqlite:///{folder}/rooms.sqlite3"),
+            stdout=subprocess.PIPE,
+            text=True,
+        )
+        self.first_line = self.process.stdout.readline().strip()
+        self.url = self.process.stdout.readline().split()[1]
+
+    def save(self, text: str) -> None:
+        self.file.with_suffix(".tmp").write_text(text, "utf-8-sig", newline="\r\n")
+        self.file.with_suffix(".tmp").replace(self.file)
+
+    def search(self, scenario: str) -> str:
+        """The verdict, or the sentence of a refusal."""
+        with connect(self.url.replace("http", "ws").replace("/raft/", "/ws/lab/")) as lab:
+            lab.send(json.dumps({"id": "a", "find": {"scenario": scenario, "seconds": 1}}))
+            while True:
+                frame = json.loads(lab.recv(timeout=30))
+                if "refusal" in frame:
+                    return frame["refusal"]["sentence"]
+                if "finding" in frame.get("line", ()):
+                    return frame["line"]["finding"]["verdict"]
+
+
+@pytest.fixture
+def site(tmp_path: Path, statics: Path) -> Iterator[FileServer]:
+    server = FileServer(tmp_path, statics)
+    with server.process:
+        yield server
+        server.process.terminate()
+
+
+@pytest.fixture
+def stage(site, page, watch) -> Stage:
+    """The page has shown the first mistake, and has followed its correction."""
+    watch.allow("status of 409")
+    page.goto(site.url)
+    assert site.first_line.startswith(f"{PLACE}This is not valid Python")
+    expect(page.locator("main")).to_contain_text(site.first_line)
+    site.save(GOOD)
+    expect(page.locator(".dg-arrow")).to_have_count(6)
+    return Stage(page)
+
+
+def test_the_stage_pictures_searches_and_rooms_follow_the_file(site, stage):
+    page, violation = stage.page, stage.card("At most once")
+    notice = page.locator("#file-mistake")
+    assert "Done 3" not in page.request.get("run.svg").text()
+    assert site.search("raft/?n=1") in ("none", "gave up")
+
+    site.save(COUNTS_TWICE.replace('"Counter"', '"Twice"') + "print('debugging')")
+    expect(violation).to_be_visible()
+    expect(page.locator("[data-protocol-title]").first).to_have_text("Twice")
+    front = page.request.get("/").text()
+    assert front.index("Twice") < front.index("family=Agreement")
+
+    site.save(with_step("self.total += 1 // 0"))
+    expect(notice).to_contain_text(f"{PLACE}ZeroDivisionError")
+    expect(violation).to_be_visible()
+    picture = page.request.get("run.svg")
+    assert "Done 3" in picture.text()
+    assert picture.headers["cache-control"] == "no-cache"
+    assert site.search("raft/?n=1") == "found"
+
+    site.file.unlink()
+    expect(notice).to_contain_text("The file cannot be read")
+    site.save(GOOD)
+    expect(notice).to_be_hidden()
+    expect(violation).to_have_count(0)
+
+    choose(page, "#present")
+    expect(page).to_have_url(re.compile("/host$"))
+    expect(page.locator(".dg-arrow")).to_have_count(6)
+    site.save(COUNTS_TWICE)
+    expect(page.locator("#diagram")).to_contain_text("Done 3")
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("code", ["while sender == 'c3': pass", "assert sender != 'c3'"])
+def test_a_mistake_that_only_the_open_scenario_reaches(code, site, stage):
+    page, notice = stage.page, stage.page.locator("#file-mistake")
+    page.goto("?n=4")
+    expect(page.locator(".dg-arrow")).to_have_count(8)
+    site.save(with_step(code))
+    expect(notice).to_contain_text(PLACE)
+    expect(page.locator(".dg-arrow")).to_have_count(8)
+    assert site.search("raft/?n=3").startswith(PLACE)
+    assert page.request.get("run.svg?n=3").text().startswith(PLACE)
+
+    page.reload()
+    expect(notice).to_contain_text(PLACE)
+    site.save(GOOD.replace("hi=5", "hi=3"))
+    expect(page.locator("#toasts")).to_contain_text("no longer fit")
+    expect(page.locator(".dg-arrow")).to_have_count(4)
+    expect(notice).to_be_hidden()

@@ -1,0 +1,96 @@
+"""`parley new`, and the commands with a file in place of a slug."""
+
+import os
+import shlex
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from protocols.own_file import watchdog
+from tests.own_file.texts import COUNTS_TWICE, GOOD, STEP_LINE, with_step
+from tests.playground.test_command import told
+from tests.serving import ROOT
+
+
+@pytest.fixture(autouse=True)
+def in_an_empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def test_new_writes_a_test_that_passes_and_notices_the_suggested_bug(capsys):
+    def run_test() -> str:
+        command, env = [sys.executable, "test_my_lock.py"], os.environ | {"PYTHONPATH": str(ROOT)}
+        return subprocess.run(command, env=env, capture_output=True, text=True, check=False).stderr
+
+    assert told(capsys, "new", "My Lock")[0] == 0
+    assert run_test().endswith("OK\n")
+    Path("my_lock.py").write_text(COUNTS_TWICE)
+    assert run_test().endswith("FAILED (failures=1)\n")
+
+
+@pytest.mark.parametrize("existing", ["lock.py", "test_lock.py"])
+def test_new_writes_nothing_if_one_file_exists(existing, capsys):
+    Path(existing).write_text("mine")
+    status, _, error = told(capsys, "new", "lock.py")
+    assert (status, existing in error) == (2, True)
+    assert {path.name: path.read_text() for path in Path().iterdir()} == {existing: "mine"}
+
+
+@pytest.mark.parametrize(
+    ("line", "said"),
+    [
+        ("new", "Which name?"),
+        ("new ...", "cannot be the name"),
+        ("new queue", "such as my_queue"),
+        ("new nowhere/lock", "cannot be created"),
+        ("run a.py", "There is no file “a.py”"),
+        ("run a.py b.py", "second file"),
+        ("a.py", "There is no file “a.py”"),
+        ("serve --port 8001 a.txt", "ends with .py"),
+    ],
+)
+def test_what_is_not_possible_is_refused(line, said, capsys):
+    status, _, error = told(capsys, *line.split())
+    assert status == 2
+    assert said in error
+
+
+@pytest.mark.parametrize(
+    ("line", "said"),
+    [
+        ("list a.py", "Your protocols\n  a\n"),
+        ("show a.py", "Role Server"),
+        ("run n=3 a.py", "6 sent"),
+        ("run a.py --preset lost-answer", "1 dropped"),
+        ("measure a.py --seeds 2 --sweep n=1..2", "messages"),
+    ],
+)
+def test_commands_take_a_file(line, said, capsys):
+    Path("a.py").write_text(GOOD)
+    status, out, _ = told(capsys, *line.split())
+    assert status == 0
+    assert said in out
+
+
+@pytest.mark.parametrize("command", ["find", "shrink"])
+def test_the_printed_command_shows_the_counterexample(command, capsys):
+    Path("My Lock.py").write_text(COUNTS_TWICE)
+    out = told(capsys, command, "My Lock.py", "--preset", "lost-answer")[1]
+    again = shlex.split(out.partition("See it: parley ")[2].splitlines()[0])
+    assert again[:2] == ["run", "My Lock.py"]
+    assert told(capsys, *again)[0] == 1
+
+
+@pytest.mark.parametrize(
+    ("text", "line"),
+    [(with_step("while sender: pass"), STEP_LINE), ("\nwhile __name__: pass", 2)],
+    ids=["handler", "import"],
+)
+def test_an_endless_loop_is_stopped_at_its_line(text, line, capsys, monkeypatch):
+    monkeypatch.setattr(watchdog, "CALL_MAX_SECONDS", 0.5)
+    Path("a.py").write_text(text)
+    status, _, error = told(capsys, "run", "a.py")
+    assert status == 4
+    assert error.startswith(f"parley: a.py, line {line}: This code was stopped after")
