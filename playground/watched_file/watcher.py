@@ -21,7 +21,7 @@ from protocols import errors, own_slugs, use_source
 from protocols.own_file.loading import first_slug, read_files
 from protocols.own_file.watchdog import start_watchdog
 
-READ_EVERY_SECONDS: Final = 0.1
+READ_EVERY_SECONDS: Final = 0.05
 Reading = dict[str, str] | str
 """the texts by their paths, or a sentence that says why they cannot be read"""
 

@@ -99,6 +99,8 @@ def test_the_stage_pictures_searches_and_rooms_follow_the_file(site, stage):
     assert picture.headers["cache-control"] == "no-cache"
     assert site.search("raft/?n=1") == "found"
 
+    site.save(with_step("while sender: pass"))
+    expect(notice).to_contain_text(f"{PLACE}This code was stopped")
     site.file.unlink()
     expect(notice).to_contain_text("The file cannot be read")
     site.save(GOOD)
@@ -112,13 +114,11 @@ def test_the_stage_pictures_searches_and_rooms_follow_the_file(site, stage):
     expect(page.locator("#diagram")).to_contain_text("Done 3")
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("code", ["while sender == 'c3': pass", "assert sender != 'c3'"])
-def test_a_mistake_that_only_the_open_scenario_reaches(code, site, stage):
+def test_a_mistake_that_only_the_open_scenario_reaches(site, stage):
     page, notice = stage.page, stage.page.locator("#file-mistake")
     page.goto("?n=4")
     expect(page.locator(".dg-arrow")).to_have_count(8)
-    site.save(with_step(code))
+    site.save(with_step("assert sender != 'c3'"))
     expect(notice).to_contain_text(PLACE)
     expect(page.locator(".dg-arrow")).to_have_count(8)
     assert site.search("raft/?n=3").startswith(PLACE)

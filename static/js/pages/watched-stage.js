@@ -9,7 +9,7 @@ import { addServerFeatures } from "../stage/server-features.js";
 import { byId, el, fill, show } from "../ui/dom.js";
 import { followFile, renderedState } from "../watched-file/file-state.js";
 
-const ASK_EVERY_MS = 200;
+const ASK_EVERY_MS = 150;
 
 const notice = el("div", { id: "file-mistake", class: "notice notice-bad", role: "alert", hidden: true });
 byId("notices").prepend(notice);
