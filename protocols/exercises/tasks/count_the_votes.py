@@ -11,6 +11,7 @@ from protocols.kernel import (
     Preset,
     Protocol,
     Seat,
+    Status,
     View,
     Violation,
     choice,
@@ -82,6 +83,10 @@ class Coordinator(Node["TwoPhaseCommit"]):
             self.narrate(f"{self.title} restarts, finds no decision in its log and aborts.")
         self._announce()
 
+    def shown_as(self) -> Status:
+        """The decision."""
+        return Status(str(self.decision or "undecided"))
+
     def _announce(self) -> None:
         self.log = self.log or [ABORT]
         self.decision = self.log[-1]
@@ -103,6 +108,10 @@ class Site(Node["TwoPhaseCommit"]):
     def follow(self, sender: str, told: Decision) -> None:
         """{self} is told to {outcome}."""
         self.decision = self.decision or told.outcome
+
+    def shown_as(self) -> Status:
+        """The decision."""
+        return Status(str(self.decision or "undecided"))
 
 
 class TwoPhaseCommit(Protocol):
@@ -177,7 +186,7 @@ EXERCISE = Exercise(
     "nodes must decide the same. The Coordinator aborts by itself if a vote is late, or if it "
     "restarts with an empty log.",
     names={
-        "self.votes": "`YES` or `NO` by site; `self.others` lists all sites",
+        "self.votes": "a dict: `YES` or `NO` by site; `self.others` lists all sites",
         "self.decision": "`COMMIT`, `ABORT` or `None`; lost in a crash",
         "self.log": "a list on disk; a restart repeats its last decision",
         "self.broadcast(Decision(ABORT))": "tells all sites",

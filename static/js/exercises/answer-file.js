@@ -21,12 +21,12 @@
 export const INDENT = "    ";
 const lineBreaks = (/** @type {string} */ text) => text.split("\n").length - 1;
 
-/** The answer becomes the method's body, however far it is indented as a whole. Text from a web
+/** The answer becomes the method's body, even if it begins at the margin. Text from a web
  * page may be indented with tabs or no-break spaces. @param {Parts} sheet @param {string} answer */
 export function fileWith({ before, after }, answer) {
   const lines = answer.split("\n").map((line) => line.replace(/^\s+/, (space) => space.replaceAll("\t", INDENT).replace(/\s/g, " ")));
   const depths = lines.filter((line) => /^ *[^ #]/.test(line)).map((line) => line.search(/[^ ]/));
-  const common = new RegExp(`^ {0,${depths.length ? Math.min(...depths) : 0}}`);
+  const common = new RegExp(`^ {0,${Math.min(INDENT.length, ...depths)}}`);
   return `${before}${lines.map((line) => line.replace(common, INDENT + INDENT)).join("\n")}\n${after}`;
 }
 

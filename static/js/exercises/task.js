@@ -10,7 +10,7 @@ export function showTask({ title, topic, task, names }) {
   setText(byId("exercise-topic"), topic);
   byId("exercise-task").replaceChildren(...withCode(task));
   byId("exercise-names").replaceChildren(...names.map(([name, meaning]) =>
-    el("li", {}, el("code", {}, name), " ", el("span", { class: "muted" }, ...withCode(meaning)))));
+    el("li", {}, el("code", {}, name), ": ", el("span", { class: "muted" }, ...withCode(meaning)))));
 }
 
 /** @param {string[]} hints */

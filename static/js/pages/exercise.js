@@ -97,7 +97,7 @@ function startExercise(sheet, key) {
       });
       if (!signal.aborted) finish(results);
     } catch (/** @type {any} */ error) {
-      if (!signal.aborted) showMistake({ sentence: error.message, file: "", line: 0 });
+      if (!signal.aborted) showMistake(error.cause?.mistake ?? { sentence: error.message, file: "", line: 0 });
     }
   }
 
@@ -107,13 +107,15 @@ function startExercise(sheet, key) {
     if (failure) stage.open(failure.scenario);
     else rememberSolved(key);
     markSolved(byId("exercise-menu"));
+    field.showMistake(null);
     showVerdict(verdictOf(results));
     byId("answer").scrollIntoView({ block: "nearest" });
   }
 
   /** @param {Mistake} mistake */
-  function showMistake({ sentence, file, line }) {
-    checking.abort();
+  function showMistake({ sentence: original, file, line }) {
+    // Python's syntax errors may name a second line of the file.
+    const sentence = original.replace(/\b(on|at) line (\d+)/, (_, word, other) => `${word} line ${lineInField(sheet, submitted, Number(other)) || other}`);
     const inFile = file === sheet.main;
     const shown = inFile ? lineInField(sheet, submitted, line) : 0;
     if (shown && field.text() === submitted) field.showMistake({ sentence, line: shown });

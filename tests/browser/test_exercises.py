@@ -1,0 +1,100 @@
+"""A student solves exercises in the browser, and a teacher shares them."""
+
+import time
+
+import pytest
+from playwright.sync_api import expect
+
+from protocols.exercises.worksheet import NAMES
+from tests.exercises.answers import ANSWERS
+
+PASSED = "No counterexample found"
+
+
+def handler(page):
+    return page.get_by_role("textbox", name="Your handler")
+
+
+def check(page, answer):
+    """Replaces the answer, checks it and returns the headline."""
+    handler(page).press("Control+a")
+    page.keyboard.insert_text(answer)
+    page.get_by_role("button", name="Check my handler").click()
+    return page.locator("#verdict h3").inner_text()
+
+
+def shared_link(page, which):
+    page.context.grant_permissions(["clipboard-read", "clipboard-write"])
+    page.get_by_role("button", name="Share").click()
+    page.get_by_role("button", name=f"Copy the link {which}").click()
+    expect(page.locator("#toasts")).to_contain_text("copied")
+    return page.evaluate("navigator.clipboard.readText()")
+
+
+def test_a_student_corrects_a_handler_until_it_passes(python_page, accessible):
+    page, answers = python_page, ANSWERS["count-the-votes"]
+    page.goto("/exercises/count-the-votes/")
+    assert check(page, "if vote.answer == NO:") == "Error in line 7"
+    expect(page.locator("#verdict")).to_contain_text("on line 7")
+    assert check(page, "pass\nself.decison = ABORT") == "Error in line 8"
+    assert check(page, answers.wrong[0]) == "One crash and one restart break it"
+    expect(page.locator("#checks [data-state=broken]")).to_have_text("Any one crash")
+    expect(page.locator("#narration")).to_contain_text("Site 1 commits, but Coordinator aborts.")
+    page.get_by_role("button", name="Show hint 1 of 2").click()
+    expect(page.locator("#hints li")).to_have_count(1)
+    accessible(page)
+
+    assert check(page, answers.model) == PASSED
+    link = shared_link(page, "without hints")
+    assert link.endswith("/exercises/count-the-votes/?hints=0")
+    page.goto(link)
+    expect(handler(page)).to_contain_text("self.log.append(self.decision)")
+    expect(page.locator("#hint")).to_be_hidden()
+    expect(page.locator("#next-exercise")).to_have_attribute(
+        "href", "/exercises/raft-vote/?hints=0"
+    )
+    page.goto("/exercises/")
+    expect(page.locator("[data-solved]")).to_have_text("8. Count the votes")
+    accessible(page)
+
+
+def test_a_teacher_changes_an_exercise_and_shares_it(python_page, tmp_path):
+    page, file = python_page, tmp_path / "Week 1.py"
+    page.goto("/exercises/answer-the-ping/")
+    page.get_by_role("button", name="Whole protocol").click()
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Download without my answer").click()
+    text = download.value.path().read_text().replace("Answer the ping", "<b>Week 1</b>")
+    file.write_text(text, encoding="utf-8-sig", newline="\r\n")
+    page.goto("/exercises/")
+    page.locator("#own-file").set_input_files(file)
+    handler(page).wait_for()
+    opened = page.url
+    expect(page.locator("#exercise-title")).to_have_text("<b>Week 1</b>")
+    assert check(page, ANSWERS["answer-the-ping"].model) == PASSED
+    assert shared_link(page, "with hints") == opened
+    page.goto(opened[:-40])
+    expect(page.locator("#verdict")).to_contain_text("incomplete or damaged")
+
+
+@pytest.mark.soak
+def test_the_next_answer_is_checked_after_an_endless_loop(python_page):
+    python_page.goto("/exercises/lamport-clock/")
+    assert check(python_page, "while True: pass") == "The check could not finish"
+    assert check(python_page, ANSWERS["lamport-clock"].model) == PASSED
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("name", NAMES)
+def test_the_model_answer_passes_and_the_search_finds_both_wrong_ones(python_page, name):
+    python_page.goto(f"/exercises/{name}/")
+    python_page.locator(".dg-node").first.wait_for()
+    for answer in (*ANSWERS[name].wrong, ANSWERS[name].model):
+        began = time.monotonic()
+        headline = check(python_page, answer)
+        print(f"{name}: {headline}, {time.monotonic() - began:.1f} s")
+        if answer == ANSWERS[name].model:
+            assert headline == PASSED
+        else:
+            assert "break" in headline
+            expect(python_page.locator("#narration")).to_contain_text("Broken")
