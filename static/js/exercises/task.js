@@ -2,7 +2,7 @@
 import { byId, el, setText, show } from "../ui/dom.js";
 
 /** Text between backticks becomes code. @param {string} text */
-const withCode = (text) => text.split("`").map((part, index) => (index % 2 ? el("code", {}, part) : part));
+const withCode = (text) => text.split("\x60").map((part, index) => (index % 2 ? el("code", {}, part) : part));
 
 /** @param {import("./answer-file.js").Worksheet} sheet */
 export function showTask({ title, topic, task, names }) {
