@@ -17,7 +17,7 @@ class Verdict(TypedDict):
 
 
 class ExampleRun(TypedDict):
-    """The run as SVG in both themes. `ineffective` says why interventions changed nothing."""
+    """The run as SVG in both themes. `ineffective` has the interventions that changed nothing."""
 
     light: str
     dark: str
@@ -36,5 +36,5 @@ def run_example(scenario: str) -> ExampleRun:
             Verdict(title=p["title"], type=p["type"], status=p["status"], reason=p["reason"])
             for p in report["properties"]
         ],
-        "ineffective": ["{text}: {sentence}".format_map(one) for one in report["ineffective"]],
+        "ineffective": [one["text"] for one in report["ineffective"]],
     }

@@ -58,9 +58,12 @@ async function helpAt({ state }, at) {
 /** @param {EditorView} view */
 function explainAtCursor(view) {
   const { head } = view.state.selection.main;
-  activateHover(view, head, 1, { until: ({ selection }) => Boolean(selection) });
-  helpAt(view, head).then((help) =>
-    view.dispatch({ effects: EditorView.announce.of(help?.dom.textContent ?? "There is no help for this name.") }));
+  helpAt(view, head).then((help) => {
+    if (view.state.selection.main.head !== head) return;
+    view.dispatch({ effects: EditorView.announce.of(help?.dom.textContent ?? "There is no help for this name.") });
+    // Last, because any update of the view cancels a tooltip that has not opened yet.
+    activateHover(view, head, 1, { until: ({ selection }) => Boolean(selection) });
+  });
   return true;
 }
 

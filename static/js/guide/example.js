@@ -85,7 +85,7 @@ function runView({ properties, ineffective, light, dark }) {
     el("img", { class: theme, alt: "Diagram of the run", src: `data:image/svg+xml,${encodeURIComponent(svg)}` }));
   return [
     el("ul", {}, ...verdicts),
-    ...ineffective.map((one) => el("p", { class: "muted" }, `No effect: ${one}`)),
+    ...ineffective.map((one) => el("p", { class: "muted" }, `“${one}” had no effect on this run.`)),
     ...pictures,
   ];
 }

@@ -28,7 +28,7 @@ export function createExampleRunner() {
     try {
       return { run: await sandbox.call("example", { scenario: `${loaded.description.slug}/?${query}` }) };
     } catch (/** @type {any} */ error) {
-      return { mistake: error.cause?.mistake ?? { sentence: `${error.message} ${error.cause?.refusal?.hint ?? ""}` } };
+      return { mistake: error.cause?.mistake ?? { sentence: error.message } };
     }
   }
 

@@ -7,7 +7,7 @@ const ORIGINAL = "first = 1\nsecond = 2\nthird = 3\nlast = 4\n";
 const stateOf = (doc) => EditorState.create({ doc, extensions: comparedWith(ORIGINAL) });
 
 test("a replaced, an added and a deleted line each count once", () => {
-  for (const line of ["second = 7\n", "second = 2\nmore()\n", ""]) {
+  for (const line of ["second = 7\n", "second = 2\nmore()\n", "send()\nsecond = 2\n", ""]) {
     const changes = changesOf(stateOf(ORIGINAL.replace("second = 2\n", line)), ORIGINAL);
     assert.equal(changesLabel(changes), "1 line changed");
   }

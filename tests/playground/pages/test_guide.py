@@ -60,8 +60,7 @@ def test_the_suggested_edits_fix_the_bugs():
 
 
 def test_an_intervention_without_effect_is_named():
-    [sentence] = run_example("bully/?do=recover:1@3")["ineffective"]
-    assert sentence.startswith("recover:1@3: ")
+    assert run_example("bully/?do=recover:1@3")["ineffective"] == ["recover:1@3"]
 
 
 def test_every_link_of_the_page_leads_somewhere():

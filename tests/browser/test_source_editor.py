@@ -1,0 +1,88 @@
+"""The source editor and the examples of the guide, used with keyboard and mouse."""
+
+import re
+from collections.abc import Callable
+
+from playwright.sync_api import Locator, Page, expect
+
+
+def replace_line(page: Page, line: Locator, text: str) -> None:
+    line.click()
+    page.keyboard.press("End")
+    page.keyboard.press("Shift+Home")
+    page.keyboard.insert_text(text)
+
+
+def test_an_example_is_run_corrected_and_opened_in_the_editor(
+    python_page: Page, accessible: Callable[..., None]
+):
+    page = python_page
+    requests: list[str] = []
+    page.on("request", lambda request: requests.append(request.url))
+    page.goto("/write/#2-repeat-after-a-timeout")
+    example = page.get_by_role("group", name="Example deposit.py")
+    expect(example).to_be_in_viewport()
+    assert not [url for url in requests if "pyodide" in url]
+
+    example.get_by_role("button", name="Run").click()
+    example.get_by_text("Integrity is broken.").wait_for()
+    expect(example.get_by_role("img")).not_to_have_js_property("naturalWidth", 0)
+    accessible(page, ".example:has(img)")
+
+    replace_line(page, example.get_by_text("if pay.amount > 0:"), "if self.payed:")
+    page.keyboard.press("Control+Enter")
+    expect(example.get_by_role("status")).to_contain_text(re.compile("line 28: .*payed"))
+    expect(example.locator("[data-mistake]")).to_have_text("if self.payed:")
+    page.keyboard.press("Shift+Home")
+    page.keyboard.insert_text("if sender not in self.paid:")
+    page.keyboard.press("Control+Enter")
+    expect(example.get_by_role("status")).to_have_text("Integrity holds.")
+
+    example.get_by_role("link", name="Open in the editor").click()
+    page.locator('.dg-arrow[data-name="client~bank.Pay.2"]').wait_for(state="attached")
+    expect(page.get_by_label("Source of")).to_contain_text("if sender not in self.paid:")
+
+
+def test_tabs_changes_help_and_keys(python_page: Page, accessible: Callable[..., None]):
+    page, keys = python_page, python_page.keyboard
+    page.goto("/raft/edit/")
+    editor = page.locator(".source-editor")
+    code = editor.get_by_label("Source of")
+    editor.get_by_role("tab", name="quorums.py").click()
+
+    replace_line(page, code.get_by_text("return n // 2 + 1"), "return n // 2")
+    expect(code.locator(".cm-deletedLine")).to_have_text("return n // 2 + 1")
+    accessible(page, ".source-editor")
+    editor.get_by_role("button", name="1 line changed").click()
+    editor.get_by_role("button", name="Restore quorums.py").click()
+    expect(editor.get_by_role("button", name="changed")).to_be_hidden()
+
+    keys.press("Control+End")
+    keys.insert_text("from protocols.services import vote_count\n")
+    expect(editor.get_by_role("tab", name="vote_count.py")).to_be_attached()
+    keys.insert_text("vote_count.")
+    keys.type("mo")
+    editor.get_by_role("option", name="most_votes").click()
+    keys.press("F1")
+    expect(editor.locator(".cm-tooltip-hover")).to_contain_text("The value with the most votes")
+
+    # Outside the editor, "?" opens the help and a pasted link opens its run.
+    keys.type(" #?")
+    code.evaluate("""(code) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", "/bully/?n=3");
+      const options = { clipboardData, bubbles: true, cancelable: true, composed: true };
+      code.dispatchEvent(new ClipboardEvent("paste", options));
+    }""")
+    expect(code).to_contain_text("vote_count.most_votes #?/bully/?n=3")
+    expect(page.get_by_role("dialog")).to_be_hidden()
+
+    keys.press("Tab")
+    expect(code).to_be_focused()
+    keys.press("Escape")
+    keys.press("Tab")
+    expect(code).not_to_be_focused()
+    keys.press("Shift+Tab")
+    expect(code).to_be_focused()
+    keys.press("Shift+Tab")
+    expect(code).not_to_be_focused()
