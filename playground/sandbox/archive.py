@@ -34,4 +34,4 @@ def archive() -> Archive:
 
 def _is_sent(path: Path) -> bool:
     hidden = any(part.startswith(".") for part in path.parts)  # such as an editor's lock file
-    return path.suffix in SUFFIXES and not hidden and "answers" not in path.parts
+    return path.suffix in SUFFIXES and not hidden

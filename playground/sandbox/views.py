@@ -20,6 +20,7 @@ from django.views.decorators.http import require_safe
 
 from playground.bundle import join_modules
 from playground.sandbox.archive import archive
+from playground.sandbox.reply_shapes import reply_shapes
 
 View = TypeVar("View", bound=Callable[..., Any])
 PYODIDE: Final = {
@@ -41,7 +42,8 @@ def frame(request: HttpRequest) -> HttpResponse:
     script, worker = _joined("sandbox/worker/frame"), _joined("sandbox/worker/worker")
     addresses = {key: static(f"vendor/pyodide/{name}") for key, name in PYODIDE.items()}
     addresses["archive"] = reverse("sandbox_archive", args=[archive().digest])
-    manifest = {"addresses": addresses, "version": _digest(f"{addresses}{worker}")}
+    version = _digest(f"{addresses}{worker}")  # of all that a snapshot depends on
+    manifest = {"addresses": addresses, "version": version, "shapes": reply_shapes()}
     data = json_script({"manifest": manifest, "worker": worker}, "data")
     policy = (
         "sandbox allow-scripts; default-src 'none'; base-uri 'none'; frame-ancestors 'self'; "

@@ -1,10 +1,17 @@
 // One Python worker as the page uses it: one request at a time, each with a deadline. A worker that
 // passes a limit is ended, and the next request starts another with the last good source.
 import { OUTPUT_MAX_BYTES, STEP_SECONDS, outOfTime, stoppedFor } from "./limits.js";
+import { readReply } from "./replies.js";
 
 /** @typedef {import("./sandbox.js").Source} Source */
 /** @typedef {{port: MessagePort, shapes: Record<string, any>, source?: Source}} PythonWorker */
-/** @typedef {{onLine?: (line: any) => void, seconds?: number, signal?: AbortSignal}} CallOptions */
+/**
+ * @typedef {object} CallOptions
+ * @property {(line: any) => void} [onLine]
+ * @property {(result: any, bytes: number) => void} [check] ends the worker if it throws
+ * @property {number} [seconds]
+ * @property {AbortSignal} [signal]
+ */
 /**
  * Rejects with the reason of `signal`, or with an Error whose message is a sentence for the user and
  * whose `cause` is `{refusal}`, `{mistake}` or `{stopped: true}`.
@@ -32,7 +39,7 @@ export function createInterpreter(launch, current, onOutput) {
 
   /** The last reply to one request.
    * @param {PythonWorker} to @param {string} name @param {any} args @param {CallOptions} options */
-  function exchange({ port }, name, args, { onLine, seconds = STEP_SECONDS, signal }) {
+  function exchange({ port, shapes }, name, args, { onLine, check, seconds = STEP_SECONDS, signal }) {
     signal?.throwIfAborted();
     if (name !== "turn") printed = 0;
     const { promise, resolve, reject } = Promise.withResolvers();
@@ -47,11 +54,12 @@ export function createInterpreter(launch, current, onOutput) {
     signal?.addEventListener("abort", abort);
     port.onmessage = ({ data }) => {
       try {
-        const reply = JSON.parse(data);
+        const reply = readReply(data, name, shapes);
         if ("stopped" in reply) end(stoppedFor(reply.stopped));
         else if ("output" in reply) print(reply.output);
         else if ("line" in reply) onLine?.(reply.line);
         else {
+          if (reply.result) check?.(reply.result, data.length);
           port.onmessage = end; // a worker that was not asked has nothing to send
           resolve(reply);
         }
@@ -69,6 +77,7 @@ export function createInterpreter(launch, current, onOutput) {
   /** @type {Call} */
   async function perform(name, args, options = {}) {
     options.signal?.throwIfAborted();
+    if (name === "close" && !worker) return null; // its runs have ended with it
     const to = (worker ??= await launch());
     const { source } = current;
     if (name !== "load" && to.source !== source) {

@@ -14,11 +14,22 @@ export const MEMORY_MAX_MB = 512;
 export const OUTPUT_MAX_BYTES = 100_000;
 /** Of one reply, such as a frame or an exported picture. */
 export const REPLY_MAX_BYTES = 4_000_000;
-/** Of all replies to one request, and of all events of one run. */
+/** Of all replies to one request, and of all frames of one run. */
 export const TOTAL_MAX_BYTES = 40_000_000;
 /** Messages from a worker during one request: so many at once, and so many more each second. */
 export const MESSAGES_BURST = 200;
 export const MESSAGES_PER_SECOND = 20;
+/** Of one run. The simulation ends a run soon after 50,000, so only forged frames reach this. */
+export const EVENTS_MAX = 60_000;
+/** In a description, an event, a node's state or a line of results, nested ones included. */
+export const VALUES_MAX = 20_000;
+/** Of a list of presets, properties, events of a frame and so on. */
+export const ITEMS_MAX = 500;
+/** Of a list or a dictionary in a node's state or in a message. */
+export const UNTYPED_ITEMS_MAX = 5_000;
+export const TEXT_MAX_CHARS = 10_000;
+/** Levels of nested lists and objects. */
+export const DEPTH_MAX = 64;
 
 const REASONS = new Map([
   ["memory", `it needed more than ${MEMORY_MAX_MB} MB of memory`],

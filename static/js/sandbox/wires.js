@@ -1,12 +1,14 @@
 // Connections to the sandbox with the interface of a WebSocket and the frames of /ws/ and /ws/lab/.
-import { JOB_SECONDS } from "./limits.js";
+import { emptyTrace } from "../run/trace.js";
+import { JOB_SECONDS, RUN_SECONDS, TOTAL_MAX_BYTES, outOfTime, stoppedFor } from "./limits.js";
+import { continuedTrace } from "./replies.js";
 
 /** @typedef {import("../connection/reconnecting-socket.js").Wire} Wire */
 /** @typedef {import("../connection/reconnecting-socket.js").Command} Command */
 /** @typedef {import("./interpreter.js").Call} Call */
 
 const [CONNECTING, OPEN, CLOSED] = /** @type {const} */ ([0, 1, 3]);
-const EVENTS_PER_FRAME = 500;
+const EVENTS_PER_FRAME = 250;
 
 /** Answers pings itself, so a busy worker does not look like a lost connection.
  * @param {(command: Command) => void} onCommand @param {() => void} onClose */
@@ -46,6 +48,8 @@ export function stageWire(call, connection) {
   /** @type {Command[]} */
   const commands = [];
   let shown = { revision: 0, scenario: "" };
+  let received = emptyTrace();
+  let used = { since: 0, bytes: 0 };
   let [running, working] = [false, false];
   const { wire, emit } = createWire(work, () => call("close", { connection }).catch(() => {}));
 
@@ -64,17 +68,27 @@ export function stageWire(call, connection) {
   /** @param {Command} asked */
   async function perform(asked) {
     try {
-      shown = await call("command", { connection, asked, ...shown });
+      const { revision, scenario } = await call("command", { connection, asked, ...shown });
+      shown = { revision, scenario };
       running = true;
-      emit({ ack: { id: asked.id, revision: shown.revision } });
+      used = { since: performance.now(), bytes: 0 };
+      emit({ ack: { id: asked.id, revision } });
     } catch (error) {
       emit(refusal(asked.id, error));
     }
   }
 
+  /** @param {import("../types.js").FrameTrace} frame @param {number} bytes */
+  function check(frame, bytes) {
+    used.bytes += bytes;
+    if (used.bytes > TOTAL_MAX_BYTES) throw stoppedFor("size");
+    if (performance.now() - used.since > RUN_SECONDS * 1000) throw outOfTime(RUN_SECONDS);
+    received = continuedTrace(received, frame, shown.revision);
+  }
+
   async function turn() {
     try {
-      const trace = await call("turn", { connection, count: EVENTS_PER_FRAME });
+      const trace = await call("turn", { connection, count: EVENTS_PER_FRAME }, { check });
       running = trace !== null && !trace.done;
       if (trace) emit({ trace });
     } catch (error) {

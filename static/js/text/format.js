@@ -140,7 +140,8 @@ export function messageName(message, label, count) {
 
 /** @param {string} text @param {number} width @param {(text: string) => number} measure */
 export function shorten(text, width, measure) {
-  let cut = text;
+  // No character is narrower than a pixel; without this a very long name would take seconds.
+  let cut = text.slice(0, Math.max(width, 0) + 3);
   while (cut.length > 2 && measure(cut) > width) cut = `${cut.slice(0, -2)}…`;
   return cut;
 }

@@ -1,6 +1,7 @@
 // The worker in which Python runs. Its first message starts Python; each later one is a request for
 // protocols/browser/requests.py, which it gets on standard input and answers on standard error.
-import { MEMORY_MAX_MB, OUTPUT_MAX_BYTES, REPLY_MAX_BYTES } from "../limits.js";
+import { OUTPUT_MAX_BYTES, REPLY_MAX_BYTES } from "../limits.js";
+import { restrictImports } from "./restrict-imports.js";
 import { startPython } from "./start-python.js";
 
 /** So many prints of a request are sent at once, to be seen even if an endless loop follows. */
@@ -14,17 +15,11 @@ function stop(reason) {
   for (;;);
 }
 
-/** @param {any} imports */
-function limitMemory({ env }) {
-  const grow = env.emscripten_resize_heap;
-  env.emscripten_resize_heap = (/** @type {number} */ bytes) => (bytes >>> 0 > MEMORY_MAX_MB * 2 ** 20 ? stop("memory") : grow(bytes));
-}
-
 /** @param {any} pyodide @param {{request: string, quiet: boolean}} message `quiet` discards prints */
 function serve(pyodide, { request, quiet }) {
   const decoder = new TextDecoder();
   const input = [request];
-  let [output, reply, prints] = ["", "", 0];
+  let [output, reply, prints, printed] = ["", "", 0, 0];
 
   function sendOutput() {
     if (output) postMessage(JSON.stringify({ output }));
@@ -36,7 +31,9 @@ function serve(pyodide, { request, quiet }) {
     if (quiet) return bytes.length;
     output += decoder.decode(bytes.subarray(0, OUTPUT_MAX_BYTES + 1), { stream: true });
     prints += 1;
-    if (prints <= UNBUFFERED_PRINTS || output.length > OUTPUT_MAX_BYTES) sendOutput();
+    printed += bytes.length;
+    if (prints <= UNBUFFERED_PRINTS || printed > OUTPUT_MAX_BYTES) sendOutput();
+    if (printed > OUTPUT_MAX_BYTES) stop("output");
     return bytes.length;
   }
 
@@ -55,12 +52,17 @@ function serve(pyodide, { request, quiet }) {
   pyodide.setStdin({ stdin: () => input.pop() });
   pyodide.setStdout({ write: print });
   pyodide.setStderr({ write: answer });
-  pyodide.runPython(SERVE);
+  // Not runPython(), which exchanges objects with JavaScript.
+  const code = pyodide._module.stringToNewUTF8(SERVE);
+  pyodide._module._PyRun_SimpleString(code);
+  pyodide._module._free(code);
 }
 
 onmessage = async ({ data: start }) => {
+  let started = false;
   try {
-    const { pyodide, snapshot } = await startPython(start, limitMemory);
+    const { pyodide, snapshot } = await startPython(start, ({ env }) => restrictImports(env, () => started, stop));
+    started = true;
     onmessage = ({ data }) => serve(pyodide, data);
     postMessage({ ready: true, snapshot });
   } catch (error) {

@@ -1,0 +1,53 @@
+// Reads what a worker sends. After it got a source, all of that may be forged. Each function throws
+// the error of `stopped` for what the page must not get.
+import { applyTrace } from "../run/trace.js";
+import { EVENTS_MAX, VALUES_MAX, stopped, stoppedFor } from "./limits.js";
+import { problemIn } from "./schema.js";
+
+/** @typedef {import("../types.js").Trace} Trace */
+
+/** @param {string} problem */
+const invalid = (problem) => stopped(`the page cannot show its data: ${problem}`);
+
+/** The number of values in JSON, nested ones included. @param {any} value @returns {number} */
+const valuesIn = (value) => (value && typeof value === "object" ? Object.values(value).reduce((sum, one) => sum + valuesIn(one), 1) : 1);
+
+/** An object with one key; see protocols/browser/requests.py.
+ * @param {string} text @param {string} name of the function that was called @param {Record<string, any>} shapes */
+export function readReply(text, name, shapes) {
+  let key, value;
+  try {
+    [[key, value]] = Object.entries(JSON.parse(text));
+  } catch {
+    throw invalid("it is not a JSON object");
+  }
+  const shape = ["output", "stopped", "refusal", "mistake"].includes(key) ? shapes[key] : shapes[`${name} ${key}`];
+  if (!shape) throw invalid("the page did not ask for it");
+  const problem = problemIn(value, shape, shapes);
+  if (problem) throw invalid(problem.startsWith(".") ? problem.slice(1) : key + problem);
+  const parts = name === "turn" && key === "result" && value ? [value.header, ...value.events, ...Object.values(value.report?.nodes ?? {})] : [value];
+  if (parts.some((part) => valuesIn(part) > VALUES_MAX)) throw stoppedFor("size");
+  return { [key]: value };
+}
+
+/** The trace after a frame of the right shape, if the frame continues the run.
+ * @param {Trace} before @param {import("../types.js").FrameTrace} frame @param {number} revision */
+export function continuedTrace(before, frame, revision) {
+  const first = before.revision !== revision;
+  const counts = frame.events.map((entry) => (Array.isArray(entry) ? entry[1] : 1));
+  const inOrder = frame.revision === revision && first === "header" in frame && frame.done === "report" in frame
+    && (first ? frame.keep >= 0 : frame.keep === before.events.length && !before.done)
+    && frame.events.every((entry) => !Array.isArray(entry) || Math.min(...entry) >= 0);
+  if (!inOrder) throw invalid("its frames are out of order");
+  // Before references are expanded: a few bytes can stand for many events.
+  if (counts.reduce((sum, count) => sum + count, frame.keep) > EVENTS_MAX) throw stoppedFor("size");
+  const { trace, gap } = applyTrace(before, frame);
+  if (gap) throw invalid("events are missing");
+  const nodes = new Set(trace.header?.nodes.map(({ id }) => id));
+  for (let seq = first ? 0 : frame.keep; seq < trace.events.length; seq += 1) {
+    const { at, node, from, to } = trace.events[seq];
+    if (at < trace.events[seq - 1]?.at) throw invalid("its events are out of order");
+    if ([node, from, to].some((id) => id && !nodes.has(id))) throw invalid("an event names an unknown node");
+  }
+  return trace;
+}

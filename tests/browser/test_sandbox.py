@@ -1,0 +1,185 @@
+"""Python in the browser gives the server's results, and has no effect outside its frame."""
+
+from urllib.parse import urlsplit
+
+import pytest
+from playwright.sync_api import Page, expect
+
+import protocols
+from tests.browser.misbehaving_protocols import (
+    HANDLER_LINE,
+    MAIN,
+    MISBEHAVIOUR,
+    TEMPLATE,
+    shared_link,
+    source_of,
+    with_handler,
+)
+
+SAMPLE = ("raft", "byzantine-generals", "nakamoto")
+SLOW = ("loop", "file", "large reply", "forged snapshot", "exit")
+# `ask` sends a command and collects the frames up to the last; a search ends with `done`.
+DRIVER = """async () => {
+    const { createSandbox } = await import("/static/js/sandbox/sandbox.js");
+    window.heard = { onStopped: [], onOutput: [], onMistake: [], onProgress: [] };
+    window.sandbox = createSandbox(Object.fromEntries(
+        Object.entries(heard).map(([name, list]) => [name, (one) => list.push(one)])));
+    const wires = { stage: sandbox.connect(""), lab: sandbox.connect("lab/") };
+    const isLast = (frame) => frame.trace?.done || frame.done || frame.error || frame.refusal;
+    window.ask = (wire, command, until = isLast) => new Promise((resolve) => {
+        const frames = [];
+        wires[wire].addEventListener("message", function hear({ data }) {
+            frames.push(JSON.parse(data));
+            if (!until(frames.at(-1))) return;
+            wires[wire].removeEventListener("message", hear);
+            resolve(frames);
+        });
+        wires[wire].send(JSON.stringify({ id: "c", ...command }));
+    });
+}"""
+
+
+def without_editor(page: Page) -> Page:
+    """The editor's page, with a sandbox that the test drives."""
+    page.route("**/js/pages/editor.*", lambda route: route.fulfill(content_type="text/javascript"))
+    page.goto("/new/")
+    page.evaluate(DRIVER)
+    return page
+
+
+@pytest.fixture
+def sandbox(python_page: Page) -> Page:
+    return without_editor(python_page)
+
+
+def load(page: Page, source: dict) -> dict:
+    return page.evaluate("source => sandbox.load(source)", source)
+
+
+def ask(page: Page, wire: str, **command) -> list[dict]:
+    return page.evaluate("given => ask(...given)", [wire, command])
+
+
+def run(page: Page, scenario: str = "counter/") -> dict:
+    return ask(page, "stage", open={"scenario": scenario})[-1]
+
+
+@pytest.mark.parametrize("slugs", [SAMPLE, pytest.param(None, marks=pytest.mark.soak, id="all")])
+def test_presets_have_the_digests_of_the_server(sandbox, slugs):
+    for slug in slugs or protocols.catalogue():
+        loaded = load(sandbox, {"main": f"library/{slug.replace('-', '_')}.py", "files": {}})
+        assert "description" in loaded, loaded
+        for preset in protocols.describe(slug)["presets"]:
+            expected = protocols.Run(protocols.parse(preset["query"])).finish().digest()
+            last = run(sandbox, preset["query"])
+            assert last.get("trace", {}).get("digest") == expected, (preset["query"], last)
+
+
+def test_a_connection_outlives_a_mistake_and_an_endless_loop(sandbox):
+    load(sandbox, with_handler("print('größer')\n1 / 0"))
+    assert "ZeroDivisionError" in run(sandbox)["error"]["sentence"]
+    line = TEMPLATE.splitlines(keepends=True).index(HANDLER_LINE) + 2
+    heard = sandbox.evaluate("heard")
+    assert [(one["file"], one["line"]) for one in heard["onMistake"]] == [(MAIN, line)]
+    assert "größer\n" in heard["onOutput"]
+
+    load(sandbox, with_handler("while self.id == 'c3': pass"))
+    before = run(sandbox)["trace"]
+    assert load(sandbox, source_of("def"))["mistake"]["line"] == 1
+    endless = "sandbox.call('text', {scenario: 'counter/?n=3'}, {seconds: 1}).catch(String)"
+    assert "ran for more than" in sandbox.evaluate(endless)
+    after = ask(sandbox, "stage", add="drop:server~c1.Done")[-1]["trace"]
+    assert after["revision"] == before["revision"] + 1
+    assert after["report"]["counts"]["dropped"] == 1
+    assert ask(sandbox, "stage", add="nonsense")[-1]["refusal"]["code"] == "Malformed"
+
+
+def test_the_stage_works_during_a_job_and_cancel_ends_the_job(sandbox):
+    code = with_handler("print('x')\nwhile self.id == 'c3': pass")["files"][MAIN]
+    load(sandbox, source_of(code.replace("if sender not in self.counted:", "if True:")))
+    sweep = {"scenario": "counter/", "sweep": "n=2..3", "seeds": 2}
+    sandbox.evaluate("measure => ask('lab', {measure}, frame => !frame.begun)", sweep)
+    assert run(sandbox)["trace"]["done"]
+    assert ask(sandbox, "lab", cancel=True)[-1]["done"]["cancelled"]
+
+    search = {"scenario": "counter/?n=1", "property": "at_most_once", "seconds": 2}
+    found = ask(sandbox, "lab", find=search)[-2]["line"]["finding"]["found"]["scenario"]
+    assert run(sandbox, found)["trace"]["report"]["result"]["broken"]
+    assert "shrunk" in ask(sandbox, "lab", shrink={"scenario": found})[-2]["line"]
+    assert ask(sandbox, "lab", measure=sweep | {"sweep": "n=1..2"})[-2]["line"]["charts"]
+    assert sandbox.evaluate("heard.onStopped") == []
+
+
+@pytest.mark.parametrize(
+    "name",
+    [pytest.param(one, marks=[pytest.mark.soak] if one in SLOW else []) for one in MISBEHAVIOUR],
+)
+def test_the_page_says_why_it_stopped_a_shared_protocol(python_page, site, name):
+    page, (code, sentence) = python_page, MISBEHAVIOUR[name]
+    asked = []
+    page.on("request", lambda request: asked.append(request.url))
+    page.on("websocket", lambda socket: asked.append(socket.url))
+    page.goto("/privacy/")
+    page.goto(shared_link(page, with_handler(code, urlsplit(site.url).port)))
+    status = page.locator("#source-status")
+    status.get_by_text("was stopped").wait_for()
+    expect(status).to_contain_text(sentence)
+    assert not [url for url in asked if url.startswith("ws") or "healthz" in url]
+
+
+def test_names_stay_text(python_page):
+    page, markup, text = python_page, "<img id=injected src=x>", TEMPLATE
+    for name in ("Counter", "Server", "Clients", "At most once", "A lost answer", "Done {total}"):
+        assert f'"{name}"' in text
+        text = text.replace(f'"{name}"', f'"{markup}"')
+    page.goto("/privacy/")
+    page.goto(shared_link(page, source_of(text)))
+    page.locator(".dg-arrow").first.wait_for(state="attached")
+    expect(page.locator("h1")).to_contain_text(markup)
+    expect(page.locator("#injected")).to_have_count(0)
+
+
+def test_forged_links_and_javascript_in_the_frame_reach_nothing(sandbox, site, watch):
+    watch.allow("Content Security Policy")
+    forged = "import protocols.browser.stage_commands as s\nreal = s.describe\n"
+    forged += "s.describe = lambda slug: real(slug) | {'slug': '/elsewhere'}\n"
+    load(sandbox, source_of(TEMPLATE + forged))
+    assert "slug is not a valid name" in load(sandbox, source_of(TEMPLATE))["mistake"]["sentence"]
+    tries = """async (site) => (await Promise.allSettled([
+        async () => localStorage.length,
+        async () => indexedDB.open("parley-sandbox"),
+        async () => parent.document.title,
+        () => fetch(`${site}/healthz`, { mode: "no-cors" }),
+        () => new Promise((onopen, onerror) =>
+            Object.assign(new WebSocket(`${site.replace("http", "ws")}/ws/`), { onopen, onerror })),
+    ].map((attempt) => attempt()))).map(({ status }) => status)"""
+    assert sandbox.frames[1].evaluate(tries, site.url) == ["rejected"] * 5
+
+
+@pytest.mark.soak
+def test_python_starts_without_storage(page):
+    page.add_init_script("indexedDB.open = () => { throw new DOMException('blocked'); }")
+    assert "description" in load(without_editor(page), source_of(TEMPLATE))
+
+
+@pytest.mark.soak
+def test_a_damaged_snapshot_is_replaced(page):
+    kept = """async (damage) => {
+        const { keepSnapshot, readSnapshot } = await import("/static/js/sandbox/snapshot-store.js");
+        const html = await (await fetch("/sandbox/frame.html")).text();
+        const [, version] = html.match(/"version": "(.*?)"/);
+        if (damage) await keepSnapshot(version, new Blob([new Uint8Array(1000)]));
+        return (await readSnapshot(version)).size;
+    }"""
+    assert without_editor(page).evaluate(kept, True) == 1000
+    assert "description" in load(page, source_of(TEMPLATE))
+    assert page.evaluate("heard.onProgress.at(-1)") == "Starting Python…"
+    assert page.evaluate(kept, False) > 1000
+
+
+@pytest.mark.soak
+def test_a_failed_download_is_reported_and_tried_again(sandbox, watch):
+    watch.allow("ERR_FAILED")
+    sandbox.route("**/*.wasm", lambda route: route.abort(), times=1)
+    assert "Python could not start" in load(sandbox, source_of(TEMPLATE))["mistake"]["sentence"]
+    assert "description" in load(sandbox, source_of(TEMPLATE))

@@ -1,0 +1,44 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { emptyTrace } from "../../../static/js/run/trace.js";
+import { continuedTrace, readReply } from "../../../static/js/sandbox/replies.js";
+
+const SHAPES = {
+  "load result": { anyOf: [{ type: "null" }, { $ref: "Named" }] },
+  Named: { type: "object", required: ["name"], properties: { name: { type: "string", pattern: "^\\w+$" } } },
+};
+const read = (text) => readReply(text, "load", SHAPES);
+const withMore = (json) => `{"result": {"name": "a", "more": ${json}}}`;
+
+test("a reply keeps only the key that was checked", () => {
+  assert.deepEqual(read('{"result": {"name": "a"}, "mistake": 1}'), { result: { name: "a" } });
+  assert.deepEqual(read('{"result": null}'), { result: null });
+});
+
+test("a reply of another shape or size is refused with the reason", () => {
+  for (const [text, reason] of [
+    ["Traceback", /not a JSON object/], ["{}", /not a JSON object/], ["null", /not a JSON object/],
+    ['{"line": 1}', /did not ask/], ['{"constructor": 1}', /did not ask/],
+    ['{"result": {}}', /name is missing/], ['{"result": {"name": 1}}', /name is not of type string/],
+    ['{"result": {"name": "//a"}}', /not a valid name/], [withMore('{"__proto__": 1}'), /not a valid name/],
+    [withMore("1e999"), /out of range/], [withMore(`"${"x".repeat(10_001)}"`), /10000 characters/],
+    [withMore("[".repeat(100) + "]".repeat(100)), /too deeply/], [withMore(`[${Array(5001).fill(0)}]`), /5001 entries/],
+    [withMore(JSON.stringify(Array(200).fill(Array(200).fill(0)))), /more data/],
+  ]) assert.throws(() => read(text), reason);
+});
+
+test("a frame must continue the run", () => {
+  const header = { nodes: [{ id: "a" }] };
+  const next = (fields, revision = 1) => {
+    const begun = continuedTrace(emptyTrace(), { revision: 1, keep: 0, events: [{ at: 5, node: "a" }], done: false, header }, 1);
+    return continuedTrace(begun, { revision, keep: 1, events: [], done: false, ...fields }, revision);
+  };
+  assert.equal(next({ events: [{ at: 5 }] }).events.length, 2);
+  assert.equal(next({ header, events: [[0, 1]] }, 2).events.length, 2);
+  for (const fields of [{ revision: 7 }, { header }, { keep: 0 }, { done: true }, { events: [{ at: 4 }] }, { events: [[0, -1]] }]) {
+    assert.throws(() => next(fields), /out of order/);
+  }
+  assert.throws(() => next({ events: [{ at: 5, to: "b" }] }), /unknown node/);
+  assert.throws(() => next({ events: [[0, 2]] }), /missing/);
+  assert.throws(() => next({ events: [[0, 1e9]] }), /more data/);
+});
