@@ -3,7 +3,7 @@ import { openConnection } from "../connection/transport.js";
 import { createSandbox } from "../sandbox/sandbox.js";
 import { createStage } from "../stage/create-stage.js";
 import { rerun, shownRun } from "../stage/rerun.js";
-import { byId, el, fill, set, setText, show } from "../ui/dom.js";
+import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 import { followDescription } from "./described-parts.js";
 import { createDescribedForm } from "./parameter-form.js";
 import { scenarioAfterEdit } from "./scenario-after-edit.js";
@@ -22,6 +22,8 @@ import { scenarioAfterEdit } from "./scenario-after-edit.js";
  * @property {(sentence: string) => void} [onProgress]
  */
 
+const NOTHING_POSTPONED = { wanted: "", shown: "" };
+
 /** @param {Options} options */
 export function createSandboxStage({ address, scenario, fragment, startsOnServer, accumulatesEdits, onMistake, onOutput, onProgress }) {
   let loaded = false;
@@ -32,7 +34,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
   /** @type {import("../types.js").Past | null} */
   let lastGood = null;
   /** A scenario that the code could not run, and the one shown instead. The next edit tries again. */
-  let postponed = { wanted: "", shown: "" };
+  let postponed = NOTHING_POSTPONED;
 
   const loadingText = /** @type {Element} */ (byId("loading").lastElementChild);
   const sandbox = createSandbox({
@@ -86,7 +88,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
     loaded = true;
     postponed = { wanted, shown: problems.length > 0 ? possible : "" };
     rerun(stage, description, possible, edited && !text ? earliest ?? shownRun(stage) : null);
-    showMisfits(problems);
+    showMisfits(problems, () => (postponed = NOTHING_POSTPONED));
     return true;
   }
 
@@ -104,7 +106,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
 
   followDescription(stage, address);
   createDescribedForm(stage, nearest);
-  store.watch(["scenario"], (state) => state.scenario === postponed.shown || showMisfits([]));
+  store.watch(["scenario"], (state) => state.scenario === postponed.shown || show(byId("misfits"), false));
   store.watch(["trace"], ({ trace }) => {
     if (!trace.done || trace.report === lastGood?.trace.report) return;
     lastGood = shownRun(stage);
@@ -113,9 +115,13 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
   return { stage, sandbox, run };
 }
 
-/** @param {string[]} problems */
-function showMisfits(problems) {
+/** @param {string[]} problems @param {() => void} onDismiss */
+function showMisfits(problems, onDismiss) {
+  const dismiss = button({ class: "button button-small button-icon button-quiet", "aria-label": "Dismiss" }, () => {
+    show(byId("misfits"), false);
+    onDismiss();
+  }, icon("close"));
   fill(byId("misfits"), el("p", {},
-    el("strong", {}, "Parts of the scenario do not fit this code and were left out. "), problems.join(" ")));
+    el("strong", {}, "Parts of the scenario do not fit this code and were left out. "), problems.join(" ")), dismiss);
   show(byId("misfits"), problems.length > 0);
 }
