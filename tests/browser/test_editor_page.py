@@ -16,6 +16,12 @@ from tests.browser.test_share_and_import import DROP, saved
 
 TEMPLATE = protocol_text("my_protocol")
 COUNTS_TWICE = TEMPLATE.replace("if sender not in self.counted:", "if True:")
+PASTE = """(field, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    const options = {clipboardData, bubbles: true, cancelable: true, composed: true};
+    field.dispatchEvent(new ClipboardEvent("paste", options));
+}"""
 
 
 def wait_for_run(page):
@@ -31,7 +37,7 @@ def opened(page, address):
 def write(page, text):
     page.locator(".cm-content").focus()
     page.keyboard.press("Control+a")
-    page.keyboard.insert_text(text)
+    page.locator(".cm-content").evaluate(PASTE, text)
 
 
 def drop(page, name, content):
@@ -162,7 +168,8 @@ def test_a_phone_shows_code_or_run_and_a_cut_link_opens_the_original(python_page
     expect(page.locator("#source")).to_be_hidden()
 
 
-def test_only_shapes_and_texts_of_a_picture_are_kept(page):
+def test_only_shapes_and_texts_of_a_picture_are_kept(page, watch):
+    watch.allow("inline event handler")  # Chromium reports it while it parses
     page.goto("/privacy/")
     svg = '<svg xmlns="http://www.w3.org/2000/svg"'
     kept = page.evaluate(
