@@ -25,7 +25,9 @@ def clear_caches() -> None:
             for value in tuple(vars(module).values()):
                 if hasattr(type(value), "cache_clear") and value.__module__ == name:
                     value.cache_clear()
-    for store in (*caches.all(), KNOWN_PAGES, OTHER_PAGES):
-        store.clear()
+    for fragments in caches.all():
+        fragments.clear()
+    KNOWN_PAGES.clear()
+    OTHER_PAGES.clear()
     the_hub().run_cache.runs.clear()
     forget_logged()

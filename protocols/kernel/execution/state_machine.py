@@ -135,7 +135,7 @@ class StateMachine:
         wrong = f"The property `{one.name}` returned {said!r}. Return None or a sentence."
         raise ProtocolMistake(wrong, *first_line(one.judge))
 
-    def mistake(self, error: BaseException, context: str) -> Exception:
+    def mistake(self, error: BaseException, context: str) -> BaseException:
         """The author's mistake that the exception comes from; else a bug of the kernel's own."""
         return mistake_in(error, file_of(type(self.protocol)), context) or error
 

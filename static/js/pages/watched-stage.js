@@ -48,7 +48,7 @@ async function runAgain() {
   if (shown !== stage.store.get().scenario) return runAgain(); // the user has changed it meanwhile
   if (mistake) return mistake;
   rerun(stage, description, scenario);
-  if (problems.length > 0) stage.toast("Parts of the scenario no longer fit and were left out.", { hint: problems.join(" ") });
+  if (problems.length > 0) stage.toast("Parts of the scenario no longer fit and were left out.", { hint: problems[0] });
   return "";
 }
 

@@ -1,6 +1,7 @@
 // Asks the server of `parley FILE` whether the file has changed.
 import { request } from "../connection/request.js";
 import { byId } from "../ui/dom.js";
+import { pageHidden } from "../ui/page-visibility.js";
 
 /** The last good version and its protocols, and what is wrong with the file now, if anything.
  * @typedef {{version: string, slugs: string[], mistake: string}} FileState */
@@ -17,7 +18,7 @@ export async function followFile(everyMs, onChange) {
   let pause = everyMs;
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, pause));
-    if (document.hidden) continue;
+    if (pageHidden()) continue;
     try {
       const state = await (await request("/watched-file/state")).json();
       if (state.version !== known.version || state.mistake !== known.mistake) await onChange(state);
