@@ -54,7 +54,11 @@ def setting_for(scenario: protocols.Scenario) -> Setting:
     """
     mutation = scenario.values.get("mutation", NONE)
     if mutation != NONE:
-        shown = protocols.setting(scenario.slug, mutation)
+        try:
+            shown = protocols.setting(scenario.slug, mutation)
+        except Malformed:  # only the library must have a preset for each mutation
+            breaks = scenario.protocol.mutations[mutation].breaks
+            return Setting(with_requests(scenario), tolerated_faults(scenario.protocol), breaks)
         alone = scenario == protocols.parse(f"{scenario.slug}/?mutation={mutation}")
         return shown if alone else shown._replace(scenario=with_requests(scenario))
     safety = (one.name for one in scenario.protocol.properties if one.nature is Nature.SAFETY)
@@ -67,6 +71,8 @@ def with_requests(scenario: protocols.Scenario) -> protocols.Scenario:
     If it has none, those of the first preset are added, as far as they are valid.
     """
     scenario = without_faults(scenario)
+    if not scenario.protocol.presets:
+        return scenario
     first = protocols.parse(f"{scenario.slug}/?{scenario.protocol.presets[0].query}")
     for one in () if scenario.do else without_faults(first).do:
         try:

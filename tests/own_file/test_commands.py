@@ -94,3 +94,13 @@ def test_an_endless_loop_is_stopped_at_its_line(text, line, capsys, monkeypatch)
     status, _, error = told(capsys, "run", "a.py")
     assert status == 4
     assert error.startswith(f"parley: a.py, line {line}: This code was stopped after")
+
+
+@pytest.mark.parametrize("mutation", ["none", "twice"])
+def test_a_search_needs_no_preset(mutation, capsys):
+    text = COUNTS_TWICE.partition("presets = ")[0].replace("Budget, ", "Budget, Mutation, ")
+    bug = 'Mutation("Twice", "It counts twice.", ("at_most_once",))'
+    Path("a.py").write_text(f'{text}mutations = {{"twice": {bug}}}')
+    status, out, _ = told(capsys, "find", "a.py", f"mutation={mutation}")
+    assert status == 1
+    assert "counted a client twice" in out
