@@ -75,7 +75,9 @@ def _failure(error: BaseException) -> Reply:
         error = error.__cause__
     found = mistake_in(error, "") or errors.ProtocolMistake(f"{type(error).__name__}: {error}")
     file = found.file.removeprefix("protocols/")
-    return {"mistake": {"sentence": found.said[:SENTENCE_MAX_CHARS], "file": file, "line": found.line}}
+    return {
+        "mistake": {"sentence": found.said[:SENTENCE_MAX_CHARS], "file": file, "line": found.line}
+    }
 
 
 def _out_of_memory(error: BaseException | None) -> bool:

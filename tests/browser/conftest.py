@@ -147,7 +147,7 @@ def python_profile(browser: Browser, shared_site: Site, ears: Watch) -> BrowserC
 
 
 @pytest.fixture
-def python_page(python_profile: BrowserContext, shared_site: Site, watch: Watch) -> Iterator[Page]:  # noqa: ARG001
+def python_page(python_profile: BrowserContext, shared_site: Site, watch: Watch) -> Iterator[Page]:
     """A page for tests that run Python in the browser, with an empty localStorage."""
     page = python_profile.new_page()
     storage = {"origin": shared_site.url, "storageTypes": "local_storage"}
