@@ -28,7 +28,7 @@ export function pythonState(text, label, extensions) {
         ...closeBracketsKeymap, ...searchKeymap, ...defaultKeymap, ...historyKeymap,
         { key: "Tab", run: acceptCompletion }, indentWithTab,
       ]),
-      EditorView.contentAttributes.of({ "aria-label": label, "aria-description": KEYS }),
+      EditorView.contentAttributes.of({ "aria-label": label, "aria-description": KEYS, tabindex: "0" }),
     ],
   });
 }
