@@ -99,6 +99,8 @@ def test_an_endless_loop_is_stopped_at_its_line(text, line, capsys, monkeypatch)
 @pytest.mark.parametrize("mutation", ["none", "twice"])
 def test_a_search_needs_no_preset(mutation, capsys):
     text = COUNTS_TWICE.partition("presets = ")[0].replace("Budget, ", "Budget, Mutation, ")
+    if mutation == "twice":
+        text = text.replace("if True:", 'if self.mutated("twice") or sender not in self.counted:')
     bug = 'Mutation("Twice", "It counts twice.", ("at_most_once",))'
     Path("a.py").write_text(f'{text}mutations = {{"twice": {bug}}}')
     status, out, _ = told(capsys, "find", "a.py", f"mutation={mutation}")
