@@ -50,7 +50,7 @@ def test_half_as_majority_elects_two_leaders_and_the_link_shows_them(
 ):
     page, sent = python_page, []
     page.on("request", lambda request: sent.append(f"{request.url} {request.post_data}"))
-    page.on("websocket", lambda socket: socket.on("framesent", lambda frame: sent.append(frame)))
+    page.on("websocket", lambda socket: socket.on("framesent", lambda data: sent.append(str(data))))
     page.goto("/raft/?n=4&do=cut:s4~s1,s2@1")
     expect(page.locator("#narration")).to_contain_text("S3 leads")
     page.get_by_role("link", name="Edit this protocol").click()

@@ -32,6 +32,14 @@ POLICY = {
     "form-action 'self'",
     "frame-ancestors 'none'",
 }
+FRAME_POLICY = {
+    "sandbox allow-scripts",
+    "default-src 'none'",
+    "script-src HASH blob: 'wasm-unsafe-eval'",
+    "base-uri 'none'",
+    "frame-ancestors 'self'",
+}
+WITH_SANDBOX = re.compile(r"/(new|write|[\w-]+/edit|exercises/[\w-]+)/")
 
 
 @pytest.fixture
@@ -59,8 +67,14 @@ def test_every_answer_is_guarded_and_sets_no_cookie(address: str, web: Client) -
     assert answer.status_code < 500
     embed, picture = address.startswith("/embed/"), re.search(r"/(run|preview|qr)\.", address)
     policy = POLICY - {"frame-ancestors 'none'"} if embed else POLICY
-    assert set(answer["Content-Security-Policy"].split("; ")) == policy
-    assert answer.get("X-Frame-Options") == (None if embed else "DENY")
+    framing = None if embed else "DENY"
+    if WITH_SANDBOX.fullmatch(address):
+        policy = POLICY | {"frame-src 'self'"}
+    elif address == "/sandbox/frame.html":
+        policy, framing = FRAME_POLICY, "SAMEORIGIN"
+    sent = re.sub(r"'sha256-[^']+'", "HASH", answer["Content-Security-Policy"])
+    assert set(sent.split("; ")) == policy
+    assert answer.get("X-Frame-Options") == framing
     assert answer["X-Content-Type-Options"] == "nosniff"
     assert answer["Referrer-Policy"] == "same-origin"
     assert answer["Cross-Origin-Opener-Policy"] == "same-origin"
