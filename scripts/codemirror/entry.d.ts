@@ -9,7 +9,7 @@ export { python, pythonLanguage } from "@codemirror/lang-python";
 export {
   bracketMatching, HighlightStyle, indentOnInput, indentUnit, syntaxHighlighting, syntaxTree,
 } from "@codemirror/language";
-export { Change, diff, getChunks, unifiedMergeView } from "@codemirror/merge";
+export { Chunk, getChunks, unifiedMergeView } from "@codemirror/merge";
 export { openSearchPanel, search, searchKeymap } from "@codemirror/search";
 export { EditorState, StateEffect, StateField, Text } from "@codemirror/state";
 export type { Extension } from "@codemirror/state";

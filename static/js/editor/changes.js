@@ -1,5 +1,5 @@
 // Lists the changes of a file against its original.
-import { Change as ChangedRange, diff, getChunks, Text, unifiedMergeView } from "../../vendor/codemirror/codemirror.js";
+import { getChunks, Text, unifiedMergeView } from "../../vendor/codemirror/codemirror.js";
 
 /** Neighbouring changed lines: the first one's number, how many they are, the first text among
  * them, and the edit that restores the original.
@@ -8,33 +8,10 @@ import { Change as ChangedRange, diff, getChunks, Text, unifiedMergeView } from 
 
 /** Beyond these limits the comparison gets coarser instead of holding up the page. */
 const DIFF_LIMITS = { scanLimit: 20_000, timeout: 40 };
-/** The number of characters before the surrogates of UTF-16. */
-const DISTINCT_LINES_MAX = 0xd800;
-
-/** CodeMirror compares characters, and would mark an unchanged line that begins like a new line
- * above it. So each distinct line is given to it as one character.
- * @param {string} before @param {string} after */
-function diffByLines(before, after) {
-  /** @type {Map<string, string>} */
-  const codes = new Map();
-  const [a, b] = [before, after].map((text) => {
-    const starts = [0];
-    let coded = "";
-    for (const line of text.match(/[^\n]*\n|[^\n]+/g) ?? []) {
-      if (!codes.has(line)) codes.set(line, String.fromCharCode(codes.size));
-      starts.push(starts[coded.length] + line.length);
-      coded += codes.get(line);
-    }
-    return { starts, coded };
-  });
-  if (codes.size > DISTINCT_LINES_MAX) return diff(before, after, DIFF_LIMITS);
-  return diff(a.coded, b.coded, DIFF_LIMITS).map(({ fromA, toA, fromB, toB }) =>
-    new ChangedRange(a.starts[fromA], a.starts[toA], b.starts[fromB], b.starts[toB]));
-}
 
 /** Shows deleted lines above those that replace them. @param {string} original */
 export const comparedWith = (original) => unifiedMergeView({
-  original: Text.of(original.split("\n")), diffConfig: { override: diffByLines },
+  original: Text.of(original.split("\n")), diffConfig: DIFF_LIMITS,
   mergeControls: false, highlightChanges: false, syntaxHighlightDeletions: false,
 });
 
