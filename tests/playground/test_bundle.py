@@ -160,3 +160,13 @@ def test_entry_points_are_found_from_the_imports() -> None:
         "page",
         "late",
     }
+
+
+def test_a_vendored_library_is_imported_once_from_the_entrys_folder():
+    modules = {
+        "pages/main": 'import { a } from "../x/y/z.js";\nimport { b } from "../../vendor/v.js";\n',
+        "x/y/z": 'import { c as d } from "../../../vendor/v.js";\n' + ONE,
+    }
+    lines = joined_folders("pages/main", modules).splitlines()
+    assert [one for one in lines if "vendor" in one] == ['import * as $0 from "../../vendor/v.js";']
+    assert {"const{b}=$0;", "const{c:d}=$0;"} < set(lines)

@@ -13,6 +13,7 @@ import protocols
 from playground.pages.guide import guide_text
 from playground.pages.markdown import render_markdown
 from protocols import kernel
+from protocols.__main__ import main
 from protocols.browser.example import run_example
 from tests.serving import ROOT
 
@@ -57,6 +58,13 @@ def test_the_suggested_edits_fix_the_bugs():
     for file, (old, new) in zip(("deposit.py", "election.py"), edits, strict=True):
         query, code = EXAMPLES[file]
         assert broken(file, query, code.replace(old, new)) == []
+
+
+@pytest.mark.parametrize("name", ["deposit", "election", "minimum"])
+def test_the_default_search_finds_the_bug(name: str, capsys: pytest.CaptureFixture[str]):
+    path = f"library/{name}.py"
+    main(["find", protocols.use_source(path, {path: EXAMPLES[f"{name}.py"][1]})])
+    assert "Counterexample found" in capsys.readouterr().out
 
 
 def test_an_intervention_without_effect_is_named():
