@@ -18,6 +18,7 @@ def handler(page):
 def check(page, answer):
     """Replaces the answer, checks it and returns the headline."""
     handler(page).press("Control+a")
+    page.keyboard.press("Delete")
     page.keyboard.insert_text(answer)
     page.get_by_role("button", name="Check my handler").click()
     return page.locator("#verdict h3").inner_text()
@@ -25,7 +26,7 @@ def check(page, answer):
 
 def shared_link(page, which):
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
-    page.get_by_role("button", name="Share").click()
+    page.get_by_role("button", name="Share", exact=True).click()
     page.get_by_role("button", name=f"Copy the link {which}").click()
     expect(page.locator("#toasts")).to_contain_text("copied")
     return page.evaluate("navigator.clipboard.readText()")

@@ -186,7 +186,7 @@ EXERCISE = Exercise(
     "nodes must decide the same. The Coordinator aborts by itself if a vote is late, or if it "
     "restarts with an empty log.",
     names={
-        "self.votes": "a dict: `YES` or `NO` by site; `self.others` lists all sites",
+        "self.votes": "a dict with `YES` or `NO` by site; `self.others` lists all sites",
         "self.decision": "`COMMIT`, `ABORT` or `None`; lost in a crash",
         "self.log": "a list on disk; a restart repeats its last decision",
         "self.broadcast(Decision(ABORT))": "tells all sites",

@@ -37,18 +37,18 @@ FIRST_TERM = 4
 LOGS = {1: [2, 4, 4], 3: [3]}
 
 
-class Append(Message, label="Append {index}"):
+class Append(Message, label="Append {log_index}"):
     """The leader sends the entry at this index."""
 
     term: int
-    index: int
+    log_index: int
     entry: int
 
 
-class Stored(Message, label="Stored {index}"):
+class Stored(Message, label="Stored {log_index}"):
     """A follower has the leader's log up to this index."""
 
-    index: int
+    log_index: int
 
 
 class RequestVote(Message, label="RequestVote {term}"):
@@ -84,20 +84,22 @@ class Server(Node["RaftCommit"]):
 
     @upon(Append)
     def store(self, sender: str, append: Append) -> None:
-        """{self} receives entry {index}, which is of term {entry}."""
+        """{self} receives entry {log_index}, which is of term {entry}."""
         if append.term == self.term:
-            self.log = [*self.log[: append.index - 1], append.entry]
-            self.send(sender, Stored(append.index))
+            self.log = [*self.log[: append.log_index - 1], append.entry]
+            self.send(sender, Stored(append.log_index))
 
     @upon(Stored)
     def note(self, sender: str, stored: Stored) -> None:
-        """{self} learns that {sender} has entry {index}; its commit index is {commit_index}."""
+        """{self} learns that {sender} has entry {log_index}; its commit index is {commit_index}."""
         if self.term == FIRST_TERM:
-            self.match_index[sender] = stored.index
+            self.match_index[sender] = stored.log_index
             self.advance_commit_index()
             self.ever_committed = max(self.ever_committed, self.commit_index)
-            if stored.index < len(self.log):
-                self.send(sender, Append(self.term, stored.index + 1, self.log[stored.index]))
+            if stored.log_index < len(self.log):
+                self.send(
+                    sender, Append(self.term, stored.log_index + 1, self.log[stored.log_index])
+                )
 
     def advance_commit_index(self) -> None:
         """Runs when a follower has stored an entry."""
@@ -207,14 +209,14 @@ EXERCISE = Exercise(
     names={
         "self.commit_index": "entries 1 to this index are committed",
         "self.log[i - 1], self.term": "the term of entry i, and your term",
-        "self.match_index": "a dict: each follower's highest stored index",
+        "self.match_index": "a dict with each follower's highest stored index",
         "len(self.everyone)": "the number of servers, including you",
     },
     hints=(
         "More than half of all servers must store the entry. The leader is one of them.",
         (
-            "An entry of an earlier term can be overwritten even if a majority stores it. Count copies "
-            "only for entries of your own term; the entries before them are then committed too."
+            "An entry of an earlier term can be overwritten even if a majority stores it. Count "
+            "copies only for entries of your own term; earlier entries are committed with them."
         ),
     ),
     searches=(

@@ -28,7 +28,7 @@ export function offerLinks(link, toast) {
   byId("share-with-hints").addEventListener("click", () => copy(true));
   byId("share-without-hints").addEventListener("click", () => copy(false));
   show(byId("share-with-hints"), link.hints);
-  for (const other of document.querySelectorAll("a[data-exercise]")) {
+  for (const other of [...byId("exercise-menu").children, byId("next-exercise")].filter((one) => one.matches("[data-exercise]"))) {
     set(other, { href: writeLink({ path: other.getAttribute("href") ?? "", hints: link.hints, src: "" }) });
   }
 }

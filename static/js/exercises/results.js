@@ -1,5 +1,5 @@
 // Shows how far the check of an answer is, and its result.
-import { byId, el, icon, set, show } from "../ui/dom.js";
+import { byId, el, focused, icon, set, show } from "../ui/dom.js";
 
 /** @typedef {{title: string, passed: boolean, complete: boolean, headline: string,
  *   explanation: string, scenario: string}} Result see protocols/exercises/checker.py */
@@ -27,7 +27,7 @@ export function verdictOf(results) {
 
 /** After a success, “Next exercise” replaces “Check my handler”. @param {Verdict} verdict */
 export function showVerdict({ tone, headline, text }) {
-  const hadFocus = document.activeElement === byId("check");
+  const hadFocus = focused() === byId("check");
   set(byId("verdict"), { "data-tone": tone });
   byId("verdict").replaceChildren(headline ? el("h3", {}, headline) : "", el("p", {}, text));
   show(byId("next-exercise"), tone === "good");

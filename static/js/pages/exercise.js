@@ -132,7 +132,13 @@ function startExercise(sheet, key) {
   byId("whole-protocol").addEventListener("click", () => showWholeProtocol(sheet, field.text(), link.hints));
   byId("code-or-run").addEventListener("click", toggleCodeAndRun);
   if (matchMedia("(pointer: fine)").matches) field.focus(); // a phone's keyboard would cover the task
-  void runAnswer();
+  void runAnswer().then((loaded) => loaded && prepareChecks(sheet));
+}
+
+/** Starts the worker for checks while the student reads the task. If that fails, the first check
+ * tries again and reports why. @param {Worksheet} sheet */
+function prepareChecks({ name }) {
+  sandbox.call("nearest", { scenario: `${name}/` }, { signal: new AbortController().signal }).catch(() => undefined);
 }
 
 /** @param {string} text */
