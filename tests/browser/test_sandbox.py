@@ -1,11 +1,14 @@
 """Python in the browser gives the server's results, and has no effect outside its frame."""
 
+from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import Page, expect
 
 import protocols
+from playground.sandbox.archive import PACKAGE
+from tests.browser.conftest import new_profile
 from tests.browser.misbehaving_protocols import (
     HANDLER_LINE,
     MAIN,
@@ -15,6 +18,7 @@ from tests.browser.misbehaving_protocols import (
     source_of,
     with_handler,
 )
+from tests.installed import PROJECT, Installation, build
 
 SAMPLE = ("raft", "byzantine-generals", "nakamoto")
 SLOW = ("loop", "file", "large reply", "forged snapshot", "exit")
@@ -67,7 +71,9 @@ def run(page: Page, scenario: str = "counter/") -> dict:
 @pytest.mark.parametrize("slugs", [SAMPLE, pytest.param(None, marks=pytest.mark.soak, id="all")])
 def test_presets_have_the_digests_of_the_server(sandbox, slugs):
     for slug in slugs or protocols.catalogue():
-        loaded = load(sandbox, {"main": f"library/{slug.replace('-', '_')}.py", "files": {}})
+        main = f"library/{slug.replace('-', '_')}.py"
+        text = (PACKAGE / main).read_text("utf-8") + f"# {'größer → ' * 5_000}\n"  # many reads
+        loaded = load(sandbox, {"main": main, "files": {main: text}})
         assert "description" in loaded, loaded
         for preset in protocols.describe(slug)["presets"]:
             expected = protocols.Run(protocols.parse(preset["query"])).finish().digest()
@@ -183,3 +189,16 @@ def test_a_failed_download_is_reported_and_tried_again(sandbox, watch):
     sandbox.route("**/*.wasm", lambda route: route.abort(), times=1)
     assert "Python could not start" in load(sandbox, source_of(TEMPLATE))["mistake"]["sentence"]
     assert "description" in load(sandbox, source_of(TEMPLATE))
+
+
+@pytest.mark.soak
+def test_python_starts_from_an_installed_wheel(browser, watch, tmp_path):
+    build(tmp_path / "dist")
+    wheel = next((tmp_path / "dist").glob("*.whl"))
+    with (
+        Installation(tmp_path, wheel, PROJECT["dependencies"]).serving() as url,
+        new_profile(browser, SimpleNamespace(url=url), watch, {}) as context,
+    ):
+        page = without_editor(context.new_page())
+        load(page, source_of(TEMPLATE))
+        assert page.evaluate("sandbox.call('svg', {scenario: 'counter/'})").startswith("<svg")

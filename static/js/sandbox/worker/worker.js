@@ -18,8 +18,16 @@ function stop(reason) {
 /** @param {any} pyodide @param {{request: string, quiet: boolean}} message `quiet` discards prints */
 function serve(pyodide, { request, quiet }) {
   const decoder = new TextDecoder();
-  const input = [request];
+  let input = new TextEncoder().encode(`${request}\n`);
   let [output, reply, prints, printed] = ["", "", 0, 0];
+
+  /** @param {Uint8Array} buffer */
+  function read(buffer) {
+    const piece = input.subarray(0, buffer.length);
+    buffer.set(piece);
+    input = input.subarray(piece.length);
+    return piece.length;
+  }
 
   function sendOutput() {
     if (output) postMessage(JSON.stringify({ output }));
@@ -49,7 +57,7 @@ function serve(pyodide, { request, quiet }) {
     return bytes.length;
   }
 
-  pyodide.setStdin({ stdin: () => input.pop() });
+  pyodide.setStdin({ read });
   pyodide.setStdout({ write: print });
   pyodide.setStderr({ write: answer });
   // Not runPython(), which exchanges objects with JavaScript.
