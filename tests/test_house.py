@@ -192,6 +192,7 @@ def test_every_runtime_requirement_is_used():
     asked = re.findall(r"^[A-Za-z][\w-]*", text, re.MULTILINE)
     modules = {"django-csp": "csp", "prometheus-client": "prometheus_client"}
     modules |= {"python-json-logger": "pythonjsonlogger", "pillow": "PIL", "resvg-py": "resvg_py"}
+    modules |= {"markdown-it-py": "markdown_it"}
     source = "\n".join(
         text for name, text in TREE if name.startswith(("playground/", "protocols/"))
     )
