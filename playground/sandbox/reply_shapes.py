@@ -22,6 +22,7 @@ LINK: Final = rf"^{SLUG}/(\?\S*)?$"
 """after a "/", such a text can only be an address of this site"""
 FILE_MAX_CHARS: Final = 4_000_000
 CHART_MAX_CHARS: Final = 200_000
+LABEL_MAX_CHARS: Final = 200
 Link = Annotated[str, Meta(pattern=LINK)]
 File = Annotated[str, Meta(max_length=FILE_MAX_CHARS)]
 Chart = Annotated[str, Meta(max_length=CHART_MAX_CHARS)]
@@ -160,6 +161,7 @@ REPLIES: Final[dict[str, Any]] = {
 BOUNDS: Final[dict[tuple[str, str], dict[str, Any]]] = {
     ("Description", "slug"): {"pattern": f"^{SLUG}$"},
     ("Description", "compare"): {"items": {"type": "string", "pattern": f"^{SLUG}$"}},
+    ("MessageDescription", "label"): {"maxLength": LABEL_MAX_CHARS},
     ("Preset", "query"): {"pattern": LINK},
     ("SuggestedAction", "query"): {"pattern": LINK},
     ("Challenge", "link"): {"pattern": LINK},

@@ -94,10 +94,13 @@ export function labelValue(value) {
 export const fillTemplate = (template, body) =>
   template.replace(/\{(\w+)\}/g, (_, field) => (field in body ? labelValue(body[field]) : ""));
 
+/** Every label is measured, so thousands of very long ones would block the page. */
+const LABEL_MAX_CHARS = 200;
+
 /** @param {StoryMessage} message @param {Description|null} description */
 export function labelOf(message, description) {
   const template = description?.messages.find(({ kind }) => kind === message.kind)?.label;
-  const filled = fillTemplate(template || message.kind, message.body).trim();
+  const filled = fillTemplate(template || message.kind, message.body).slice(0, LABEL_MAX_CHARS).trim();
   const said = filled.replace(/[ :]+$/, "") || message.kind;
   const copy = message.copy ? ` (copy ${message.name.split("*")[1]})` : "";
   return said + (message.lie ? " (lie)" : "") + copy;
@@ -140,8 +143,12 @@ export function messageName(message, label, count) {
 
 /** @param {string} text @param {number} width @param {(text: string) => number} measure */
 export function shorten(text, width, measure) {
-  // No character is narrower than a pixel; without this a very long name would take seconds.
-  let cut = text.slice(0, Math.max(width, 0) + 3);
-  while (cut.length > 2 && measure(cut) > width) cut = `${cut.slice(0, -2)}…`;
-  return cut;
+  if (text.length <= 2 || measure(text) <= width) return text;
+  let [fits, tooLong] = [1, text.length - 1];
+  while (tooLong - fits > 1) {
+    const middle = (fits + tooLong) >> 1;
+    if (measure(`${text.slice(0, middle)}…`) > width) tooLong = middle;
+    else fits = middle;
+  }
+  return `${text.slice(0, fits)}…`;
 }

@@ -56,7 +56,8 @@ function equalMessages({ settings }, arrows) {
     const { message } = arrow;
     const key = settings.printed ? arrow.key
       : `${message.from} ${message.sentAt} ${wordOf(arrow)} ${labelOf(message, settings.description)}`;
-    groups.set(key, [...groups.get(key) ?? [], arrow]);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)?.push(arrow);
   }
   return groups.values();
 }
