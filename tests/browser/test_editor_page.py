@@ -99,8 +99,10 @@ def test_the_stage_follows_the_code_and_keeps_it_after_back_and_reload(python_pa
         page.fill("#p-step", value)
         page.keyboard.press("Enter")
         expect(page.locator(place)).to_contain_text(text)
+    expect(page).to_have_url(re.compile("vs="))
     page.reload()
     wait_for_run(page)
+    expect(page.locator("#whatif-title")).to_have_text("Compared with the original run")
     expect(page.locator("#p-step")).to_have_value("3")
     expect(page.locator("#source-notes")).to_be_empty()
 
@@ -182,6 +184,7 @@ def test_only_shapes_and_texts_of_a_picture_are_kept(page, watch):
 
 
 @pytest.mark.soak
+@pytest.mark.timeout(600)
 def test_every_protocol_opens_and_takes_its_suggested_change(python_page):
     for slug in catalogue():
         page = opened(python_page, f"/{slug}/edit/")

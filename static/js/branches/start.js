@@ -41,10 +41,12 @@ export function createBranches({ store, memory, toast, session, showGhosts }, co
     go: session.flip, toast,
     parted: (text) => store.get().whatif.other === text && comparing.dismiss(),
   });
-  const linked = readOther(fragment, scenario);
-  comparing.announce(scenario, linked === sibling(scenario) ? null : linked);
+  /** @param {string} text the run of a link @param {string | null} other what the link compares it with */
+  const linked = (text, other) => comparing.announce(text, other === sibling(text) ? null : other);
+  linked(scenario, readOther(fragment, scenario));
   createWhatChangedPanel(store, { ...comparing, seek: session.seek });
   return {
+    linked,
     flip: runs.flip,
     toggle: comparing.toggle,
     edited: comparing.edited,

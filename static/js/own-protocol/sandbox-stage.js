@@ -1,5 +1,6 @@
 // A stage whose protocol runs in this browser. Its page extends templates/sandbox-stage.html.
 import { openConnection } from "../connection/transport.js";
+import { readOther } from "../player/opening-position.js";
 import { createSandbox } from "../sandbox/sandbox.js";
 import { createStage } from "../stage/create-stage.js";
 import { rerun, shownRun } from "../stage/rerun.js";
@@ -85,9 +86,11 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
     const { scenario: possible, problems } = await nearest(wanted);
     const edited = loaded || Object.keys(source.files).length > 0;
     const earliest = accumulatesEdits && state.whatif.other === null ? state.whatif.past : null;
+    const linkedOriginal = !loaded && readOther(fragment ?? stage.inRoom.fragment, possible);
     loaded = true;
     postponed = { wanted, shown: problems.length > 0 ? possible : "" };
     rerun(stage, description, possible, edited && !text ? earliest ?? shownRun(stage) : null);
+    if (linkedOriginal) stage.branches.linked(possible, linkedOriginal);
     showMisfits(problems, () => (postponed = NOTHING_POSTPONED));
     return true;
   }
