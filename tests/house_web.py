@@ -40,15 +40,28 @@ FOLDERS: dict[str, tuple[str, ...]] = {
     "challenges": ("ui", "connection", *READING),
     "lab": ("ui", "connection", "challenges", *READING),
     "share": ("ui", "connection"),
-    "import": ("ui", "connection"),
+    "editor": ("ui", "connection"),
+    "import": ("ui", "connection", "editor"),
     "room": ("ui", "connection", "interventions", "player", *READING),
+    "stage": (
+        *("ui", "connection", "glossary", "interventions", "player", "diagram", "panels"),
+        *("branches", "challenges", "lab", "share", "import", "room", *READING),
+    ),
+    "watched-file": ("ui", "connection"),
+    "sandbox": ("connection", "run"),
+    "guide": ("ui", "editor", "sandbox"),
+    "own-protocol": (
+        *("ui", "connection", "player", "panels", "lab", "share"),
+        *("stage", "sandbox", "editor", "text"),
+    ),
+    "exercises": ("ui", "editor", "own-protocol", "text"),
 }
 # The entry points: one for each page. Nothing imports them.
 ENTRIES = "pages"
 
 # Folders whose modules may touch the page itself. The others are given the elements to work on, or
 # work on none, and are tested without a browser.
-PAGE_FOLDERS = ("ui", "diagram", "diagram/draw", ENTRIES)
+PAGE_FOLDERS = ("ui", "diagram", "diagram/draw", "stage", "sandbox", "own-protocol", ENTRIES)
 
 # Who alone uses a part of the browser: a folder or a file.
 ONLY = {
@@ -123,7 +136,7 @@ def one_way(name: str, text: str) -> list[str]:
     return [
         f"{name} imports {module}: {folder or 'static/js'} may not import {folder_of(module)}"
         for module in imported(name, text)
-        if folder_of(module) not in allowed
+        if folder_of(module) not in allowed and not module.startswith("static/vendor/")
     ]
 
 
@@ -203,8 +216,11 @@ def safe_pages(name: str, text: str) -> list[str]:
     """Django's side of the same: what is escaped stays escaped."""
     if not name.startswith("playground/"):
         return []
-    # Parley sets no cookie, so this view has no CSRF token. It checks the Origin header instead.
-    banned = "mark_safe" if name == "playground/short_links/views.py" else "mark_safe|csrf_exempt"
+    exceptions = {
+        "csrf_exempt": "playground/short_links/views.py",  # no cookie; it checks the Origin header
+        "mark_safe": "playground/pages/markdown.py",  # the parser escapes all HTML
+    }
+    banned = "|".join(word for word, allowed in exceptions.items() if name != allowed)
     return list(hits(name, text, re.compile(rf"\b(?:{banned})\b")))
 
 

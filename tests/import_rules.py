@@ -23,6 +23,7 @@ METHODS = (
 )
 KERNEL = (*SEARCH, *METHODS, "protocols.kernel.search", "protocols.kernel.reporting")
 RUN = ("protocols.kernel.declaration_checks", "protocols.kernel.run", "protocols.kernel.measure")
+COMMANDS = ("protocols.analysis", "protocols.cli", "protocols.pictures", "protocols")
 GAME = ("protocols.cards", "protocols.playing", "protocols.classroom", "protocols.explain")
 
 MAY_IMPORT: dict[str, tuple[str, ...]] = {
@@ -38,6 +39,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.search.macro_steps": SEARCH,
     "protocols.kernel.search": (*SEARCH, *METHODS),
     "protocols.kernel.declaration_checks": (*AUTHORING, "protocols.kernel.scenario"),
+    "protocols.kernel.own_protocols": (*AUTHORING, "protocols.kernel.declaration_checks"),
     "protocols.kernel.run": (*SIMULATION, "protocols.kernel.reporting"),
     "protocols.kernel.measure": (*SIMULATION, "protocols.kernel.run"),
     "protocols.kernel": AUTHORING,  # what a protocol file may use
@@ -51,7 +53,13 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.classroom": (*KERNEL, *RUN),
     "protocols.cards": KERNEL,
     "protocols.playing": (*KERNEL, *RUN, "protocols.cards"),
-    "protocols.loader": (*KERNEL, *RUN, "protocols.challenges", "protocols.library"),
+    "protocols.loader": (
+        *KERNEL,
+        *RUN,
+        "protocols.kernel.own_protocols",
+        "protocols.challenges",
+        "protocols.library",
+    ),
     "protocols": (
         *KERNEL,
         *RUN,
@@ -62,17 +70,17 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     ),
     "protocols.analysis": (*KERNEL, *RUN, "protocols.explain", "protocols"),
     "protocols.cli": (*KERNEL, *RUN, "protocols.analysis", "protocols.pictures", "protocols"),
-    "protocols.__main__": (
-        *KERNEL,
-        "protocols.analysis",
-        "protocols.cli",
-        "protocols.pictures",
-        "protocols",
-    ),
+    "protocols.reference": ("protocols.kernel", "protocols.services"),
+    "protocols.job_arguments": ("protocols",),
+    "protocols.own_file": (*COMMON, "protocols.loader", "protocols"),
+    "protocols.exercises": (*COMMON, *RUN, "protocols.kernel", "protocols"),
+    "protocols.browser": (*COMMON, *COMMANDS, "protocols.job_arguments", "protocols.stage"),
+    "protocols.__main__": (*KERNEL, *COMMANDS, "protocols.own_file"),
 }
 
 BASE = ("playground.config", "playground.monitoring", "playground.socket_limits")
 RUNS = ("playground.security", "playground.wire", "playground.simulation")
+CHILD = ("playground.child_limits", "playground.own_source")
 RENDERING = ("playground.body_store", "playground.rendering")
 ROOMS = ("playground.rooms.model", "playground.rooms.storage", "playground.rooms.live")
 
@@ -81,16 +89,19 @@ SERVER: dict[str, tuple[str, ...]] = {
     "playground.socket_limits": (),
     "playground.child_limits": (),
     "playground.body_store": (),
+    "playground.own_source": (),
+    "playground.bundle": (),
     "playground.config": (),
     "playground.monitoring": (),
     "playground.security": BASE,
     "playground.wire": BASE,
     "playground.simulation": (*BASE, "playground.wire"),
     "playground.run_socket": (*BASE, *RUNS),
-    "playground.rendering": (*BASE, *RUNS, "playground.body_store", "playground.child_limits"),
-    "playground.pages": (*BASE, *RUNS, *RENDERING),
+    "playground.rendering": (*BASE, *RUNS, "playground.body_store", *CHILD),
+    "playground.sandbox": ("playground.bundle", "playground.wire"),
+    "playground.pages": (*BASE, *RUNS, *RENDERING, "playground.sandbox"),
     "playground.pages.catalogue": (*BASE, "playground.pages"),
-    "playground.lab": (*BASE, "playground.security", "playground.wire", "playground.child_limits"),
+    "playground.lab": (*BASE, "playground.security", "playground.wire", *CHILD),
     "playground.rooms.model": (*BASE, "playground.wire"),
     "playground.rooms.storage": (*BASE, "playground.models", "playground.rooms.model"),
     "playground.rooms.live": (*BASE, *RUNS, "playground.rooms.model", "playground.rooms.storage"),
@@ -113,6 +124,9 @@ SERVER: dict[str, tuple[str, ...]] = {
         "playground.short_links",
     ),
 }
+# `parley FILE` extends the settings and the addresses of the ordinary server.
+SERVER |= {"playground.settings": BASE, "playground.urls": tuple(SERVER)}
+SERVER |= {"playground.watched_file": tuple(SERVER)}
 MAY_IMPORT |= {**SERVER, "playground": tuple(SERVER)}
 
 

@@ -146,8 +146,8 @@ def import_graph() -> dict[str, set[str]]:
     return {
         module: {
             target
-            for target in sources
             for used in imports(text)
+            for target in sources
             if f"{used}.".startswith(f"{target}.")
         }
         for module, text in sources.items()

@@ -3,7 +3,7 @@
 import { OUTPUT_MAX_BYTES, STEP_SECONDS, outOfTime, stoppedFor } from "./limits.js";
 import { readReply } from "./replies.js";
 
-/** @typedef {import("./sandbox.js").Source} Source */
+/** @typedef {{main: string, files: Record<string, string>}} Source paths are below protocols/ */
 /** @typedef {{port: MessagePort, shapes: Record<string, any>, source?: Source}} PythonWorker */
 /**
  * @typedef {object} CallOptions

@@ -3,7 +3,7 @@ import { createInterpreter } from "./interpreter.js";
 import { createLauncher } from "./launcher.js";
 import { labWire, stageWire } from "./wires.js";
 
-/** @typedef {{main: string, files: Record<string, string>}} Source paths are below protocols/ */
+/** @typedef {import("./interpreter.js").Source} Source */
 /** @typedef {{sentence: string, file: string, line: number}} Mistake without a place: "" and 0 */
 /** @typedef {ReturnType<typeof createSandbox>} Sandbox */
 /**
