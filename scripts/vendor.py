@@ -43,7 +43,8 @@ def check(folder: Path = FOLDER, root: Path = ROOT) -> list[str]:
         for path in folder.rglob("*")
         if path.is_file() and path.name != LOCK
     }
-    wrong = [f"{name}: not in vendor.toml" for name in sorted(found - asked.keys())]
+    licences = {f"{name}/LICENSE" for name in wanted(root)}  # added by hand if the package has none
+    wrong = [f"{name}: not in vendor.toml" for name in sorted(found - asked.keys() - licences)]
     for name, version in asked.items():
         entry = lock.get(name)
         if entry is None or entry["version"] != version:
