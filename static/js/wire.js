@@ -571,6 +571,132 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * A run (`slug/?query`, canonical) after `count` events; null: where the stage would open it.
+ *
+ * `versus` is the run to compare it with. `link` is the path that opens all this on the stage.
+ *
+ * @typedef {object} LessonMoment
+ * @property {string} scenario
+ * @property {number|null} count
+ * @property {string|null} versus
+ * @property {string} link
+ */
+
+/**
+ * A piece of text with at most one target.
+ *
+ * `node` and `message` point into the step's run. `moment` is a run to show. `href` is a path on
+ * this server, or an http(s) address.
+ *
+ * @typedef {object} LessonSpan
+ * @property {string} text
+ * @property {boolean} [strong]
+ * @property {boolean} [emphasis]
+ * @property {boolean} [code]
+ * @property {string} [node]
+ * @property {string} [message]
+ * @property {LessonMoment} [moment]
+ * @property {string} [href]
+ */
+
+/**
+ * An answer, the reply to it (may be empty), and its own run if it has one.
+ *
+ * @typedef {object} LessonOption
+ * @property {LessonSpan[]} text
+ * @property {LessonSpan[]} reply
+ * @property {LessonMoment|null} moment
+ */
+
+/**
+ * `right` is the index of the right option.
+ *
+ * `outcome` shows the answer, unless each option has its own run or the text alone answers.
+ * `action` is the label of what leads there, such as “Crash S2”; empty for playing on.
+ *
+ * @typedef {object} LessonQuestion
+ * @property {LessonSpan[]} text
+ * @property {LessonOption[]} options
+ * @property {number} right
+ * @property {string} action
+ * @property {LessonMoment|null} outcome
+ */
+
+/**
+ * Something to do to the run `start`. `link` identifies the task, to ask for its solution.
+ *
+ * `goal` is to be reached with the `allowed` faults, or by changing the `parameters`. If `goal` is
+ * empty, the task is to give the parameters these values and to add the `interventions`.
+ *
+ * @typedef {object} LessonTask
+ * @property {string} label
+ * @property {string} link
+ * @property {LessonMoment} start
+ * @property {string} goal
+ * @property {Record<string, number>} allowed
+ * @property {Record<string, string>} parameters
+ * @property {string[]} interventions
+ */
+
+/**
+ * A task that is solved on the page `/exercises/NAME/`.
+ *
+ * @typedef {object} LessonExercise
+ * @property {string} label
+ * @property {string} name
+ */
+
+/**
+ * A `##` section, which starts at `line`. It has at most one of question, task and exercise.
+ *
+ * `text` lacks the question's paragraph. `explanation` is shown after the answer or the solution.
+ *
+ * @typedef {object} LessonStep
+ * @property {string} title
+ * @property {number} line
+ * @property {LessonMoment} moment
+ * @property {LessonSpan[][]} text
+ * @property {LessonQuestion|null} question
+ * @property {LessonTask|null} task
+ * @property {LessonExercise|null} exercise
+ * @property {LessonSpan[][]} hints
+ * @property {LessonSpan[][]} explanation
+ */
+
+/**
+ * A lesson with its answers, but without the teacher's notes.
+ *
+ * @typedef {object} Lesson
+ * @property {string} title
+ * @property {LessonSpan[][]} introduction
+ * @property {LessonStep[]} steps
+ */
+
+/**
+ * `notes` has the teacher's notes for each step; an empty text where there are none.
+ *
+ * @typedef {object} LessonFile
+ * @property {Lesson} lesson
+ * @property {string[]} notes
+ */
+
+/**
+ * A mistake in a lesson's file. Lines count from 1.
+ *
+ * @typedef {object} LessonError
+ * @property {number} line
+ * @property {string} sentence
+ */
+
+/**
+ * One change of a task's solution, and the run with all changes so far.
+ *
+ * @typedef {object} SolutionStep
+ * @property {string} text
+ * @property {LessonMoment} moment
+ */
+
+/**
  * Open this scenario. I have its first `have` events, whose digest is `digest`.
  *
  * @typedef {object} Opening

@@ -1,0 +1,1 @@
+"""Lessons: Markdown files with moments of runs, questions and tasks. See docs/lessons.md."""
