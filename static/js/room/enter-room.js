@@ -5,6 +5,7 @@ import { createRoomHeader, whyClosed } from "./header.js";
 import { createHostPanel } from "./host-panel.js";
 import { loadGameLazily, loadPollsLazily } from "./lazy-loading.js";
 import { createFollower, createLeader, shownIn } from "./lead-and-follow.js";
+import { createProjector } from "./projector/view.js";
 import { createRoomRun } from "./run.js";
 import { createRoomSocket } from "./socket.js";
 import { isPlayed } from "./state.js";
@@ -86,6 +87,7 @@ export function enterRoom(stage, inRoom) {
   const student = createStudent({ stage, place, put, socket, follower, reins: inRoom.reins });
   const desk = mode === "host"
     ? createHostPanel({ place, socket, keys, stage, put }) : null;
+  const projector = mode === "screen" ? createProjector(stage, place) : null;
   const questions = loadPollsLazily({ stage, place, socket, reins: inRoom.reins, put });
   const game = loadGameLazily({ stage, place, socket, reins: inRoom.reins });
   const strip = createRoomHeader(byId("room"), { ...student, desk: () => desk?.open(),
@@ -101,6 +103,7 @@ export function enterRoom(stage, inRoom) {
     set(page.body, { "data-room": stance });
     strip.draw(place);
     desk?.draw(place);
+    projector?.draw();
     questions.draw();
     game.draw();
   }

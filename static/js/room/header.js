@@ -42,9 +42,7 @@ export function createRoomHeader(root, hands) {
         : place.mode === "viewer" ? viewerHands(place, hands) : []));
     // The pressed button may be gone: the focus stays here, so the key does not press another one.
     if (reached && !buttons.contains(focused())) words.focus();
-    const count = root.ownerDocument.getElementById("room-count");
-    const told = place.me && place.me.role !== "viewer";  // a crowd is told to hosts alone
-    if (count) setText(count, told ? crowdWords(place.crowd) : "");
+    if (place.mode === "host") setText(byId("room-count"), crowdWords(place.crowd));
   }
   return { draw };
 }

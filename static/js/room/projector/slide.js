@@ -1,0 +1,23 @@
+// What lessons, games and questions show on the projector. They are separate bundles, which share no
+// module state, so they reach the projector view through an event.
+
+/** @typedef {import("../../ui/dom.js").Child} Child */
+/**
+ * @typedef {object} Slide sizes in its elements are in em, because the view scales them
+ * @property {Child | Child[]} headline
+ * @property {Child | Child[]} [explanation]
+ * @property {Element | null} [clock] the caller keeps it up to date
+ * @property {Element | null} [picture] replaces the diagram
+ * @property {Element | null} [side] the right column, above the QR code
+ * @property {{done: number, of: number, text: string} | null} [progress]
+ */
+
+/** The projector shows the first of these that has a slide. */
+export const LAYERS = /** @type {const} */ (["question", "game", "lesson"]);
+export const SLIDE_EVENT = "parley:slide";
+
+/** Does nothing on other pages than the projector view.
+ * @param {typeof LAYERS[number]} layer @param {Slide | null} slide null removes the layer's slide */
+export function showOnProjector(layer, slide) {
+  document.dispatchEvent(new CustomEvent(SLIDE_EVENT, { detail: { layer, slide } }));
+}

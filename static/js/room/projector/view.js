@@ -1,0 +1,67 @@
+// The projector view: a headline, the diagram, a column for answers, and how to join.
+import { diagramScale, fitText } from "./scaling.js";
+import { LAYERS, SLIDE_EVENT } from "./slide.js";
+import { crowdWords } from "../audience-texts.js";
+import { byId, set, setText, show } from "../../ui/dom.js";
+
+/** @typedef {import("./slide.js").Slide} Slide */
+/** @typedef {import("../types.js").Place} Place */
+
+const OFFLINE = "No connection. This picture may be out of date. Reconnecting…";
+
+/** @param {import("../types.js").Stage} stage @param {Place} place */
+export function createProjector({ store }, place) {
+  const { body } = byId("stage").ownerDocument;
+  /** @type {Map<string, Slide | null>} */
+  const slides = new Map();
+
+  function draw() {
+    const slide = LAYERS.map((layer) => slides.get(layer)).find(Boolean) ?? narration();
+    for (const part of /** @type {const} */ (["headline", "explanation", "clock", "picture", "side"])) {
+      setContent(byId(`projector-${part}`), slide[part]);
+    }
+    set(body, { "data-side": Boolean(slide.side), "data-picture": Boolean(slide.picture) });
+    drawProgress(slide.progress);
+    const warning = place.over || (place.me && place.link !== "open" ? OFFLINE : "");
+    setText(byId("projector-warning"), warning);
+    show(byId("room-card"), !warning);
+    resize();
+  }
+
+  /** The stage's sentence about the event at the playhead. @returns {Slide} */
+  function narration() {
+    if (store.get().count === 0) return { headline: store.get().description.title };
+    return { headline: [...byId("narration").childNodes].map((node) => node.cloneNode(true)) };
+  }
+
+  /** @param {Slide["progress"]} progress */
+  function drawProgress(progress) {
+    // Without the secret in its link, the projector is not told who is here.
+    const informed = place.me && place.me.role !== "viewer";
+    setText(byId("room-count"), informed ? progress?.text ?? crowdWords(place.crowd) : "");
+    set(byId("projector-progress"), { hidden: !informed || !progress, value: progress?.done, max: progress?.of || 1 });
+  }
+
+  function resize() {
+    for (const part of ["title", "picture", "side"]) fitText(byId(`projector-${part}`));
+    const nodes = store.get().trace.header?.nodes.length ?? 1;
+    const scale = diagramScale(body.getBoundingClientRect(), byId("diagram").clientWidth, nodes);
+    byId("diagram").style.setProperty("--scale", String(scale));
+  }
+
+  body.ownerDocument.addEventListener(SLIDE_EVENT, (event) => {
+    const { layer, slide } = /** @type {CustomEvent} */ (event).detail;
+    slides.set(layer, slide);
+    draw();
+  });
+  body.ownerDocument.defaultView?.addEventListener("resize", resize);
+  store.watch(["trace", "count"], draw);
+  return { draw };
+}
+
+/** An element that is already there stays, so that its animations do not start again.
+ * @param {HTMLElement} box @param {Slide["headline"]} content */
+function setContent(box, content) {
+  if (content && content === box.firstChild) return;
+  box.replaceChildren(...[content].flat().filter(Boolean).map((child) => (child instanceof Node ? child : String(child))));
+}
