@@ -71,6 +71,10 @@ export const ROOM_COMMANDS = /** @type {readonly string[]} */ ([
   "mode",
   "gather",
   "lock",
+  "lobby",
+  "future",
+  "countdown",
+  "lost",
   "questions",
   "ask",
   "phase",
@@ -923,7 +927,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * which the host last called everybody back; `handed`: that of the last hand-over. `kinds` has
  * only the seats whose kind a change has set. `curtain`: how many events of the run viewers and
  * projector may see; None is all. `question`: the open question, or the one just answered. `game`:
- * the revision that began the current game; 0 is none.
+ * the revision that began the current game; 0 is none. `lobby`: the class has not begun.
+ * `deadline`: the server's time in ms at which the countdown ends; 0 is none. `found`: a student
+ * found the scenario. `future`: followers see the events after the playhead faintly.
  *
  * @typedef {object} RoomState
  * @property {string} scenario
@@ -939,6 +945,10 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number|null} curtain
  * @property {RoomQuestion|null} question
  * @property {number} game
+ * @property {boolean} lobby
+ * @property {number} deadline
+ * @property {boolean} found
+ * @property {boolean} future
  */
 
 /**
@@ -953,13 +963,15 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * The connected viewers, and what those look at who do not follow the host, the most frequent
  * first.
  *
- * `seats`: the viewers' seats, so that a host can remove somebody.
+ * `seats`: the viewers' seats, so that a host can remove somebody. `lost`: how many have pressed
+ * "I'm lost"; a projector is sent 0.
  *
  * @typedef {object} RoomCrowd
  * @property {number} here
  * @property {number} exploring
  * @property {RoomBranch[]} branches
  * @property {number[]} seats
+ * @property {number} lost
  */
 
 /**
@@ -1096,11 +1108,12 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * Show another scenario to everybody, with the playhead there.
+ * Show another scenario to everybody, with the playhead there. `found`: a student found it.
  *
  * @typedef {object} RoomShow
  * @property {string} scenario
  * @property {PlayheadSet} [playhead]
+ * @property {boolean} [found]
  */
 
 /**
@@ -1108,6 +1121,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * `takeback`: the person who created the room becomes host again, whoever is host now. `nudge`:
  * this node acts by the protocol's rule now; if empty, all that the game waits for.
+ * `countdown`: seconds from now; 0 stops it. `lost`: a viewer cannot follow, or can again.
  *
  * `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
  * many `frames` of the run. `explore` names the scenario that a viewer looks at alone; `follow`
@@ -1130,6 +1144,10 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {"follow"|"explore"} [mode]
  * @property {boolean} [gather]
  * @property {boolean} [lock]
+ * @property {boolean} [lobby]
+ * @property {boolean} [future]
+ * @property {number} [countdown]
+ * @property {boolean} [lost]
  * @property {number} [questions]
  * @property {RoomAsk} [ask]
  * @property {RoomPhase} [phase]

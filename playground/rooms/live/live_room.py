@@ -37,6 +37,10 @@ class Watcher(Protocol):
         """The scenario of its own that it looks at; empty if it follows the host."""
 
     @property
+    def lost(self) -> bool:
+        """Whether the member has recently pressed "I'm lost"."""
+
+    @property
     def number(self) -> int:
         """The number of the member's seat."""
 
@@ -56,6 +60,7 @@ class LiveRoom:
         self.wakers: set[Waker] = set()
         self.members: set[Watcher] = set()
         self.crowd_text: str | None = None
+        self.screen_crowd_text: str | None = None
         self.seen_crowd: RoomCrowd | None = None
         self.poll_text: str | None = None
         self.seen_poll: RoomPoll | None = None
@@ -111,12 +116,15 @@ class LiveRoom:
     def crowd(self) -> RoomCrowd:
         """The viewers who are connected to this process."""
         viewers = [member for member in self.members if member.kind == "viewer"]
-        return count_viewers([one.doing for one in viewers], [one.number for one in viewers])
+        # Of a seat's tabs, one that explores counts.
+        doings = dict(sorted((one.number, one.doing) for one in viewers))
+        return count_viewers(doings, len({one.number for one in viewers if one.lost}))
 
     def counted(self, crowd: RoomCrowd) -> None:
         """Set the viewers at all processes; hosts are told if that has changed."""
         if crowd != self.seen_crowd:
             self.seen_crowd, self.crowd_text = crowd, write(crowd=crowd)
+            self.screen_crowd_text = write(crowd=msgspec.structs.replace(crowd, lost=0))
             self.wake()
 
     def polled(self, poll: RoomPoll) -> None:

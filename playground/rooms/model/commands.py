@@ -83,6 +83,8 @@ def _show(state: RoomState, asked: Request) -> Decision:
     body: dict[str, Any] = {"scenario": parse(asked.wanted.scenario).text}
     if asked.wanted.playhead is not UNSET:
         body["playhead"] = _plain(asked.wanted.playhead)
+    if asked.wanted.found:
+        body["found"] = True
     return Decision("show", body)
 
 
@@ -108,6 +110,18 @@ def _gather(state: RoomState, asked: Request) -> Decision:
 
 def _lock(state: RoomState, asked: Request) -> Decision:
     return Decision("lock", {"locked": asked.wanted})
+
+
+def _lobby(state: RoomState, asked: Request) -> Decision:
+    return Decision("lobby", {"open": asked.wanted})
+
+
+def _future(state: RoomState, asked: Request) -> Decision:
+    return Decision("future", {"shown": asked.wanted})
+
+
+def _countdown(state: RoomState, asked: Request) -> Decision:
+    return Decision("countdown", {"seconds": asked.wanted})
 
 
 def _unseat(state: RoomState, asked: Request) -> Decision:
@@ -178,6 +192,9 @@ _deciders: Final[dict[str, Callable[[RoomState, Request], Decision]]] = {
     "mode": _mode,
     "gather": _gather,
     "lock": _lock,
+    "lobby": _lobby,
+    "future": _future,
+    "countdown": _countdown,
     "unseat": _unseat,
     "handover": _handover,
     "takeback": _takeback,

@@ -43,6 +43,7 @@ __all__ = ["ROOM_COMMANDS", "ROOM_FRAMES", "RoomCommand", "RoomDown", "id_of"]
 
 Revision = Annotated[int, Meta(ge=0)]
 SeatNumber = Annotated[int, Meta(ge=1, le=room_limits.seats_max)]
+CountdownSeconds = Annotated[int, Meta(ge=0, le=room_limits.countdown_seconds_max)]
 Code = Annotated[str, Meta(max_length=20)]
 Secret = Annotated[str, Meta(max_length=64)]
 Token = Annotated[str, Meta(max_length=300)]
@@ -74,10 +75,11 @@ class PlayheadSet(Struct, forbid_unknown_fields=True, frozen=True):
 
 
 class RoomShow(Struct, forbid_unknown_fields=True, frozen=True):
-    """Show another scenario to everybody, with the playhead there."""
+    """Show another scenario to everybody, with the playhead there. `found`: a student found it."""
 
     scenario: Text
     playhead: PlayheadSet | UnsetType = UNSET
+    found: bool = False
 
 
 class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
@@ -85,6 +87,7 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
 
     `takeback`: the person who created the room becomes host again, whoever is host now. `nudge`:
     this node acts by the protocol's rule now; if empty, all that the game waits for.
+    `countdown`: seconds from now; 0 stops it. `lost`: a viewer cannot follow, or can again.
 
     `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
     many `frames` of the run. `explore` names the scenario that a viewer looks at alone; `follow`
@@ -107,6 +110,10 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     mode: Mode | UnsetType = UNSET
     gather: bool | UnsetType = UNSET
     lock: bool | UnsetType = UNSET
+    lobby: bool | UnsetType = UNSET
+    future: bool | UnsetType = UNSET
+    countdown: CountdownSeconds | UnsetType = UNSET
+    lost: bool | UnsetType = UNSET
     questions: Count | UnsetType = UNSET
     ask: RoomAsk | UnsetType = UNSET
     phase: RoomPhase | UnsetType = UNSET

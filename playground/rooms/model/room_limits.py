@@ -110,3 +110,7 @@ game_events_max: Final = 1_500
 """events of a run that a class plays: it is simulated again for every answer"""
 clock_seconds: Final = 0.25
 """seconds between two checks whether a player's time is up"""
+countdown_seconds_max: Final = 3_600
+"""seconds of a countdown"""
+lost_seconds: Final = 60
+"""seconds for which a viewer counts as lost after saying so"""

@@ -7,7 +7,7 @@ cannot fail, and gives the same in every process and in every later version.
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any, Literal, NamedTuple
+from typing import Any, Final, Literal, NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -18,6 +18,8 @@ Kind = Literal["host", "cohost", "viewer"]
 Power = Literal["creator", "host", "cohost", "viewer"]
 """what a seat may act as: its kind, and the room's creator whatever kind that is just now"""
 Mode = Literal["follow", "explore"]
+_NEW_ACTIVITY: Final = {"lobby": False, "deadline": 0, "found": False}
+"""what the start of a question or a game resets"""
 
 
 class Playhead(Struct, frozen=True):
@@ -60,7 +62,9 @@ class RoomState(Struct, frozen=True):
     which the host last called everybody back; `handed`: that of the last hand-over. `kinds` has
     only the seats whose kind a change has set. `curtain`: how many events of the run viewers and
     projector may see; None is all. `question`: the open question, or the one just answered. `game`:
-    the revision that began the current game; 0 is none.
+    the revision that began the current game; 0 is none. `lobby`: the class has not begun.
+    `deadline`: the server's time in ms at which the countdown ends; 0 is none. `found`: a student
+    found the scenario. `future`: followers see the events after the playhead faintly.
     """
 
     scenario: str
@@ -76,6 +80,10 @@ class RoomState(Struct, frozen=True):
     curtain: int | None = None
     question: RoomQuestion | None = None
     game: int = 0
+    lobby: bool = False
+    deadline: int = 0
+    found: bool = False
+    future: bool = True
 
     def kind_of(self, seat: Seated) -> Kind:
         """What this seat is by now. A host's seat becomes co-host after a hand-over."""
@@ -112,6 +120,7 @@ def _playhead(body: dict[str, Any], at: int) -> Playhead:
 
 def _show(state: RoomState, change: RoomChange) -> dict[str, Any]:
     changed: dict[str, Any] = {"scenario": str(change.body["scenario"])}
+    changed["found"] = "found" in change.body
     if "playhead" in change.body:
         changed["playhead"] = _playhead(change.body["playhead"], change.at)
     return changed
@@ -131,6 +140,19 @@ def _gather(state: RoomState, change: RoomChange) -> dict[str, Any]:
 
 def _lock(state: RoomState, change: RoomChange) -> dict[str, Any]:
     return {"locked": bool(change.body["locked"])}
+
+
+def _lobby(state: RoomState, change: RoomChange) -> dict[str, Any]:
+    return {"lobby": bool(change.body["open"])}
+
+
+def _future(state: RoomState, change: RoomChange) -> dict[str, Any]:
+    return {"future": bool(change.body["shown"])}
+
+
+def _countdown(state: RoomState, change: RoomChange) -> dict[str, Any]:
+    seconds = int(change.body["seconds"])
+    return {"deadline": change.at + 1_000 * seconds if seconds else 0}
 
 
 def _unseat(state: RoomState, change: RoomChange) -> dict[str, Any]:
@@ -155,7 +177,7 @@ def _began(state: RoomState, change: RoomChange) -> dict[str, Any]:
     """A game begins: the state has what everybody may know of it, `game_state.py` the rest."""
     now = change.revision
     shown = {"scenario": str(change.body["scenario"]), "game": now, "gathered": now}
-    return {**shown, "question": None, **_further(state, change)}
+    return {**_NEW_ACTIVITY, **shown, "question": None, **_further(state, change)}
 
 
 def _further(state: RoomState, change: RoomChange) -> dict[str, Any]:
@@ -184,22 +206,23 @@ def _ask(state: RoomState, change: RoomChange) -> dict[str, Any]:
     question = RoomQuestion(change.revision, *about)
     playhead = Playhead(question.count, False, state.playhead.speed, change.at)
     shown = {"question": question, "curtain": question.count}
-    return {**shown, "playhead": playhead, "gathered": change.revision}
+    return {**_NEW_ACTIVITY, **shown, "playhead": playhead, "gathered": change.revision}
 
 
 def _phase(state: RoomState, change: RoomChange) -> dict[str, Any]:
     if state.question is None or state.question.number != change.body["question"]:
         return {}
     if change.body["to"] == "done":
-        return {"question": None, "curtain": None}
-    return {"question": replace(state.question, phase=change.body["to"])}
+        return {"question": None, "curtain": None, "deadline": 0}
+    return {"question": replace(state.question, phase=change.body["to"]), "deadline": 0}
 
 
 def _reveal(state: RoomState, change: RoomChange) -> dict[str, Any]:
     if state.question is None or state.question.number != change.body["question"]:
         return {}
     told = {key: change.body[key] for key in ("answer", "because", "rounds")}
-    return {"question": replace(state.question, phase="reveal", **told), "curtain": None}
+    question = replace(state.question, phase="reveal", **told)
+    return {"question": question, "curtain": None, "deadline": 0}
 
 
 _steps = {
@@ -208,6 +231,9 @@ _steps = {
     "mode": _mode,
     "gather": _gather,
     "lock": _lock,
+    "lobby": _lobby,
+    "future": _future,
+    "countdown": _countdown,
     "unseat": _unseat,
     "handover": _handover,
     "close": _close,

@@ -62,6 +62,7 @@ class Member:
         self.changes = ChangeSubscription(room.state.revision, monotonic())
         self.own = ""  # the scenario that is explored, since that revision
         self.own_since = 0
+        self.lost_until = 0.0
         self.seldom = TokenBucket(
             room_limits.doing_per_second, room_limits.doing_burst, monotonic()
         )
@@ -86,6 +87,11 @@ class Member:
         state = self.room.state
         away = state.mode == "explore" and state.gathered <= self.own_since
         return self.own if away and state.curtain is None else ""
+
+    @property
+    def lost(self) -> bool:
+        """Whether this viewer has recently pressed "I'm lost"."""
+        return monotonic() < self.lost_until
 
     @property
     def kind(self) -> Kind:
@@ -131,6 +137,9 @@ class Member:
                 return write(pong=RoomPong(command.id, self.changes.sent, milliseconds()))
             case "explore" | "follow":
                 return self._look_at(command)
+            case "lost":
+                self.lost_until = monotonic() + room_limits.lost_seconds if command.lost else 0.0
+                return write(ack=Ack(command.id, self.room.state.revision))
             case "people":
                 return await self._people(command)
             case "relink":
@@ -160,8 +169,9 @@ class Member:
         ):
             self.role = self.kind
             return write(role=RoomRole(self.role))
-        if frame is None and self.role != "viewer" and self.told is not self.room.crowd_text:
-            self.told = frame = self.room.crowd_text
+        crowd = self.room.screen_crowd_text if self.screen else self.room.crowd_text
+        if frame is None and self.role != "viewer" and self.told != crowd:
+            self.told = frame = crowd
         if frame is None and self.role != "viewer" and self.polled is not self.room.poll_text:
             self.polled = frame = self.room.poll_text
         return frame or self._game() or self._run()

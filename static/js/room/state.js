@@ -15,15 +15,21 @@ const playheadOf = ({ count, playing, speed }, at) => ({ count, playing, speed, 
 /** The class sees as much as it has played. @param {any} body @param {number} at */
 const further = ({ curtain, playhead }, at) => ({ curtain, playhead: playheadOf(playhead, at) });
 
+/** What the start of a question or a game resets. */
+const NEW_ACTIVITY = { lobby: false, deadline: 0, found: false };
+
 /** @type {{[kind: string]: (state: RoomState, change: RoomChange) => Partial<RoomState>}} */
 const STEPS = {
   show: (_, { body, at }) => ({
-    scenario: body.scenario, ...(body.playhead && { playhead: playheadOf(body.playhead, at) }),
+    scenario: body.scenario, found: "found" in body, ...(body.playhead && { playhead: playheadOf(body.playhead, at) }),
   }),
   playhead: (_, { body, at }) => ({ playhead: playheadOf(body, at) }),
   mode: (_, { body }) => ({ mode: body.mode }),
   gather: (_, { revision }) => ({ gathered: revision }),
   lock: (_, { body }) => ({ locked: body.locked }),
+  lobby: (_, { body }) => ({ lobby: body.open }),
+  future: (_, { body }) => ({ future: body.shown }),
+  countdown: (_, { body, at }) => ({ deadline: body.seconds && at + 1000 * body.seconds }),
   unseat: ({ removed }, { body }) => ({
     removed: [...new Set([...removed, body.seat])].sort((a, b) => a - b),
   }),
@@ -34,24 +40,24 @@ const STEPS = {
   }),
   close: () => ({ closed: true }),
   ask: ({ playhead: { speed } }, { body, at, revision }) => ({
-    question: asked(body, revision), curtain: body.count, gathered: revision,
+    ...NEW_ACTIVITY, question: asked(body, revision), curtain: body.count, gathered: revision,
     playhead: { count: body.count, playing: false, speed, at },
   }),
   phase: ({ question }, { body }) => {
     if (question?.number !== body.question) return {};
-    if (body.to === "done") return { question: null, curtain: null };
-    return { question: question && { ...question, phase: body.to } };
+    if (body.to === "done") return { question: null, curtain: null, deadline: 0 };
+    return { question: question && { ...question, phase: body.to }, deadline: 0 };
   },
   reveal: ({ question }, { body: { question: number, ...told } }) => (question?.number === number
-    ? { question: question && { ...question, ...told, phase: "reveal" }, curtain: null } : {}),
+    ? { question: question && { ...question, ...told, phase: "reveal" }, curtain: null, deadline: 0 } : {}),
   play: (_, { body, revision, at }) => ({
-    scenario: body.scenario, game: revision, gathered: revision, question: null,
+    ...NEW_ACTIVITY, scenario: body.scenario, game: revision, gathered: revision, question: null,
     ...further(body, at),
   }),
   act: (_, { body, at }) => further(body, at),
   late: (_, { body, at }) => further(body, at),
   unmask: (_, { body, at }) => ({
-    scenario: body.scenario, playhead: playheadOf(body.playhead, at), curtain: null, game: 0,
+    scenario: body.scenario, playhead: playheadOf(body.playhead, at), curtain: null, game: 0, found: false,
   }),
   endgame: () => ({ game: 0, curtain: null }),
 };
