@@ -17,10 +17,11 @@ from tests.chromium import launched
 VISITS = 3
 WAIT_MS = 120_000
 FIRST_S, LATER_S, RESPONSE_MS = 7.0, 1.5, 100
-# Protocols within the sandbox's limits, whose runs the page must draw.
+# Protocols whose runs the page draws, at least until a limit stops them.
 HEAVY = {
     "sends that double": "self.send('server', Add(), why='again')\n" * 2,
     "4,000 sends at once": "for _ in range(4000): self.send('server', Add(), why='again')",
+    "250 sends at once": "for _ in range(250): self.send('server', Add(), why='again')",
     "long texts": "self.send('server', Add(), why='again ' * 1500)",
 }
 # Times by the page's clock. Long tasks count from the first request to Python, not from page load.

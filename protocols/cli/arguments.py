@@ -119,6 +119,9 @@ def _add_bounds(parser: Parser, several: dict[str, Any]) -> None:
 def search_for(options: argparse.Namespace, scenario: protocols.Scenario) -> Search:
     """The search that the options of `find` describe."""
     usual = setting_for(scenario)
+    if not (options.property or usual.properties):
+        said = "This protocol has no property that a run could violate."
+        raise protocols.Refused(said, "Add a method with @safety or @liveness.")
     if options.fair:
         usual = usual._replace(scenario=without_faults(scenario))
     return Search(

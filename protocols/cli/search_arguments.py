@@ -61,8 +61,11 @@ def setting_for(scenario: protocols.Scenario) -> Setting:
             return Setting(with_requests(scenario), tolerated_faults(scenario.protocol), breaks)
         alone = scenario == protocols.parse(f"{scenario.slug}/?mutation={mutation}")
         return shown if alone else shown._replace(scenario=with_requests(scenario))
-    safety = (one.name for one in scenario.protocol.properties if one.nature is Nature.SAFETY)
-    return Setting(with_requests(scenario), tolerated_faults(scenario.protocol), tuple(safety))
+    safety, liveness = (
+        tuple(one.name for one in scenario.protocol.properties if one.nature is nature)
+        for nature in (Nature.SAFETY, Nature.LIVENESS)
+    )
+    return Setting(with_requests(scenario), tolerated_faults(scenario.protocol), safety or liveness)
 
 
 def with_requests(scenario: protocols.Scenario) -> protocols.Scenario:

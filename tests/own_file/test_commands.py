@@ -106,3 +106,13 @@ def test_a_search_needs_no_preset(mutation, capsys):
     status, out, _ = told(capsys, "find", "a.py", f"mutation={mutation}")
     assert status == 1
     assert "counted a client twice" in out
+
+
+def test_a_search_never_succeeds_by_checking_nothing(capsys):
+    only_liveness = GOOD.replace("@safety", "# ").replace("self.set_timer", "# ")
+    only_liveness = only_liveness.replace('@timeout("retry")', "").replace("self.cancel_", "# ")
+    Path("lock.py").write_text(only_liveness)
+    assert "has no answer" in told(capsys, "find", "lock.py", "--first")[1]
+    Path("lock.py").write_text(only_liveness.replace("@liveness", "# "))
+    status, _, error = told(capsys, "find", "lock.py")
+    assert (status, "has no property" in error) == (2, True)

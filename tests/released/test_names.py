@@ -29,7 +29,14 @@ from tests.released.keeping import Entries, canonical, load, lost
 
 IDENTIFIERS = load("identifiers.json")
 PYTHON = load("python.json")
-MODULES = ("protocols", "protocols.kernel", "protocols.cards", "protocols.playing")
+MODULES = (
+    "protocols",
+    "protocols.kernel",
+    "protocols.cards",
+    "protocols.playing",
+    "protocols.pictures",
+    "protocols.exercises",
+)
 SERVICES = tuple(one.name for one in iter_modules(services.__path__, "protocols.services."))
 FACES = {"protocols.errors": protocols.errors, "protocols.limits": protocols.limits}
 

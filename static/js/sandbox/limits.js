@@ -21,6 +21,8 @@ export const MESSAGES_BURST = 200;
 export const MESSAGES_PER_SECOND = 20;
 /** Of one run. The simulation ends a run soon after 50,000, so only forged frames reach this. */
 export const EVENTS_MAX = 60_000;
+/** Messages of the protocol that are in flight at once. Drawing more would block the page. */
+export const IN_FLIGHT_MAX = 600;
 /** In a description, an event, a node's state or a line of results, nested ones included. */
 export const VALUES_MAX = 20_000;
 /** Of a list of presets, properties, events of a frame and so on. */
@@ -35,6 +37,7 @@ const REASONS = new Map([
   ["memory", `it needed more than ${MEMORY_MAX_MB} MB of memory`],
   ["output", `it printed more than ${OUTPUT_MAX_BYTES / 1000} kB. Remove some print() calls`],
   ["messages", "it sent too many messages to the page"],
+  ["in flight", `it had more than ${IN_FLIGHT_MAX} messages in flight at once. For larger runs, use “parley FILE.py”`],
   ["size", "it produced more data than the page can show"],
   ["access", "it tried to use the browser, the network or a file. A protocol can only compute"],
   ["crash", "Python crashed. Look for a recursion that never ends"],

@@ -1,7 +1,7 @@
 // Reads what a worker sends. After it got a source, all of that may be forged. Each function throws
 // the error of `stopped` for what the page must not get.
 import { applyTrace } from "../run/trace.js";
-import { EVENTS_MAX, VALUES_MAX, stopped, stoppedFor } from "./limits.js";
+import { EVENTS_MAX, IN_FLIGHT_MAX, VALUES_MAX, stopped, stoppedFor } from "./limits.js";
 import { problemIn } from "./schema.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
@@ -48,6 +48,12 @@ export function continuedTrace(before, frame, revision) {
     const { at, node, from, to } = trace.events[seq];
     if (at < trace.events[seq - 1]?.at) throw invalid("its events are out of order");
     if ([node, from, to].some((id) => id && !nodes.has(id))) throw invalid("an event names an unknown node");
+  }
+  let inFlight = 0;
+  for (const { kind } of trace.events) {
+    if (kind === "message-sent" || kind === "message-duplicated") inFlight += 1;
+    if (kind === "message-delivered" || kind === "message-dropped") inFlight -= 1;
+    if (inFlight > IN_FLIGHT_MAX) throw stoppedFor("in flight");
   }
   return trace;
 }

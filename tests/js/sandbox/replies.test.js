@@ -41,4 +41,7 @@ test("a frame must continue the run", () => {
   assert.throws(() => next({ events: [{ at: 5, to: "b" }] }), /unknown node/);
   assert.throws(() => next({ events: [[0, 2]] }), /missing/);
   assert.throws(() => next({ events: [[0, 1e9]] }), /more data/);
+  const [sent, delivered] = ["message-sent", "message-delivered"].map((kind) => Array(400).fill({ at: 5, kind }));
+  assert.equal(next({ events: [...sent, ...delivered, ...sent] }).events.length, 1201);
+  assert.throws(() => next({ events: [...sent, ...sent] }), /messages in flight/);
 });
