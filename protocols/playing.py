@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from protocols.cards import Turn, Words, read, told, turn_of
 from protocols.kernel.authoring.fault import Fault
+from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.authoring.strategy import person
@@ -39,6 +40,11 @@ class Game(NamedTuple):
     def traitors(self) -> tuple[str, ...]:
         """The nodes that may lie."""
         return tuple(one.node for one in self.scenario.do if isinstance(one, Traitor))
+
+    @property
+    def titles(self) -> dict[str, str]:
+        """The title of each node, played or not, in the protocol's order."""
+        return {node: place.seat.title for node, place in self.scenario.protocol.places.items()}
 
 
 class Frontier(NamedTuple):
@@ -147,13 +153,51 @@ def player(front: Frontier, node: str) -> Player:
     return Player(knows, tuple((at, said) for at, said in told if said))
 
 
+def rule_of(game: Game, node: str) -> str:
+    """How to play this node: its role's `player_rule`, or else the role's description."""
+    role = game.scenario.protocol.places[node].seat.role
+    return role.player_rule or " ".join((role.__doc__ or "").split("\n\n")[0].split())
+
+
+def prompts(front: Frontier, turn: Turn) -> list[str]:
+    """The role's own words for each question of this turn; empty where it has none."""
+    machine = front.run.machine
+    state = dict(machine.fields(turn.node, front.states[turn.node]))
+    for event in front.run.events[front.shown :]:
+        if event.node == turn.node and event.kind == "message-delivered":
+            state.update(event.state)
+    node = machine.places[turn.node].thawed(tuple(state.values()), None)
+    found = []
+    for ask, (sends, *_) in zip(turn.asks, turn.messages, strict=True):
+        message = (sends[0].honest or sends[0].body) if sends else None
+        found.append("" if ask.many else node.player_prompt(message))
+    return found
+
+
+def first_reports(front: Frontier) -> dict[str, str]:
+    """The first message that each node has sent, in words, whether it was true or a lie.
+
+    Only one for each node, because two messages that contradict each other would prove who lies.
+    """
+    reports: dict[str, str] = {}
+    for event in front.run.events[: front.shown]:
+        if event.kind == "message-sent" and event.sender and event.sender not in reports:
+            assert event.body is not None
+            reports[event.sender] = _in_words(event.body, front.run.machine.places)
+    return reports
+
+
+def _in_words(message: Message, places: dict[str, Place]) -> str:
+    return message.in_words(lambda node: places[node].seat.title) or named(message)
+
+
 def _noticed(event: Event, places: dict[str, Place], now: int | None) -> str:
     """What the node notices of this event, but not how it reacts."""
     more = dict(event.more)
     match event.kind:
         case "message-delivered":
             assert event.body is not None
-            return f"{places[event.sender or ''].seat.title}: {named(event.body)}"
+            return f"{places[event.sender or ''].seat.title}: “{_in_words(event.body, places)}”"
         case "timer-fired":
             return f"Your timer “{more['timer'].split('.')[1]}” fires."
         case "request-made":

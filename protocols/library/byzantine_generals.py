@@ -164,6 +164,7 @@ class Commander(Node["ByzantineGenerals"]):
     """The commander sends his order to every lieutenant, and obeys the order himself."""
 
     options: ClassVar[dict[str, tuple[str, ...]]] = {"decision": (ATTACK, RETREAT)}
+    player_rule = "Give every lieutenant the same order, and obey it yourself."
     order: str = ATTACK
     decision: str | None = None
 
@@ -181,6 +182,11 @@ class Commander(Node["ByzantineGenerals"]):
             self.because(f"a loyal commander obeys his own order, which is {self.order}")
             self.narrate(f"{self.title} decides to {self.order}.")
 
+    def player_prompt(self, message: Order | None) -> str:
+        """In the game, the commander is reminded of his order."""
+        question = "What do you tell the lieutenants?" if message else "What do you do?"
+        return f"Your order is: {self.order}. {question}"
+
     def shown_as(self) -> Status:
         """The order, then the decision."""
         return generals.status_of(self.decision, f"orders {self.order}")
@@ -194,6 +200,7 @@ class Lieutenant(Node["ByzantineGenerals"]):
     """A lieutenant reports what he hears to the other lieutenants, and obeys the majority."""
 
     options: ClassVar[dict[str, tuple[str, ...]]] = {"decision": (ATTACK, RETREAT)}
+    player_rule = "Pass on what you heard, then follow the majority; retreat on a tie."
     heard: dict[Path, str] = {}
     decision: str | None = None
 
@@ -284,6 +291,20 @@ class Lieutenant(Node["ByzantineGenerals"]):
                 total = due * len(others)
                 return Waits(f"{total - came.total()} of {total} reports of round {length}", silent)
         return Waits("the end of the last round")
+
+    def player_prompt(self, message: Order | None) -> str:
+        """In the game, a lieutenant is reminded of the message that he has to relay."""
+        if message is None:
+            return f"What do you do? A missing message counts as {RETREAT}."
+        path = message.path[:-1]
+        chain = [*map(self.name_of, reversed(path[1:])), "the commander"]
+        if path not in self.heard:
+            news = f"You have no message from {' about '.join(chain)}, which counts as {RETREAT}"
+        elif path == (COMMANDER,):
+            news = f"The commander told you: {message.value}"
+        else:
+            news = f"{chain[0]} told you: “{Order(path, message.value).in_words(self.name_of)}”"
+        return f"{news}. What do you tell the others?"
 
     def _votes(self, path: Path) -> list[str]:
         """The value that came along the path, and what each other lieutenant received along it."""

@@ -144,6 +144,7 @@ class Commander(Node["SignedGenerals"]):
     """The commander signs an order, sends it to every lieutenant, and obeys the order himself."""
 
     options: ClassVar[dict[str, tuple[str, ...]]] = {"decision": (ATTACK, RETREAT)}
+    player_rule = "Sign the same order for every lieutenant, and obey it yourself."
     order: str = ATTACK
     decision: str | None = None
 
@@ -161,6 +162,11 @@ class Commander(Node["SignedGenerals"]):
             self.because(f"a loyal commander obeys his own order, which is {self.order}")
             self.narrate(f"{self.title} decides to {self.order}.")
 
+    def player_prompt(self, message: Signed | None) -> str:
+        """In the game, the commander is reminded of his order."""
+        question = "What do you sign for the lieutenants?" if message else "What do you do?"
+        return f"Your order is: {self.order}. {question}"
+
     def shown_as(self) -> Status:
         """The order, then the decision."""
         return generals.status_of(self.decision, f"orders {self.order}")
@@ -175,6 +181,7 @@ class Lieutenant(Node["SignedGenerals"]):
 
     chips: ClassVar[tuple[str, ...]] = ("decision", "proved_traitor")
     options: ClassVar[dict[str, tuple[str, ...]]] = {"decision": (ATTACK, RETREAT)}
+    player_rule = "Pass on each new order; obey if you hold exactly one, and otherwise retreat."
     round: int = 0
     orders: dict[str, Chain] = {}  # the paper's set V: each value, with the first chain that came
     to_show: list[str] = []
@@ -235,6 +242,13 @@ class Lieutenant(Node["SignedGenerals"]):
         receivers = [other for other in self.everyone if other not in signed]
         why = f"{self.title} holds an order to {value}, signed by {_signers(chain, self.name_of)}"
         self.send(receivers, Signed(value, signed), why, RELAY)
+
+    def player_prompt(self, message: Signed | None) -> str:
+        """In the game, a lieutenant is reminded of the order that he has to relay."""
+        if message is None:
+            return "The last round is over. What do you do?"
+        signers = _signers(message.chain[:-1], self.name_of)
+        return f"You hold an order to {message.value}, signed by {signers}. What do you pass on?"
 
     def _decide(self) -> None:
         values = list(self.orders)

@@ -1014,13 +1014,15 @@ export const CLOSE_CODES = /** @type {const} */ ({
 
 /**
  * A question, once for each of `to` (titles of nodes); without any it is about the node itself.
- * `many`: any number of options, joined by `+`; an empty answer is none.
+ * `many`: any number of options, joined by `+`; an empty answer is none. `prompt`: the question
+ * in the protocol's own words, if it has any.
  *
  * @typedef {object} RoomCardAsk
  * @property {string} title
  * @property {string[]} to
  * @property {RoomOption[]} options
  * @property {boolean} many
+ * @property {string} prompt
  */
 
 /**
@@ -1034,6 +1036,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * What only this player is told: the node, whether it is a traitor, what it knows, and what it
  * is asked at tick `at`. `mine`: it is this seat's turn. `told`: what the protocol's rule says.
+ * `rule`: how to play the node, in one sentence. `accuses`: the node that it has accused, if any.
  *
  * @typedef {object} RoomPart
  * @property {string} node
@@ -1046,6 +1049,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} mine
  * @property {number} tries
  * @property {string[]} told
+ * @property {string} rule
+ * @property {string} accuses
  */
 
 /**
@@ -1064,10 +1069,28 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * A node that may be a traitor, whether somebody plays it or not.
+ *
+ * `report` (the first message that it sent) and `accuses` (a node) are empty until the vote opens.
+ * `traitor` is false until the game is revealed.
+ *
+ * @typedef {object} RoomSuspect
+ * @property {string} node
+ * @property {string} title
+ * @property {string} report
+ * @property {string} accuses
+ * @property {boolean} traitor
+ */
+
+/**
  * The game as this member may see it. `ends`: the server's time in ms at which the time is up.
  *
  * `lies`: its protocol can have traitors. `open`: traitors and wrong answers are shown. `over`:
  * nobody has to act any more.
+ *
+ * `suspects`: all nodes, once a game with `lies` is over. `accusations`: how many of them have
+ * accused. `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after
+ * the reveal, the count for each suspect and then for "Nobody"; empty without a vote.
  *
  * @typedef {object} RoomGame
  * @property {number} number
@@ -1079,6 +1102,10 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} lies
  * @property {RoomPlayer[]} players
  * @property {RoomPart|null} you
+ * @property {RoomSuspect[]} suspects
+ * @property {number} accusations
+ * @property {number} question
+ * @property {number[]} votes
  */
 
 /**

@@ -184,7 +184,7 @@ def test_a_node_knows_what_has_come_to_it_and_no_more():
     game = begin(parse(GENERALS), nodes(GENERALS), ())
     front = frontier(settle(game, "0", 0))
     mine = player(front, "2")
-    assert mine.heard == ((4, "Commander: Order 0: attack"), (6, "Round 2 begins."))
+    assert mine.heard == ((4, "Commander: “My order is to attack”"), (6, "Round 2 begins."))
     assert mine.knows == (("heard", "{0: attack}"),)
 
 

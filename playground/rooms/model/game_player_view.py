@@ -11,11 +11,12 @@ from playground.rooms.model.game_shapes import (
     RoomOption,
     RoomPart,
     RoomPlayer,
+    RoomSuspect,
 )
 from playground.rooms.model.game_state import GameState, frontier_of, nodes_to_act
 from playground.rooms.model.pseudonyms import pseudonym
 from protocols import playing
-from protocols.cards import Ask
+from protocols.cards import Turn
 from protocols.playing import Game
 
 HEARD_MAX: Final = 40
@@ -28,6 +29,7 @@ def view_of_game(play: GameState, epoch: int, seat: int, *, host: bool) -> RoomG
     told = play.unmasked or (host and not play.blind)
     thinking = set(nodes_to_act(play))
     node = play.node_of(seat)
+    lies = playing.knows_traitors(game.scenario.protocol)
     return RoomGame(
         number=play.number,
         timeout=play.timeout,
@@ -35,10 +37,25 @@ def view_of_game(play: GameState, epoch: int, seat: int, *, host: bool) -> RoomG
         over=not thinking,
         unmasked=play.unmasked,
         open=told,
-        lies=playing.knows_traitors(game.scenario.protocol),
+        lies=lies,
         players=[_player(play, game, one, epoch, one in thinking, told) for one in play.cast],
         you=_part(play, game, node, seat) if node else None,
+        suspects=_suspects(play, game) if lies and not thinking else [],
+        accusations=len(play.accusations),
+        question=play.question,
+        votes=play.votes,
     )
+
+
+def _suspects(play: GameState, game: Game) -> list[RoomSuspect]:
+    public = play.question or play.unmasked
+    reports = playing.first_reports(frontier_of(game)) if public else {}
+    accusations = play.accusations if public else {}
+    traitors = game.traitors if play.unmasked else ()
+    return [
+        RoomSuspect(node, title, reports.get(node, ""), accusations.get(node, ""), node in traitors)
+        for node, title in game.titles.items()
+    ]
 
 
 def _player(
@@ -68,14 +85,24 @@ def _part(play: GameState, game: Game, node: str, seat: int) -> RoomPart:
         knows=[list(pair) for pair in mine.knows],
         heard=[RoomNoticed(*one) for one in mine.heard[-HEARD_MAX:]],
         at=turn.at if turn else None,
-        asks=[_ask(game, one) for one in turn.asks] if turn else [],
+        asks=_asks(game, turn) if turn else [],
         mine=play.turn_of(node) == seat,
         tries=play.missed.get(node, 0),
         told=play.told.get(node, []),
+        rule=playing.rule_of(game, node),
+        accuses=play.accusations.get(node, ""),
     )
 
 
-def _ask(game: Game, ask: Ask) -> RoomCardAsk:
-    options = [RoomOption(*one) for one in ask.options]
-    to = [game.scenario.protocol.places[node].seat.title for node in ask.to]
-    return RoomCardAsk(ask.title, to, options, ask.many)
+def _asks(game: Game, turn: Turn) -> list[RoomCardAsk]:
+    titles = game.titles
+    return [
+        RoomCardAsk(
+            title=ask.title,
+            to=[titles[node] for node in ask.to],
+            options=[RoomOption(*one) for one in ask.options],
+            many=ask.many,
+            prompt=prompt,
+        )
+        for ask, prompt in zip(turn.asks, playing.prompts(frontier_of(game), turn), strict=True)
+    ]

@@ -51,13 +51,15 @@ class RoomOption(Struct, frozen=True):
 
 class RoomCardAsk(Struct, frozen=True):
     """A question, once for each of `to` (titles of nodes); without any it is about the node itself.
-    `many`: any number of options, joined by `+`; an empty answer is none.
+    `many`: any number of options, joined by `+`; an empty answer is none. `prompt`: the question
+    in the protocol's own words, if it has any.
     """
 
     title: str
     to: list[str]
     options: list[RoomOption]
     many: bool
+    prompt: str
 
 
 class RoomNoticed(Struct, frozen=True):
@@ -70,6 +72,7 @@ class RoomNoticed(Struct, frozen=True):
 class RoomPart(Struct, frozen=True):
     """What only this player is told: the node, whether it is a traitor, what it knows, and what it
     is asked at tick `at`. `mine`: it is this seat's turn. `told`: what the protocol's rule says.
+    `rule`: how to play the node, in one sentence. `accuses`: the node that it has accused, if any.
     """
 
     node: str
@@ -82,6 +85,8 @@ class RoomPart(Struct, frozen=True):
     mine: bool
     tries: int
     told: list[str]
+    rule: str
+    accuses: str
 
 
 class RoomPlayer(Struct, frozen=True):
@@ -99,11 +104,29 @@ class RoomPlayer(Struct, frozen=True):
     slips: int = 0
 
 
+class RoomSuspect(Struct, frozen=True):
+    """A node that may be a traitor, whether somebody plays it or not.
+
+    `report` (the first message that it sent) and `accuses` (a node) are empty until the vote opens.
+    `traitor` is false until the game is revealed.
+    """
+
+    node: str
+    title: str
+    report: str
+    accuses: str
+    traitor: bool
+
+
 class RoomGame(Struct, frozen=True):
     """The game as this member may see it. `ends`: the server's time in ms at which the time is up.
 
     `lies`: its protocol can have traitors. `open`: traitors and wrong answers are shown. `over`:
     nobody has to act any more.
+
+    `suspects`: all nodes, once a game with `lies` is over. `accusations`: how many of them have
+    accused. `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after
+    the reveal, the count for each suspect and then for "Nobody"; empty without a vote.
     """
 
     number: int
@@ -115,3 +138,7 @@ class RoomGame(Struct, frozen=True):
     lies: bool
     players: list[RoomPlayer]
     you: RoomPart | None
+    suspects: list[RoomSuspect]
+    accusations: int
+    question: int
+    votes: list[int]

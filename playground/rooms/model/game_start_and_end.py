@@ -14,16 +14,19 @@ from playground.rooms.model.game_state import (
     paused_at,
     progress_of,
 )
+from playground.rooms.model.game_traitor_vote import close_vote, right_answer
 from playground.rooms.model.polls import OPEN, WAIT, is_open
 from playground.rooms.model.state import RoomState
 from protocols import Scenario, errors, parse, playing
 
 GOES_ON: Final = errors.NotEnabled("A game is on.", "Reveal it, or end it, first.")
+LEAVING: Final = frozenset({"show", "add", "remove", "playhead", "ask", "phase", "lesson", "step"})
+"""commands that would show something else than the game"""
 
 
 def forbid_leaving(play: GameState | None, kind: str) -> None:
     """Raises NotEnabled for a command that would show something else during a game."""
-    if play and not play.unmasked and kind in ("show", "add", "remove", "playhead", "ask"):
+    if play and not play.unmasked and kind in LEAVING:
         raise GOES_ON
 
 
@@ -35,12 +38,18 @@ def begin_game(
         raise GOES_ON
     if is_open(state):
         raise errors.NotEnabled(OPEN, WAIT)
-    base = parse(state.scenario)
+    before: dict[str, Any] = {
+        "scenario": state.scenario,
+        "playhead": paused_at(state.playhead.count),
+    }
+    if play and play.before and play.scenario == state.scenario:
+        before = play.before  # the room still shows the result of the previous game
+    base = parse(before["scenario"])
     _playable(base)
     luck = Random(chance)  # noqa: S311 - `chance` is the system's own randomness
     cast, liars = hand_out_nodes(base, wanted, luck)
     game = playing.begin(base, cast, liars)
-    about = {"timeout": wanted.timeout, "blind": wanted.blind, "cast": cast}
+    about = {"timeout": wanted.timeout, "blind": wanted.blind, "cast": cast, "before": before}
     known = playing.begin(base, cast, ()).scenario.text
     return {**about, "scenario": known, **progress_of(game)}
 
@@ -53,16 +62,21 @@ def _playable(scenario: Scenario) -> None:
         raise errors.LimitReached("This run is too long to be played.", most)
 
 
-def reveal_game(play: GameState | None) -> dict[str, Any]:
+def reveal_game(state: RoomState, play: GameState | None) -> dict[str, Any]:
     """The change that ends a game and shows its run to all. Raises NotEnabled."""
     if play is None or play.unmasked:
         raise NO_GAME
     count = len(playing.apart(parse(play.scenario)).finish().events)
-    return {"scenario": play.scenario, "playhead": paused_at(count)}
+    shown = {"scenario": play.scenario, "playhead": paused_at(count)}
+    return {**shown, **close_vote(state, play), **right_answer(play)}
 
 
-def end_game(play: GameState | None) -> dict[str, Any]:
-    """The change that ends a game without showing its run. Raises NotEnabled if there is none."""
+def end_game(state: RoomState, play: GameState | None) -> dict[str, Any]:
+    """The change that removes a game, revealed or not, and brings back the host's run from before
+    it. Raises NotEnabled.
+    """
     if play is None:
         raise NO_GAME
-    return {}
+    if play.unmasked and is_open(state):
+        raise errors.NotEnabled(OPEN, WAIT)
+    return {**play.before, **close_vote(state, play)}

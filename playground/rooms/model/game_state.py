@@ -20,7 +20,7 @@ from protocols import errors, masked, parse, playing
 from protocols.playing import Frontier, Game, Moment
 
 PUBLIC: Final = frozenset({"curtain", "playhead", "scenario"})
-NO_GAME: Final = errors.NotEnabled("Nobody plays just now.", "The host can begin: Room, Play.")
+NO_GAME: Final = errors.NotEnabled("Nobody plays just now.", "The host can begin a game.")
 
 
 class GameState(Struct, frozen=True):
@@ -28,6 +28,10 @@ class GameState(Struct, frozen=True):
     acted when. `missed`: wrong answers to what is asked now. `slips`: all wrong answers. `told`:
     what the protocol's rule says, for players who were wrong or late. `since`: the server's time in
     ms at which the game began to wait for tick `at`.
+
+    `before`: the room's `scenario` and `playhead` before the game; empty in logs of earlier
+    releases. `accusations`: whom each node accuses. `question`: the number of the vote on the
+    traitor; 0 before it opens. `votes`: its count for each option, once the game is revealed.
     """
 
     number: int
@@ -42,6 +46,10 @@ class GameState(Struct, frozen=True):
     slips: dict[str, int] = {}
     told: dict[str, list[str]] = {}
     unmasked: bool = False
+    before: dict[str, Any] = {}
+    accusations: dict[str, str] = {}
+    question: int = 0
+    votes: list[int] = []
 
     @property
     def game(self) -> Game:
@@ -81,7 +89,7 @@ def fold_game(play: GameState | None, change: RoomChange) -> GameState | None:
     body = change.body
     if change.kind == "play":
         about = (change.revision, body["game"], body["timeout"], body["blind"], body["cast"])
-        return GameState(*about, change.at, body["at"])
+        return GameState(*about, change.at, body["at"], before=body.get("before", {}))
     if play is None or change.kind == "endgame":
         return None
     step = _steps.get(change.kind)
@@ -92,7 +100,8 @@ def _act(play: GameState, change: RoomChange) -> GameState:
     """Somebody has answered, or the rule has acted; the game may have gone on."""
     body = change.body
     moved = body["at"] != play.at
-    told = {} if moved else play.told
+    acted = {node for node, _ in body["settled"]}
+    told = {} if moved else {node: why for node, why in play.told.items() if node not in acted}
     missed = {} if moved else dict(play.missed)
     slips = dict(play.slips)
     if body["slip"]:
@@ -121,12 +130,31 @@ def _unseat(play: GameState, change: RoomChange) -> GameState:
     return _cast(play, replace(change, body={"seat": change.body["seat"], "node": ""}))
 
 
-def _unmask(play: GameState, _: RoomChange) -> GameState:
-    return replace(play, unmasked=True)
+def _accuse(play: GameState, change: RoomChange) -> GameState:
+    accusation = {change.body["node"]: change.body["accused"]}
+    return replace(play, accusations=play.accusations | accusation)
 
 
-_steps: Final = {"act": _act, "late": _act, "cast": _cast, "unseat": _unseat, "unmask": _unmask}
-SECRET: Final = frozenset({"play", "act", "late", "cast", "endgame"})
+def _ask(play: GameState, change: RoomChange) -> GameState:
+    """The only question that can be asked during a game is the vote on the traitor."""
+    return play if play.unmasked else replace(play, question=change.revision)
+
+
+def _unmask(play: GameState, change: RoomChange) -> GameState:
+    rounds = change.body.get("rounds")
+    return replace(play, unmasked=True, votes=rounds[0] if rounds else [])
+
+
+_steps: Final = {
+    "act": _act,
+    "late": _act,
+    "cast": _cast,
+    "unseat": _unseat,
+    "accuse": _accuse,
+    "ask": _ask,
+    "unmask": _unmask,
+}
+SECRET: Final = frozenset({"play", "act", "late", "cast", "accuse", "endgame"})
 
 
 def public_change(change: RoomChange) -> RoomChange:

@@ -142,6 +142,7 @@ class Node(Generic[P]):
     chips: ClassVar[tuple[str, ...]] = ("decision", "leader")  # fields shown on the lifeline
     display: ClassVar[dict[str, str]] = {}  # field -> list, order, grid, ledger, history
     options: ClassVar[dict[str, tuple[str, ...]]] = {}  # field -> what a player may choose
+    player_rule: ClassVar[str] = ""  # tells a person in one sentence how to play this role
     alike: ClassVar[bool] = False  # no handler depends on the order of ids
     id: str
     index: int
@@ -266,6 +267,13 @@ class Node(Generic[P]):
         Not for crashed, paused or lying nodes: the page says this itself.
         """
         return None
+
+    def player_prompt(self, message: Any) -> str:  # noqa: ARG002
+        """What a person who plays this node is asked; if empty, the page shows a label instead.
+
+        `message` is what the node should send now, or None if it should decide (see `options`).
+        """
+        return ""
 
     def _desk(self) -> Desk:
         if self.desk is None:
