@@ -1,0 +1,29 @@
+// Asks the server to read a lesson's Markdown, and to solve a task.
+import { request } from "../connection/request.js";
+
+/** @typedef {import("../wire.js").LessonError} LessonError */
+
+const OFFLINE = "The server did not answer. Check your connection, then try again.";
+
+/** The mistakes behind any error of this module; line 0 where no line is at fault.
+ * @param {any} error @returns {LessonError[]} */
+export const problemsOf = (error) => error.problems ?? [{ line: 0, sentence: error.message }];
+
+/** @param {string} path @param {string | Blob} body */
+async function post(path, body) {
+  const response = await fetch(path, { method: "POST", body }).catch(() => Promise.reject(new Error(OFFLINE)));
+  if (response.ok) return response.json();
+  const { errors } = await response.json().catch(() => ({}));
+  /** @type {LessonError[]} */
+  const problems = errors ?? [{ line: 0, sentence: `The server answered with error ${response.status}. Try again.` }];
+  throw Object.assign(new Error(problems[0].sentence), { problems });
+}
+
+/** @param {string | Blob} markdown @returns {Promise<import("../wire.js").LessonFile>} */
+export const readLesson = (markdown) => post("/learn/read", markdown);
+
+/** @param {import("../wire.js").LessonTask} task @returns {Promise<import("../wire.js").SolutionStep[]>} */
+export const solveTask = async (task) => (await post("/learn/solve", task.link)).steps;
+
+/** @param {string} name as in /learn/NAME/1 */
+export const tourMarkdown = async (name) => (await request(`/learn/${name}.md`)).text();
