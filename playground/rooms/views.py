@@ -26,6 +26,7 @@ from playground.rooms.live.process_hub import the_hub
 from playground.rooms.model import access_codes
 from playground.rooms.model.refusals import Busy, NoRoom, no_room
 from playground.rooms.model.state import RoomState
+from playground.rooms.network_address import network_advice
 from playground.rooms.session.rate_limits import TOO_MANY_CODES
 from playground.security.address_limits import request_address
 from protocols import errors, parse
@@ -86,6 +87,8 @@ async def _room(request: HttpRequest, code: str, mode: Mode) -> HttpResponse:
     room: dict[str, Any] = {"code": tidy, "mode": mode, "link": link, "place": place}
     room |= {"spelt": f"{tidy[:4]} {tidy[4:]}", "hours": settings.ROOM_HOURS}
     room["qr"] = qr_code(link.upper())  # capitals need fewer squares
+    if mode != "viewer":
+        room["advice"] = network_advice(public_origin(request), request.META.get("REMOTE_ADDR", ""))
     room["count"] = _place(state, mode)
     return render(request, "stage.html", on_stage(parse(state.scenario)) | {"room": room})
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import logging
 import socket
-from time import monotonic
+from time import monotonic, time
 from typing import Any, Final
 
 from daphne.ws_protocol import WebSocketProtocol
@@ -29,6 +29,10 @@ ROOM_BURST: Final = room_limits.host_burst + room_limits.strikes_burst
 """frames at once from a room's socket: with one more even a host is sent away"""
 STUCK_S: Final = 5.0
 """seconds in which a room's socket must have read something of what waits for it"""
+PING_S: Final = 3.0
+"""seconds between two pings to a room's socket at least"""
+PONG_S: Final = 8.0
+"""seconds to answer a ping; with Daphne's own times a phone without signal counts for 50 seconds"""
 KERNEL_BYTES: Final = 65_536
 """bytes (the kernel makes it twice as many) that the system may hold back for who does not read in
 a room; left to itself it is megabytes, and as long as they fill nobody notices
@@ -40,6 +44,8 @@ COUNTED: Final = {1000, 1001, 1006, 1009, 1011, *CloseCode}
 class GuardedSocket(WebSocketProtocol):
     """Daphne's WebSocket with our limits. Names such as `onMessage` are Autobahn's."""
 
+    last_ping: float
+
     def onConnect(self, request: Any) -> Any:  # noqa: N802 - autobahn's name
         """The handshake has been read: choose the limits for this address."""
         self.shut = False
@@ -49,6 +55,7 @@ class GuardedSocket(WebSocketProtocol):
         self.rate = TokenBucket(FRAMES_PER_S, burst, monotonic())
         self.kind = "room" if self.guarded else "stage"
         if self.guarded:
+            self.autoPingTimeout = PONG_S
             handle = self.transport.getHandle()
             handle.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, KERNEL_BYTES)
         if Readiness.stopping:
@@ -94,12 +101,21 @@ class GuardedSocket(WebSocketProtocol):
         long.
         """
         super().check_timeouts()
+        if self.guarded:
+            self.ping_if_due()
         if not self.guarded or not self.unread:
             self.stuck_since = None
         elif self.stuck_since is None:
             self.stuck_since = monotonic()
         elif monotonic() - self.stuck_since > STUCK_S:
             self.cut()
+
+    def ping_if_due(self) -> None:
+        """Autobahn drops the connection if the ping is not answered."""
+        ready = self.state == self.STATE_OPEN and not self.autoPingPending
+        if ready and time() - self.last_ping > PING_S:
+            self._sendAutoPing()
+            self.last_ping = time()
 
     def onClose(self, wasClean: bool, code: int | None, reason: str) -> None:  # noqa: N802, N803
         """The socket is closed: count and log it."""

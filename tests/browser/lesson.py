@@ -42,13 +42,15 @@ class Class:
         )
         stage.page.get_by_role("button", name="Join").click()
         expect(stage.page).to_have_url(re.compile(f"/j/{self.code}$"))
-        expect(words(stage)).to_contain_text("You follow the host")
+        expect(words(stage)).to_contain_text(re.compile("You follow the host|begins soon"))
         return arrived(stage)
 
     def screen(self, **options: object) -> Stage:
-        self.desk()
-        link = self.host.page.locator("#room-screen").get_attribute("href") or ""
-        self.host.page.keyboard.press("Escape")
+        if self.host.page.locator("#lobby").is_visible():
+            link = self.host.page.locator("#lobby-screen").get_attribute("href") or ""
+        else:
+            link = self.desk().locator("#room-screen").get_attribute("href") or ""
+            self.host.page.keyboard.press("Escape")
         stage = Stage(self.page(**options))
         stage.page.goto(link)
         expect(words(stage)).to_contain_text("follows the host")
@@ -62,14 +64,28 @@ class Class:
 
 
 def begin(profile: Profile, run: str = RUN, count: int = 9, **options: object) -> Class:
-    """A room opened from a run at this event."""
+    """A room opened from a run at this event, whose host shows the future."""
     size = {"width": 1280, "height": 800}
     host = Stage(profile(viewport=size, **options).new_page()).open(f"/{run}#e={count}")
-    choose(host.page, "#present")
-    expect(host.page).to_have_url(re.compile(r"/room/[0-9A-Z]{8}/host$"))  # its secret is put away
+    start_class(host.page)
     expect(words(host)).to_have_text("nobody has joined yet")
     code = host.page.url.split("/")[-2]
+    host.page.keyboard.press("s")
     return Class(profile, host.settle(), code)
+
+
+def open_lobby(page: Page) -> Locator:
+    choose(page, "#present")
+    expect(page).to_have_url(re.compile(r"/room/[0-9A-Z]{8}/host$"))  # its secret is put away
+    expect(page.locator("#lobby")).to_be_visible()
+    return page.locator("#lobby")
+
+
+def start_class(page: Page) -> None:
+    """Open a room with the page's run, and leave its lobby."""
+    lobby = open_lobby(page)
+    lobby.get_by_role("button", name="Begin").click()
+    expect(lobby).to_be_hidden()
 
 
 def arrived(stage: Stage) -> Stage:

@@ -9,8 +9,8 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import Watch
 from tests.browser.filtering_proxy import Proxy, filtering_proxy
-from tests.browser.lesson import PHONE, RUN, at, words
-from tests.browser.stage import Stage, choose, promised
+from tests.browser.lesson import PHONE, RUN, at, start_class, words
+from tests.browser.stage import Stage, promised
 from tests.serving import Site
 
 
@@ -55,7 +55,7 @@ def test_a_run_is_changed_and_searched(proxy: Proxy, page: Page, accessible: Cal
 def test_a_room_is_opened_and_followed(proxy: Proxy, person: Callable[..., Page]):
     host, phone = Stage(person()), Stage(person(viewport=PHONE, has_touch=True))
     host.page.goto(f"{proxy.url}/{RUN}#e=9")
-    choose(host.page, "#present")
+    start_class(host.page)
     expect(words(host)).to_have_text("nobody has joined yet")
     phone.page.goto(f"{proxy.url}/j/{host.page.url.split('/')[-2]}")
     at(phone, 9)

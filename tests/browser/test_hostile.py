@@ -12,7 +12,8 @@ from typing import Any
 
 from playwright.sync_api import BrowserContext, Page, WebSocketRoute, expect
 
-from tests.browser.stage import Stage, choose, promised
+from tests.browser.lesson import start_class
+from tests.browser.stage import Stage, promised
 
 EVIL = '"><img class=evil src=x onerror=alert(1)><script class=evil>alert(1)</script>{{7*7}}'
 SHOWN = re.compile(
@@ -56,7 +57,7 @@ def test_hostile_text_in_every_field_stays_text(profile: Callable[..., BrowserCo
     for one in (stage, phone):
         poison(one.page)
     stage.page.goto(f"/{RUN}")
-    choose(stage.page, "#present")
+    start_class(stage.page)
     expect(stage.page).to_have_url(re.compile(r"/room/[0-9A-Z]{8}/host$"))
     phone.page.goto(f"/j/{stage.page.url.split('/')[-2]}")
     expect(stage.page.locator("#room-say")).to_contain_text("1 ")  # the phone has joined

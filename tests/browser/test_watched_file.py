@@ -12,7 +12,8 @@ from playwright.sync_api import expect
 from websockets.sync.client import connect
 
 from playground.serving.listening import listen_at
-from tests.browser.stage import Stage, choose
+from tests.browser.lesson import start_class
+from tests.browser.stage import Stage
 from tests.own_file.texts import COUNTS_TWICE, GOOD, STEP_LINE, with_step
 from tests.serving import ROOT, environment
 
@@ -107,7 +108,8 @@ def test_the_stage_pictures_searches_and_rooms_follow_the_file(site, stage):
     expect(notice).to_be_hidden()
     expect(violation).to_have_count(0)
 
-    choose(page, "#present")
+    start_class(page)
+    page.keyboard.press("End")
     expect(page).to_have_url(re.compile("/host$"))
     expect(page.locator(".dg-arrow")).to_have_count(6)
     site.save(COUNTS_TWICE)

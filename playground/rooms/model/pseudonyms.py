@@ -4,16 +4,18 @@ from __future__ import annotations
 
 from typing import Final
 
+# No word may suggest who is loyal in a game about traitors. Replace words in place: a seat's name
+# depends on their positions.
 WORDS: Final = """
 amber able airy azure bold brave bright brisk calm candid cheery civil clear clever cosy crisp
 curious daring deft eager early easy fair fleet fond frank fresh gentle glad golden grand hardy
-honest jolly just keen kind lively loyal lucid lucky mellow merry mighty mild neat nimble noble
+humble jolly just keen kind lively lofty lucid lucky mellow merry mighty mild neat nimble noble
 patient plucky polite prime proud quick quiet rapid ready rosy royal silver smart snug solid
-sonic spry steady stout sunny sure swift tidy topaz true trusty upbeat vivid warm wise witty
+sonic spry steady stout sunny sure swift tidy topaz trim tweedy upbeat vivid warm wise witty
 zesty
 """
 ANIMALS: Final = """
-adder auk badger bat bear beaver bee bison bobcat camel carp cat cobra cod crab crane cricket
+adder auk badger bat bear beetle bee bison bobcat camel carp cat cobra cod crab crane cricket
 crow deer dingo dove duck eagle eel egret elk falcon finch fox frog gecko gibbon goose grouse
 gull hare hawk heron ibex ibis impala jackal jay kestrel kite kiwi koala lark lemur lion lizard
 llama lynx magpie marten mink mole moose moth newt ocelot osprey otter owl panda parrot pike

@@ -48,11 +48,13 @@ export function createFullScreen(store, tell, entered) {
   page.addEventListener("fullscreenchange", follow);
   for (const button of buttons) button.addEventListener("click", toggle);
 
+  // A room hides the future by itself, which must not outlast it.
+  const key = FUTURE + (byId("stage").dataset.code ?? "");
   const future = () => store.set({ spoilers: !store.get().spoilers });
   byId("future").addEventListener("click", future);
-  store.set({ spoilers: recallInTab(FUTURE, "shown") === "shown" });
+  store.set({ spoilers: recallInTab(key, "shown") === "shown" });
   store.watch(["spoilers"], ({ spoilers }) => {
-    rememberInTab(FUTURE, spoilers ? "shown" : "hidden");
+    rememberInTab(key, spoilers ? "shown" : "hidden");
     set(body, { "data-future": spoilers ? null : "hidden" });
     set(byId("future"), { "aria-pressed": String(!spoilers) });
     tell({ spoilers });

@@ -9,7 +9,7 @@
 import { differences } from "../text/run-names.js";
 
 /** @type {RoomCrowd} */
-export const NOBODY = { here: 0, exploring: 0, branches: [], seats: [] };
+export const NOBODY = { here: 0, exploring: 0, branches: [], seats: [], lost: 0 };
 
 /** Who explores for themselves alone says so by a run that the host has shown.
  * @param {RoomCrowd} crowd @param {string} shown what the host shows
@@ -32,11 +32,21 @@ export const peoplePresent = (people, { seats }) =>
 /** How many do what, in a few words. @param {RoomCrowd} crowd */
 export function crowdWords({ here, exploring }) {
   if (here === 0) return "nobody has joined yet";
-  const follow = here - exploring;
-  const follows = `${follow} ${follow === 1 ? "follows" : "follow"}`;
-  if (exploring === 0) return follows;
-  return `${follows}, ${exploring} ${exploring === 1 ? "explores" : "explore"}`;
+  if (exploring === 0) return `${students(here)} here`;
+  return `${students(here)} here, ${exploring} exploring`;
 }
+
+/** @param {number} count */
+const students = (count) => `${count} ${count === 1 ? "student" : "students"}`;
+
+/** @param {RoomCrowd} crowd */
+export const joinedWords = ({ here }) => `${here || "Nobody"} ${here > 1 ? "have" : "has"} joined`;
+
+/** Empty if nobody is lost. @param {RoomCrowd} crowd */
+export const lostWords = ({ lost }) => (lost ? `${students(lost)} ${lost === 1 ? "is" : "are"} lost` : "");
+
+/** @param {number} count */
+export const offersWords = (count) => `${students(count)} ${count === 1 ? "wants" : "want"} to show something`;
 
 /** @param {Offered} offered */
 export const peopleText = ({ count }) => (count === 1 ? "1 person" : `${count} people`);

@@ -2,9 +2,14 @@
 // (host, viewer or screen) requires.
 import { NOBODY } from "./audience-texts.js";
 import { createRoomHeader, whyClosed } from "./header.js";
+import { createFutureSwitch } from "./hidden-future.js";
 import { createHostPanel } from "./host-panel.js";
+import { forgetHostedRoom, rememberHostedRoom } from "./hosted-room.js";
 import { loadGameLazily, loadPollsLazily } from "./lazy-loading.js";
 import { createFollower, createLeader, shownIn } from "./lead-and-follow.js";
+import { createLobby } from "./lobby.js";
+import { createLostButton } from "./lost-button.js";
+import { keepPlayheadInSight } from "./playhead-in-sight.js";
 import { createProjector } from "./projector/view.js";
 import { createRoomRun } from "./run.js";
 import { createRoomSocket } from "./socket.js";
@@ -60,7 +65,7 @@ export function enterRoom(stage, inRoom) {
     },
     onWelcome: welcomed, onState: changed, onRole: becomes,
     onTrace: (frame) => run.hear(frame), onFault: stage.broke,
-    onCrowd: (crowd) => put({ crowd }), onPeople: (people) => put({ people }),
+    onCrowd: counted, onPeople: (people) => put({ people }),
     onTold: (told) => put({ told: { ...place.told, ...told } }), onGame: (game) => put({ game }),
     onLink: (link) => put({ link }),
     onSecret: (kind, fresh) => {
@@ -74,7 +79,8 @@ export function enterRoom(stage, inRoom) {
     },
     onOut: (end, refusal) => {
       student.free();
-      put({ over: whyClosed(end, refusal) });
+      if (mode === "host") forgetHostedRoom(code);
+      put({ over: whyClosed(end, refusal, mode) });
     },
   });
   const leads = () => mode === "host" && !isPlayed(place.state);
@@ -86,7 +92,10 @@ export function enterRoom(stage, inRoom) {
       () => !place.over && leads() && follower.settled()) : null;
   const student = createStudent({ stage, place, put, socket, follower, reins: inRoom.reins });
   const desk = mode === "host"
-    ? createHostPanel({ place, socket, keys, stage, put }) : null;
+    ? createHostPanel({ place, socket, keys, stage, showAsFound }) : null;
+  const lobby = mode === "viewer" ? null : createLobby({ place, socket }, () => desk?.projectorLink() ?? "");
+  const lost = mode === "viewer" ? createLostButton({ stage, place, socket }) : null;
+  const future = createFutureSwitch({ stage, place, socket });
   const projector = mode === "screen" ? createProjector(stage, place) : null;
   const questions = loadPollsLazily({ stage, place, socket, reins: inRoom.reins, put });
   const game = loadGameLazily({ stage, place, socket, reins: inRoom.reins });
@@ -103,9 +112,22 @@ export function enterRoom(stage, inRoom) {
     set(page.body, { "data-room": stance });
     strip.draw(place);
     desk?.draw(place);
-    projector?.draw();
+    for (const part of [future, lobby, lost, projector]) part?.draw();
     questions.draw();
     game.draw();
+  }
+
+  /** Asks for the names if somebody new has joined. @param {Place["crowd"]} crowd */
+  function counted(crowd) {
+    const named = new Set(place.people.map(({ seat }) => seat));
+    if (crowd.seats.some((seat) => !named.has(seat))) socket.command({ people: true });
+    put({ crowd });
+  }
+
+  function showAsFound() {
+    const { scenario, count, playing, speed } = stage.store.get();
+    leader?.known({ scenario, count, playing, speed });
+    socket.command({ show: { scenario, playhead: { count, playing, speed }, found: true } });
   }
 
   /** Who leads opens it; to the others it comes. @param {RoomState} state */
@@ -121,6 +143,7 @@ export function enterRoom(stage, inRoom) {
     keys.seated(me.token);
     put({ me, state });
     if (becomes(me.role)) return;
+    if (mode === "host" && me.creator) rememberHostedRoom(code);
     student.greet();
     if (leader && state.revision === 0) begin(state);
     else if (first || !leader) changed(state, null);
@@ -129,6 +152,8 @@ export function enterRoom(stage, inRoom) {
   /** Nobody has done anything yet: what this stage shows is what the room shall see.
    * @param {RoomState} state */
   function begin(state) {
+    socket.command({ lobby: true });
+    stage.store.set({ spoilers: false });
     leader?.known(shownIn(state));
     leader?.look();
   }
@@ -153,6 +178,7 @@ export function enterRoom(stage, inRoom) {
   }
 
   ready = true;
+  keepPlayheadInSight(stage, follows);
   page.defaultView?.addEventListener("online", socket.retry);
   page.addEventListener("visibilitychange", () => !page.hidden && !place.over && socket.retry());
   stage.store.watch(["scenario"], ({ scenario }) => put({ shown: scenario }));

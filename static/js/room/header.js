@@ -1,6 +1,6 @@
 // The strip above the stage in a room: the code of the room, the person's part in it, and what that
 // person can do.
-import { crowdWords, exploredRuns } from "./audience-texts.js";
+import { crowdWords, exploredRuns, lostWords, offersWords } from "./audience-texts.js";
 import { isOpen, isPlayed } from "./state.js";
 import { button, byId, el, fill, focused, setText } from "../ui/dom.js";
 import { CLOSE_CODES } from "../wire.js";
@@ -24,9 +24,11 @@ const REMOVED = "The host took you out of this room.";
 const GONE = "This room is over.";
 const STAYS = "The run stays here for you to play with.";
 
-/** Why it is over. @param {number} code of the close @param {Refusal | null} refusal at the door */
-export function whyClosed(code, refusal) {
+/** Why it is over. @param {number} code of the close @param {Refusal | null} refusal at the door
+ * @param {string} [mode] of the page */
+export function whyClosed(code, refusal, mode) {
   if (refusal) return `${refusal.sentence} ${refusal.hint}`.trim();
+  if (mode === "screen") return GONE;
   return `${code === CLOSE_CODES.forbidden ? REMOVED : GONE} ${STAYS}`;
 }
 
@@ -42,7 +44,9 @@ export function createRoomHeader(root, hands) {
         : place.mode === "viewer" ? viewerHands(place, hands) : []));
     // The pressed button may be gone: the focus stays here, so the key does not press another one.
     if (reached && !buttons.contains(focused())) words.focus();
-    if (place.mode === "host") setText(byId("room-count"), crowdWords(place.crowd));
+    if (place.mode !== "host") return;
+    setText(byId("room-count"), crowdWords(place.crowd));
+    setText(byId("room-lost-count"), place.over ? "" : lostWords(place.crowd));
   }
   return { draw };
 }
@@ -59,6 +63,7 @@ function wordsOf({ over, me, link, mode, exploring, crowd, state }) {
   if (mode === "screen") return `This screen follows the host${hidden}`;
   if (isPlayed(state)) return `You are ${me.name}. The class plays this run`;
   if (exploring) return `You are ${me.name}. You explore a copy of your own`;
+  if (state?.lobby) return `You are ${me.name}. The class begins soon`;
   return `You are ${me.name}. You follow the host${hidden}`;
 }
 
@@ -80,7 +85,7 @@ function hostHands({ crowd, state, known, me }, { gather, desk, ask, takeBack })
     button({ class: SMALL, "data-key": "ask", "aria-haspopup": "dialog", disabled: why !== "",
       title: why || "Ask the class what happens next" }, ask, "Question"),
     button({ class: SMALL, "data-key": "desk", "aria-haspopup": "dialog" }, desk,
-      offered ? `Room, ${offered} to show` : "Room"),
+      offered ? offersWords(offered) : "Join code and class"),
   ];
 }
 

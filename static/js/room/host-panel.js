@@ -1,5 +1,6 @@
 // The host's panel: how to join, who is here, what they would like to show, and closing the room.
 import { crowdWords, exploredRuns, peoplePresent, peopleText } from "./audience-texts.js";
+import { countAtDifference } from "./class-positions.js";
 import { isPlayed } from "./state.js";
 import { confirmThen } from "../ui/confirm-dialog.js";
 import { button, byId, dialogById, el, fill, inputById, set, setText, show } from "../ui/dom.js";
@@ -13,7 +14,7 @@ import { copyText } from "../ui/clipboard.js";
  * @property {ReturnType<typeof import("./socket.js").createRoomSocket>} socket
  * @property {ReturnType<typeof import("./tokens.js").createTokens>} keys
  * @property {import("./types.js").Stage} stage
- * @property {(patch: Partial<Place>) => void} put
+ * @property {() => void} showAsFound tells the room that a student found the run on the stage
  */
 
 const SMALL = "button button-small";
@@ -24,10 +25,10 @@ export function createHostPanel(parts) {
   const dialog = dialogById("room-desk");
   /** @type {(() => void) | null} what to do once the secret is here */
   let then = null;
-  /** @type {Place["crowd"] | null} */
-  let asked = null;
   /** @type {ReturnType<typeof import("./game/start-dialog.js").createGameSetup> | null} */
   let setup = null;
+  /** @type {{text: string, before: import("../types.js").WireEvent[]} | null} a student's run that is loading */
+  let projecting = null;
 
   /** @param {"secret" | "cohost"} which @param {"host" | "screen"} page */
   const linkTo = (which, page) =>
@@ -35,8 +36,10 @@ export function createHostPanel(parts) {
 
   /** @param {string} link @param {string} hint */
   async function give(link, hint) {
-    if (await copyText(link)) return stage.toast("Link copied.", { hint });
-    show(byId("room-link-row"), true);
+    const copied = await copyText(link);
+    setText(byId("room-copied"), `${copied ? "Link copied." : "Copy this link."} ${hint}`);
+    show(byId("room-link-row"), !copied);
+    if (copied) return;
     inputById("room-link").value = link;
     inputById("room-link").select();
   }
@@ -44,6 +47,10 @@ export function createHostPanel(parts) {
   const cohost = () =>
     give(linkTo("cohost", "host"), "A person who opens it can lead the class like you, but not delete the room.");
 
+  byId("room-lobby").addEventListener("click", () => {
+    dialog.close();
+    socket.command({ lobby: true });
+  });
   byId("room-copy").addEventListener("click", () =>
     give(byId("room").dataset.link ?? "", "Everybody who opens it joins the room."));
   byId("room-cohost").addEventListener("click", () => {
@@ -81,12 +88,6 @@ export function createHostPanel(parts) {
     byId("room-people-title").focus(); // their row goes
   });
 
-  /** Their names: asked for once for each crowd. @param {Place["crowd"]} crowd */
-  function ask(crowd) {
-    asked = crowd;
-    socket.command({ people: true });
-  }
-
   /** @param {Place} now */
   function draw(now) {
     const { state, me, crowd, people } = now;
@@ -99,8 +100,6 @@ export function createHostPanel(parts) {
     show(byId("room-second"), me.creator && Boolean(keys.get().secret));
     set(byId("room-screen"), { href: linkTo("cohost", "screen") });
     setText(byId("room-crowd"), crowdWords(crowd));
-    const strangers = crowd.seats.some((seat) => !people.some((one) => one.seat === seat));
-    if (strangers && asked !== crowd) ask(crowd);
     drawOffers(now);
     fill(byId("room-people"), ...peoplePresent(people, crowd).map((one) => line(one, host)));
   }
@@ -119,8 +118,18 @@ export function createHostPanel(parts) {
   function project(text) {
     dialog.close();
     socket.command({ gather: true });
+    projecting = { text, before: [...stage.store.get().trace.events] };
     stage.session.open(text);
   }
+
+  stage.store.watch(["trace"], async ({ trace }) => {
+    if (!projecting || !trace.done || trace.header?.text !== projecting.text) return;
+    const count = countAtDifference(trace.events, projecting.before);
+    projecting = null;
+    await Promise.resolve(); // the session first places its own playhead in the new run
+    stage.session.seek(count);
+    parts.showAsFound();
+  });
 
   /** @param {Person} person @param {boolean} host */
   function line(person, host) {
@@ -128,15 +137,17 @@ export function createHostPanel(parts) {
     return el("li", {},
       el("span", {}, name),
       host && button({ class: SMALL, "data-key": `host ${seat}`, "aria-haspopup": "dialog",
-        "aria-label": `Make host: ${name}` }, () => promote(person), "Make host"),
+        "aria-label": `Make host: ${name}` }, () => promote(person), "Make host…"),
       button({ class: SMALL, "data-key": `out ${seat}`, "aria-haspopup": "dialog",
         "aria-label": `Remove ${name}` }, () => remove(person), "Remove"));
   }
 
   return {
     draw,
+    projectorLink: () => linkTo("cohost", "screen"),
     open: () => {
       show(byId("room-link-row"), false);
+      setText(byId("room-copied"), "");
       dialog.showModal();
       draw(place);
     },

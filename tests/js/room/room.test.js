@@ -105,7 +105,7 @@ test("equal runs are one line, and a run that everybody knows is nobody's", () =
   };
   assert.deepEqual(exploredRuns(crowd, "x/?n=3", new Set(["x/?n=9"])),
     [{ text: "x/?n=3&do=drop:1~2.Vote", count: 2, words: "drop Vote 1→2" }]);
-  assert.equal(crowdWords(crowd), "1 follows, 4 explore");
+  assert.equal(crowdWords(crowd), "5 students here, 4 exploring");
   assert.equal(crowdWords({ ...crowd, here: 0 }), "nobody has joined yet");
   const people = [1, 2, 3].map((seat) =>
     ({ seat, name: "", role: /** @type {"host" | "viewer"} */ (seat === 1 ? "host" : "viewer") }));

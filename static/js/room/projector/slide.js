@@ -1,5 +1,6 @@
 // What lessons, games and questions show on the projector. They are separate bundles, which share no
 // module state, so they reach the projector view through an event.
+import { byId } from "../../ui/dom.js";
 
 /** @typedef {import("../../ui/dom.js").Child} Child */
 /**
@@ -19,5 +20,5 @@ export const SLIDE_EVENT = "parley:slide";
 /** Does nothing on other pages than the projector view.
  * @param {typeof LAYERS[number]} layer @param {Slide | null} slide null removes the layer's slide */
 export function showOnProjector(layer, slide) {
-  document.dispatchEvent(new CustomEvent(SLIDE_EVENT, { detail: { layer, slide } }));
+  byId("stage").ownerDocument.dispatchEvent(new CustomEvent(SLIDE_EVENT, { detail: { layer, slide } }));
 }

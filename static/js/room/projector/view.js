@@ -2,7 +2,7 @@
 import { diagramScale, fitText } from "./scaling.js";
 import { LAYERS, SLIDE_EVENT } from "./slide.js";
 import { crowdWords } from "../audience-texts.js";
-import { byId, set, setText, show } from "../../ui/dom.js";
+import { byId, el, set, setText, show } from "../../ui/dom.js";
 
 /** @typedef {import("./slide.js").Slide} Slide */
 /** @typedef {import("../types.js").Place} Place */
@@ -31,7 +31,10 @@ export function createProjector({ store }, place) {
   /** The stage's sentence about the event at the playhead. @returns {Slide} */
   function narration() {
     if (store.get().count === 0) return { headline: store.get().description.title };
-    return { headline: [...byId("narration").childNodes].map((node) => node.cloneNode(true)) };
+    return {
+      headline: [...byId("narration").childNodes].map((node) => node.cloneNode(true)),
+      explanation: place.state?.found && el("b", {}, "One of you found this."),
+    };
   }
 
   /** @param {Slide["progress"]} progress */

@@ -1,0 +1,7 @@
+// Asks the server whether one of its pages exists.
+
+const ANSWER_MS = 3_000;
+
+/** The HTTP status of a page; 0 if the server does not answer. @param {string} path */
+export const pageStatus = (path) => fetch(path, { method: "HEAD", signal: AbortSignal.timeout(ANSWER_MS) })
+  .then(({ status }) => status, () => 0);

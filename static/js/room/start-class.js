@@ -1,0 +1,23 @@
+// "Start a class" on the stage. A teacher whose room is still open is first offered the way back.
+import { countAtStart } from "./class-positions.js";
+import { hostedRoomAddress } from "./hosted-room.js";
+import { openRoom } from "./open-room.js";
+import { presetTick } from "../player/opening-position.js";
+import { button, el } from "../ui/dom.js";
+import { openModal } from "../ui/modal.js";
+
+/** @param {import("../store.js").State} state @param {string} origin
+ * @param {import("../ui/toast.js").Toast} toast */
+export async function startClass({ scenario, trace, count, description }, origin, toast) {
+  const start = countAtStart(trace.events, count, presetTick(description, scenario));
+  const open = () => openRoom({ scenario, count: start }, origin, toast);
+  const href = await hostedRoomAddress();
+  if (!href) return open();
+  const dialog = openModal({ "aria-label": "Your room is open" },
+    el("h2", {}, "Your room is open"),
+    el("p", {}, "A new room has another code, so your students would have to join again."),
+    el("p", {}, el("a", { class: "button button-main", href }, "Return to your room"), " ",
+      button({ class: "button" }, () => { dialog.close(); open(); }, "Open a new room"), " ",
+      button({ class: "button" }, () => dialog.close(), "Cancel")));
+  return undefined;
+}
