@@ -1,7 +1,7 @@
 // Opens a room with the run on the stage, and takes this browser there as its host.
 import { createReconnectingSocket } from "../connection/reconnecting-socket.js";
 import { openConnection } from "../connection/transport.js";
-import { byId, set } from "../ui/dom.js";
+import { set } from "../ui/dom.js";
 
 /** @typedef {import("../connection/reconnecting-socket.js").What} What */
 
@@ -13,17 +13,17 @@ const hostAddress = ({ code, host, cohost }, count) =>
   `/room/${code}/host#k=${host}&c=${cohost}&e=${count}`;
 
 /** @param {{scenario: string, count: number}} run @param {string} origin
- * @param {import("../ui/toast.js").Toast} toast */
-export function openRoom({ scenario, count }, origin, toast) {
-  const opener = byId("present");
-  set(opener, { disabled: true });
-  const { defaultView } = opener.ownerDocument;
+ * @param {import("../ui/toast.js").Toast} toast
+ * @param {string} [fragment] further fields for the host's address, each with its `&` */
+export function openRoom({ scenario, count }, origin, toast, fragment = "") {
+  const opener = document.getElementById("present");
+  if (opener) set(opener, { disabled: true });
   const line = createReconnectingSocket({
     connect: () => openConnection(origin, "room/"),
     greet: (pending, number) =>
       (pending.length ? pending : [number(line.client, { create: scenario })]),
     onFrame: (frame) => {
-      if (frame.created) defaultView?.location.assign(hostAddress(frame.created, count));
+      if (frame.created) location.assign(hostAddress(frame.created, count) + fragment);
       if (frame.created) end();
       if (frame.refusal) end(frame.refusal.sentence, frame.refusal.hint);
     },
@@ -35,7 +35,7 @@ export function openRoom({ scenario, count }, origin, toast) {
   function end(sentence = "", hint = "") {
     clearTimeout(timer);
     line.close();
-    set(opener, { disabled: false });
+    if (opener) set(opener, { disabled: false });
     if (sentence) toast(sentence, { hint, bad: true });
   }
 }
