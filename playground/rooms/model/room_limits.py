@@ -17,7 +17,9 @@ sockets_max: Final = 1_000
 rooms_per_hour: Final = 20
 """rooms that one address may open in an hour: a school has one address"""
 wrong_codes_per_minute: Final = 10
-"""wrong codes from one address in a minute; right codes are not limited"""
+"""wrong codes from one browser in a minute; right codes are not limited"""
+wrong_codes_per_address: Final = 200
+"""wrong codes in a minute from all browsers at one address: a school has one address"""
 joins_per_second: Final = 200.0
 """joins a second in this process; further clients are asked to try again later"""
 joins_burst: Final = 300.0

@@ -42,19 +42,20 @@ TOO_MANY_ROOMS: Final = errors.LimitReached(
 TOO_FAST: Final = errors.LimitReached("Too much at once.", "Send it again in a moment.")
 
 
-class WrongCodes:
-    """The limit on wrong codes from an address, at all workers together."""
+class SharedLimit:
+    """A limit of `most` wrong codes a minute from an address, at all workers together."""
 
-    def __init__(self, url: str) -> None:
+    def __init__(self, url: str, most: int) -> None:
+        self.most = most
         self.redis = redis_client(url, ANSWER_S) if url else None
-        self.here = AddressLimits(room_limits.wrong_codes_per_minute, WINDOW_S)
+        self.here = AddressLimits(most, WINDOW_S)
         self.silent_until = 0.0
 
     async def take(self, address: str) -> bool:
         """Count one more wrong code from this address; whether it is within the limit."""
         here = self.here.take(address, monotonic())
         everywhere = await self._everywhere(address)
-        return here if everywhere is None else everywhere <= room_limits.wrong_codes_per_minute
+        return here if everywhere is None else everywhere <= self.most
 
     async def _everywhere(self, address: str) -> int | None:
         """The count over all workers; None if Redis does not say."""
@@ -74,6 +75,23 @@ class WrongCodes:
             steps.incr(key)
             _, count = await steps.execute()
         return int(count)
+
+
+class WrongCodes:
+    """The limits on wrong codes: a low one for each browser, a high one for its address."""
+
+    def __init__(self, url: str) -> None:
+        self.browsers = SharedLimit(url, room_limits.wrong_codes_per_minute)
+        self.addresses = SharedLimit(url, room_limits.wrong_codes_per_address)
+
+    async def take(self, address: str, form: str = "") -> bool:
+        """Count one more wrong code; whether it is within the limits. There are no cookies, so a
+        random value in the join page's `form` tells browsers apart. All without one count as one.
+        """
+        if not form:
+            return await self.browsers.take(address)
+        allowed = await self.browsers.take(f"{address} form {form}")
+        return allowed and await self.addresses.take(f"{address} all forms")
 
 
 def key_of(address: str) -> str:

@@ -5,6 +5,7 @@ from collections import Counter
 
 import pytest
 
+from playground.rooms.model import room_limits
 from playground.rooms.session.rate_limits import WrongCodes, key_of
 from playground.security import address_limits
 from playground.security.address_limits import AddressLimits, address_of
@@ -51,3 +52,12 @@ async def test_without_redis_each_process_counts_alone():
 def test_the_key_of_an_address_does_not_say_it():
     assert key_of("10.0.0.7") != key_of("10.0.0.8")
     assert "10.0.0.7" not in key_of("10.0.0.7")
+
+
+async def test_wrong_codes_of_one_student_do_not_stop_the_school():
+    codes = WrongCodes("")
+    own = [await codes.take("school", "first") for _ in range(500)]
+    assert own.count(True) == room_limits.wrong_codes_per_minute
+    others = [await codes.take("school", f"form {number}") for number in range(500)]
+    assert all(others[: room_limits.wrong_codes_per_address - own.count(True)])
+    assert not all(others)
