@@ -3,6 +3,7 @@
 Exit status: 0; 1 if a safety property was violated or a search found a violation; 2 with one line
 if the request is not possible; 3 if a search gave up; 4 if a protocol or the kernel has a bug.
 `list` names the protocols that it leaves out because of a mistake, and still returns 0.
+`lesson` returns 1 if a lesson has a mistake.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ import json
 import sys
 import traceback
 from collections.abc import Iterable, Sequence
+from pathlib import Path
 from shlex import join, quote
 from time import monotonic
 from typing import Any, Final
@@ -74,8 +76,12 @@ def usage(program: str) -> list[str]:
     return [f"{program} {line}" for line in USAGE.values()]
 
 
+def _printable(sentence: str) -> str:
+    return "".join(c if c.isprintable() else "?" for c in " ".join(sentence.split()))
+
+
 def _complain(sentence: str, status: int, program: str = PROGRAM) -> int:
-    line = "".join(c if c.isprintable() else "?" for c in " ".join(sentence.split()))
+    line = _printable(sentence)
     shown = line if _knows_letters(sys.stderr) else plain_letters(line)
     sys.stderr.write(f"{program.rpartition(' ')[2]}: {shown}\n")
     return status
@@ -92,6 +98,8 @@ def _obey(words: list[str], program: str) -> int:
     options, plain = read(command, words[1:], program)
     if command == "new":
         return _new(plain, program)
+    if command == "lesson":
+        return _lesson(plain)
     options.run_command = run_command(program, plain)
     plain = with_file_loaded(plain, needs_protocol=command != "list")
     doers = {"list": _list, "show": _show, "run": _run, "measure": _measure, "find": _find}
@@ -113,6 +121,23 @@ def _new(plain: list[str], program: str) -> int:
     )
     _write(map(Row, lines))
     return 0
+
+
+def _lesson(files: list[str]) -> int:
+    if not files:
+        raise protocols.Refused("Which file?", f"It is written {USAGE['lesson']}.")
+    try:  # the other commands need only the standard library
+        from protocols.lessons.checker import check_file  # noqa: PLC0415
+    except ModuleNotFoundError as error:
+        hint = "Install it: pip install markdown-it-py."
+        raise protocols.Refused("Checking a lesson needs markdown-it-py.", hint) from error
+    status = 0
+    for file in files:
+        errors = check_file(Path(file))
+        lines = [f"{file}:{one['line']}: {one['sentence']}" for one in errors]
+        _write([Row(_printable(line)) for line in lines or [f"{file}: no mistakes"]])
+        status |= bool(errors)
+    return status
 
 
 def _list(options: argparse.Namespace, plain: list[str]) -> int:

@@ -9,10 +9,12 @@ from msgspec import UNSET, Meta, Raw, Struct, UnsetType
 
 from playground.lab import lab_limits
 from playground.wire.frames import Id, Pong, Refusal, Text, asked_in
+from protocols.analysis.goals import GOAL_MAX_CHARS
 from protocols.job_arguments import DEFAULT_SECONDS, DEFAULT_SEEDS
 
 Sweep = Annotated[str, Meta(max_length=200)]
 Name = Annotated[str, Meta(max_length=40, pattern="^[a-z][a-z0-9_]*$|^$")]
+Goal = Annotated[str, Meta(max_length=GOAL_MAX_CHARS, pattern="^[a-z0-9][A-Za-z0-9_.,=-]*$|^$")]
 Count = Annotated[int, Meta(ge=0, le=lab_limits.faults_max)]
 
 
@@ -33,11 +35,11 @@ class Seeking(Struct, forbid_unknown_fields=True, frozen=True):
 
     `faults` limits the number of each kind (without it: as many as the protocol claims to
     tolerate), `fewer` that of all together. `unlike` are runs found before, which are not wanted
-    again.
+    again. With `fair`, `property` may be any goal of a challenge.
     """
 
     scenario: Text
-    property: Name = ""
+    property: Goal = ""
     faults: Annotated[dict[Name, Count], Meta(max_length=lab_limits.kinds_max)] | UnsetType = UNSET
     seconds: Annotated[int, Meta(ge=1, le=lab_limits.search_seconds_max)] = DEFAULT_SECONDS
     fewer: Count | UnsetType = UNSET

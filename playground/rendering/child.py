@@ -21,6 +21,8 @@ from playground.rendering import render_limits
 from playground.rendering.job import Job, RenderBug
 from playground.rendering.qr_code import qr_file
 from protocols import Refused, Run, errors, parse, pictures
+from protocols.lessons.reader import read_lesson
+from protocols.lessons.tasks import solution_steps
 
 GZIP_LEVEL: Final = 6
 SMALLER: Final = "Choose a shorter run, or a part of it, for example with ticks=0-50."
@@ -38,6 +40,8 @@ FROM_TEXT: Final[dict[str, Callable[[str], bytes]]] = {
     "neutral.png": pictures.neutral_preview_png,
     "qr.svg": lambda link: qr_file(link, "svg"),
     "qr.png": lambda link: qr_file(link, "png"),
+    "lesson.json": lambda text: json.dumps(read_lesson(text)).encode(),
+    "solution.json": lambda link: json.dumps(solution_steps(link)).encode(),
 }
 
 
@@ -67,8 +71,9 @@ def answer(job: Job) -> Body | Refused | RenderBug:
 
 def _render(job: Job) -> bytes:
     if job.kind in FROM_TEXT:
-        return FROM_TEXT[job.kind](job.subject)
-    made = FROM_RUN[job.kind](Run(parse(job.subject)).finish(), job.options)
+        made: str | bytes = FROM_TEXT[job.kind](job.subject)
+    else:
+        made = FROM_RUN[job.kind](Run(parse(job.subject)).finish(), job.options)
     content = made.encode() if isinstance(made, str) else made
     if len(content) > (most := render_limits.file_max_bytes):
         sentence = f"This file has {len(content):,} bytes; the server sends at most {most:,}."

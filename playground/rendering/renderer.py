@@ -107,7 +107,8 @@ class Renderer:
                 self._attempt(own, address, job)
             except Exception as error:
                 if isinstance(error, RenderBug):
-                    log_bug(job.subject, error)
+                    # A lesson's text contains the teacher's notes, which no log may keep.
+                    log_bug(job.kind if job.kind == "lesson.json" else job.subject, error)
                 with self._lock:
                     self._pending.pop(job).file.set_exception(error)
             own.queue.finish_first(monotonic() - began, monotonic())

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 import protocols
+from protocols.analysis.goals import is_property, reaches
 from protocols.analysis.shortest_violation import explanation
 from protocols.kernel.scenario.intervention import Request
 from protocols.kernel.search.counterexample.shrink import Does, Shorten, minimised, violates
@@ -28,6 +29,8 @@ def shrink_within(start: protocols.Scenario, faults: Bounds) -> Shorten:
         def does(one: protocols.Scenario) -> bool:
             nonlocal least
             if asked(one) != asked(start) or not violates(one, name):
+                return False
+            if not is_property(name) and not reaches(name, one, _report(one)):
                 return False
             cost = _cost(one, faults)
             least = min(cost, least)
@@ -52,7 +55,16 @@ def spent(scenario: protocols.Scenario) -> Counter[str]:
     """How often each fault happened in the run; without those that only change timing, if they are
     free.
     """
-    budget = protocols.Run(scenario).finish().report()["budget"]
+    return counted_faults(_report(scenario))
+
+
+def _report(scenario: protocols.Scenario) -> dict[str, Any]:
+    return protocols.Run(scenario).finish().report()
+
+
+def counted_faults(report: Mapping[str, Any]) -> Counter[str]:
+    """The same as `spent`, from the report of a finished run."""
+    budget = report["budget"]
     free = ("nodes", *budget["at_will"])
     return Counter({kind: count for kind, count in budget["used"].items() if kind not in free})
 

@@ -5,10 +5,12 @@ from __future__ import annotations
 import argparse
 import re
 import shutil
+from functools import reduce
 from typing import Any, Final, NoReturn
 from urllib.parse import quote
 
 import protocols
+from protocols.analysis.goals import with_goal
 from protocols.cli.measure_output import SEEDS
 from protocols.cli.run_output import STANDARD_OUTPUT
 from protocols.cli.search_arguments import Search, count_of, faults_of, seconds_of, setting_for
@@ -34,6 +36,7 @@ USAGE: Final = {
     "shrink": "shrink LINK [--property P] [--within 10s] [and run's options]"
     " [--format text|json|url]",
     "new": "new NAME",
+    "lesson": "lesson FILE …",
 }
 FORMATS: Final = {
     "run": ["text", "json", "url", "svg", "png", "gif", "mermaid"],
@@ -61,12 +64,12 @@ def _parser(command: str, program: str) -> Parser:
     parser = Parser(
         prog=f"{program} {command}",
         usage=f"{program} {USAGE[command]}",
-        description=FILE_HELP if command not in ("list", "new") else None,
+        description=FILE_HELP if command not in ("list", "new", "lesson") else None,
         epilog=f"interventions:\n{forms}" if command in FORMATS else None,
         formatter_class=argparse.RawDescriptionHelpFormatter,
         allow_abbrev=False,
     )
-    if command == "new":
+    if command in ("new", "lesson"):
         parser.set_defaults(width=None)
         return parser
     formats = FORMATS.get(command, ["text", "json"])
@@ -123,7 +126,8 @@ def search_for(options: argparse.Namespace, scenario: protocols.Scenario) -> Sea
         said = "This protocol has no property that a run could violate."
         raise protocols.Refused(said, "Add a method with @safety or @liveness.")
     if options.fair:
-        usual = usual._replace(scenario=without_faults(scenario))
+        start = reduce(with_goal, options.property, without_faults(scenario))
+        usual = usual._replace(scenario=start)
     return Search(
         usual.scenario,
         usual.faults if options.faults is None else faults_of(options.faults),

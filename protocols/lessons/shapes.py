@@ -58,7 +58,8 @@ class LessonTask(TypedDict):
     """Something to do to the run `start`. `link` identifies the task, to ask for its solution.
 
     `goal` is to be reached with the `allowed` faults, or by changing the `parameters`. If `goal` is
-    empty, the task is to give the parameters these values and to add the `interventions`.
+    empty, the task is to give the parameters these values and to add the `interventions`. An empty
+    value stands for a default that the canonical query leaves out, such as `mutation=none`.
     """
 
     label: str
@@ -103,10 +104,14 @@ class Lesson(TypedDict):
 
 
 class LessonFile(TypedDict):
-    """`notes` has the teacher's notes for each step; an empty text where there are none."""
+    """`notes` has the teacher's notes for each step; an empty text where there are none.
+
+    `markdown` is the file without the notes, to pass on to students.
+    """
 
     lesson: Lesson
     notes: list[str]
+    markdown: str
 
 
 class LessonError(TypedDict):

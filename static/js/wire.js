@@ -630,7 +630,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * Something to do to the run `start`. `link` identifies the task, to ask for its solution.
  *
  * `goal` is to be reached with the `allowed` faults, or by changing the `parameters`. If `goal` is
- * empty, the task is to give the parameters these values and to add the `interventions`.
+ * empty, the task is to give the parameters these values and to add the `interventions`. An empty
+ * value stands for a default that the canonical query leaves out, such as `mutation=none`.
  *
  * @typedef {object} LessonTask
  * @property {string} label
@@ -679,9 +680,12 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * `notes` has the teacher's notes for each step; an empty text where there are none.
  *
+ * `markdown` is the file without the notes, to pass on to students.
+ *
  * @typedef {object} LessonFile
  * @property {Lesson} lesson
  * @property {string[]} notes
+ * @property {string} markdown
  */
 
 /**

@@ -1,4 +1,5 @@
 // Decides whether a run solves a challenge.
+import { reachesGoal } from "./goal.js";
 import { isRequest } from "./link.js";
 import { countFaults } from "../text/format.js";
 import { interventionsOf } from "../text/run-names.js";
@@ -22,7 +23,8 @@ const limit = (most) => (most ? `${most} ${most === 1 ? "is" : "are"}` : "none i
  * @param {Challenge} challenge @param {string} start the run that it began with
  * @param {string} text the run on the stage @param {import("../wire.js").Report} report
  * @returns {Standing} */
-export function challengeResult({ goal, allowed }, start, text, { properties, budget }) {
+export function challengeResult({ goal, allowed }, start, text, report) {
+  const { budget } = report;
   const free = ["nodes", ...budget.at_will];
   const used = Object.fromEntries(Object.entries(budget.used).filter(([kind]) => !free.includes(kind)));
   const wrong = Object.entries(used).filter(([kind, count]) => count > (allowed[kind] ?? 0))
@@ -31,10 +33,9 @@ export function challengeResult({ goal, allowed }, start, text, { properties, bu
   if (String(before) !== String(now)) {
     wrong.push("the requests to the nodes were changed");
   }
-  const status = properties.find(({ name }) => name === goal)?.status;
   return {
     used, wrong,
-    reached: status === "violated" || status === "witnessed",
+    reached: reachesGoal(goal, report),
     faults: Object.values(used).reduce((sum, count) => sum + count, 0),
   };
 }

@@ -5,11 +5,12 @@
  * that may be used: `#goal=agreement&with=drop.1,crash.2&locked`.
  *
  * @typedef {object} Challenge
- * @property {string} goal name of a property to break, or of a witness to see
+ * @property {string} goal a property to break, a witness to see, or other conditions (goal.js)
  * @property {{[kind: string]: number}} allowed how often each fault may happen; no other may
  * @property {boolean} locked neither parameters nor the search's help
  */
 
+import { conditionsOf } from "./goal.js";
 import { comparableStart } from "../text/run-names.js";
 
 /** A bound in a link is one digit. */
@@ -24,8 +25,9 @@ export function readChallenge(aim, { properties, menu }) {
   const names = properties.map(({ name }) => name);
   const parts = (fields.get("with") ?? "").split(",").filter(Boolean);
   const bad = parts.find((part) => !menu.includes(part.replace(/\.[0-9]$/, "")));
-  if (!names.includes(goal)) {
-    return { wrong: `There is no property “${goal.slice(0, 40)}”. Known: ${names.join(", ")}.` };
+  const unknown = conditionsOf(goal).find(({ node, name }) => !node && !names.includes(name));
+  if (unknown) {
+    return { wrong: `There is no property “${unknown.name.slice(0, 40)}”. Known: ${names.join(", ")}.` };
   }
   if (bad !== undefined) {
     const said = `“${bad.slice(0, 40)}” is not a fault of this protocol.`;

@@ -1,8 +1,9 @@
 // A challenge on the stage. The server's report of each run says whether it is solved. For hints,
 // and for whether a solution with fewer faults exists, the server searches for a counterexample.
 import { challengeResult } from "./check-solution.js";
+import { unknownInGoal } from "./goal.js";
 import { challengeKey, readChallenge, withoutFaults } from "./link.js";
-import { solvedText, taskText, whyUnsolved } from "./task-and-result-texts.js";
+import { goalText, solvedText, whyUnsolved } from "./task-and-result-texts.js";
 import { createChallengePanel } from "./panel.js";
 import { isSolved, markCurrent, markSolved, rememberSolved } from "./remember-solved.js";
 import { createLabSocket } from "../connection/lab-socket.js";
@@ -68,7 +69,6 @@ export function createChallenge({ store, session, connect, open, openTab }) {
     }
     const { challenge } = found;
     const { locked } = challenge;
-    const property = description.properties.find(({ name }) => name === challenge.goal);
     held = {
       aim, challenge, link: known?.link ?? link, start: (known?.link ?? link).split("#")[0],
       answer: null, steps: null, hints: 0, shown: "", done: false,
@@ -76,7 +76,7 @@ export function createChallenge({ store, session, connect, open, openTab }) {
     set(body, { "data-locked": locked });
     panel.begin({
       head: `Challenge${known ? ` · ${known.level}` : ""}${isSolved(held.link) ? " · solved before" : ""}`,
-      title: known?.title ?? (property ? taskText(property) : ""), text: known?.text ?? "",
+      title: known?.title ?? goalText(challenge.goal, description.properties), text: known?.text ?? "",
       asks: known?.asks ?? false, locked,
     });
     return draw();
@@ -95,6 +95,8 @@ export function createChallenge({ store, session, connect, open, openTab }) {
     }
     if (aim !== held.aim) return store.set({ aim: held.aim });
     const { challenge, start, shown, answer } = held;
+    const unknown = unknownInGoal(challenge.goal, /** @type {any} */ (report));
+    if (unknown) return panel.say(unknown, true);
     const now = challengeResult(challenge, start, header.text, /** @type {any} */ (report));
     panel.count(challenge, now, report.budget.at_will);
     panel.changed(header.text !== start, header.text === shown);

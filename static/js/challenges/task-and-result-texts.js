@@ -1,4 +1,5 @@
 // What a challenge says: its task, why a run does not solve it, and how well it was solved.
+import { conditionsOf } from "./goal.js";
 import { plural } from "../text/format.js";
 
 /** @typedef {import("./check-solution.js").Standing} Standing */
@@ -17,6 +18,14 @@ export function whyUnsolved({ reached, wrong }, { shown, fresh }) {
  * @param {import("../wire.js").PropertyDescription} property */
 export const taskText = ({ type, sentence }) =>
   (type === "witness" ? `Make this happen: “${sentence}”` : `Break “${sentence}”`);
+
+/** The same for any goal.
+ * @param {string} goal @param {import("../wire.js").PropertyDescription[]} properties */
+export const goalText = (goal, properties) => conditionsOf(goal).map(({ node, name, value }) => {
+  const property = !node && properties.find((one) => one.name === name);
+  if (!property) return `Make node ${node} end with ${name} = ${value}`;
+  return value ? `Make this hold: “${property.sentence}”` : taskText(property);
+}).join(". ");
 
 /** What is said when it is done, and what the search knows of it.
  * @param {number} faults @param {{found: {faults: number} | null, clean: number} | null} answer */

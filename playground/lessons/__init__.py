@@ -1,0 +1,1 @@
+"""Reads lessons and solves their tasks for the pages."""

@@ -1,0 +1,29 @@
+"""Checks a lesson's file for `parley lesson`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from protocols.kernel.common.errors import Refused
+from protocols.lessons.errors import at_line, collecting
+from protocols.lessons.file_text import decode
+from protocols.lessons.limits import FILE_MAX_BYTES
+from protocols.lessons.reader import read_lesson
+from protocols.lessons.shapes import LessonError
+from protocols.lessons.tasks import solution_steps
+
+
+def check_file(path: Path) -> list[LessonError]:
+    """The mistakes in the file, or else its tasks without a solution. Raises Refused."""
+    try:
+        with path.open("rb") as file:
+            content = file.read(FILE_MAX_BYTES + 1)
+    except OSError as error:
+        raise Refused(f"Cannot read {path}: {error.strerror}.") from error
+    errors: list[LessonError] = []
+    with collecting(errors):
+        for step in read_lesson(decode(content))["lesson"]["steps"]:
+            if step["task"]:
+                with collecting(errors), at_line(step["line"]):
+                    solution_steps(step["task"]["link"])
+    return errors

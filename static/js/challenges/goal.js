@@ -1,0 +1,33 @@
+// Reads a goal and looks its conditions up in the server's report of a run.
+// protocols/analysis/goals.py defines goals; a test compares the two.
+
+/** @typedef {{node: string, name: string, value: string}} Condition a node's field, or a property */
+/** @typedef {import("../wire.js").Report} Report */
+
+/** What is not written as a field or with `=holds` is taken for a property's name.
+ * @param {string} goal @returns {Condition[]} */
+export const conditionsOf = (goal) => goal.split(",").map((text) => {
+  const [, node = "", name = text, value = ""] = /^(\w+)\.(\w+)=([\w.-]+)$/.exec(text) ?? /^()(\w+)=(holds)$/.exec(text) ?? [];
+  return { node, name, value };
+});
+
+/** @param {string} goal @param {Report} report */
+export const reachesGoal = (goal, { nodes, properties }) => conditionsOf(goal).every(({ node, name, value }) => {
+  if (node) return written(nodes[node]?.state?.[name]) === value;
+  const status = properties.find((one) => one.name === name)?.status;
+  return status === (value || "violated") || status === "witnessed";
+});
+
+/** @param {unknown} value */
+const written = (value) => (typeof value === "string" ? value.replaceAll(" ", "_") : JSON.stringify(value));
+
+/** A sentence if the goal names a node or a field that the run lacks, else "".
+ * @param {string} goal @param {Report} report */
+export function unknownInGoal(goal, { nodes }) {
+  for (const { node, name } of conditionsOf(goal).filter((one) => one.node)) {
+    const state = nodes[node]?.state;
+    if (!state) return `There is no node “${node.slice(0, 40)}”. Known: ${Object.keys(nodes).join(", ")}.`;
+    if (!Object.hasOwn(state, name)) return `${node} has no field “${name.slice(0, 40)}”. Known: ${Object.keys(state).join(", ")}.`;
+  }
+  return "";
+}
