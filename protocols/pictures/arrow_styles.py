@@ -43,12 +43,15 @@ def arrow_styles(timeline: Timeline, theme: Theme) -> list[ArrowStyle]:
     keys = [(arrow.body.kind, _tint(arrow.body)) for arrow in timeline.arrows]
     hues = _declared_hues(timeline.run.scenario.protocol)
     if len(set(keys)) > len(HEADS):  # too many to tell apart: ignore the values
+        hues = {
+            kind.kind: index for index, kind in enumerate(timeline.run.scenario.protocol.messages)
+        }
         keys = [(kind, "") for kind, _ in keys]
     fields = {arrow.body.kind: arrow.body.tint for arrow in timeline.arrows}
     styles: dict[tuple[str, str], ArrowStyle] = {}
     uses: Counter[str] = Counter()
     for kind, value in dict.fromkeys(keys):
-        hue = hues.setdefault(value or kind, len(hues))
+        hue = hues.get(value or kind, _undeclared_hue(value, len(hues)))
         colour = theme.hues[HUE_ORDER[hue % len(HUE_ORDER)]]
         # A number needs the name of its field: “RequestVote, term 2”, but “Order attack”.
         name = (
@@ -73,6 +76,15 @@ def _declared_hues(protocol: Protocol) -> dict[str, int]:
         elif tint.domain:
             names += map(text, tint.domain.values)
     return {name: index for index, name in enumerate(dict.fromkeys(names))}
+
+
+def _undeclared_hue(value: str, taken: int) -> int:
+    """The same as `mixed` in static/js/diagram/layout/colours.js, so that the colours agree."""
+    code = 7
+    for letter in f"value {value}":
+        code = (code * 31 + ord(letter)) % 2**32
+    free = len(HUE_ORDER) - taken
+    return taken + code % free if free > 0 else code
 
 
 def arrow_end(line: Line, fate: str, style: ArrowStyle, theme: Theme) -> list[Shape]:
