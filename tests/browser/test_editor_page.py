@@ -193,3 +193,11 @@ def test_every_protocol_opens_and_takes_its_suggested_change(python_page):
             original = page.get_by_role("button", name="Original", exact=True)
             original.click()
             expect(original).to_have_attribute("aria-pressed", "true")
+
+
+def test_the_search_also_finds_a_violation_of_liveness(python_page):
+    page = opened(python_page, "/new/")
+    write(page, TEMPLATE.replace("self.set_timer", "if self.done: self.set_timer"))
+    page.locator("#source-search").get_by_role("button", name="Find a counterexample").click()
+    page.get_by_text("Counterexample found in").wait_for()
+    expect(page.locator("#source-search")).to_have_attribute("data-state", "broken")

@@ -116,3 +116,8 @@ def test_a_search_never_succeeds_by_checking_nothing(capsys):
     Path("lock.py").write_text(only_liveness.replace("@liveness", "# "))
     status, _, error = told(capsys, "find", "lock.py")
     assert (status, "has no property" in error) == (2, True)
+
+
+def test_a_parameter_that_is_read_as_a_field_is_named(capsys):
+    Path("lock.py").write_text(GOOD.replace("self.total += 1", "self.total += self.n"))
+    assert "The parameter is `self.protocol.n`. To see" in told(capsys, "run", "lock.py")[2]

@@ -176,6 +176,9 @@ class Node(Generic[P]):
         """Thaws a field when it is first read; most fields are never read in a step."""
         if name not in self.field_numbers:
             said = f"{type(self).__name__} has no field {name!r}"
+            parameters = getattr(self.__dict__.get("protocol"), "parameters", ())
+            if any(one.name == name for one in parameters):
+                raise AttributeError(f"{said}. The parameter is `self.protocol.{name}`", name="")
             raise AttributeError(said, name=name, obj=self)
         value = self.__dict__[name] = thaw(self.frozen[self.field_numbers[name]])
         return value

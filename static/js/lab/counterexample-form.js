@@ -30,7 +30,7 @@ export function createAttackForm(properties, offers, mutated) {
     el("h3", { class: "over" }, "The current run"),
     el("p", { class: "small muted" }, "This run breaks a property, and perhaps not all of its changes are needed for that."), shrink);
   const form = el("form", { class: "measure-form attack-form" },
-    select("attack-goal", "Property to break", [{ value: "", words: "any" }, ...goals]),
+    select("attack-goal", "Property to break", [{ value: "", words: mutated ? "what this bug breaks" : "any safety property" }, ...goals]),
     select("attack-bounds", "Faults", [
       { value: "own", words: "at most these:" },
       { value: "", words: mutated ? "as this bug needs" : "all it tolerates" },

@@ -3,7 +3,8 @@ import { createLabSocket } from "../connection/lab-socket.js";
 import { bestCount } from "../player/opening-position.js";
 import { button, byId, el, fill, set } from "../ui/dom.js";
 
-const SEARCH_SECONDS = 10;
+/** For all safety properties together, and then for each liveness property. */
+const [SAFETY_SECONDS, LIVENESS_SECONDS] = [10, 3];
 const INVITATION = "The search tries the faults that this protocol should tolerate.";
 
 /** @param {import("../stage/create-stage.js").Stage} stage
@@ -11,9 +12,12 @@ const INVITATION = "The search tries the faults that this protocol should tolera
 export function createSearchRow({ store, connect, open, seek, openTab }, loadEdits) {
   const row = byId("source-search");
   let [started, clock] = [0, 0];
+  /** The properties that are still to be searched. @type {string[]} */
+  let remaining = [];
+  let triedEveryRun = true;
   const seconds = () => (performance.now() - started) / 1000;
   const lab = createLabSocket(connect, "e", {
-    line: hear, said: () => {}, over: (sentence) => sentence && end("The search failed", sentence),
+    line: hear, said: () => {}, over: (sentence) => (sentence ? end("The search failed", sentence) : searchNext()),
   });
 
   /** The first counterexample is shown at once; the tab behind “Options” looks for smaller ones.
@@ -26,7 +30,20 @@ export function createSearchRow({ store, connect, open, seek, openTab }, loadEdi
       const { scenario, trace } = store.get();
       if (found.scenario === scenario) seek(bestCount(trace.events));
       else open(found.scenario);
-    } else if (finding) end(`No counterexample found in ${Math.ceil(seconds())} s`, finding.said);
+    } else if (finding) triedEveryRun &&= finding.verdict === "none";
+  }
+
+  function searchNext() {
+    if (!clock) return;
+    const next = remaining.shift();
+    if (next) return search(next, LIVENESS_SECONDS);
+    end(`No counterexample found in ${Math.ceil(seconds())} s`,
+      `The search checked all properties in ${triedEveryRun ? "every run" : "some of the runs"} with a few tolerated faults.`);
+  }
+
+  /** @param {string} property empty for all safety properties @param {number} limit in seconds */
+  function search(property, limit) {
+    lab.start({ find: { scenario: store.get().scenario, property, seconds: limit } });
   }
 
   async function start() {
@@ -37,7 +54,9 @@ export function createSearchRow({ store, connect, open, seek, openTab }, loadEdi
     clearInterval(clock);
     clock = setInterval(tick, 1000);
     tick();
-    return lab.start({ find: { scenario: store.get().scenario, property: "", seconds: SEARCH_SECONDS } });
+    remaining = store.get().description.properties.filter(({ type }) => type === "liveness").map(({ name }) => name);
+    triedEveryRun = true;
+    return search("", SAFETY_SECONDS);
   }
 
   function reset() {

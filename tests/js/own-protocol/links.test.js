@@ -34,6 +34,7 @@ test("after an edit a preset follows its definition, and another scenario stays"
   const before = [{ name: "b", query: "lock/?n=2" }];
   const edited = { slug: "lock", presets: [{ name: "a", query: "lock/?n=1" }, { name: "b", query: "lock/?n=3" }] };
   assert.equal(scenarioAfterEdit("lock/?n=2", before, edited), "lock/?n=3");
+  assert.equal(scenarioAfterEdit("lock/?n=9", [{ name: "deleted", query: "lock/?n=9" }], edited), "lock/?n=1");
   assert.equal(scenarioAfterEdit("/?n=5", before, edited), "lock/?n=5");
   assert.equal(scenarioAfterEdit("/", before, edited), "lock/?n=1");
   assert.equal(scenarioAfterEdit("/", [], { slug: "lock", presets: [] }), "lock/?");
