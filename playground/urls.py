@@ -7,6 +7,7 @@ from typing import Any, cast
 from django.urls import path, re_path, register_converter
 
 from playground.lab.consumer import LabSocket
+from playground.lessons import views as lesson_views
 from playground.monitoring import health
 from playground.monitoring.metrics import metrics
 from playground.pages import (
@@ -58,6 +59,8 @@ urlpatterns = [
     path("write/definitions.json", guide.definitions_file, name="definitions"),
     path("exercises/", exercises.exercises, name="exercises"),
     path("exercises/<slug:name>/", exercises.exercise, name="exercise"),
+    path("learn/read", lesson_views.read, name="read_lesson"),
+    path("learn/solve", lesson_views.solve, name="solve_task"),
     path("<mistyped:address>", typed_address.redirect_to_page, name="mistyped"),
     path("challenges/", challenges.challenges, name="challenges"),
     path("glossary/", glossary.glossary_page, name="glossary"),
