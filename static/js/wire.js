@@ -1094,7 +1094,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * `suspects`: all nodes, once a game with `lies` is over. `accusations`: how many of them have
  * accused. `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after
- * the reveal, the count for each suspect and then for "Nobody"; empty without a vote.
+ * the reveal, the count for each suspect and then for "Nobody"; empty without a vote. `moved_on`:
+ * since the reveal, the host has shown something else than the result.
  *
  * @typedef {object} RoomGame
  * @property {number} number
@@ -1110,6 +1111,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} accusations
  * @property {number} question
  * @property {number[]} votes
+ * @property {boolean} moved_on
  */
 
 /**

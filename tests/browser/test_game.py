@@ -1,4 +1,4 @@
-"""Be the protocol: three phones play generals, one of them a traitor, and nobody hears of it."""
+"""Be the protocol: three phones play generals, one of them a traitor, and the class votes on who."""
 
 import json
 from collections.abc import Callable
@@ -14,7 +14,7 @@ def game(stage: Stage) -> Locator:
 
 
 def node(stage: Stage) -> str:
-    return game(stage).get_by_role("heading", level=2).inner_text()
+    return game(stage).get_by_role("heading", level=2).inner_text().removeprefix("You are ")
 
 
 def choose(stage: Stage, *words: str) -> None:
@@ -30,7 +30,11 @@ def secrets_in(frames: list[str], title: str) -> list[str]:
     told = []
     for frame in frames:
         [(kind, body)] = json.loads(frame).items()
-        text = json.dumps({**body, "you": None} if kind == "game" and body else body)
+        if kind == "game" and body:
+            body["you"] = None
+            if body["question"]:  # the vote shows one report of each general
+                body["suspects"] = [{**one, "report": ""} for one in body["suspects"]]
+        text = json.dumps(body)
         wrong = ("person", '"honest"', "withheld", '"traitor": true', "retreat", "lies to")
         told += [f"{title}: {word} in {text[:200]}" for word in wrong if word in text]
     return told
@@ -66,16 +70,71 @@ def arrows(stage: Stage) -> Locator:
     return stage.page.locator(".dg-arrow")
 
 
+def projected(screen: Stage, headline: str) -> None:
+    """The projector has this headline, and nothing on it is cut off."""
+    expect(screen.page.locator("#projector-headline")).to_have_text(headline)
+    boxes = "body, #projector-title, #projector-side, #projector-picture, .game-suspect"
+    overflowing = """boxes => boxes.filter(box => box.scrollHeight > box.clientHeight + 1
+        || box.scrollWidth > box.clientWidth + 1).map(box => box.id || box.className)"""
+    assert screen.page.locator(boxes).evaluate_all(overflowing) == []
+
+
+def press(stage: Stage, name: str) -> None:
+    game(stage).get_by_role("button", name=name).click()
+
+
+def read_secrets(liar: Stage, loyal: Stage) -> None:
+    """Both cards have one size, and show the secret only while the button is held."""
+    first, second = (game(one).locator(".game-secret") for one in (liar, loyal))
+    first.get_by_role("button", name="Hold to see your secret").hover()
+    liar.page.mouse.down()
+    second.get_by_role("button").focus()
+    loyal.page.keyboard.down("Space")
+    expect(first).to_contain_text("You are a traitor.")
+    expect(second).to_contain_text("You are loyal.")
+    assert first.evaluate("card => card.offsetHeight") == second.evaluate(
+        "card => card.offsetHeight"
+    )
+    liar.page.mouse.up()
+    loyal.page.keyboard.up("Space")
+    for card in (first, second):
+        expect(card).not_to_contain_text("You are")
+
+
+def accuse_and_vote(host: Stage, screen: Stage, players: dict[str, Stage]) -> None:
+    """Lieutenant 2 accuses nobody; two of three vote for Lieutenant 1."""
+    commander, liar = players["Commander"], players["Lieutenant 1"]
+    projected(screen, "Each player accuses another")
+    press(commander, "Accuse Lieutenant 1")
+    press(liar, "Accuse Commander")
+    expect(screen.page.locator("#room-count")).to_have_text("2 of 3 have chosen")
+    expect(screen.page.locator(".game-arrow")).to_have_count(0)
+    press(host, "Show the accusations and vote")
+    press(host, "Start a countdown")
+    expect(screen.page.locator("#projector-clock .game-clock")).to_be_in_viewport(ratio=1)
+    projected(screen, "Who is the traitor?")
+    expect(screen.page.locator(".game-arrow")).to_have_count(2)
+    expect(screen.page.locator(".game-suspect").nth(1)).to_contain_text("told me: retreat")
+    for phone in players.values():
+        press(phone, "A Commander" if phone is liar else "B Lieutenant 1")
+    expect(screen.page.locator("#room-count")).to_contain_text("3 of 3")
+    liar.page.reload()
+    expect(game(liar)).to_contain_text("Your vote: Commander")
+    expect(screen.page.locator(".projector [data-traitor], .game-count")).to_have_count(0)
+
+
 def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
     profile: Profile, accessible: Callable[[Page], None]
 ):
     lesson = begin(profile, reduced_motion="reduce")
-    host, screen = lesson.host, lesson.screen(color_scheme="dark")
+    host, screen = (
+        lesson.host,
+        lesson.screen(color_scheme="dark", viewport={"width": 1280, "height": 720}),
+    )
     players = three_players(lesson)
     commander, liar = players["Commander"], players["Lieutenant 1"]
-    expect(game(screen)).to_contain_text("Waiting for Commander")
-    game(liar).get_by_role("button", name="Your secret").click()
-    expect(game(liar)).to_contain_text("You are the traitor.")
+    projected(screen, "Waiting for Commander")
+    read_secrets(liar, commander)
     expect(liar.page.locator("#diagram")).to_be_hidden()
     accessible(liar.page)
 
@@ -83,19 +142,19 @@ def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
     expect(game(commander).get_by_role("alert")).to_contain_text("order is attack")
     accessible(commander.page)
     choose(commander, "attack", "attack", "attack")
-    expect(game(screen)).to_contain_text("Waiting for Lieutenant 1 and Lieutenant 2")
+    projected(screen, "Waiting for Lieutenant 1 and Lieutenant 2")
     expect(arrows(screen)).to_have_count(3)
     liar.page.reload()
-    expect(game(liar)).to_contain_text("Commander: Order 0: attack")
+    expect(game(liar)).to_contain_text("The commander told you: attack.")
     choose(liar, "retreat", "nothing")
-    expect(game(screen)).to_contain_text("Waiting for Lieutenant 2")
+    projected(screen, "Waiting for Lieutenant 2")
     expect(arrows(screen)).to_have_count(3)
-    game(host).get_by_role("button", name="Lieutenant 2 acts by itself").click()
+    game(host).get_by_role("button", name="Play for them: Lieutenant 2").click()
     confirm(host.page, "Let Lieutenant 2 act")
     expect(arrows(screen)).to_have_count(9)
-    game(host).get_by_role("button", name="All act by themselves").click()
+    game(host).get_by_role("button", name="Play for everybody").click()
     confirm(host.page, "Let .* act")
-    expect(game(host)).to_contain_text("Who was loyal")
+    accuse_and_vote(host, screen, players)
 
     named = game(host).locator(".game-traitor")
     expect(named).to_have_count(0)
@@ -106,12 +165,20 @@ def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
     expect(named).to_have_text("traitor")
     accessible(host.page)
 
-    game(host).get_by_role("button", name="Reveal").click()
-    for stage in (host, screen, commander):
-        expect(game(stage)).to_contain_text("The traitor was Lieutenant 1")
-        expect(game(stage)).to_contain_text("Lieutenant 2: “The commander told me: retreat”")
-        expect(game(stage)).to_contain_text("sends nothing")
+    press(host, "Reveal the traitor")
+    confirm(host.page, "Reveal the game")
+    for result in (game(host), screen.page.locator(".projector"), game(commander)):
+        expect(result).to_contain_text("The traitor was Lieutenant 1")
+        expect(result).to_contain_text("The class was right: 2 of 3 chose Lieutenant 1.")
+        expect(result.locator(".choice[data-traitor]")).to_contain_text("2 votes")
+        expect(result).to_contain_text("Lieutenant 2: “The commander told me: retreat”")
+        expect(result).to_contain_text("sends nothing")
     accessible(screen.page)
-    game(host).get_by_role("button", name="Done").click()
-    expect(game(commander)).to_have_count(0)
+    projected(screen, "The traitor was Lieutenant 1")
     expect(host.page.locator("#changes")).to_contain_text("Lieutenant 1 is a traitor")
+    press(host, "Replay the game")
+    expect(screen.page.locator("#diagram")).to_be_visible()
+    press(host, "Back to my run")
+    for stage in (host, commander):
+        expect(game(stage)).to_have_count(0)
+        expect(stage.page.locator("#changes")).not_to_contain_text("traitor")

@@ -44,6 +44,7 @@ def view_of_game(play: GameState, epoch: int, seat: int, *, host: bool) -> RoomG
         accusations=len(play.accusations),
         question=play.question,
         votes=play.votes,
+        moved_on=play.moved_on,
     )
 
 

@@ -126,7 +126,8 @@ class RoomGame(Struct, frozen=True):
 
     `suspects`: all nodes, once a game with `lies` is over. `accusations`: how many of them have
     accused. `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after
-    the reveal, the count for each suspect and then for "Nobody"; empty without a vote.
+    the reveal, the count for each suspect and then for "Nobody"; empty without a vote. `moved_on`:
+    since the reveal, the host has shown something else than the result.
     """
 
     number: int
@@ -142,3 +143,4 @@ class RoomGame(Struct, frozen=True):
     accusations: int
     question: int
     votes: list[int]
+    moved_on: bool

@@ -32,6 +32,7 @@ class GameState(Struct, frozen=True):
     `before`: the room's `scenario` and `playhead` before the game; empty in logs of earlier
     releases. `accusations`: whom each node accuses. `question`: the number of the vote on the
     traitor; 0 before it opens. `votes`: its count for each option, once the game is revealed.
+    `moved_on`: since the reveal, the host has shown something else than the result.
     """
 
     number: int
@@ -50,6 +51,7 @@ class GameState(Struct, frozen=True):
     accusations: dict[str, str] = {}
     question: int = 0
     votes: list[int] = []
+    moved_on: bool = False
 
     @property
     def game(self) -> Game:
@@ -90,8 +92,10 @@ def fold_game(play: GameState | None, change: RoomChange) -> GameState | None:
     if change.kind == "play":
         about = (change.revision, body["game"], body["timeout"], body["blind"], body["cast"])
         return GameState(*about, change.at, body["at"], before=body.get("before", {}))
-    if play is None or change.kind == "endgame":
+    if play is None or change.kind in ("endgame", "lesson", "step"):
         return None
+    if play.unmasked and change.kind in ("show", "playhead", "ask"):
+        return replace(play, moved_on=True)
     step = _steps.get(change.kind)
     return step(play, change) if step else play
 
@@ -137,7 +141,7 @@ def _accuse(play: GameState, change: RoomChange) -> GameState:
 
 def _ask(play: GameState, change: RoomChange) -> GameState:
     """The only question that can be asked during a game is the vote on the traitor."""
-    return play if play.unmasked else replace(play, question=change.revision)
+    return replace(play, question=change.revision)
 
 
 def _unmask(play: GameState, change: RoomChange) -> GameState:

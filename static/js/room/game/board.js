@@ -1,7 +1,9 @@
 // The game for those who watch: whom it waits for, and at the end who the traitors were. The host
 // also gets the buttons that lead it.
-import { lieTexts, nodesForLatecomers, slipsWords, unmaskedWords, waitingText, whoPlays } from "./text.js";
-import { emptyTrace } from "../../run/trace.js";
+import { lieList } from "./slide.js";
+import { headlineText, nodesForLatecomers, outcomeText, phaseOf, slipsWords, whoPlays } from "./text.js";
+import { suspectList } from "./traitor-vote.js";
+import { accusationText, voteResultText } from "./vote-text.js";
 import { confirmThen } from "../../ui/confirm-dialog.js";
 import { button, el, fill, set, setText } from "../../ui/dom.js";
 
@@ -10,70 +12,79 @@ import { button, el, fill, set, setText } from "../../ui/dom.js";
 /**
  * @typedef {object} Lead what a host may do
  * @property {(node: string) => void} nudge
+ * @property {() => void} openVote
+ * @property {() => void} countdown
  * @property {() => void} unmask
+ * @property {() => void} replay
  * @property {() => void} end
  * @property {(places: {seat: number, node: string}[]) => void} cast
  * @property {() => number[]} here the seats of those who are there
  */
 
 const SMALL = "button button-small";
+const MAIN = `${SMALL} button-main`;
+const LATE = "The game is on; your teacher can let you in.";
 
 /** @param {Lead | null} lead */
 export function createBoard(lead) {
   const stand = el("p", { class: "game-say", role: "status", id: "game-title" });
-  const body = el("div", {});
+  const body = el("div", { class: "game-board" });
   const foot = el("div", { class: "game-foot" });
-  const root = el("div", { class: "game-board" }, el("p", { class: "over" }, "Be the protocol"),
-    stand, body, foot);
-  let secrets = false;
-  let last = emptyTrace();
+  const root = el("div", { class: "game-board" }, stand, foot, body);
+  /** The game whose traitors the host has asked to see. */
+  let secretsOf = 0;
 
-  /** @param {Game} game @param {import("../../types.js").Trace} trace */
-  function draw(game, trace) {
-    const { events, report } = last = trace;
-    const properties = report?.properties ?? [];
-    setText(stand, waitingText(game));
-    const names = Boolean(lead) || game.players.length <= 8;
-    fill(body,
-      game.unmasked && el("p", { class: "game-verdict" }, unmaskedWords(game)),
-      game.unmasked && lies(lieTexts(events)),
-      game.unmasked && outcome(properties),
-      game.unmasked && el("p", { class: "muted" }, slipsWords(game.players)),
-      names && cast(game));
-    fill(foot, ...(lead ? hands(game, lead) : []));
+  /** @param {Game} game @param {import("../../types.js").Trace} trace
+   * @param {string} progress how many have accused or voted */
+  function draw(game, trace, progress) {
+    setText(stand, headlineText(game));
+    fill(body, ...(game.unmasked ? result(game, trace) : [
+      el("p", {}, lead || game.over ? progress : LATE),
+      (Boolean(lead) || game.players.length <= 8) && cast(game),
+    ]));
+    fill(foot, ...(lead ? hands(game, lead, () => draw(game, trace, progress)) : []));
     set(root, { "data-unmasked": game.unmasked });
   }
 
   /** @param {Game} game */
   function cast(game) {
-    const told = game.open && (secrets || game.unmasked);
+    const told = game.open && secretsOf === game.number;
     return el("ul", { class: "game-cast", "aria-label": "Who plays what" },
       ...game.players.map((one) => el("li", { class: one.thinking ? "is-thinking" : null },
         el("strong", {}, one.title), ` ${whoPlays(one)}`,
+        ...game.suspects.filter(({ node, accuses }) => node === one.node && accuses).map((suspect) =>
+          el("span", { class: "muted" }, accusationText(suspect, game.suspects))),
         told && one.traitor && el("span", { class: "game-traitor" }, "traitor"),
         told && one.slips > 0 && el("span", { class: "muted small" }, `${one.slips} wrong`),
         one.thinking && el("span", { class: "muted small" }, "thinks…"),
         lead && one.thinking && button({ class: SMALL, "data-key": `nudge ${one.node}`,
-          "aria-label": `${one.title} acts by itself` },
-        () => confirmThen(nudging([one]), () => lead.nudge(one.node)), "By itself"))));
+          "aria-label": `Play for them: ${one.title}` },
+        () => confirmThen(nudging([one]), () => lead.nudge(one.node)), "Play for them"))));
   }
 
-  /** @param {Game} game @param {Lead} hand */
-  function hands(game, hand) {
-    if (game.unmasked) {
-      return [button({ class: `${SMALL} button-main`, "data-key": "end" }, hand.end, "Done")];
+  /** @param {Game} game @param {Lead} hand @param {() => void} redraw */
+  function hands(game, hand, redraw) {
+    const phase = phaseOf(game);
+    if (phase === "result") {
+      return [button({ class: MAIN, "data-key": "end" }, hand.end, "Back to my run"),
+        button({ class: SMALL, "data-key": "replay" }, hand.replay, "Replay the game")];
     }
+    const secrets = secretsOf === game.number;
     const look = () => {
-      secrets = !secrets;
-      draw(game, last);
+      secretsOf = secrets ? 0 : game.number;
+      redraw();
     };
+    const revealIsNext = game.over && phase !== "accuse";
     const waits = game.players.filter((one) => one.thinking);
     const late = nodesForLatecomers(game, hand.here());
     return [
-      button({ class: game.over ? `${SMALL} button-main` : SMALL, "data-key": "unmask" },
-        () => (game.over ? hand.unmask() : confirmThen(REVEALING, hand.unmask)), "Reveal"),
+      phase === "accuse" && button({ class: MAIN, "data-key": "vote" }, hand.openVote, "Show the accusations and vote"),
+      button({ class: revealIsNext ? MAIN : SMALL, "data-key": "unmask" },
+        // The second click of a double click on the button before this one must not end the vote.
+        () => confirmThen(revealIsNext ? REVEALING : REVEALING_EARLY, hand.unmask), game.lies ? "Reveal the traitor" : "Reveal the run"),
+      phase === "vote" && button({ class: SMALL, "data-key": "countdown" }, hand.countdown, "Start a countdown"),
       waits.length > 0 && button({ class: SMALL, "data-key": "nudge" },
-        () => confirmThen(nudging(waits), () => hand.nudge("")), "All act by themselves"),
+        () => confirmThen(nudging(waits), () => hand.nudge("")), "Play for everybody"),
       game.open && game.lies && button({ class: SMALL, "data-key": "secrets",
         "aria-pressed": String(secrets) }, look, "Show me the traitors"),
       late.length > 0 && !game.over && button({ class: SMALL, "data-key": "cast" },
@@ -87,6 +98,13 @@ export function createBoard(lead) {
 
 /** @type {import("../../ui/confirm-dialog.js").Asking} */
 const REVEALING = {
+  title: "Reveal the game?",
+  text: "The class sees every message and who lied. Nobody can vote after that.",
+  act: "Reveal the game", stay: "Not yet",
+};
+
+/** @type {import("../../ui/confirm-dialog.js").Asking} */
+const REVEALING_EARLY = {
   title: "Reveal the game now?",
   text: "The game is not over. It ends for everybody, and the class sees every message and who lied.",
   act: "Reveal the game", stay: "Go on playing",
@@ -111,11 +129,10 @@ function nudging(players) {
   };
 }
 
-/** What became of the properties. @param {import("../../types.js").PropertyLine[]} lines */
-const outcome = (lines) => el("ul", { class: "game-outcome", "aria-label": "Properties" },
-  ...lines.filter(({ type }) => type !== "witness").map(({ title, status }) => el("li", { class: status === "violated" ? "is-broken" : null },
-    `${title}: ${status}`)));
-
-/** @param {string[]} told */
-const lies = (told) => told.length > 0
-  && el("ul", { class: "game-lies", "aria-label": "Lies" }, ...told.map((one) => el("li", {}, one)));
+/** @param {Game} game @param {import("../../types.js").Trace} trace */
+const result = (game, trace) => [
+  el("p", {}, el("strong", {}, voteResultText(game)), " ", outcomeText(trace.report?.properties ?? [])),
+  game.lies && suspectList(game),
+  lieList(trace),
+  el("p", { class: "muted" }, slipsWords(game.players)),
+];

@@ -1,16 +1,24 @@
-// The game in a room, in which people play the nodes of a protocol: a card for each player, a board
-// for everybody else.
+// The game in a room, in which people play the nodes of a protocol: a card for each player, a slide
+// for the projector, a ballot during the vote on the traitor, and a board for everybody else.
 import { createBoard } from "./board.js";
 import { createCard } from "./player-card.js";
-import { timeLeftText } from "./text.js";
+import { gameSlide } from "./slide.js";
+import { clockText, phaseOf } from "./text.js";
+import { createBallot } from "./traitor-vote.js";
+import { accusationProgress } from "./vote-text.js";
+import { votedWords } from "../polls/status-texts.js";
+import { fitText } from "../projector/scaling.js";
+import { showOnProjector } from "../projector/slide.js";
 import { byId, el, set, setText } from "../../ui/dom.js";
 
 /**
  * @typedef {import("../types.js").Parts} Parts
+ * @typedef {import("./text.js").Game} Game
  */
 
 const PLAYED = "The class plays this run: it goes on as they act.";
 const SECOND_MS = 1_000;
+const VOTE_SECONDS = 30;
 
 /** @param {Parts} parts */
 export function createGame({ stage, place, socket, reins }) {
@@ -20,24 +28,29 @@ export function createGame({ stage, place, socket, reins }) {
   const host = place.mode === "host";
   const board = createBoard(host ? {
     nudge: (node) => socket.command({ nudge: node }),
+    openVote: () => socket.command({ suspects: true }),
+    countdown: () => socket.command({ countdown: VOTE_SECONDS }),
+    replay: () => {
+      stage.session.seek(0);
+      stage.playback.play();
+    },
     unmask: () => socket.command({ unmask: true }),
     end: () => socket.command({ endgame: true }),
     cast: (places) => places.forEach((cast) => socket.command({ cast })),
     here: () => place.crowd.seats,
   } : null);
-  const card = createCard((at, words) => socket.command({ act: { at, words } }));
+  const card = createCard((at, words) => socket.command({ act: { at, words } }), (accuse) => socket.command({ accuse }));
+  const ballot = createBallot({ place, socket });
   /** @type {ReturnType<typeof setInterval> | undefined} */
   let ticking;
   let held = false;
+  let drawnPhase = "";
 
-  function tick() {
-    setText(clock, place.game ? timeLeftText(place.game, socket.now()) : "");
-  }
-
-  /** Runs only while somebody's time runs. @param {boolean} on */
-  function wind(on) {
+  /** @param {number | null | undefined} ends the server's ms, if a clock runs */
+  function wind(ends) {
+    const tick = () => setText(clock, ends ? clockText(ends - socket.now()) : "");
     clearInterval(ticking);
-    ticking = on ? setInterval(tick, SECOND_MS) : undefined;
+    ticking = ends ? setInterval(tick, SECOND_MS) : undefined;
     tick();
   }
 
@@ -56,32 +69,56 @@ export function createGame({ stage, place, socket, reins }) {
     const game = place.over ? null : place.game;
     set(page.body, { "data-game": game ? (game.unmasked ? "told" : "on") : null });
     hold(Boolean(game && !game.unmasked));
-    wind(Boolean(game?.ends));
-    if (!game) {
-      set(page.body, { "data-playing": null });
-      return root.remove();
+    wind(game && phaseOf(game) === "vote" ? place.state?.deadline : game?.ends);
+    if (place.mode === "screen") drawSlide(game);
+    else drawPanel(game);
+  }
+
+  /** How many have accused or voted. @param {Game} game */
+  function progressOf(game) {
+    const phase = phaseOf(game);
+    if (phase !== "vote") return phase === "accuse" ? accusationProgress(game) : null;
+    const { poll } = place.told;
+    const done = poll?.question === game.question ? poll.voted : 0;
+    return { done, of: place.crowd.here, text: votedWords(done, place.crowd.here) };
+  }
+
+  /** @param {Game | null} game */
+  function drawSlide(game) {
+    showOnProjector("game", game && !game.moved_on
+      ? { ...gameSlide(game, stage.store.get().trace), clock, progress: progressOf(game) } : null);
+    page.querySelectorAll(".game-suspect").forEach((box) => fitText(/** @type {HTMLElement} */ (box)));
+  }
+
+  /** @param {Game | null} game */
+  function drawPanel(game) {
+    const phase = game && (host || !game.moved_on) ? phaseOf(game) : "";
+    const fillsPage = !host && phase !== "" && (Boolean(game?.you) || phase === "vote" || phase === "result");
+    set(page.body, { "data-playing": fillsPage });
+    if (phase && (fillsPage || phase !== drawnPhase)) stage.openTab("tab-class");
+    drawnPhase = phase;
+    if (!game || !phase) return root.remove();
+    if (!root.isConnected) byId("class-panel").prepend(root);
+    const content = drawContent(game);
+    if (root.firstChild === content) return;
+    root.replaceChildren(content, clock);
+    byId("class-panel").scrollTo(0, 0);
+  }
+
+  /** @param {Game} game @returns {HTMLElement} the ballot, the card or the board */
+  function drawContent(game) {
+    if (!host && phaseOf(game) === "vote") {
+      ballot.draw(game);
+      return ballot.root;
     }
-    if (!root.isConnected) {
-      home(page, place.mode).append(root);
-      stage.openTab("tab-class");
+    if (!host && game.you && !game.unmasked) {
+      card.draw(game, game.you);
+      return card.root;
     }
-    const mine = game.you && place.mode === "viewer" ? game.you : null;
-    set(page.body, { "data-playing": mine !== null && !game.unmasked });
-    if (mine && !game.unmasked) stage.openTab("tab-class");
-    if (mine) card.draw(game, mine);
-    if (!mine || game.unmasked) board.draw(game, stage.store.get().trace);
-    const shown = [mine && card.root, (!mine || game.unmasked) && board.root, clock].filter(Boolean);
-    if (shown.some((one, at) => root.children[at] !== one) || root.children.length !== shown.length) {
-      root.replaceChildren(.../** @type {Node[]} */ (shown));
-    }
-    return undefined;
+    board.draw(game, stage.store.get().trace, progressOf(game)?.text ?? "");
+    return board.root;
   }
 
   stage.store.watch(["trace"], () => place.game?.unmasked && draw());
   return { draw, refused: () => { card.again(); draw(); } };
 }
-
-/** On a screen it stands beside the code, elsewhere in the tab “Class”.
- * @param {Document} page @param {string} mode */
-const home = (page, mode) =>
-  /** @type {HTMLElement} */ (page.getElementById(mode === "screen" ? "room-card" : "class-panel"));

@@ -1,28 +1,25 @@
 // The card of a player in the game: which node, what it knows, what it is asked, and the answer.
+import { createSecretCard } from "./secret-card.js";
 import {
-  emptyAnswer, isChosen, isComplete, lastAnswerText, roleText, waitingText, withChoice,
+  emptyAnswer, headlineText, isChosen, isComplete, lastAnswerText, phaseOf, withChoice,
   withSameForAll,
 } from "./text.js";
-import { button, el, fill, set, setText, show } from "../../ui/dom.js";
+import { button, el, fill, setText, show } from "../../ui/dom.js";
 
 /** @typedef {import("./text.js").Game} Game */
 /** @typedef {import("./text.js").Part} Part */
 /** @typedef {import("./text.js").Ask} Ask */
 /** @typedef {import("./text.js").Words} Words */
 
-/** @param {(at: number, words: Words) => void} send */
-export function createCard(send) {
+/** @param {(at: number, words: Words) => void} send @param {(node: string) => void} accuse */
+export function createCard(send, accuse) {
   const name = el("h2", { id: "game-title", tabindex: -1 });
-  const secret = el("p", { id: "game-secret", class: "game-secret", hidden: true });
-  const peek = button({ class: "button button-small button-quiet", "data-key": "secret",
-    "aria-expanded": "false", "aria-controls": "game-secret" }, look, "Your secret");
+  const secret = createSecretCard();
   const stand = el("p", { class: "game-say", role: "status" });
   const told = el("div", { class: "game-told", role: "alert" });
   const heard = el("div", {});
   const form = el("div", { class: "game-asks" });
-  const root = el("div", { class: "game-card" },
-    el("div", { class: "game-head" }, el("p", { class: "over" }, "You are"), name, peek),
-    secret, stand, told, heard, form);
+  const root = el("div", { class: "game-card" }, name, secret.root, stand, told, form, heard);
   /** @type {Words} */
   let words = [];
   let drawn = "";
@@ -30,27 +27,23 @@ export function createCard(send) {
   let sent = "";
   let said = "";
 
-  function look() {
-    const open = secret.hasAttribute("hidden");
-    show(secret, open);
-    set(peek, { "aria-expanded": String(open) });
-    setText(peek, open ? "Hide it" : "Your secret");
-  }
-
   /** @param {Game} game @param {Part} part */
   function draw(game, part) {
-    setText(name, part.title);
-    setText(secret, roleText(part));
-    show(peek, game.lies);
+    setText(name, `You are ${part.title}`);
+    secret.setTraitor(part.traitor);
+    show(secret.root, game.lies);
     const key = JSON.stringify([game.number, part.at, part.tries, part.mine]);
+    if (key !== asked) name.scrollIntoView({ block: "nearest" });
     if (key !== asked) [words, asked, sent] = [emptyAnswer(part), key, ""];
-    setText(stand, game.unmasked ? "" : standOn(game, part, sent === key));
-    const now = JSON.stringify([part, game.unmasked, sent === key]);
+    setText(stand, standOn(game, part, sent === key));
+    const now = JSON.stringify([part, phaseOf(game), sent === key]);
     if (now === drawn) return;
     drawn = now;
-    tell(game.unmasked ? [] : reasons(part));
-    fill(heard, ...(game.unmasked ? [] : [knowledge(part)]));
-    ask(part);
+    const accusing = phaseOf(game) === "accuse";
+    tell(accusing ? [] : reasons(part));
+    fill(heard, knowledge(part));
+    if (accusing) fill(form, !part.accuses && accusation(game, part, accuse));
+    else ask(part);
   }
 
   /** @param {Part} part */
@@ -64,6 +57,7 @@ export function createCard(send) {
       part.asks.some(({ many }) => many)
         && el("p", { class: "small" }, "What goes to whom? Where you choose nothing, nothing is sent."),
       ...part.asks.map((one, at) => question(one, at, words, put)),
+      part.rule && el("p", { class: "game-rule" }, part.rule),
       button({ class: "button button-main game-send", "data-key": "send",
         disabled: !isComplete(words), title: isComplete(words) ? null : "Choose for each first" },
       () => answer(part), part.asks.some(({ to }) => to.length > 0) ? "Send" : "Decide"),
@@ -94,10 +88,19 @@ export function createCard(send) {
 
 /** @param {Game} game @param {Part} part @param {boolean} sent */
 function standOn(game, part, sent) {
-  if (part.at === null) return waitingText(game);
-  if (!part.mine) return "Somebody who plays it with you is asked. Your turn comes.";
-  return sent ? "On its way…" : "Now it is up to you:";
+  if (phaseOf(game) === "accuse") {
+    const accused = game.suspects.find(({ node }) => node === part.accuses);
+    return accused ? `You accuse ${accused.title}. The class votes next.` : "Whom do you accuse of lying?";
+  }
+  if (part.at === null) return headlineText(game);
+  if (!part.mine) return `You share ${part.title} with others, and it is another player’s turn.`;
+  return sent ? "Sending…" : "Your turn";
 }
+
+/** @param {Game} game @param {Part} part @param {(node: string) => void} accuse */
+const accusation = ({ suspects }, part, accuse) => el("div", { class: "game-ask" },
+  ...suspects.filter(({ node }) => node !== part.node).map(({ node, title }) =>
+    button({ class: "button game-option", "data-key": `accuse ${node}` }, () => accuse(node), `Accuse ${title}`)));
 
 /** @param {Part} part @returns {string[]} */
 const reasons = (part) => (lastAnswerText(part) ? [lastAnswerText(part), ...part.told] : []);
@@ -106,36 +109,33 @@ const reasons = (part) => (lastAnswerText(part) ? [lastAnswerText(part), ...part
 function knowledge({ heard, knows, at }) {
   const line = (/** @type {{at: number, said: string}} */ one) =>
     el("li", { class: one.at === at ? "is-new" : null },
-      el("span", { class: "game-tick" }, `${one.at}`), ` ${one.said}`);
+      el("span", { class: "game-tick" }, `Tick ${one.at}`), ` ${one.said}`);
   return el("section", { "aria-label": "What you know" },
-    el("h3", { class: "over" }, "What has come to you"),
+    el("h3", { class: "over" }, "What you have heard"),
     heard.length ? el("ul", { class: "game-heard" }, ...heard.map(line))
       : el("p", { class: "muted small" }, "Nothing yet."),
     knows.length > 0 && remembered(knows));
 }
 
-const SHORT = 60;
-
-/** A few words stand there at once, much is unfolded. @param {string[][]} knows */
+/** The node's fields, as the protocol names them. @param {string[][]} knows */
 function remembered(knows) {
   const list = el("dl", { class: "game-knows" }, ...knows.flatMap(([field = "", value]) =>
     [el("dt", {}, field.replaceAll("_", " ")), el("dd", {}, value)]));
-  const much = knows.flat().join("").length > SHORT;
-  return el("details", { class: "small", open: !much },
+  return el("details", { class: "small" },
     el("summary", {}, "What you remember"), list);
 }
 
 /** @param {Ask} asked @param {number} at @param {Words} words @param {(words: Words) => void} put */
 function question(asked, at, words, put) {
-  const { title, to, options, many } = asked;
+  const { title, to, options, many, prompt } = asked;
   const row = words[at] ?? [];
   const rows = row.map((word, cell) => line(
     to[cell] === undefined ? "" : `to ${to[cell]}`, `${at} ${cell}`, options,
     (value) => isChosen(word, value, many),
     (value) => put(withChoice(words, at, cell, value, many))));
-  const all = to.length > 1 && line("to all", `${at} all`, options,
+  const all = to.length > 2 && line("to all", `${at} all`, options,
     (value) => row.every((word) => word === value), (value) => put(withSameForAll(words, at, value)));
-  const head = to.length ? title : `Your ${title.replaceAll("_", " ")}`;
+  const head = prompt || (to.length ? title : `Your ${title.replaceAll("_", " ")}`);
   return el("fieldset", { class: "game-ask" },
     el("legend", { class: head ? "" : "visually-hidden" }, head || "What do you send?"), all, ...rows);
 }

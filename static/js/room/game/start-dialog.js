@@ -47,7 +47,7 @@ export function createGameSetup({ stage, place, socket }) {
       loyal ? el("p", {}, "This protocol knows no traitors: everybody does what the rule says.")
         : traitors(nodes, description.tolerates),
       pick("Time for a move", "timeout", SECONDS.map((one) =>
-        [String(one), one ? `${one} seconds, then the node acts by itself` : "as long as it takes"]), "40"),
+        [String(one), one ? `${one} seconds, then the computer plays` : "as long as it takes"]), "40"),
       el("label", { class: "box" }, el("input", { type: "checkbox", name: "blind" }),
         "I play blind: do not tell me either who the traitors are"),
       el("button", { class: "button button-main", type: "submit", disabled: here === 0 }, "Begin"));
@@ -65,9 +65,10 @@ export function createGameSetup({ stage, place, socket }) {
 function wordsOf(here, nodes) {
   if (here === 0) return "Nobody has joined yet: somebody must be here to play.";
   const more = here > nodes ? " Several share a node and take turns."
-    : here < nodes ? " The other nodes act by themselves." : "";
+    : here < nodes ? " The computer plays the other nodes." : "";
   return `${here === 1 ? "One person plays" : `${here} people play`} ${nodes} nodes.${more}`
-    + " The picture grows as they act; what the messages say stays sealed until you reveal it.";
+    + " They play a copy of your run, with its dropped messages and crashes."
+    + " The messages stay sealed until you reveal them.";
 }
 
 /** @param {{id: string, title: string}[]} nodes @param {string} tolerates */
@@ -76,7 +77,7 @@ function traitors(nodes, tolerates) {
     /** @type {[string, string]} */ ([`${BY_CHANCE}${one}`, one ? `${one}, by chance` : "none"]));
   const named = nodes.map(({ id, title }) => /** @type {[string, string]} */ ([id, title]));
   return el("div", {}, pick("Traitors", "who", [...some, ...named], `${BY_CHANCE}1`),
-    el("p", { class: "pick-note" }, `Where nothing else is chosen it withstands ${tolerates}.`));
+    el("p", { class: "pick-note" }, `With its default settings, the protocol tolerates ${tolerates}.`));
 }
 
 /** @param {string} label @param {string} name @param {string[][]} options @param {string} value */

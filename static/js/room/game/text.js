@@ -9,7 +9,7 @@
  */
 
 /** @param {string[]} names */
-function listed(names) {
+export function listed(names) {
   const last = names.at(-1) ?? "";
   return names.length > 1 ? `${names.slice(0, -1).join(", ")} and ${last}` : last;
 }
@@ -20,27 +20,48 @@ export function whoPlays({ names: [first, ...more] }) {
   return more.length ? `${first} and ${more.length} more` : first;
 }
 
-/** What the game waits for. @param {Game} game */
-export function waitingText({ players, over, unmasked }) {
-  if (unmasked) return "This is what really happened.";
-  if (over) return "Everything has been played. Who was loyal, and who was not?";
-  return `Waiting for ${listed(players.filter((one) => one.thinking).map((one) => one.title))}`;
+/** @param {Game} game */
+export function phaseOf({ over, lies, question, unmasked }) {
+  if (unmasked) return "result";
+  if (question) return "vote";
+  return over && lies ? "accuse" : "play";
 }
 
-/** The time that is left, in words; nothing where nobody looks at the clock.
- * @param {Game} game @param {number} now the server's milliseconds */
-export function timeLeftText({ ends, over }, now) {
-  if (ends === null || over) return "";
-  const seconds = Math.max(0, Math.ceil((ends - now) / 1000));
-  return seconds ? `${seconds} s left` : "time is up";
+/** The headline names at most this many nodes that the game waits for. */
+const NAMED_MAX = 3;
+
+/** What the game waits for, or how it ended. @param {Game} game */
+export function headlineText(game) {
+  const phase = phaseOf(game);
+  if (phase === "result") return traitorsText(game);
+  if (phase === "vote") return "Who is the traitor?";
+  if (phase === "accuse") return "Each player accuses another";
+  if (game.over) return "All moves have been made";
+  const titles = game.players.filter((one) => one.thinking).map((one) => one.title);
+  return `Waiting for ${titles.length > NAMED_MAX ? `${titles.length} players` : listed(titles)}`;
 }
 
-/** Who it was. @param {Game} game */
-export function unmaskedWords({ players, lies }) {
-  const traitors = players.filter((one) => one.traitor);
-  if (traitors.length === 0) return lies ? "Nobody was a traitor." : "";
-  const named = traitors.map((one) => `${one.title} (${whoPlays(one)})`);
-  return `${traitors.length === 1 ? "The traitor was" : "The traitors were"} ${listed(named)}.`;
+/** @param {Game} game */
+function traitorsText({ suspects, lies }) {
+  const titles = suspects.filter((one) => one.traitor).map((one) => one.title);
+  if (titles.length === 0) return lies ? "Nobody was a traitor" : "The game is over";
+  return `${titles.length === 1 ? "The traitor was" : "The traitors were"} ${listed(titles)}`;
+}
+
+/** Such as “Agreement is broken.”, without a title's abbreviation in brackets.
+ * @param {Pick<import("../../types.js").PropertyLine, "title" | "type" | "status">[]} properties */
+export function outcomeText(properties) {
+  const broken = properties.filter(({ status }) => status === "violated");
+  const named = broken.length > 0 ? broken : properties.filter(({ type }) => type === "safety");
+  if (named.length === 0) return "";
+  const [one, several] = broken.length > 0 ? ["is broken", "are broken"] : ["holds", "hold"];
+  return `${listed(named.map(({ title }) => title.replace(/ \(.*\)$/, "")))} ${named.length === 1 ? one : several}.`;
+}
+
+/** Such as “0:24”. @param {number} ms */
+export function clockText(ms) {
+  const seconds = Math.max(0, Math.ceil(ms / 1000));
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }
 
 /** @param {Player[]} players */
@@ -63,10 +84,10 @@ export function nodesForLatecomers({ players }, seats) {
   });
 }
 
-/** @param {Part} part */
-export const roleText = ({ traitor }) => (traitor
-  ? "You are the traitor. Say what you like, to each what you like, or nothing at all."
-  : "You are loyal. Do what the rule says; you are told if you did not.");
+/** A player's role and task. @param {boolean} traitor */
+export const secretText = (traitor) => (traitor
+  ? ["You are a traitor.", "Mislead the others. Do not get caught."]
+  : ["You are loyal.", "Follow the rule. Find out who is lying."]);
 
 /** What has become of the last answer. @param {Part} part */
 export function lastAnswerText({ told, at, tries }) {

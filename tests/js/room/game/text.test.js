@@ -2,9 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import {
-  emptyAnswer, isChosen, isComplete, lastAnswerText, lieTexts, nodesForLatecomers, roleText,
-  slipsWords, timeLeftText, unmaskedWords, waitingText, whoPlays, withChoice, withSameForAll,
+  clockText, emptyAnswer, headlineText, isChosen, isComplete, lastAnswerText, lieTexts, nodesForLatecomers,
+  outcomeText, secretText, slipsWords, whoPlays, withChoice, withSameForAll,
 } from "../../../../static/js/room/game/text.js";
+import { voteResultText } from "../../../../static/js/room/game/vote-text.js";
 
 const player = (/** @type {any} */ about) =>
   ({ node: "2", title: "Lieutenant 2", seats: [3], names: ["Brave Otter"], thinking: false,
@@ -16,27 +17,47 @@ const game = (/** @type {any} */ about) => /** @type {any} */ ({
 });
 
 test("it is said whom the game waits for, and when it waits for nobody", () => {
-  assert.equal(waitingText(game({})), "Waiting for Lieutenant 2");
+  assert.equal(headlineText(game({})), "Waiting for Lieutenant 2");
   const all = game({}).players.map((/** @type {any} */ one) => ({ ...one, thinking: true }));
-  assert.equal(waitingText(game({ players: all })), "Waiting for Lieutenant 2 and Lieutenant 3");
-  assert.match(waitingText(game({ over: true })), /Who was loyal/);
-  assert.match(waitingText(game({ over: true, unmasked: true })), /really happened/);
+  assert.equal(headlineText(game({ players: all })), "Waiting for Lieutenant 2 and Lieutenant 3");
+  assert.equal(headlineText(game({ players: [...all, ...all] })), "Waiting for 4 players");
+  assert.equal(headlineText(game({ over: true })), "Each player accuses another");
+  assert.equal(headlineText(game({ over: true, lies: false })), "All moves have been made");
   assert.equal(whoPlays(game({}).players[1]), "Kind Owl and 1 more");
   assert.equal(whoPlays(player({ names: [] })), "nobody plays it");
 });
 
-test("time is told in words while it runs", () => {
-  assert.equal(timeLeftText(game({}), 0), "");
-  assert.equal(timeLeftText(game({ ends: 10_500 }), 1_000), "10 s left");
-  assert.equal(timeLeftText(game({ ends: 10_500 }), 11_000), "time is up");
-  assert.equal(timeLeftText(game({ ends: 10_500, over: true }), 0), "");
+test("the clock shows minutes and seconds, and stops at zero", () => {
+  assert.deepEqual([9_500, 61_000, -500].map(clockText), ["0:10", "1:01", "0:00"]);
+});
+
+/** @param {string} traitors @param {number[]} votes for A, B, C and Nobody */
+const revealed = (traitors, votes = []) => game({ unmasked: true, votes,
+  suspects: [..."ABC"].map((node) => ({ node, title: node, traitor: traitors.includes(node) })) });
+
+test("the vote is right, wrong, tied or empty, with any number of traitors", () => {
+  assert.equal(voteResultText(revealed("B", [1, 3, 0, 0])), "The class was right: 3 of 4 chose B.");
+  assert.equal(voteResultText(revealed("BC", [0, 1, 2, 0])), "The class was right: 2 of 3 chose C.");
+  assert.equal(voteResultText(revealed("", [0, 0, 0, 1])), "The class was right: 1 of 1 chose Nobody.");
+  assert.equal(voteResultText(revealed("B", [0, 0, 0, 1])), "The class was wrong: 1 of 1 chose Nobody.");
+  assert.equal(voteResultText(revealed("B", [2, 2, 1, 0])), "The vote was a tie between A and B.");
+  assert.equal(voteResultText(revealed("B", [0, 0, 0, 0])), "No votes were cast.");
+  assert.equal(voteResultText(revealed("B")), "");
+});
+
+test("the outcome names the broken properties, or else those that hold", () => {
+  const agreement = /** @type {const} */ ({ title: "Agreement (IC1)", type: "safety", status: "holds" });
+  const validity = { ...agreement, title: "Validity (IC2)" };
+  assert.equal(outcomeText([agreement, validity]), "Agreement and Validity hold.");
+  assert.equal(outcomeText([{ ...agreement, status: "violated" }, validity]), "Agreement is broken.");
 });
 
 test("in the end it is said who it was", () => {
   const open = game({ players: [player({ traitor: true, slips: 0 }), player({ slips: 2 })] });
-  assert.equal(unmaskedWords(open), "The traitor was Lieutenant 2 (Brave Otter).");
-  assert.equal(unmaskedWords(game({})), "Nobody was a traitor.");
-  assert.equal(unmaskedWords(game({ lies: false })), "");
+  assert.equal(headlineText(revealed("B")), "The traitor was B");
+  assert.equal(headlineText(revealed("AC")), "The traitors were A and C");
+  assert.equal(headlineText(revealed("")), "Nobody was a traitor");
+  assert.equal(headlineText({ ...revealed(""), lies: false }), "The game is over");
   assert.match(slipsWords(open.players), /^2 times/);
   assert.equal(slipsWords(game({}).players), "");
   const events = [{ text: "a" }, { text: "2 lies", honest: {} }];
@@ -73,5 +94,5 @@ test("a slip is told to whoever made it", () => {
   assert.match(lastAnswerText(part), /Look again/);
   assert.match(lastAnswerText({ ...part, at: null, tries: 0 }), /acted for you/);
   assert.equal(lastAnswerText({ ...part, told: [] }), "");
-  assert.notEqual(roleText(part), roleText({ ...part, traitor: true }));
+  assert.notDeepEqual(secretText(false), secretText(true));
 });

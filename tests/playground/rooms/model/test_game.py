@@ -17,6 +17,7 @@ from playground.rooms.model.game_masked_run import masked_name, masked_run
 from playground.rooms.model.game_player_view import view_of_game
 from playground.rooms.model.game_shapes import RoomAct, RoomCast, RoomPlay
 from playground.rooms.model.game_state import GameState, fold_game, frontier_of, public_change
+from playground.rooms.model.poll_shapes import RoomPhase
 from playground.rooms.model.state import RoomChange, RoomState, Seated, fold
 from playground.rooms.session.run_subscription import RunSubscription
 from playground.simulation.shared_runs import BROKEN
@@ -256,3 +257,114 @@ def test_the_cast_is_by_chance_and_every_seat_plays_once(chance: int, seats: lis
     again = Table(seats=seats)
     again.do(HOST, "play", RoomPlay(seats, traitors=1), chance)
     assert again.play == table.play
+
+
+def view(table: Table, node: str = "") -> Any:
+    """The game as the player of this node sees it, or somebody who only watches."""
+    return json.loads(table.frame(table.seat_of(node).number if node else 99))["game"]
+
+
+def test_a_player_who_errs_and_then_answers_correctly_is_not_told_that_the_rule_acted():
+    table = Table().begin()
+    table.act("0")
+    for node in "122":
+        table.act(node, [["nothing", "nothing"]])
+    table.act("1")
+    assert view(table, "1")["you"]["told"] == []
+    assert view(table, "2")["you"]["told"], "after two errors the rule did act"
+
+
+@pytest.mark.parametrize("commands", [[], ["suspects"], ["unmask"], ["unmask", "play"]])
+def test_the_host_gets_back_the_run_from_before_the_game(commands: list[str]):
+    own = parse(f"{GENERALS}&do=traitor:3:person&do=say:3~1.Order:value=retreat").text
+    table = Table(own)
+    table.do(HOST, "playhead", PlayheadSet(5))
+    table.begin(who=["0"]).act("0", [["nothing"] * 3])
+    table.finish()
+    for name in [*commands, "endgame"]:
+        table.do(HOST, name, RoomPlay(FOUR) if name == "play" else True)
+    assert (table.state.scenario, table.state.playhead.count) == (own, 5)
+    assert (table.state.question, table.state.curtain) == (None, None)
+
+
+def test_a_game_that_an_earlier_release_began_has_a_vote_and_ends():
+    body = Table().do(HOST, "play", RoomPlay(FOUR, who=["2"])).body
+    del body["before"]
+    table = Table()
+    table.write(Decision("play", body))
+    table.finish()
+    for name in ("suspects", "unmask", "endgame"):
+        table.do(HOST, name, True)
+    assert (table.play, table.state.scenario) == (None, body["game"])
+
+
+@pytest.mark.parametrize(
+    ("protocol", "said", "prompt"),
+    [
+        (GENERALS, "value=retreat", "The commander told you: retreat. What do you tell"),
+        (f"{GENERALS}&net=delay:5", "value=attack", "The commander told you: attack."),
+        (GENERALS, "nothing", "You have no message from the commander, which counts as retreat."),
+        ("signed-generals/?n=4&m=1", "value=attack", "You hold an order to attack, signed by"),
+    ],
+)
+def test_a_player_is_asked_in_the_words_of_the_protocol(protocol: str, said: str, prompt: str):
+    table = Table(protocol).begin(who=["0"])
+    table.act("0", [[said] * 3])
+    you = view(table, "1")["you"]
+    assert you["asks"][0]["prompt"].startswith(prompt)
+    assert you["rule"].startswith("Pass on")
+
+
+def test_accusations_are_secret_until_the_vote_opens():
+    one, two = (Table().begin(who=["2"]).finish() for _ in range(2))
+    one.do(one.seat_of("1"), "accuse", "2")
+    two.do(two.seat_of("3"), "accuse", "0")
+    assert list(frames(one)) == list(frames(two))
+    assert view(one, "1")["you"]["accuses"] == "2"
+    one.do(HOST, "suspects", True)
+    assert [suspect["accuses"] for suspect in view(one)["suspects"]] == ["", "2", "", ""]
+
+
+def test_the_vote_looks_the_same_whether_the_commander_or_a_lieutenant_has_lied():
+    commander, lieutenant = (Table().begin(who=[node]) for node in "03")
+    commander.act("0", [["value=attack", "value=attack", "value=retreat"]])
+    for node in "012":
+        lieutenant.act(node)
+    lieutenant.act("3", [["value=retreat"] * 2])
+    asked = [table.finish().do(HOST, "suspects", True) for table in (commander, lieutenant)]
+    assert asked[0] == asked[1]
+    assert list(frames(commander)) == list(frames(lieutenant))
+    assert view(commander)["suspects"][3]["report"] == "The commander told me: retreat"
+
+
+@pytest.mark.parametrize(("traitors", "answer"), [([], 4), (["3"], 3), (["0", "3"], None)])
+def test_the_reveal_names_all_traitors_even_unplayed_ones(traitors: list[str], answer: int | None):
+    table = Table(seats=[2, 3]).begin(who=traitors).finish()
+    table.do(HOST, "suspects", True)
+    assert table.do(HOST, "unmask", True).body["answer"] == answer
+    assert [one["node"] for one in view(table)["suspects"] if one["traitor"]] == traitors
+
+
+def test_accusations_and_votes_out_of_place_are_refused():
+    table = Table().begin()
+    player = table.seat_of("1")
+
+    def refused(why: str, *command: Any) -> None:
+        with pytest.raises(errors.Refused, match=why):
+            table.do(*command)
+
+    refused("not finished", player, "accuse", "2")
+    refused("not finished", HOST, "suspects", True)
+    table.finish()
+    refused("cannot accuse", player, "accuse", "1")
+    refused("cannot accuse", player, "accuse", "9")
+    refused("Only players", PLAYERS[8], "accuse", "2")
+    refused("may not", player, "suspects", True)
+    table.do(player, "accuse", "2")
+    refused("already accused Lieutenant 2", player, "accuse", "3")
+    table.do(HOST, "suspects", True)
+    refused("already begun", table.seat_of("2"), "accuse", "1")
+    refused("already begun", HOST, "suspects", True)
+    refused("game is on", HOST, "phase", RoomPhase(table.game.question, "reveal"))
+    table = Table("two-generals/?r=3").begin().finish()
+    refused("no traitors", HOST, "suspects", True)

@@ -1,0 +1,40 @@
+// What the projector shows in each phase of a game.
+import { accusationPicture } from "./accusation-picture.js";
+import { headlineText, lieTexts, outcomeText, phaseOf, whoPlays } from "./text.js";
+import { suspectList } from "./traitor-vote.js";
+import { voteResultText } from "./vote-text.js";
+import { el } from "../../ui/dom.js";
+
+/** @typedef {import("./text.js").Game} Game */
+
+/** More lies than this do not fit below the votes; the replay shows all of them. */
+const LIES_MAX = 2;
+
+/** @param {Game} game @param {import("../../types.js").Trace} trace
+ * @returns {import("../projector/slide.js").Slide} */
+export function gameSlide(game, trace) {
+  const headline = headlineText(game);
+  const suspects = () => ({ picture: accusationPicture(game.suspects), side: suspectList(game) });
+  switch (phaseOf(game)) {
+    case "play":
+      return { headline, explanation: game.players.filter(({ thinking }) => thinking).map(whoPlays).join(" · ") };
+    case "accuse":
+      return { headline, explanation: [el("b", {}, "Choose on your phone."), " All accusations appear at the same time."] };
+    case "vote":
+      return { headline, explanation: [el("b", {}, "Vote now."), " The arrows show who accuses whom."], ...suspects() };
+    default: {
+      const explanation = [el("b", {}, voteResultText(game)), " ", outcomeText(trace.report?.properties ?? [])];
+      if (!game.lies) return { headline, explanation };
+      const { picture, side } = suspects();
+      return { headline, explanation, picture, side: el("div", { class: "game-result" }, side, lieList(trace, LIES_MAX)) };
+    }
+  }
+}
+
+/** @param {import("../../types.js").Trace} trace @param {number} [most] lies that are listed */
+export function lieList({ events }, most = Infinity) {
+  const lies = lieTexts(events);
+  return lies.length > 0 && el("ul", { class: "game-lies", "aria-label": "Lies" },
+    ...lies.slice(0, most).map((lie) => el("li", {}, lie)),
+    lies.length > most && el("li", {}, `and ${lies.length - most} more`));
+}
