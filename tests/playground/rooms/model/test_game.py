@@ -302,7 +302,7 @@ def test_a_game_that_an_earlier_release_began_has_a_vote_and_ends():
     ("protocol", "said", "prompt"),
     [
         (GENERALS, "value=retreat", "The commander told you: retreat. What do you tell"),
-        (f"{GENERALS}&net=delay:5", "value=attack", "The commander told you: attack."),
+        (f"{GENERALS}&do=delay:0~1.Order:2", "value=attack", "The commander told you: attack."),
         (GENERALS, "nothing", "You have no message from the commander, which counts as retreat."),
         ("signed-generals/?n=4&m=1", "value=attack", "You hold an order to attack, signed by"),
     ],
