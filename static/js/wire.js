@@ -92,6 +92,8 @@ export const ROOM_COMMANDS = /** @type {readonly string[]} */ ([
   "cast",
   "act",
   "nudge",
+  "accuse",
+  "suspects",
   "unmask",
   "endgame",
 ]);
@@ -1153,7 +1155,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * What a client asks for: an id that it chose and exactly one of the rest.
  *
  * `takeback`: the person who created the room becomes host again, whoever is host now. `nudge`:
- * this node acts by the protocol's rule now; if empty, all that the game waits for.
+ * this node acts by the protocol's rule now; if empty, all that the game waits for. `accuse`: my
+ * node accuses this one. `suspects`: show the accusations and open the vote on the traitor.
  * `countdown`: seconds from now; 0 stops it. `lost`: a viewer cannot follow, or can again.
  *
  * `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
@@ -1198,6 +1201,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {RoomCast} [cast]
  * @property {RoomAct} [act]
  * @property {string} [nudge]
+ * @property {string} [accuse]
+ * @property {boolean} [suspects]
  * @property {boolean} [unmask]
  * @property {boolean} [endgame]
  */

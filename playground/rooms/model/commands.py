@@ -13,8 +13,7 @@ import msgspec
 from msgspec import UNSET
 
 from playground.rooms.model import (
-    game_moves,
-    game_node_assignment,
+    game_commands,
     game_start_and_end,
     polls,
     room_limits,
@@ -158,21 +157,8 @@ def _phase(state: RoomState, asked: Request) -> Decision:
 
 
 def _of_game(state: RoomState, asked: Request, play: GameState | None) -> Decision:
-    match asked.name:
-        case "play":
-            return Decision(
-                "play", game_start_and_end.begin_game(state, play, asked.wanted, asked.chance)
-            )
-        case "act":
-            return Decision("act", game_moves.act(play, asked.seat.number, asked.wanted))
-        case "cast":
-            return Decision("cast", game_node_assignment.assign_node(play, asked.wanted))
-        case "nudge":
-            return Decision("late", game_moves.act_by_rule_now(play, asked.wanted))
-        case "unmask":
-            return Decision("unmask", game_start_and_end.reveal_game(play))
-        case _:
-            return Decision("endgame", game_start_and_end.end_game(play))
+    command = (asked.seat.number, asked.name, asked.wanted, asked.chance)
+    return Decision(*game_commands.decide(state, play, *command))
 
 
 def _somebody_else(state: RoomState, asked: Request) -> Seated:
@@ -202,7 +188,7 @@ _deciders: Final[dict[str, Callable[[RoomState, Request], Decision]]] = {
     "ask": _ask,
     "phase": _phase,
 }
-GAME: Final = frozenset({"play", "act", "cast", "nudge", "unmask", "endgame"})
+GAME: Final = frozenset({"play", "act", "cast", "nudge", "accuse", "suspects", "unmask", "endgame"})
 CHANGING: Final = frozenset(_deciders) | GAME
 """Commands that are written into the log."""
 ABOUT_A_SEAT: Final = frozenset({"unseat", "handover"})

@@ -86,7 +86,8 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     """What a client asks for: an id that it chose and exactly one of the rest.
 
     `takeback`: the person who created the room becomes host again, whoever is host now. `nudge`:
-    this node acts by the protocol's rule now; if empty, all that the game waits for.
+    this node acts by the protocol's rule now; if empty, all that the game waits for. `accuse`: my
+    node accuses this one. `suspects`: show the accusations and open the vote on the traitor.
     `countdown`: seconds from now; 0 stops it. `lost`: a viewer cannot follow, or can again.
 
     `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
@@ -131,6 +132,8 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     cast: RoomCast | UnsetType = UNSET
     act: RoomAct | UnsetType = UNSET
     nudge: Node | UnsetType = UNSET
+    accuse: Node | UnsetType = UNSET
+    suspects: bool | UnsetType = UNSET
     unmask: bool | UnsetType = UNSET
     endgame: bool | UnsetType = UNSET
 

@@ -40,7 +40,7 @@ def accuse(play: GameState | None, seat: int, accused: str) -> dict[str, Any]:
 def open_vote(state: RoomState, play: GameState | None) -> dict[str, Any]:
     """The change that shows the accusations and asks the class. Raises NotEnabled."""
     options = [*_before_the_vote(play).game.titles.values(), NOBODY]
-    question = {"count": state.curtain, "text": QUESTION, "options": options, "made": "run"}
+    question = {"count": state.playhead.count, "text": QUESTION, "options": options, "made": "run"}
     return {**question, "answer": None, "because": ""}
 
 

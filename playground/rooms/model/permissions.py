@@ -50,6 +50,8 @@ ALLOWED: Final[dict[str, frozenset[Power]]] = {
     "play": HOSTS,
     "cast": HOSTS,
     "nudge": HOSTS,
+    "accuse": ALL,
+    "suspects": HOSTS,
     "unmask": HOSTS,
     "endgame": HOSTS,
 }

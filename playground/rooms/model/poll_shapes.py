@@ -68,7 +68,7 @@ class RoomVote(Struct, forbid_unknown_fields=True, frozen=True):
 
     question: Annotated[int, Meta(ge=1)]
     round: Annotated[int, Meta(ge=1, le=2)]
-    option: Place
+    option: Annotated[int, Meta(ge=0)]  # a game has one for each node; `check_vote` bounds it
     at: Annotated[int, Meta(ge=0, lt=2**53)]
 
 

@@ -186,13 +186,10 @@ def _further(state: RoomState, change: RoomChange) -> dict[str, Any]:
     return {"curtain": curtain, "playhead": _playhead(change.body["playhead"], change.at)}
 
 
-def _unmask(state: RoomState, change: RoomChange) -> dict[str, Any]:
-    """The game is over and its whole run is shown."""
-    return {**_show(state, change), **_endgame(state, change)}
-
-
 def _endgame(state: RoomState, change: RoomChange) -> dict[str, Any]:
-    return {"game": 0, "curtain": None}
+    """The room shows the game's run, or the run from before the game, if the change has one."""
+    shown = _show(state, change) if "scenario" in change.body else {}
+    return {**shown, "game": 0, "curtain": None, "question": None, "deadline": 0}
 
 
 def _close(state: RoomState, change: RoomChange) -> dict[str, Any]:
@@ -243,6 +240,6 @@ _steps = {
     "play": _began,
     "act": _further,
     "late": _further,
-    "unmask": _unmask,
+    "unmask": _endgame,
     "endgame": _endgame,
 }

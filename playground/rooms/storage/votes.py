@@ -50,7 +50,19 @@ def withhold_answer(room: int, revision: int, decided: Decision) -> Decision:
             _opened(room, decided.body["question"], ROUNDS.get(decided.body["to"], 0))
         case "reveal":
             return Decision("reveal", _revealed(room, decided.body))
+        case "unmask" if "question" in decided.body:
+            _store_answer(room, decided.body)
+            return Decision("unmask", decided.body | _revealed(room, decided.body))
+        case "endgame" if "question" in decided.body:
+            _opened(room, decided.body["question"], 0)
     return decided
+
+
+def _store_answer(room: int, body: dict[str, Any]) -> None:
+    """Add the answer to the vote on the traitor, which was stored without one."""
+    poll = Poll.objects.filter(room_id=room, number=body["question"])
+    asked = json.loads(poll.get().body) | {key: body[key] for key in SECRETS}
+    poll.update(body=json.dumps(asked, ensure_ascii=False))
 
 
 def _opened(room: int, number: int, now: int) -> None:

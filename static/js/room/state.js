@@ -56,10 +56,10 @@ const STEPS = {
   }),
   act: (_, { body, at }) => further(body, at),
   late: (_, { body, at }) => further(body, at),
-  unmask: (_, { body, at }) => ({
-    scenario: body.scenario, playhead: playheadOf(body.playhead, at), curtain: null, game: 0, found: false,
+  unmask: (state, change) => STEPS.endgame(state, change),
+  endgame: (state, change) => ({
+    ...(change.body.scenario && STEPS.show(state, change)), game: 0, curtain: null, question: null, deadline: 0,
   }),
-  endgame: () => ({ game: 0, curtain: null }),
 };
 
 /** @param {any} body @param {number} number @returns {import("../wire.js").RoomQuestion} */

@@ -156,6 +156,7 @@ async def test_before_joining_nothing_goes(site: Site):
             "cast": {"seat": 1},
             "act": {"at": 0, "words": []},
             "nudge": "",
+            "accuse": "1",
         }
         (heard,), _ = await ask(site.url, {"id": "c", name: value.get(name, True)})
         assert heard["refusal"]["code"] == "NotAllowed", name

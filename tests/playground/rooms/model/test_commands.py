@@ -59,6 +59,8 @@ MAY = {
     "play": "cohost host",
     "cast": "cohost host",
     "nudge": "cohost host",
+    "accuse": "viewer cohost host",
+    "suspects": "cohost host",
     "unmask": "cohost host",
     "endgame": "cohost host",
 }
@@ -84,6 +86,8 @@ ASKED: dict[str, Any] = {
     "play": RoomPlay(seats=[1], timeout=20),
     "cast": RoomCast(seat=1, node="2"),
     "nudge": "2",
+    "accuse": "1",
+    "suspects": True,
     "unmask": True,
     "endgame": True,
 }
@@ -107,7 +111,9 @@ def state_for(name: str) -> RoomState:
 
 
 def play_of(name: str, seat: Seated) -> GameState | None:
-    """The game that the command needs: this seat plays node 2, which is asked."""
+    """The game that the command needs: this seat plays node 2, which is asked or has finished."""
+    if name in ("accuse", "suspects"):
+        return GameState(1, "byzantine-generals/", 0, False, {"2": [seat.number]}, 0, None)
     wanted = name in GAME and name != "play"
     text = "bully/?n=5&do=request:2:elect@0"
     return GameState(1, text, 0, False, {"2": [seat.number]}, 0, 0) if wanted else None
