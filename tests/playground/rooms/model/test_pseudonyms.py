@@ -13,3 +13,7 @@ def test_every_seat_of_a_room_has_a_name_of_its_own(epoch: int):
     assert room_limits.seats_max <= len(FIRST) * len(SECOND)
     assert max(map(len, names)) <= 40
     assert all(name.replace(" ", "").isalpha() for name in names)
+
+
+def test_no_name_suggests_loyalty_or_invites_jokes():
+    assert not {"loyal", "true", "honest", "trusty", "beaver"} & {*FIRST, *SECOND}

@@ -1,0 +1,141 @@
+"""The lobby, the projector view and a small phone, as a teacher and a class meet them."""
+
+import re
+from collections.abc import Callable
+
+from playwright.sync_api import Page, WebSocketRoute, expect
+
+from tests.browser.lesson import RUN, Class, Profile, at, begin, confirm, open_lobby, words
+from tests.browser.stage import Stage, choose, promised
+
+SMALLEST_LABEL = """labels => Math.min(...labels.map(label =>
+    parseFloat(getComputedStyle(label).fontSize) * label.getScreenCTM().a / label.getCTM().a))"""
+
+
+def test_from_the_lobby_to_a_students_run(profile: Profile, accessible: Callable[..., None]):
+    host = Stage(profile(permissions=["clipboard-write"]).new_page()).open(f"/{RUN}")
+    lobby = open_lobby(host.page)
+    lesson = Class(profile, host, host.page.url.split("/")[-2])
+    screen, phone = lesson.screen(), lesson.phone()
+    the_lobby_shows_the_code_and_names(lesson, screen, phone)
+    accessible(host.page)
+    lobby.get_by_role("button", name="Begin").click()
+    expect(screen.page.locator("#lobby")).to_be_hidden()
+    the_class_begins_at_the_first_message(host, screen, phone)
+    only_the_host_sees_that_a_student_is_lost(host, screen, phone)
+    a_small_phone_has_space_to_explore(phone.page)
+    the_headline_tells_the_difference_and_the_violation(lesson, screen, phone)
+    link_copied_appears_in_the_dialog(lesson)
+    the_teacher_finds_the_way_back(lesson)
+
+
+def the_lobby_shows_the_code_and_names(lesson: Class, screen: Stage, phone: Stage) -> None:
+    name = words(phone).inner_text().removeprefix("You are ").split(".")[0]
+    for page in (lesson.host.page, screen.page):
+        expect(page.locator(".lobby-code")).to_have_text(f"{lesson.code[:4]} {lesson.code[4:]}")
+        expect(page.locator(".lobby-text")).to_be_in_viewport(ratio=1)
+        expect(page.locator("#lobby-count")).to_have_text("1 has joined")
+        expect(page.locator("#lobby-names")).to_have_text(name)
+
+
+def the_class_begins_at_the_first_message(*stages: Stage) -> None:
+    kinds = [event.kind for event in promised(RUN).events]
+    for stage in stages:
+        at(stage, kinds.index("message-sent") + 1)
+        expect(stage.page.locator("#diagram")).to_have_attribute("data-spoilers", "hidden")
+
+
+def only_the_host_sees_that_a_student_is_lost(host: Stage, screen: Stage, phone: Stage) -> None:
+    phone.page.locator("#room-lost").click()
+    expect(host.page.locator("#room-lost-count")).to_have_text("1 student is lost")
+    assert "lost" not in screen.page.locator("body").inner_text()
+    phone.page.locator("#room-lost").click()
+    expect(host.page.locator("#room-lost-count")).to_be_empty()
+
+
+def a_small_phone_has_space_to_explore(page: Page) -> None:
+    page.set_viewport_size({"width": 360, "height": 640})
+    page.get_by_role("button", name="Explore").click()
+    expect(page.locator(".dg-node").nth(3)).to_be_in_viewport(ratio=1)
+    assert page.locator("#diagram").bounding_box()["height"] >= 320
+    assert [one.bounding_box()["height"] for one in page.locator("#room button").all()] == [44] * 3
+
+
+def the_headline_tells_the_difference_and_the_violation(
+    lesson: Class, screen: Stage, phone: Stage
+) -> None:
+    for changes, message in enumerate(("0~1.Order", "0~2.Order"), 1):
+        phone.grasp(message)
+        phone.action("drop").click()
+        expect(phone.rows()).to_have_count(changes)
+    phone.page.get_by_role("button", name="Show mine").click()
+    lesson.host.page.keyboard.press("Home")
+    lesson.desk().get_by_role("button", name="Put on the projector").click()
+    title = screen.page.locator("#projector-title")
+    expect(title).to_contain_text("One of you found this")
+    expect(title).to_contain_text("Dropped:")
+    lesson.host.page.keyboard.press("End")
+    expect(title).to_contain_text("Broken:")
+
+
+def link_copied_appears_in_the_dialog(lesson: Class) -> None:
+    desk = lesson.desk()
+    desk.get_by_role("button", name="Copy the link to join").click()
+    expect(desk.get_by_text("Link copied")).to_be_in_viewport()
+    lesson.host.page.keyboard.press("Escape")
+
+
+def the_teacher_finds_the_way_back(lesson: Class) -> None:
+    page, address = lesson.host.page, f"/room/{lesson.code}/host"
+    page.locator(".brand").click()
+    expect(page.get_by_role("link", name="Your room is open")).to_have_attribute("href", address)
+    lesson.host.open(f"/{RUN}")
+    expect(page.locator("#diagram")).to_have_attribute("data-spoilers", "shown")
+    choose(page, "#present")
+    page.get_by_role("link", name="Return to your room").click()
+    expect(words(lesson.host)).to_have_text("1 student here")
+
+
+def test_the_projector_grows_with_the_screen_and_shows_problems(profile: Profile):
+    lesson = begin(profile)
+    screen = lesson.screen()
+    lesson.host.page.get_by_role("button", name="Question", exact=True).click()
+    lesson.host.page.get_by_role("button", name="Ask: ").first.click()
+    expect(screen.page.locator("#projector-headline")).to_contain_text("?")
+    for width, height in ((1920, 1080), (853, 480), (1280, 720)):  # 853×480 is 150 % zoom
+        everything_is_large_and_in_sight(screen, width, height)
+    a_lost_connection_is_shown(screen.page)
+    lesson.desk().get_by_role("button", name="Delete the room").click()
+    confirm(lesson.host.page, "Delete the room")
+    expect(screen.page.get_by_role("alert")).to_have_text("This room is over.")
+    expect(screen.page.locator("#room-card")).to_be_hidden()
+
+
+def everything_is_large_and_in_sight(screen: Stage, width: int, height: int) -> None:
+    page = screen.page
+    page.set_viewport_size({"width": width, "height": height})
+    labels = page.locator("#diagram text:visible")
+    screen.until(lambda: round(labels.evaluate_all(SMALLEST_LABEL)) == height / 30)
+    for part in ("#projector-headline", ".choice", "#room-card .qr", ".dg-node"):
+        expect(page.locator(part).last).to_be_in_viewport(ratio=0.99)
+    assert page.locator("#diagram").bounding_box()["height"] > 0.75 * height
+
+
+def a_lost_connection_is_shown(page: Page) -> None:
+    sockets: list[WebSocketRoute] = []
+    online = True
+
+    def connect(socket: WebSocketRoute) -> None:
+        sockets.append(socket)
+        if online:
+            socket.connect_to_server()
+
+    page.route_web_socket(re.compile("/ws/room/"), connect)
+    page.reload()
+    expect(page.locator(".choice").first).to_be_visible()
+    online = False
+    sockets[-1].close()
+    expect(page.get_by_role("alert")).to_contain_text("No connection")
+    online = True
+    sockets[-1].close()
+    expect(page.get_by_role("alert")).to_be_hidden()
