@@ -8,6 +8,7 @@ into a log.
 from __future__ import annotations
 
 import re
+import secrets
 from typing import Any, Final, Literal
 
 from django.conf import settings
@@ -43,7 +44,7 @@ async def join(request: HttpRequest) -> HttpResponse:
     """
     typed = _code_in(request.GET.get("code", ""))[:CODE_MAX]
     if not typed:
-        return render(request, "join.html", {"code": ""})
+        return _join_page(request, {"code": ""})
     try:
         await _state(request, typed)
     except errors.Refused as why:
@@ -115,7 +116,9 @@ async def _state(request: HttpRequest, typed: str) -> RoomState:
         if state.closed:
             raise no_room()
     except NoRoom:
-        if await RoomSocket.join_limits.wrong_codes.take(request_address(request)):
+        if await RoomSocket.join_limits.wrong_codes.take(
+            request_address(request), _form_id(request)
+        ):
             raise
         raise TOO_MANY_CODES from None
     return state
@@ -137,4 +140,14 @@ def _no_way_in(request: HttpRequest, why: errors.Refused, typed: str) -> HttpRes
         return problem_page(503, "The rooms cannot be reached just now", why.sentence, why.hint)
     status = 429 if why is TOO_MANY_CODES else 404
     context = {"code": typed[:CODE_MAX], "problem": why}
-    return render(request, "join.html", context, status=status)
+    return _join_page(request, context, status)
+
+
+def _join_page(request: HttpRequest, context: dict[str, Any], status: int = 200) -> HttpResponse:
+    form = _form_id(request) or secrets.token_hex(4)
+    return render(request, "join.html", context | {"form": form}, status=status)
+
+
+def _form_id(request: HttpRequest) -> str:
+    """Tells the browsers behind one address apart when wrong codes are counted; may be empty."""
+    return request.GET.get("form", "")[:CODE_MAX]
