@@ -23,17 +23,18 @@ from protocols.lessons.limits import FILE_MAX_BYTES
 @require_POST
 def read(request: ASGIRequest) -> JsonResponse:
     """Answers a lesson's file with a LessonFile."""
-    return _respond(request, read_in_child)
+    return respond(request, read_in_child)
 
 
 @csrf_exempt
 @require_POST
 def solve(request: ASGIRequest) -> JsonResponse:
     """Answers a task's link with `{"steps": [SolutionStep]}`."""
-    return _respond(request, lambda link, address: {"steps": solve_in_child(link, address)})
+    return respond(request, lambda link, address: {"steps": solve_in_child(link, address)})
 
 
-def _respond(request: ASGIRequest, answer: Callable[[str, str], object]) -> JsonResponse:
+def respond(request: ASGIRequest, answer: Callable[[str, str], object]) -> JsonResponse:
+    """Responds with `answer(text of the body, client's address)`, or with its refusal."""
     if not allowed(dict(request.scope)):
         return _refusal(403, "Only the pages of this server can open lessons.")
     try:

@@ -1,7 +1,7 @@
 """Turns the link of a run into the target of a short link, which contains no free text.
 
 A target is `/SLUG/?QUERY`, optionally with `#e=N`, `#vs=QUERY` or `#e=N&vs=QUERY`. Both queries are
-canonical, so they consist of numbers and of names that the protocol defines.
+canonical, so they consist of numbers and of names that the protocol defines. So does N.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ from protocols import Run, Scenario, errors, link_text, parse
 
 SIMULATION_MAX_S: Final = 2.0
 """seconds of simulation to check the random choices of one scenario"""
+AT_MESSAGE: Final = re.compile(r"(\w+)~(\w+)\.(\w+)(?:\.[0-9]{1,5})?(?:\*[0-9]{1,2})?(?::arrived)?")
 FRAGMENT_KEYS: Final = ("e", "b", "vs")
 """Playhead, digest and comparison. The digest is not stored: it does not change what opens."""
 
@@ -24,8 +25,8 @@ async def canonical_target(link: str) -> str:
     """The target for `/SLUG/?QUERY#FRAGMENT`. Raises a Refused that says what is wrong."""
     path, _, fragment = link.strip().partition("#")
     fields = _fragment_fields(fragment)
-    parts = [f"e={_playhead(fields['e'])}"] if "e" in fields else []
     scenario = await _without_unused_choices(_scenario(path))
+    parts = [f"e={_playhead(fields['e'], scenario)}"] if "e" in fields else []
     if query := fields.get("vs"):
         other = await _without_unused_choices(parse(f"{scenario.slug}/?{query}"))
         if other != scenario:
@@ -56,12 +57,17 @@ def _fragment_fields(fragment: str) -> dict[str, str]:
     return fields
 
 
-def _playhead(text: str) -> int:
-    if not re.fullmatch("[0-9]{1,9}", text):
-        raise errors.Malformed(
-            f"e={text[:40]} is not allowed.", "e is a number of events, with at most 9 digits."
-        )
-    return int(text)
+def _playhead(text: str, scenario: Scenario) -> str:
+    if re.fullmatch("[0-9]{1,9}", text):
+        return str(int(text))
+    found, protocol = AT_MESSAGE.fullmatch(text), scenario.protocol
+    kinds = [message.kind for message in protocol.messages]
+    if found and {found[1], found[2]} <= protocol.places.keys() and found[3] in kinds:
+        return text
+    raise errors.Malformed(
+        f"e={text[:40]} is not allowed.",
+        "e is a number of events, with at most 9 digits, or a message of this protocol.",
+    )
 
 
 async def _without_unused_choices(scenario: Scenario) -> Scenario:

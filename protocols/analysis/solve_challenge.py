@@ -9,6 +9,7 @@ from typing import Any
 import protocols
 from protocols.analysis.goals import is_property, reaches
 from protocols.analysis.shortest_violation import explanation
+from protocols.kernel.reporting.sentences import intervention_sentence
 from protocols.kernel.scenario.intervention import Request
 from protocols.kernel.search.counterexample.shrink import Does, Shorten, minimised, violates
 
@@ -47,6 +48,12 @@ def shrink_within(start: protocols.Scenario, faults: Bounds) -> Shorten:
 def solution(found: protocols.Found, start: protocols.Scenario) -> dict[str, Any]:
     """The solution with its explanation as JSON, as in `explained`."""
     told = explanation(found.scenario, found.name)
+    if not is_property(found.name):
+        # Such a goal may also be met early in the run, before the changes that make it last.
+        changes = (one for one in found.scenario.do if not isinstance(one, Request))
+        sentences = (intervention_sentence(one, start.protocol) for one in changes)
+        told["told"] = [{"text": f"{text}.", "seq": -1} for text in sentences]
+        found = found._replace(faults=spent(found.scenario).total())
     told["told"][1:1] = [{"text": text, "seq": -1} for text in _moved(found.scenario, start)]
     return {**told, "faults": found.faults, "steps": found.steps}
 

@@ -188,7 +188,8 @@ def _ends_as(divided: DividedRun, field: Field) -> Question | None:
 
 def _plausible(divided: DividedRun, field: Field) -> set[Hashable]:
     """Every value that the field has in the run, with all others of the same kind."""
-    values = divided.values(field)
+    node, name = field
+    values = divided.values(field).union(divided.role(node).options.get(name, ()))
     telling = {one for one in values if one not in BLANK}
     for known in _domains(divided):
         if telling and telling <= known:

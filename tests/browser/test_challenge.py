@@ -53,6 +53,17 @@ def test_a_challenge_is_solved_by_hand(page: Page, accessible: Callable[..., Non
     accessible(page)
 
 
+def test_a_challenge_on_a_nodes_state_opens_at_a_named_message(page: Page):
+    stage = Stage(page).open("/two-generals/?r=3#goal=a.decision=hold&with=drop.1&e=a%7Eb.Attack")
+    challenge, said = banner(page)
+    expect(challenge).to_contain_text("Make node a end with decision = hold")
+    expect(page.locator("#narration")).to_contain_text("Attack at dawn")
+    challenge.get_by_role("button", name="Hint").click()
+    expect(challenge.get_by_role("list", name="Hints")).to_contain_text("is dropped")
+    lose(stage, "a~b.Attack")
+    expect(said).to_have_text("Solved with 1 fault: no solution needs fewer.")
+
+
 def test_hints_come_one_by_one_and_the_solution_is_no_feat(page: Page):
     stage = Stage(page).open(DOUBT)
     challenge, said = banner(page)

@@ -16,6 +16,11 @@ RUNS = 6
 MOMENTS = 3
 
 
+def test_a_decision_that_nobody_makes_in_this_run_is_offered_too():
+    asked = {one.name: one for one in questions(Run(parse("two-generals/?r=3")), 5)}
+    assert asked["a.decision"].options == ("attack", "hold", "nothing")
+
+
 class Seen:
     """A run and where its past ends; every answer is looked for anew."""
 

@@ -54,6 +54,8 @@ PAGES = {  # at least one for each route, with the scenarios that must stand on 
     "/preview.png?page=class": [],
     "/qr.svg?path=/raft/": [],
     "/embed/raft/?seed=2": [RAFT],
+    "/learn/read": [],
+    "/learn/solve": [],
     "/s/": [],
     "/s/no-link": [],
     "/raft/parameters/?seed=2": [RAFT],

@@ -115,7 +115,7 @@ function openMenu(held, anchor) {
 function reset() {
   const { wanted } = readFragment(fragment);
   session.open(original, true);
-  if (typeof wanted === "number") session.expect(wanted);
+  if (wanted !== "best") session.expect(wanted);
   byId("play").focus({ preventScroll: true }); // Reset is about to be disabled
 }
 

@@ -3,8 +3,8 @@
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 
-/** Where to stand: after so many events, where most is to be seen, or where we stood before. */
-/** @typedef {number | "best" | Stand} Wanted */
+/** Where to stand: after so many events, where most is to be seen, where we stood before, or at a message. */
+/** @typedef {number | "best" | Stand | {message: string, arrived?: string}} Wanted */
 /** @typedef {{events: WireEvent[], count: number, unless?: boolean}} Stand unless something is broken */
 
 /** No query is longer: the server would not read it. */
@@ -16,8 +16,9 @@ export function readFragment(fragment) {
   const fields = new URLSearchParams(fragment.replace(/^#/, ""));
   const event = fields.get("e") ?? "";
   const digest = fields.get("b") ?? "";
+  const [message, arrived] = event.split(":");
   return {
-    wanted: /^\d{1,9}$/.test(event) ? Number(event) : /** @type {Wanted} */ ("best"),
+    wanted: /^\d{1,9}$/.test(event) ? Number(event) : /** @type {Wanted} */ (/~/.test(message) ? { message, arrived } : "best"),
     digest: /^[0-9a-f]{8}$/.test(digest) ? digest : "",
   };
 }
@@ -75,6 +76,10 @@ const isViolation = ({ kind }) => kind === "property-violated";
 export function countToShow(wanted, events, asked) {
   if (wanted === "best") return bestCount(events, asked);
   if (typeof wanted === "number") return Math.min(wanted, events.length);
+  if ("message" in wanted) {
+    const seq = events.findIndex(({ message, kind }) => message === wanted.message && (!wanted.arrived || /delivered|dropped/.test(kind)));
+    return seq + 1 || bestCount(events, asked);
+  }
   const { count, events: before, unless } = wanted;
   if (unless && events.some(isViolation)) return bestCount(events);
   if (before.slice(0, count).every((event, seq) => same(event, events[seq]))) return count;

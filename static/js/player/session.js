@@ -62,7 +62,7 @@ export function createSession(parts, fragment) {
     open: (/** @type {string} */ text, atResult = false) => open(session, text, atResult),
     back: (/** @type {any} */ state, /** @type {string} */ hash) => back(session, state, hash),
     led: (/** @type {string} */ text, /** @type {number} */ count) => followHost(session, text, count),
-    expect: (/** @type {number} */ count) => expect(session, count),
+    expect: (/** @type {Wanted} */ count) => expect(session, count),
     follow: (/** @type {Trace} */ trace, /** @type {Beginning | null} */ beginning) =>
       showRoomsRun(session, trace, beginning),
     own: () => stopFollowing(session),
@@ -239,7 +239,7 @@ function followHost(session, text, count) {
   showRun(session, text);
 }
 
-/** Where to stand in the run that comes. @param {Session} session @param {number} count */
+/** Where to stand in the run that comes. @param {Session} session @param {Wanted} count */
 function expect(session, count) {
   session.parts.playback.pause();
   Object.assign(session, { wanted: count, untouched: false, digest: "" });
@@ -255,7 +255,7 @@ function back(session, state, hash) {
   store.set({ canUndo: history.canUndo(), canRedo: history.canRedo() });
   if (aim || text !== null) store.set({ aim }); // else a link within the page was followed
   if (text === null || text === store.get().scenario) {
-    if (typeof wanted === "number") seek(session, wanted);
+    if (wanted !== "best") seek(session, countToShow(wanted, store.get().trace.events));
     return;
   }
   Object.assign(session, { wanted, untouched: wanted === "best" });

@@ -20,6 +20,7 @@ PRESETS = [one["query"] for slug in catalogue() for one in describe(slug)["prese
         ("/raft/?seed=2&utm_source=hello\r\n", RAFT),
         ("/raft/?seed=2#b=0123abcd&e=007", f"{RAFT}#e=7"),
         ("/raft/?seed=2#e=0&e=hello&b=hello&vs=seed=2", f"{RAFT}#e=0"),
+        ("/raft/?seed=2#e=s1%7Es2.RequestVote:arrived", f"{RAFT}#e=s1~s2.RequestVote:arrived"),
         ("/raft/?do=cut:s1%7Es3,s2@6&seed=2", f"{RAFT}&do=cut:s1~s2,s3@6"),
         (
             "/raft/?seed=2#vs=n=5%26do=choose:s1.hello:World&e=3",
@@ -43,6 +44,7 @@ async def test_the_target_is_canonical(link: str, expected: str):
         ("/raft/?n=99", "n=99"),
         ("/raft/?note=hello", "note"),
         ("/raft/#hello", "hello"),
+        ("/raft/#e=s1~s2.Hello", "Hello"),
         ("/raft/#e=-1", "e=-1"),
         ("/raft/#vs=logs=hello", "hello"),
     ],
