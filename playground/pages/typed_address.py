@@ -12,7 +12,7 @@ from django.views.decorators.http import require_safe
 
 from protocols import catalogue, link_text
 
-PAGES: Final = ("challenges", "exercises", "new", "write", "glossary", "privacy", "join")
+PAGES: Final = ("challenges", "exercises", "new", "write", "glossary", "privacy", "join", "learn")
 
 
 class MistypedPath(PathConverter):

@@ -2,12 +2,12 @@
 
 import re
 from collections.abc import Callable
-from urllib.parse import unquote
 
 import pytest
 from playwright.sync_api import BrowserContext, Locator, Page, expect
 
-from protocols import catalogue, preset
+from playground.pages.tour_list import TOURS
+from protocols import catalogue
 from tests.browser.conftest import Watch
 
 
@@ -88,8 +88,8 @@ def test_without_a_script_the_form_and_the_links_do_the_same(
     page.get_by_role("link", name="Consensus", exact=True).click()
     page.get_by_role("link", name="tolerates traitors").click()
     expect(heading(page)).to_contain_text("protocols for “tolerates traitors” in Consensus")
-    page.locator(".start").click()
-    assert unquote(page.url).endswith(preset("two-phase-commit", "blocked").text)
+    page.locator(".start:visible").click()
+    expect(page).to_have_url(f"/learn/{TOURS[0]}/1")
 
 
 @pytest.mark.parametrize(("width", "height"), [(1366, 768), (1920, 1080), (3840, 2160)])

@@ -1,4 +1,4 @@
-"""The front page: a search, a scenario to start with, and all protocols by family."""
+"""The front page: a search, a tour to start with, and all protocols by family."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 from django.views.decorators.vary import vary_on_headers
 
+from playground.pages.catalogue.offered_tours import offered_tours
 from playground.pages.catalogue.search import Index, build_index, nearest_searches, search
-from playground.pages.catalogue.starting_scenario import starting_scenario
 from playground.pages.catalogue.stemming import stems
 from playground.pages.catalogue.synonyms import EXAMPLES, REQUIREMENTS
 from playground.pages.compare_link import opens_on, pairs
@@ -57,7 +57,7 @@ def _page_context(query: str, family: str, page_number: str | None) -> dict[str,
     return _results_context(query, family, page_number) | {
         "examples": EXAMPLES,
         "query_max": QUERY_MAX,
-        "start": starting_scenario(),
+        "tours": offered_tours(),
         "version": __version__,
     }
 

@@ -1,6 +1,7 @@
-// Opens the run in a dropped or pasted file or text. The browser reads it; nothing is uploaded.
+// Opens the run or lesson in a dropped or pasted file or text. Only a lesson is sent to the server.
 import { request } from "../connection/request.js";
 import { encodeSource } from "../editor/source-link.js";
+import { looksLikeLesson, lessonLinkIn, ownLessonPath } from "../lesson/link.js";
 import { rememberInTab } from "../ui/dom.js";
 import { showProblem } from "../ui/modal.js";
 import { linksIn, textOfFile } from "./find-links.js";
@@ -8,7 +9,7 @@ import { linksIn, textOfFile } from "./find-links.js";
 const FILE_MAX_MB = 50;
 const NAME_MAX_CHARS = 60;
 const LINKS_TRIED_MAX = 8;
-const ALLOWED = "Parley opens the PNG, GIF, SVG and JSON files that it wrote, a protocol in a .py file, and any text that contains a link to a run.";
+const ALLOWED = "Parley opens the PNG, GIF, SVG and JSON files that it wrote, a protocol in a .py file, a lesson in Markdown, and any text that contains a link to a run.";
 const LOST_LINK = "A screenshot has no link inside, and clipboards, chat programs and image editors remove it. Drop the original file.";
 
 /** @param {File | undefined} file @param {string[]} texts the same text in several formats
@@ -17,7 +18,8 @@ export async function openImported(file, texts, location) {
   try {
     if (file && /\.py$/i.test(file.name)) return go(await editorPath(file), location);
     const contents = [...(file ? [await read(file)] : []), ...texts];
-    const path = await firstRun(contents.flatMap(linksIn), location.host);
+    if (looksLikeLesson(contents[0] ?? "")) return go(await ownLessonPath(contents[0]), location);
+    const path = lessonLinkIn(contents.join("\n"), location.host) ?? await firstRun(contents.flatMap(linksIn), location.host);
     if (path) return go(path, location);
     showProblem(`There is no run in ${file ? `“${file.name}”` : "this text"}`,
       ALLOWED, ...(file?.type.startsWith("image/") ? [LOST_LINK] : []));

@@ -36,3 +36,13 @@ export function lessonLinkIn(text, host) {
   const tour = text.split(`//${host}/learn/`)[1]?.match(/^[\w-]+\/\d+/)?.[0];
   return own ?? (tour && `/learn/${tour}`);
 }
+
+/** @param {{scenario: string}} moment */
+export const protocolOf = ({ scenario }) => scenario.split("/")[0];
+
+/** The server never sees the fragment, so the query tells it which protocol an own lesson needs.
+ * @param {{name: string, lesson: import("../wire.js").Lesson, fragment: string}} tour @param {number} step from 1 */
+export function stepAddress({ name, lesson, fragment }, step) {
+  const path = `/learn/${name}/${step}`;
+  return name === OWN ? `${path}?protocol=${protocolOf(lesson.steps[step - 1].moment)}${fragment}` : path;
+}

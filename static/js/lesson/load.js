@@ -9,9 +9,9 @@ const OFFLINE = "The server did not answer. Check your connection, then try agai
  * @param {any} error @returns {LessonError[]} */
 export const problemsOf = (error) => error.problems ?? [{ line: 0, sentence: error.message }];
 
-/** @param {string} path @param {string | Blob} body */
-async function post(path, body) {
-  const response = await fetch(path, { method: "POST", body }).catch(() => Promise.reject(new Error(OFFLINE)));
+/** @param {string} path @param {string | Blob} body @param {HeadersInit} [headers] */
+export async function post(path, body, headers = {}) {
+  const response = await fetch(path, { method: "POST", body, headers }).catch(() => Promise.reject(new Error(OFFLINE)));
   if (response.ok) return response.json();
   const { errors } = await response.json().catch(() => ({}));
   /** @type {LessonError[]} */

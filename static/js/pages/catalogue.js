@@ -1,6 +1,8 @@
 // The front page: shows the server's search results while the visitor types, and keeps the address
 // up to date. Without this script, the form and the links load the same addresses as whole pages.
 import { listenForImports } from "../import/drop-and-paste.js";
+import { linkToHostedRoom } from "../room/hosted-room.js";
+import { showProgress, tourCards } from "../tour/progress.js";
 import { byId, el, inputById, set, setText } from "../ui/dom.js";
 
 const TYPING_PAUSE_MS = 120;
@@ -13,6 +15,13 @@ const script = byId("htmx");
 const touchScreen = matchMedia("(pointer: coarse)");
 
 listenForImports(document);
+void linkToHostedRoom(byId("catalogue"));
+// Also when Back restores this page from the browser's cache.
+window.addEventListener("pageshow", () => {
+  const cards = tourCards(document);
+  const offered = showProgress(cards);
+  for (const card of cards) card.hidden = card !== offered;
+});
 /** Settles with htmx, or with undefined if it cannot be loaded. @type {Promise<any>} */
 const htmxLoaded = new Promise((resolve) => {
   for (const type of ["load", "error"]) {

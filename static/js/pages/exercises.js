@@ -1,6 +1,7 @@
 // The list of exercises: marks those that were solved in this browser, and opens a teacher's own file.
 import { markSolved } from "../exercises/progress.js";
 import { listenForImports } from "../import/drop-and-paste.js";
+import { openChosenFile } from "../import/file-chooser.js";
 import { byId, inputById, setText } from "../ui/dom.js";
 
 listenForImports(document);
@@ -11,10 +12,4 @@ window.addEventListener("pageshow", () => {
   setText(byId("solved-count"), `${markSolved(list)} of ${list.children.length} solved.`);
 });
 
-const chooser = inputById("own-file");
-byId("open-own").addEventListener("click", () => chooser.click());
-chooser.addEventListener("change", async () => {
-  const file = chooser.files?.[0];
-  chooser.value = ""; // the same file can be chosen again after a correction
-  if (file) await (await import("../import/open.js")).openImported(file, [], location);
-});
+openChosenFile(byId("open-own"), inputById("own-file"), location);

@@ -61,6 +61,11 @@ export function createHistory(browser, text, address = addressOf) {
     current = text;
   }
 
+  /** Undo goes back no further than to this scenario. @param {string} text */
+  function restart(text) {
+    [index, last, current] = [0, 0, text];
+  }
+
   /** The browser went to another entry. @param {any} state @returns {string | null} its scenario */
   function moved(state) {
     const entry = entryOf(state);
@@ -72,7 +77,7 @@ export function createHistory(browser, text, address = addressOf) {
   }
 
   return {
-    push, write, settle, moved,
+    push, write, settle, restart, moved,
     undo: () => index > 0 && browser.back(),
     redo: () => index < last && browser.forward(),
     canUndo: () => index > 0,

@@ -48,6 +48,8 @@ const CHANGED = "The protocol has changed since this link was made.";
  * @property {import("../connection/lab-socket.js").Connect} [connect]
  * @property {boolean} [idle] the stage does not connect until `own.retry()`
  * @property {typeof addressOf} [address] of a run, for the address bar and for links
+ * @property {import("../player/undo-history.js").Browser} [history] for Undo, instead of the browser's
+ * @property {import("../panels/shortcuts.js").Binding[]} [shortcuts] replace those with the same first key
  * @property {(fault: import("../connection/status.js").Fault) => void} [onFault] a run raised an error
  */
 /** @typedef {ReturnType<typeof createStage>} Stage */
@@ -104,7 +106,7 @@ export function createStage(options = {}) {
     onState: (playing) => store.set({ playing }),
   });
 
-  const browser = createHistory(inRoom.browser, scenario, options.address ?? inRoom.address);
+  const browser = createHistory(options.history ?? inRoom.browser, scenario, options.address ?? inRoom.address);
   const memory = createRunCache();
   const led = createSession({
     store, socket, playback, diagram, memory, history: browser,
@@ -133,7 +135,8 @@ export function createStage(options = {}) {
     ghosts: beside.toggle, flip: beside.flip, map: diagram.turn,
     axis: createAxisOption(store, { diagram, playback }),
   };
-  const table = stageShortcuts(store, reach);
+  const table = stageShortcuts(store, reach)
+    .map((usual) => options.shortcuts?.find(({ keys }) => keys[0] === usual.keys[0]) ?? usual);
   const help = createHelp(table);
   listenToKeys(document, table, {
     single: help.single, busy: (key) => presenting.ignores(key) || document.querySelector("dialog[open]") !== null,
@@ -149,7 +152,7 @@ export function createStage(options = {}) {
   const stage = {
     store, session: led, playback, diagram, setSpeed, toast, origin: location.origin, connect, inRoom,
     own: socket, broke: states.broke, seek: session.seek, open: openRun, openChanged, link,
-    openTab: side.open, closePanel: side.close, select: hands.select, memory, branches: beside,
+    openTab: side.open, closePanel: side.close, select: hands.select, memory, branches: beside, history: browser,
   };
   const loadedTabs = new Set();
   const drawer = createDrawer(side.close);

@@ -29,9 +29,11 @@ async function enter(stage) {
 function alone(stage) {
   const { store, origin, toast } = stage;
   byId("present").addEventListener("click", async () =>
-    (await import("../room/open-room.js")).openRoom(store.get(), origin, toast));
+    (await import("../room/start-class.js")).startClass(store.get(), origin, toast));
   byId("challenge-set").addEventListener("click", async () =>
     (await import("../challenges/create-dialog.js")).openCreateDialog(stage));
+  byId("add-moment").addEventListener("click", async () =>
+    (await import("../lesson-editor/add-moment.js")).addMoment(stage.store.get(), origin));
   const editLinks = document.querySelectorAll("[data-edit]");
   store.watch(["scenario", "count", "playing"], ({ scenario, count, playing, trace }) => {
     const href = addressOf(scenario.replace("/", "/edit/"), trace.header && !playing ? count : null, "");

@@ -73,7 +73,7 @@ function paintBands({ layers }, marks, view, from, to) {
 
 /** @param {Frame} frame @param {Marks} marks */
 const paintLanes = ({ layers }, marks) => reconcile(layers.lanes, marks.lanes.ids, (id) => id,
-  () => svg("path", { class: "dg-lane" }),
+  (id) => svg("path", { class: "dg-lane", "data-lane": id }),
   (line, id) => setAttributes(line, { d: `M${marks.lanes.x.get(id)} 0V${laneEnd(marks)}` }));
 
 /** Lines beyond what can be told apart: one path for all, only to be seen; and how many.

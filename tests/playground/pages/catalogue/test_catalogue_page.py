@@ -9,10 +9,11 @@ import pytest
 from django.test import Client
 
 from playground.pages import known_results
-from playground.pages.catalogue.starting_scenario import starting_scenario
+from playground.pages.catalogue.offered_tours import offered_tours
 from playground.pages.catalogue.view import QUERY_MAX, SCENARIOS_PER_PAGE
 from playground.pages.known_results import result_of
 from playground.pages.protocol_list import FAMILIES
+from playground.pages.tour_list import tour_cards
 from protocols import Run, catalogue, describe, preset
 
 
@@ -26,7 +27,8 @@ def web() -> Iterator[Client]:
 
 def forget_runs() -> None:
     result_of.cache_clear()
-    starting_scenario.cache_clear()
+    offered_tours.cache_clear()
+    tour_cards.cache_clear()
 
 
 def test_a_scenario_shows_the_result_of_its_run(web: Client) -> None:
@@ -103,10 +105,10 @@ def test_a_protocol_that_raises_is_shown_without_results(
     assert preset("two-phase-commit", "blocked").text in logged
 
 
-def test_the_page_works_without_its_starting_protocol(
+def test_the_page_works_without_the_protocols_of_its_tours(
     web: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("playground.pages.catalogue.starting_scenario.STARTING_PROTOCOL", "removed")
+    monkeypatch.setattr("playground.pages.tour_list.catalogue", list)
     page = web.get("/")
     assert page.status_code == 200
     assert "Start here" not in page.text

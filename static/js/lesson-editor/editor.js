@@ -1,0 +1,91 @@
+// A field for a lesson's Markdown, with buttons to check, try, download and share the lesson.
+import { ownLessonPath } from "../lesson/link.js";
+import { problemsOf, readLesson, solveTask } from "../lesson/load.js";
+import { fileName } from "../lesson/markdown.js";
+import { plural } from "../text/format.js";
+import { copyText } from "../ui/clipboard.js";
+import { button, el, fill } from "../ui/dom.js";
+import { saveAs } from "../ui/save-file.js";
+
+/** @typedef {import("../wire.js").LessonError} LessonError */
+/** Where the text is kept. `saved` is needed if other tabs change it too.
+ * @typedef {{save: (markdown: string) => unknown, saved?: () => string, note: string}} Keeping */
+
+const EXAMPLE = `# Title of the lesson
+
+## A step with a question
+
+The first [link to a run](/two-generals/?r=3#e=5) is shown. What does [General B](#b) do at dawn?
+
+- [x] B attacks
+  > A quote is the reply to an option.
+- [ ] B holds
+
+<!-- A comment is a note for the teacher. -->
+
+## A step with a task
+
+[Leave one general alone.](#goal=agreement&with=drop.1)
+
+> A quote below a task is a hint.`;
+
+/** @param {string} markdown @param {Keeping} keeping @param {Document} page */
+export function createLessonEditor(markdown, { save, saved, note }, page) {
+  const field = /** @type {HTMLTextAreaElement} */ (el("textarea",
+    { class: "field", "aria-label": "The lesson in Markdown", spellcheck: "false", placeholder: EXAMPLE }, markdown));
+  const status = el("div", { role: "status" }, note);
+  field.addEventListener("input", () => {
+    save(field.value);
+    if (!status.querySelector("li")) fill(status, note); // mistakes stay while they are corrected
+  });
+  page.defaultView?.addEventListener("storage", () => {
+    if (saved?.()) field.value = saved();
+  });
+
+  /** @param {number} line from 1 */
+  function goToLine(line) {
+    const start = field.value.split("\n").slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
+    field.setSelectionRange(start, start); // focusing scrolls to a caret, but not to a selection
+    field.focus();
+    field.setSelectionRange(start, start + field.value.slice(start).search(/$/m));
+  }
+
+  /** @param {LessonError[]} problems */
+  function showProblems(problems) {
+    fill(status, el("ul", { class: "error" }, ...problems.map(({ line, sentence }) => el("li", {},
+      line > 0 && button({ class: "button button-small" }, () => goToLine(line), `Line ${line}`), ` ${sentence}`))));
+  }
+
+  /** A button that acts only on a lesson that the server can read.
+   * @param {string} label @param {(text: string, file: import("../wire.js").LessonFile) => Promise<void>} act */
+  const action = (label, act, style = "button") => button({ class: style }, () => {
+    const text = field.value;
+    fill(status, "Checking…");
+    readLesson(text).then((file) => act(text, file)).catch((error) => showProblems(problemsOf(error)));
+  }, label);
+
+  const check = action("Check", async (_, { lesson: { steps } }) => {
+    /** @type {LessonError[]} */
+    const problems = [];
+    for (const { task, line } of steps) {
+      if (task) await solveTask(task).catch(({ message }) => problems.push({ line, sentence: message }));
+    }
+    if (problems.length > 0) showProblems(problems);
+    else fill(status, `No mistakes in ${plural(steps.length, "step")}.`);
+  });
+  const tryOut = action("Try the lesson", async (text) => {
+    fill(status, note);
+    page.location.assign(await ownLessonPath(text));
+  }, "button button-main");
+  const copy = action("Copy the link for students", async (_, file) => {
+    const link = page.location.origin + await ownLessonPath(file.markdown);
+    fill(status, `${await copyText(link) ? "Link copied." : "Copy this link."} It has no teacher’s notes. `,
+      el("input", { class: "field", readonly: true, value: link, "aria-label": "Link for students" }));
+    status.querySelector("input")?.select();
+  });
+  const download = button({ class: "button" }, () => saveAs(fileName(field.value), field.value, "text/markdown"), "Download");
+  const root = el("div", { class: "lesson-editor" }, field,
+    el("div", { class: "lesson-actions" }, tryOut, check, download, copy), status,
+    el("details", {}, el("summary", {}, "How to write questions and tasks"), el("pre", {}, EXAMPLE)));
+  return { root, goToLine, showProblems };
+}

@@ -1,0 +1,42 @@
+// A teacher's own lesson. With a step in the path, the page leads on to that step or shows the
+// lesson's mistakes. Without one, it edits the lesson in the fragment, or else this browser's draft.
+import { listenForImports } from "../import/drop-and-paste.js";
+import { lessonFragment, OWN, readPath, stepAddress } from "../lesson/link.js";
+import { problemsOf, readLesson } from "../lesson/load.js";
+import { studentsFragment, wholeMarkdown } from "../lesson/teachers-copy.js";
+import { DRAFT, savedDraft } from "../lesson-editor/draft.js";
+import { createLessonEditor } from "../lesson-editor/editor.js";
+import { byId, el, fill, setText } from "../ui/dom.js";
+
+/** Somebody else's lesson must not replace the draft. */
+const IN_ADDRESS = {
+  save: async (/** @type {string} */ markdown) => history.replaceState(null, "", `/learn/${OWN}/${await lessonFragment(markdown)}`),
+  note: "Only this page’s address keeps your changes, including the teacher’s notes. Download the lesson when you are done.",
+};
+
+listenForImports(document);
+window.addEventListener("hashchange", () => location.reload());
+open().catch(({ message }) => show("This lesson cannot be opened", el("p", { role: "alert" }, message)));
+
+async function open() {
+  const { step } = readPath(location.pathname);
+  if (!step && !location.hash) return show("My lesson", createLessonEditor(savedDraft(), DRAFT, document).root);
+  const markdown = await wholeMarkdown(location.hash);
+  const editor = createLessonEditor(markdown, IN_ADDRESS, document);
+  if (!step) return show("Edit this lesson", editor.root);
+  try {
+    const { lesson, markdown: withoutNotes } = await readLesson(markdown);
+    const tour = { name: OWN, lesson, fragment: await studentsFragment(markdown, withoutNotes) };
+    return location.replace(stepAddress(tour, Math.min(step, lesson.steps.length)));
+  } catch (error) {
+    await IN_ADDRESS.save(markdown);
+    show("This lesson cannot be opened yet", editor.root);
+    return editor.showProblems(problemsOf(error));
+  }
+}
+
+/** @param {string} heading @param {Element} body */
+function show(heading, body) {
+  setText(byId("lesson-heading"), heading);
+  fill(byId("lesson-body"), body);
+}

@@ -1,0 +1,24 @@
+// What one can do with a whole tour: teach it, download it, edit it, share it and leave it.
+import { lessonFragment, OWN } from "../lesson/link.js";
+import { tourMarkdown } from "../lesson/load.js";
+import { fileName } from "../lesson/markdown.js";
+import { wholeMarkdown } from "../lesson/teachers-copy.js";
+import { copyText } from "../ui/clipboard.js";
+import { byId, setText } from "../ui/dom.js";
+import { saveAs } from "../ui/save-file.js";
+
+/** @param {import("../stage/create-stage.js").Stage} stage @param {import("./tour.js").Tour} tour @param {Window} tab */
+export function createTourMenu({ toast, origin, link }, { name, lesson, fragment }, tab) {
+  /** @param {string} id @param {(markdown: string) => unknown} act */
+  const withMarkdown = (id, act) => byId(id).addEventListener("click", () =>
+    (name === OWN ? wholeMarkdown(fragment) : tourMarkdown(name)).then(act).catch(({ message }) => toast(message, { bad: true })));
+
+  setText(byId("tour-title"), lesson.title);
+  withMarkdown("tour-download", (markdown) => saveAs(fileName(markdown), markdown, "text/markdown"));
+  withMarkdown("tour-edit", async (markdown) => tab.location.assign(`/learn/${OWN}/${await lessonFragment(markdown)}`));
+  withMarkdown("tour-teach", async (markdown) =>
+    (await import("../room/lesson/start-class.js")).startClass(markdown, lesson.steps[0].moment.scenario, origin, toast));
+  byId("tour-copy").addEventListener("click", async () =>
+    toast(await copyText(tab.location.href) ? "Link copied." : "Copy the link from the address bar."));
+  for (const id of ["tour-leave", "tour-explore"]) byId(id).addEventListener("click", () => tab.location.assign(link()));
+}

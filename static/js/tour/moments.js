@@ -1,0 +1,59 @@
+// Brings the moments of a lesson onto the stage.
+import { bestCount, presetTick } from "../player/opening-position.js";
+import { PACE } from "../player/playback.js";
+
+/** @typedef {import("../wire.js").LessonMoment} Moment */
+
+/** An answer that would play longer than this plays faster. */
+const PLAY_SECONDS = 3;
+
+/** @param {import("../stage/create-stage.js").Stage} stage @param {() => boolean} reducedMotion
+ * @param {() => void} arrived told when a moment's run is on the stage */
+export function createMoments({ store, session, playback, diagram, branches, history }, reducedMotion, arrived) {
+  /** @type {{moment: Moment, playFrom: number | null} | null} */
+  let awaited = null;
+  let stopAt = Infinity;
+
+  /** @param {Moment} moment @param {number | null} [playFrom] the count from which to play up to it */
+  function show(moment, playFrom = null) {
+    const isOther = awaited !== null || moment.scenario !== store.get().scenario;
+    const count = playFrom ?? moment.count ?? 0;
+    awaited = { moment, playFrom };
+    store.set({ selection: null });
+    if (isOther) session.led(moment.scenario, count);
+    else session.expect(count);
+    arrive();
+  }
+
+  function arrive() {
+    const { trace, description, speed } = store.get();
+    if (!awaited || !trace.done || trace.header?.text !== awaited.moment.scenario) return;
+    const { moment: { scenario, versus, count }, playFrom } = awaited;
+    awaited = null;
+    history.restart(scenario);
+    store.set({ canUndo: false, canRedo: false });
+    branches.linked(scenario, versus);
+    if (!versus) branches.dismiss(); // some presets are compared with another one by default
+    const target = count ?? bestCount(trace.events, presetTick(description, scenario));
+    const from = reducedMotion() ? target : Math.min(playFrom ?? target, target);
+    session.seek(from);
+    if (from < target) {
+      const times = diagram.times();
+      stopAt = target;
+      playback.setSpeed(Math.max(speed, (times[target - 1] - times[from]) / PACE / PLAY_SECONDS));
+      playback.play();
+    }
+    arrived();
+  }
+
+  // Both wait until the session has finished the update that it reports.
+  store.watch(["trace"], () => queueMicrotask(arrive));
+  store.watch(["count", "playing"], ({ count, playing, speed }) => {
+    const target = stopAt;
+    if (target === Infinity || (playing && count < target)) return;
+    stopAt = Infinity;
+    playback.setSpeed(speed);
+    if (playing) queueMicrotask(() => session.seek(target));
+  });
+  return { show, isLoading: () => awaited !== null };
+}

@@ -1,0 +1,123 @@
+// Draws one step of a tour in the side panel.
+import { drawParagraphs, drawSpans, namesIn, plainText } from "../lesson/spans.js";
+import { button, byId, el, fill, set, setText, show } from "../ui/dom.js";
+import { isOpen } from "./attempt.js";
+
+/** @typedef {import("./attempt.js").Step} Step */
+/** @typedef {import("./attempt.js").Attempt} Attempt */
+/** @typedef {import("../wire.js").LessonQuestion} Question */
+/**
+ * @typedef {object} StepView
+ * @property {number} number from 1
+ * @property {boolean} isLast
+ * @property {Step} step
+ * @property {Attempt} attempt
+ * @property {boolean} away the stage shows another run than the step's
+ * @property {string} notice about the task
+ * @typedef {object} Actions
+ * @property {(number: number) => void} go
+ * @property {(choice: number) => void} choose
+ * @property {() => void} next
+ * @property {() => void} hint
+ * @property {() => void} returnToStep
+ * @property {() => void} showOwn
+ * @property {import("../lesson/spans.js").ShowMoment} detour
+ */
+
+/** The parts that stay the same throughout a step.
+ * @param {Step[]} steps @param {number} number from 1 @param {Actions} actions */
+export function drawStep(steps, number, { go, detour }) {
+  const { title, text } = steps[number - 1];
+  setText(byId("tour-place"), `${number} of ${steps.length}`);
+  fill(byId("tour-steps"), ...steps.map((step, index) => el("li", {}, button(
+    { title: `Step ${index + 1}: ${step.title}`, "data-key": index, "aria-current": index + 1 === number && "step" },
+    () => go(index + 1)))));
+  setText(byId("tour-heading"), title);
+  fill(byId("tour-text"), ...drawParagraphs(text, detour));
+  set(byId("tour-back"), { "aria-disabled": String(number === 1) });
+  byId("tour-scroll").scrollTop = 0;
+}
+
+/** @param {StepView} view @param {Actions} actions */
+export function drawAttempt(view, actions) {
+  const { number, isLast, step, attempt, away } = view;
+  const open = isOpen(step, attempt);
+  const small = { class: "button button-small", "data-key": "return" };
+  fill(byId("tour-return"), away ? button(small, actions.returnToStep, step.task ? "Start the task again" : `Back to step ${number}`)
+    : attempt.own !== "" && button(small, actions.showOwn, "Show my changes"));
+  fill(byId("tour-activity"), ...step.question ? questionParts(step.question, attempt, actions) : [], ...helpParts(view, actions));
+  fill(byId("tour-reply"), ...replyParts(view, actions));
+  show(byId("tour-end"), isLast && !open);
+  setText(byId("tour-next"), isLast && !open ? "All tours" : "Next");
+  byId("tour-next").classList.toggle("button-main", !open || attempt.solutionShown > 0);
+}
+
+/** Scrolls to what the reader's last action has added. */
+export function scrollToLatest() {
+  const reply = byId("tour-reply");
+  (reply.hasChildNodes() ? reply : byId("tour-activity").lastElementChild)?.scrollIntoView({ block: "nearest" });
+}
+
+/** The nodes and messages that the visible texts name. @param {StepView} view */
+export function namesShown({ step, attempt }) {
+  const { text, question, hints, explanation } = step;
+  const option = question?.options[attempt.choice ?? (attempt.done ? question.right : -1)];
+  const afterwards = isOpen(step, attempt) ? [] : [option?.reply ?? [], ...explanation];
+  return namesIn([...text, question?.text ?? [], option?.text ?? [], ...hints.slice(0, attempt.hints), ...afterwards].flat());
+}
+
+/** @param {Question} question @param {Attempt} attempt @param {Actions} actions */
+function questionParts({ text, options, right, action, outcome }, { choice, done }, { choose, next, detour }) {
+  const runAnswers = outcome || options.some(({ moment }) => moment);
+  const label = action.replace(/\.$/, "").replace(/^./, (letter) => letter.toUpperCase())
+    || (runAnswers ? "Show what happens" : "Check my answer");
+  return [
+    el("p", { id: "tour-question" }, ...drawSpans(text, detour)),
+    el("div", { class: "tour-options", role: "group", "aria-labelledby": "tour-question" }, ...options.map((option, index) =>
+      button({ class: "button tour-option", "data-key": index, "aria-pressed": String(index === choice) }, () => choose(index),
+        plainText(option.text), done && index === right && el("small", {}, "✓ Answer")))),
+    !done && (choice === null ? el("p", { class: "small muted" }, "Choose first. Next shows the answer without a choice.")
+      : button({ class: "button button-main", id: "tour-answer" }, () => {
+        byId("tour-next").focus(); // this button disappears
+        next();
+      }, label)),
+  ];
+}
+
+/** @param {StepView} view @param {Actions} actions */
+function helpParts({ step: { task, exercise, hints }, attempt }, { hint, detour }) {
+  if (attempt.done || attempt.solutionShown > 0) return [];
+  return [
+    exercise && el("a", { class: "button", href: `/exercises/${exercise.name}/`, target: "_blank" }, "Open the exercise in a new tab"),
+    task && el("p", { class: "small muted" }, Object.keys(task.parameters).length > 0 ? "" : "Select an arrow or a node to change the run. ",
+      "Next shows the solution."),
+    ...hints.slice(0, attempt.hints).map((spans, index) =>
+      el("p", { "data-key": `hint ${index}`, tabindex: -1 }, el("strong", {}, "Hint: "), ...drawSpans(spans, detour))),
+    attempt.hints < hints.length
+      && button({ class: "button", "data-key": `hint ${attempt.hints}` }, hint, attempt.hints ? "Another hint" : "Show a hint"),
+  ];
+}
+
+/** @param {StepView} view @param {Actions} actions */
+function replyParts({ step, attempt, notice }, { detour }) {
+  const { question, exercise } = step;
+  const { choice, done, solution, solutionShown } = attempt;
+  const explanation = isOpen(step, attempt) || (exercise && !done) ? [] : drawParagraphs(step.explanation, detour);
+  if (question && done) {
+    const { reply } = question.options[choice ?? question.right];
+    return [el("p", {}, el("strong", {}, verdict(question, choice)), " ", ...drawSpans(reply, detour)), ...explanation];
+  }
+  if (done) return [el("strong", {}, "Solved."), ...explanation];
+  return [
+    solutionShown > 0 && el("strong", {}, solution.length > 1 ? `Solution, change ${solutionShown} of ${solution.length}` : "Solution"),
+    ...solution.slice(0, solutionShown).map(({ text }) => el("p", {}, text)),
+    notice !== "" && el("p", {}, notice), ...explanation,
+  ];
+}
+
+/** @param {Question} question @param {number | null} choice */
+function verdict({ options, right }, choice) {
+  const quoted = (/** @type {number} */ index) => `“${plainText(options[index].text).replace(/^“(.*)”$|\.$/, "$1")}”`;
+  if (choice === right) return "That is right.";
+  return choice === null ? `The answer is ${quoted(right)}.` : `You chose ${quoted(choice)}, but the answer is ${quoted(right)}.`;
+}

@@ -1,0 +1,188 @@
+// Leads one reader through a lesson: the step in the address, Next and Back, questions and tasks.
+import { taskResult } from "../challenges/check-task.js";
+import { isSolved } from "../exercises/progress.js";
+import { OWN, protocolOf, readPath, stepAddress } from "../lesson/link.js";
+import { solveTask } from "../lesson/load.js";
+import { createMarks } from "../lesson/marks.js";
+import { isAtEnd } from "../player/session.js";
+import { byId, recallInTab, rememberInTab, set } from "../ui/dom.js";
+import { answeredByHand, isOpen, momentOf, ownMoment, UNTRIED } from "./attempt.js";
+import { createMoments } from "./moments.js";
+import { drawAttempt, drawStep, namesShown, scrollToLatest } from "./panel.js";
+import { rememberStep } from "./progress.js";
+
+/** `fragment` carries an own lesson. @typedef {{name: string, lesson: import("../wire.js").Lesson, fragment: string}} Tour */
+/** @typedef {import("./attempt.js").Attempt} Attempt */
+/** @typedef {import("./attempt.js").Moment} Moment */
+
+/** @param {import("../stage/create-stage.js").Stage} stage @param {Tour} tour @param {Window} tab */
+export function createTour(stage, tour, tab) {
+  const { store } = stage;
+  const { steps, title } = tour.lesson;
+  const { spoilers: usualSpoilers, description: { slug } } = store.get();
+  const storageKey = `parley.attempts.${tour.name}${tour.fragment}`;
+  const moments = createMoments(stage, () => tab.matchMedia("(prefers-reduced-motion: reduce)").matches, draw);
+  const mark = createMarks(byId("diagram"), byId("map"));
+  /** @type {{[number: number]: Attempt}} */
+  let attempts = {};
+  let number = 1;
+  let notice = "";
+  /** The last run that the tour has shown or judged. */
+  let knownRun = "";
+  /** The request for this step's solution. While it is pending or has failed, Next leaves the step.
+   * @type {Promise<unknown> | null} */
+  let solving = null;
+
+  const step = () => steps[number - 1];
+  const attempt = () => attempts[number] ?? UNTRIED;
+  /** @type {import("./panel.js").Actions} */
+  const actions = {
+    go, next,
+    choose: (choice) => (attempt().done ? advance({ choice }) : respond({ choice })),
+    hint: () => respond({ hints: attempt().hints + 1 }),
+    returnToStep() {
+      save({ onOwn: false, solutionShown: 0, done: attempt().done && !step().task });
+      showAttempt();
+    },
+    showOwn() {
+      save({ onOwn: true });
+      showAttempt();
+    },
+    detour: (moment) => protocolOf(moment) === slug && show(moment),
+  };
+
+  /** @param {Partial<Attempt>} changes */
+  function save(changes) {
+    attempts = { ...attempts, [number]: { ...attempt(), ...changes } };
+    rememberInTab(storageKey, JSON.stringify(attempts));
+  }
+
+  function draw() {
+    const away = !moments.isLoading() && store.get().scenario !== momentOf(step(), attempt()).scenario;
+    const view = { number, isLast: number === steps.length, step: step(), attempt: attempt(), away, notice };
+    drawAttempt(view, actions);
+    mark(namesShown(view));
+    set(tab.document.body, { "data-predicting": step().question !== null && !attempt().done });
+    set(byId("diagram"), { "aria-busy": String(moments.isLoading()) });
+  }
+
+  /** @param {Partial<Attempt>} changes */
+  function respond(changes) {
+    save(changes);
+    stage.openTab("tab-tour");
+    draw();
+    scrollToLatest();
+  }
+
+  /** @param {Moment} moment @param {number | null} [playFrom] */
+  function show(moment, playFrom) {
+    [knownRun, notice] = [moment.scenario, ""];
+    moments.show(moment, playFrom);
+    stage.openTab("tab-tour");
+    draw();
+  }
+
+  function showAttempt() {
+    // The future may also answer a later step's question. Only a task needs its arrows.
+    store.set({ spoilers: step().task !== null });
+    show((attempt().onOwn ? ownMoment : momentOf)(step(), attempt()));
+  }
+
+  /** Plays up to the answer, or to the next change of the solution. @param {Partial<Attempt>} changes */
+  function advance(changes) {
+    save({ ...changes, onOwn: false });
+    show(momentOf(step(), attempt()), step().moment.count);
+    scrollToLatest();
+  }
+
+  /** Shows the step that the address names. */
+  function enter() {
+    attempts = JSON.parse(recallInTab(storageKey, "{}"));
+    [number, solving] = [readPath(tab.location.pathname).step, null];
+    if (tour.name !== OWN) rememberStep(tour.name, number, steps.length);
+    drawStep(steps, number, actions);
+    showAttempt();
+    checkExercise();
+    writeTitle();
+  }
+
+  /** @param {number} target */
+  function go(target) {
+    if (target < 1) return;
+    if (target > steps.length) return tab.location.assign("/learn/");
+    if (!step().task) save({ onOwn: false });
+    // The page's parameter form and texts belong to one protocol.
+    if (protocolOf(steps[target - 1].moment) !== slug) return tab.location.assign(stepAddress(tour, target));
+    if (target !== number) tab.history.pushState(null, "", stepAddress(tour, target));
+    enter();
+  }
+
+  function next() {
+    const { task } = step();
+    if (!isOpen(step(), attempt()) || solving) go(number + 1);
+    else if (!task) advance({ done: true });
+    else if (attempt().solution.length > 0) advance({ solutionShown: attempt().solutionShown + 1 });
+    else void showSolution(task);
+  }
+
+  /** @param {import("../wire.js").LessonTask} task */
+  async function showSolution(task) {
+    const request = solveTask(task).catch((/** @type {Error} */ error) => error);
+    [solving, notice] = [request, "Searching for a solution… Next skips this task."];
+    respond({});
+    const solution = await request;
+    if (solving !== request || attempt().done) return;
+    if (solution instanceof Error) {
+      notice = `${solution.message} Next skips this task.`;
+      return respond({});
+    }
+    solving = null;
+    advance({ solution, solutionShown: 1 });
+  }
+
+  /** Reacts to what the reader does with the stage's own controls. */
+  function observe() {
+    const { trace, scenario, count } = store.get();
+    if (moments.isLoading() || !trace.done || trace.header?.text !== scenario) return;
+    const answer = !attempt().done && answeredByHand(step(), { scenario, count, atEnd: isAtEnd({ trace, count }) });
+    if (answer) respond(answer);
+    if (scenario === knownRun) return;
+    knownRun = scenario;
+    const onOwn = scenario !== momentOf(step(), attempt()).scenario;
+    save({ onOwn, own: onOwn ? scenario : attempt().own });
+    const { task } = step();
+    if (!task || !trace.report) return respond({});
+    const { solved, wrong } = taskResult(task, scenario, trace.report);
+    notice = wrong.length > 0 ? `Not allowed in this task: ${wrong.join("; ")}. Press Undo.`
+      : `Not solved yet. ${trace.report.result?.text ?? ""}`;
+    if (!onOwn) notice = "";
+    respond({ done: solved });
+  }
+
+  function checkExercise() {
+    const { exercise } = step();
+    if (exercise && isSolved(exercise.name)) respond({ done: true });
+  }
+
+  function writeTitle() {
+    tab.document.title = `${title}, step ${number} · Parley`;
+  }
+
+  enter();
+  store.watch(["trace", "count"], () => queueMicrotask(observe));
+  store.watch(["branches"], writeTitle); // the stage writes the run's name, which may be an answer
+  store.watch(["selection"], ({ selection }) => selection || stage.openTab("tab-tour"));
+  byId("sheet-close").addEventListener("click", () => stage.openTab("tab-tour"));
+  byId("tour-next").addEventListener("click", next);
+  byId("tour-back").addEventListener("click", () => go(number - 1));
+  byId("tour-restart").addEventListener("click", () => {
+    attempts = {};
+    save({});
+    go(1);
+  });
+  tab.addEventListener("popstate", enter);
+  tab.addEventListener("storage", checkExercise);
+  // The tab remembers “Hide the future” for its next page.
+  tab.addEventListener("pagehide", () => store.set({ spoilers: usualSpoilers }));
+  tab.addEventListener("pageshow", ({ persisted }) => persisted && enter());
+}

@@ -1,0 +1,24 @@
+// The Markdown and the links of own lessons.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { lessonFragment, lessonLinkIn, looksLikeLesson, markdownIn } from "../../../static/js/lesson/link.js";
+import { withMoment } from "../../../static/js/lesson/markdown.js";
+
+test("a moment's sentence is not read as Markdown", () => {
+  assert.equal(withMoment("", { title: "T", sentence: "log [1]", link: "/raft/?n=3" }),
+    "# My lesson\n\n## T\n\n[log \\[1\\]](/raft/?n=3)\n");
+});
+
+test("only Markdown with a step and a run is taken for a lesson", () => {
+  assert.ok(looksLikeLesson("## A\r\n[a][b]\r\n\r\n[b]: https://parley.example/raft/?n=3"));
+  assert.ok(!looksLikeLesson("# Diary\n\n## Monday\n\n[a](https://example.org/page)"));
+  assert.ok(!looksLikeLesson("See [this](https://parley.example/raft/?n=3)."));
+});
+
+test("a link survives the punctuation after it, and a cut link is explained", async () => {
+  const fragment = await lessonFragment("# Übung “1”");
+  assert.equal(await markdownIn(`${fragment}).`), "# Übung “1”");
+  assert.equal(lessonLinkIn(`(https://a.example/learn/own/2${fragment}).`, "b.example"), `/learn/own/2${fragment}`);
+  assert.equal(lessonLinkIn("https://a.example/learn/raft/2", "b.example"), undefined);
+  await assert.rejects(markdownIn(fragment.slice(0, -6)), /The lesson in this link is incomplete/);
+});
