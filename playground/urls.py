@@ -22,6 +22,7 @@ from playground.pages import (
     guide,
     source_files,
     stage,
+    tours,
     typed_address,
 )
 from playground.pages.catalogue.view import catalogue
@@ -61,6 +62,12 @@ urlpatterns = [
     path("exercises/<slug:name>/", exercises.exercise, name="exercise"),
     path("learn/read", lesson_views.read, name="read_lesson"),
     path("learn/solve", lesson_views.solve, name="solve_task"),
+    path("learn/", tours.tours, name="tours"),
+    path("learn/own/", tours.own_lesson, name="lesson_editor"),
+    path("learn/own/<int:step>", tours.own_lesson, name="own_lesson"),
+    path("learn/<slug:name>.md", tours.tour_file, name="tour_file"),
+    path("learn/<slug:name>/", tours.tour),
+    path("learn/<slug:name>/<int:step>", tours.tour, name="tour"),
     path("<mistyped:address>", typed_address.redirect_to_page, name="mistyped"),
     path("challenges/", challenges.challenges, name="challenges"),
     path("glossary/", glossary.glossary_page, name="glossary"),
