@@ -39,7 +39,8 @@ def plain_text(spans: Iterable[LessonSpan]) -> str:
 def checked_text(what: str, phrases: Sequence[Phrase], line: int) -> str:
     """The plain text of a title, question, option or reply. Raises BadLesson for its length."""
     text = plain_text(span for phrase in phrases for span in phrase.spans)
-    if not 0 < len(text) <= (most := TEXT_MAX_CHARS[what]):
+    most = TEXT_MAX_CHARS[what]
+    if not 0 < len(text) <= most:
         raise mistake(line, f"This {what} has {len(text)} characters. It needs 1 to {most}.")
     return text
 

@@ -134,6 +134,9 @@ def _search(task: LessonTask, scenario: Scenario, seconds: float) -> Scenario:
         stop=lambda: monotonic() > deadline,
     )
     assert isinstance(finding, protocols.Finding)
+    if finding.verdict == "gave up":
+        said = f"The search gave up before it found a run that reaches {task['goal']}."
+        raise Refused(said, "Add a solution to the link with &do=….")
     if finding.found is None:
         said = f"The search found no run that reaches {task['goal']} with the allowed faults."
         raise Refused(said, "Allow more with &with=…, or add a solution to the link with &do=….")

@@ -131,6 +131,7 @@ def test_a_pasted_address_is_a_link_and_a_listed_challenge_is_no_task():
         ("Q?\n- [x] A\n- [ ] " + "B" * 61, 7, "61 characters"),
         ("Q?\n- [x] A\n> reply\n- [ ] B", 8, "indent"),
         ("<!-- a\nb -->\n<!-- c", 7, "no end"),
+        ("##", 5, "0 characters"),
         ("# Again", 5, "one title"),
         pytest.param("## More\n" * 50, 54, "at most 50", id="steps"),
         pytest.param("x" * 32_000, 5, "32,000", id="size"),
