@@ -1,4 +1,4 @@
-"""The database tables: rooms, the changes made to them, their seats and votes, and short links.
+"""The database tables: rooms with their changes, seats, votes and lessons, and short links.
 
 They hold nothing about a person: no address, no chosen name, no time at which somebody came. A
 room's changes are the only truth about it; every process derives the room's state from them
@@ -93,6 +93,27 @@ class Vote(models.Model):
     seat = models.PositiveIntegerField()
     option = models.PositiveSmallIntegerField()
     at = models.BigIntegerField()  # milliseconds by the voter's clock: the later choice counts
+
+
+class Lesson(models.Model):
+    """A lesson that a host has opened, with its answers and notes. A row never changes."""
+
+    pk = models.CompositePrimaryKey("room_id", "key")
+    room = models.ForeignKey(Room, on_delete=models.CASCADE, db_index=False)
+    key = models.CharField(max_length=16)  # a hash of the body
+    body = models.TextField()  # a LessonFile as JSON
+
+
+class Solution(models.Model):
+    """A seat's first solution of the task in a lesson's step."""
+
+    pk = models.CompositePrimaryKey("room_id", "lesson", "step", "seat")
+    room = models.ForeignKey(Room, on_delete=models.CASCADE, db_index=False)
+    lesson = models.CharField(max_length=16)  # its key
+    step = models.PositiveIntegerField()
+    seat = models.PositiveIntegerField()
+    scenario = models.TextField()  # empty for an exercise
+    count = models.PositiveIntegerField()  # the events that show the result
 
 
 class ShortLink(models.Model):

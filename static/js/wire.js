@@ -82,6 +82,11 @@ export const ROOM_COMMANDS = /** @type {readonly string[]} */ ([
   "ballot",
   "tally",
   "results",
+  "lesson",
+  "step",
+  "disclose",
+  "page",
+  "solve",
   "unseat",
   "handover",
   "takeback",
@@ -111,6 +116,8 @@ export const ROOM_FRAMES = /** @type {readonly string[]} */ ([
   "ballot",
   "tally",
   "results",
+  "page",
+  "verdict",
   "ack",
   "link",
   "refusal",
@@ -808,7 +815,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} count
  * @property {string} text
  * @property {string[]} options
- * @property {"run"|"hand"} made
+ * @property {"run"|"hand"|"lesson"} made
  * @property {"vote1"|"discuss"|"vote2"|"reveal"} phase
  * @property {number|null} answer
  * @property {string} because
@@ -825,7 +832,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string[]} options
  * @property {number|null} [answer]
  * @property {string} [because]
- * @property {"run"|"hand"} [made]
+ * @property {"run"|"hand"|"lesson"} [made]
  */
 
 /**
@@ -886,7 +893,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * How many have voted in this round, but not what.
+ * How many have voted in this round, but not what. Round 0: how many have solved the task of
+ * the lesson's step that began at the revision `question`.
  *
  * @typedef {object} RoomPoll
  * @property {number} question
@@ -901,6 +909,117 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} id
  * @property {string} file
  * @property {string} text
+ */
+
+/**
+ * Where a class is in the stored lesson `key`, which has so many `steps`.
+ *
+ * `step` counts from 1; 0 is the introduction, and the table of results follows the last step.
+ * `since`: the revision that began the step, and so the number of its question. `hints`: how many
+ * the class sees. `explained`: the class sees the answer or the solution, and the explanation.
+ *
+ * @typedef {object} LessonPosition
+ * @property {string} key
+ * @property {number} steps
+ * @property {number} since
+ * @property {number} step
+ * @property {number} hints
+ * @property {boolean} explained
+ */
+
+/**
+ * A run after `count` events; null is its end. `found`: it is a student's solution.
+ *
+ * @typedef {object} RoomMoment
+ * @property {string} scenario
+ * @property {number|null} [count]
+ * @property {boolean} [found]
+ */
+
+/**
+ * Show the class more of the step that began at `since`: hints, the explanation, or a run.
+ *
+ * @typedef {object} RoomDisclose
+ * @property {number} since
+ * @property {number} [hints]
+ * @property {boolean} [explained]
+ * @property {RoomMoment|null} [moment]
+ */
+
+/**
+ * My attempt at the task of the step that began at `since`. An exercise has no scenario.
+ *
+ * @typedef {object} RoomSolve
+ * @property {number} since
+ * @property {string} [scenario]
+ */
+
+/**
+ * Whether an attempt solves the task. If so, it is stored.
+ *
+ * @typedef {object} RoomVerdict
+ * @property {string} id
+ * @property {number} since
+ * @property {string} scenario
+ * @property {boolean} solved
+ */
+
+/**
+ * A task without its solution: the run to change, and how often each fault is allowed.
+ *
+ * @typedef {object} RoomTask
+ * @property {string} label
+ * @property {string} scenario
+ * @property {Record<string, number>} allowed
+ */
+
+/**
+ * A row of the table of results. A question has its `answer` (empty if it has none) and, for
+ * both rounds, the `right` and all `votes`. A task has the number who `solved` it.
+ *
+ * @typedef {object} RoomResult
+ * @property {string} text
+ * @property {string} answer
+ * @property {number[]} right
+ * @property {number[]} votes
+ * @property {number|null} solved
+ */
+
+/**
+ * What only hosts know of a step. `titles`: of all steps. `hints`: how many there are.
+ *
+ * `runs`: further runs to show, by label. `task_link`: for /learn/solve. `found`: the shortest of
+ * the students' solutions.
+ *
+ * @typedef {object} RoomTeaching
+ * @property {string[]} titles
+ * @property {string} notes
+ * @property {string} answer
+ * @property {number} hints
+ * @property {boolean} has_explanation
+ * @property {Record<string, RoomMoment>} runs
+ * @property {string} task_link
+ * @property {RoomMoment|null} found
+ */
+
+/**
+ * The lesson's current step, as far as you may see it. `solved`: you have solved its task.
+ *
+ * `versus`: for the step's run, the run to compare it with.
+ *
+ * @typedef {object} RoomPage
+ * @property {string} id
+ * @property {LessonPosition} position
+ * @property {string} title
+ * @property {LessonSpan[][]} text
+ * @property {LessonSpan[][]} hints
+ * @property {LessonSpan[][]} explanation
+ * @property {Record<string, string>} versus
+ * @property {RoomTask|null} task
+ * @property {LessonExercise|null} exercise
+ * @property {boolean} solved
+ * @property {RoomResult[]|null} results
+ * @property {RoomTeaching|null} teaching
  */
 
 /**
@@ -955,6 +1074,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} deadline
  * @property {boolean} found
  * @property {boolean} future
+ * @property {LessonPosition|null} lesson
  */
 
 /**
@@ -1158,6 +1278,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * this node acts by the protocol's rule now; if empty, all that the game waits for. `accuse`: my
  * node accuses this one. `suspects`: show the accusations and open the vote on the traitor.
  * `countdown`: seconds from now; 0 stops it. `lost`: a viewer cannot follow, or can again.
+ * `lesson`: open the uploaded lesson with this key; if empty, close the open one. `step`: go to
+ * this step of it. `page`: ask for the texts of the current step.
  *
  * `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
  * many `frames` of the run. `explore` names the scenario that a viewer looks at alone; `follow`
@@ -1191,6 +1313,11 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} [ballot]
  * @property {boolean} [tally]
  * @property {boolean} [results]
+ * @property {string} [lesson]
+ * @property {number} [step]
+ * @property {RoomDisclose} [disclose]
+ * @property {boolean} [page]
+ * @property {RoomSolve} [solve]
  * @property {number} [unseat]
  * @property {number} [handover]
  * @property {boolean} [takeback]
@@ -1324,6 +1451,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {RoomBallot} [ballot]
  * @property {RoomTally} [tally]
  * @property {RoomResults} [results]
+ * @property {RoomPage} [page]
+ * @property {RoomVerdict} [verdict]
  * @property {Ack} [ack]
  * @property {RoomLink} [link]
  * @property {Refusal} [refusal]

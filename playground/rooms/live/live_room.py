@@ -17,6 +17,7 @@ import msgspec
 from playground.rooms.model import room_limits
 from playground.rooms.model.frames import changes_text, write
 from playground.rooms.model.game_state import GameState, fold_game, public_change
+from playground.rooms.model.lessons import StoredLesson
 from playground.rooms.model.poll_shapes import RoomPoll
 from playground.rooms.model.presence import RoomCrowd, count_viewers
 from playground.rooms.model.state import Kind, RoomChange, RoomState, fold
@@ -55,6 +56,7 @@ class LiveRoom:
         self.row = row
         self.state = RoomState(row.scenario)
         self.play: GameState | None = None
+        self.lesson: StoredLesson | None = None  # the one that was last read from the database
         self.ring: deque[bytes] = deque(maxlen=room_limits.ring_changes)
         self.texts: dict[tuple[int, int], str] = {}
         self.wakers: set[Waker] = set()

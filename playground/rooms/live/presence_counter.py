@@ -1,4 +1,4 @@
-"""Counts the viewers of a room over all processes, and the votes, for its hosts.
+"""Counts the viewers of a room over all processes, their votes and solutions, for its hosts.
 
 Each process writes the number of its own viewers to the database. Processes with a host add them
 up. The numbers may be a second old; nothing depends on them.
@@ -19,7 +19,7 @@ from playground.rooms.model import room_limits
 from playground.rooms.model.poll_shapes import ROUNDS, RoomPoll
 from playground.rooms.model.presence import NOBODY, RoomCrowd, add_up
 from playground.rooms.model.refusals import Busy
-from playground.rooms.storage import store, votes
+from playground.rooms.storage import lessons, store, votes
 
 logger = logging.getLogger("parley.rooms")
 
@@ -86,3 +86,7 @@ class PresenceCounter:
                 about = (room.row.id, question.number, now, room.state.removed)
                 voted = await self.hub.database.run(votes.count_votes, *about)
                 room.polled(RoomPoll(question.number, now, voted))
+            elif (at := room.state.lesson) and not question:
+                task = (room.row.id, at, room.state.removed)
+                solved = await self.hub.database.run(lessons.count_solved, *task)
+                room.polled(RoomPoll(at.since, 0, solved))

@@ -15,6 +15,7 @@ from msgspec import UNSET
 from playground.rooms.model import (
     game_commands,
     game_start_and_end,
+    lessons,
     polls,
     room_limits,
 )
@@ -38,7 +39,7 @@ class Decision(NamedTuple):
 class Request(NamedTuple):
     """A command from a seat; `other` is the seat that it names, if there is one. `chance`: random
     bits for commands that need them. `creators`: the seats of the person who created the room, for
-    commands that need them.
+    commands that need them. `lesson`: the one that the command opens, else the open one.
     """
 
     seat: Seated
@@ -47,6 +48,7 @@ class Request(NamedTuple):
     other: Seated | None = None
     chance: int = 0
     creators: tuple[int, ...] = ()
+    lesson: lessons.StoredLesson | None = None
 
     @property
     def wanted(self) -> Any:
@@ -68,6 +70,8 @@ def decide(state: RoomState, asked: Request, play: GameState | None = None) -> D
     played = asked.name in GAME
     decided = _of_game(state, asked, play) if played else _deciders[asked.name](state, asked)
     polls.forbid_leaving(state, *decided)
+    added = lessons.additions(state, asked.lesson, *decided)
+    decided = Decision(decided.kind, decided.body | added)
     if len(msgspec.json.encode(decided.body)) > room_limits.body_max_bytes:
         most = f"At most {room_limits.body_max_bytes} bytes."
         raise errors.LimitReached("This is too long for a room.", most)
@@ -161,6 +165,18 @@ def _of_game(state: RoomState, asked: Request, play: GameState | None) -> Decisi
     return Decision(*game_commands.decide(state, play, *command))
 
 
+def _lesson(state: RoomState, asked: Request) -> Decision:
+    return Decision("step", lessons.open_lesson(state, asked.lesson, asked.wanted))
+
+
+def _step(state: RoomState, asked: Request) -> Decision:
+    return Decision("step", lessons.go_to_step(state, asked.lesson, asked.wanted))
+
+
+def _disclose(state: RoomState, asked: Request) -> Decision:
+    return Decision("disclose", lessons.disclose(state, asked.lesson, asked.wanted))
+
+
 def _somebody_else(state: RoomState, asked: Request) -> Seated:
     other = asked.other
     if other is None or other.number in state.removed:
@@ -187,6 +203,9 @@ _deciders: Final[dict[str, Callable[[RoomState, Request], Decision]]] = {
     "close": _close,
     "ask": _ask,
     "phase": _phase,
+    "lesson": _lesson,
+    "step": _step,
+    "disclose": _disclose,
 }
 GAME: Final = frozenset({"play", "act", "cast", "nudge", "accuse", "suspects", "unmask", "endgame"})
 CHANGING: Final = frozenset(_deciders) | GAME

@@ -13,6 +13,14 @@ from msgspec import UNSET, Meta, Raw, Struct, UnsetType
 from playground.monitoring import metrics
 from playground.rooms.model import room_limits
 from playground.rooms.model.game_shapes import Node, RoomAct, RoomCast, RoomGame, RoomPlay
+from playground.rooms.model.lesson_shapes import (
+    Index,
+    LessonKey,
+    RoomDisclose,
+    RoomPage,
+    RoomSolve,
+    RoomVerdict,
+)
 from playground.rooms.model.poll_shapes import (
     Count,
     RoomAsk,
@@ -89,6 +97,8 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     this node acts by the protocol's rule now; if empty, all that the game waits for. `accuse`: my
     node accuses this one. `suspects`: show the accusations and open the vote on the traitor.
     `countdown`: seconds from now; 0 stops it. `lost`: a viewer cannot follow, or can again.
+    `lesson`: open the uploaded lesson with this key; if empty, close the open one. `step`: go to
+    this step of it. `page`: ask for the texts of the current step.
 
     `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
     many `frames` of the run. `explore` names the scenario that a viewer looks at alone; `follow`
@@ -122,6 +132,11 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     ballot: bool | UnsetType = UNSET
     tally: bool | UnsetType = UNSET
     results: bool | UnsetType = UNSET
+    lesson: LessonKey | UnsetType = UNSET
+    step: Index | UnsetType = UNSET
+    disclose: RoomDisclose | UnsetType = UNSET
+    page: bool | UnsetType = UNSET
+    solve: RoomSolve | UnsetType = UNSET
     unseat: SeatNumber | UnsetType = UNSET
     handover: SeatNumber | UnsetType = UNSET
     takeback: bool | UnsetType = UNSET
@@ -246,6 +261,8 @@ class RoomDown(Struct, frozen=True):
     ballot: RoomBallot | UnsetType = UNSET
     tally: RoomTally | UnsetType = UNSET
     results: RoomResults | UnsetType = UNSET
+    page: RoomPage | UnsetType = UNSET
+    verdict: RoomVerdict | UnsetType = UNSET
     ack: Ack | UnsetType = UNSET
     link: RoomLink | UnsetType = UNSET
     refusal: Refusal | UnsetType = UNSET

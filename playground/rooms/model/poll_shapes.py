@@ -14,7 +14,7 @@ from playground.wire.frames import Text
 from protocols import limits
 
 Phase = Literal["vote1", "discuss", "vote2", "reveal"]
-Made = Literal["run", "hand"]
+Made = Literal["run", "hand", "lesson"]
 Count = Annotated[int, Meta(ge=0, le=limits.events_max)]
 Said = Annotated[str, Meta(min_length=1, max_length=room_limits.question_chars, pattern=r"\S")]
 Option = Annotated[str, Meta(min_length=1, max_length=room_limits.option_chars, pattern=r"\S")]
@@ -108,7 +108,9 @@ class RoomTally(Struct, frozen=True):
 
 
 class RoomPoll(Struct, frozen=True):
-    """How many have voted in this round, but not what."""
+    """How many have voted in this round, but not what. Round 0: how many have solved the task of
+    the lesson's step that began at the revision `question`.
+    """
 
     question: int
     round: int

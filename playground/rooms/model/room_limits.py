@@ -116,3 +116,9 @@ countdown_seconds_max: Final = 3_600
 """seconds of a countdown"""
 lost_seconds: Final = 60
 """seconds for which a viewer counts as lost after saying so"""
+lessons_max: Final = 10
+"""different lessons opened in one room"""
+lesson_max_bytes: Final = 300_000
+"""bytes of a lesson as JSON, in which each link is written out"""
+solution_max_chars: Final = 3_500
+"""characters of a student's solution: it must fit into a change, to be shown to the class"""

@@ -9,9 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any, Final, Literal, NamedTuple
 
-from msgspec import Struct
+from msgspec import Struct, convert
 from msgspec.structs import replace
 
+from playground.rooms.model.lesson_shapes import LessonPosition
 from playground.rooms.model.poll_shapes import RoomQuestion
 
 Kind = Literal["host", "cohost", "viewer"]
@@ -84,6 +85,7 @@ class RoomState(Struct, frozen=True):
     deadline: int = 0
     found: bool = False
     future: bool = True
+    lesson: LessonPosition | None = None
 
     def kind_of(self, seat: Seated) -> Kind:
         """What this seat is by now. A host's seat becomes co-host after a hand-over."""
@@ -104,6 +106,8 @@ def fold(state: RoomState, change: RoomChange) -> RoomState:
         raise ValueError(f"revision {change.revision} after {state.revision}")
     step = _steps.get(change.kind)
     changed: dict[str, Any] = step(state, change) if step else {}
+    if step and "visible" in change.body:  # a lesson hides what its later questions ask about
+        changed["curtain"] = change.body["visible"]
     return replace(state, revision=change.revision, **changed)
 
 
@@ -219,7 +223,23 @@ def _reveal(state: RoomState, change: RoomChange) -> dict[str, Any]:
         return {}
     told = {key: change.body[key] for key in ("answer", "because", "rounds")}
     question = replace(state.question, phase="reveal", **told)
-    return {"question": question, "curtain": None, "deadline": 0}
+    outcome = _disclose(state, change) if "position" in change.body else {}
+    return {**outcome, "question": question, "curtain": None, "deadline": 0}
+
+
+def _disclose(state: RoomState, change: RoomChange) -> dict[str, Any]:
+    """The position in the lesson changes. If a run is shown, everybody is called back to see it."""
+    position = change.body["position"]
+    changed = {"lesson": convert(position, LessonPosition) if position else None}
+    if "scenario" not in change.body:
+        return changed
+    return {**changed, **_show(state, change), "gathered": change.revision, "deadline": 0}
+
+
+def _step(state: RoomState, change: RoomChange) -> dict[str, Any]:
+    """A lesson opens, closes or goes to another step, whose question is asked at once."""
+    asked = _ask(state, change) if "options" in change.body else {"question": None, "deadline": 0}
+    return {**_disclose(state, change), **asked, "mode": change.body.get("mode", state.mode)}
 
 
 _steps = {
@@ -237,6 +257,8 @@ _steps = {
     "ask": _ask,
     "phase": _phase,
     "reveal": _reveal,
+    "step": _step,
+    "disclose": _disclose,
     "play": _began,
     "act": _further,
     "late": _further,

@@ -30,7 +30,7 @@ from playground.rooms.model.game_state import GameState
 from playground.rooms.model.permissions import check_powers
 from playground.rooms.model.refusals import REMOVED
 from playground.rooms.model.state import Kind
-from playground.rooms.session import poll_requests
+from playground.rooms.session import lesson_requests, poll_requests
 from playground.rooms.session.change_subscription import ChangeSubscription
 from playground.rooms.session.rate_limits import TOO_FAST
 from playground.rooms.session.rights_on_join import TakenSeat
@@ -40,7 +40,7 @@ from playground.security.token_bucket import TokenBucket
 from playground.wire.frames import WIRE_VERSION, Ack
 from protocols import errors, parse
 
-SELDOM: Final = frozenset({"explore", "follow", "questions"})
+SELDOM: Final = frozenset({"explore", "follow", "questions", "solve"})
 """commands that need much work or are told to hosts: a member may send one of them a second"""
 CURTAINED: Final = errors.NotEnabled(
     "What comes next is hidden just now.", "You may explore once it is shown."
@@ -128,6 +128,8 @@ class Member:
         self._admit(name)
         if name in poll_requests.COMMANDS:
             return await poll_requests.answer(self.hub, self.room, self.number, name, command)
+        if name in ("page", "solve"):
+            return await self._about_lesson(command)
         match name:
             case "seen":
                 self.changes.acknowledge(int(command.seen or 0), monotonic())
@@ -221,6 +223,14 @@ class Member:
             self.own_since = self.room.state.revision
         return write(ack=Ack(command.id, self.room.state.revision))
 
+    async def _about_lesson(self, command: RoomCommand) -> str:
+        about = (self.hub, self.room, command.id)
+        if command.solve is not UNSET:
+            return write(verdict=await lesson_requests.judge(*about, self.number, command.solve))
+        if self.kind == "viewer":
+            return write(page=await lesson_requests.student_page(*about, self.number))
+        return write(page=await lesson_requests.host_page(*about, screen=self.screen))
+
     async def _people(self, command: RoomCommand) -> str:
         state = self.room.state
         people = await self.hub.database.run(store.people_of, self.room.row.id, state)
@@ -237,7 +247,9 @@ class Member:
         creators: tuple[int, ...] = ()
         if name == "takeback":
             creators = await self.hub.database.run(store.creators, self.room.row.id)
-        asked = Request(self.seat, name, command, other, randbits(64), creators)
+        key = None if command.lesson is UNSET else command.lesson
+        lesson = await lesson_requests.stored_lesson(self.hub, self.room, key)
+        asked = Request(self.seat, name, command, other, randbits(64), creators, lesson)
         return await append(self.hub, self.room, asked)
 
     async def _relink(self, command: RoomCommand) -> str:

@@ -18,13 +18,13 @@ from playground.rooms.model.poll_shapes import (
 )
 from playground.rooms.model.polls import check_vote, vote_closed
 from playground.rooms.model.refusals import REMOVED, no_room
+from playground.rooms.session.finished_run import finished_run
 from playground.rooms.storage import votes
+from playground.rooms.storage.results import all_results
 from playground.rooms.storage.votes_csv import csv_file_name, csv_table
-from playground.simulation.simulation_thread import perform, simulate
-from protocols import Question, Run, errors, parse, questions
+from playground.simulation.simulation_thread import perform
+from protocols import Question, errors, questions
 
-TURN_EVENTS: Final = 500
-"""events simulated in one turn"""
 COMMANDS: Final = frozenset({"questions", "vote", "ballot", "tally", "results"})
 
 
@@ -40,17 +40,15 @@ async def answer(hub: Hub, room: LiveRoom, seat: int, name: str, command: RoomCo
             return write(ballot=await _ballot(hub, room, seat, command.id))
         case "tally":
             return write(tally=await _tally(hub, room, command.id))
-    found = await _results(hub, room)
+    found = await hub.database.run(all_results, room.row.id, room.state.removed)
     file = csv_file_name(room.row.code)
     return write(results=RoomResults(command.id, file, csv_table(found)))
 
 
 async def _ideas(room: LiveRoom, command_id: str, count: int) -> RoomIdeas:
-    """Questions about the run that the room shows. The run is simulated to its end, in turns."""
+    """Questions about the run that the room shows."""
     text = room.state.scenario
-    run = Run(parse(text))
-    while (await perform(simulate, run, TURN_EVENTS))[0]:
-        pass
+    run = await finished_run(text)
     found, _ = await perform(questions, run, count)
     fitting = [_idea(one) for one in found if len(one.text) <= room_limits.question_chars]
     return RoomIdeas(command_id, text, min(count, len(run.events)), fitting)
@@ -94,5 +92,5 @@ async def _tally(hub: Hub, room: LiveRoom, command_id: str) -> RoomTally:
     return RoomTally(command_id, one.number, one.rounds, one.body["answer"])
 
 
-async def _results(hub: Hub, room: LiveRoom, number: int | None = None) -> list[votes.Result]:
+async def _results(hub: Hub, room: LiveRoom, number: int) -> list[votes.Result]:
     return await hub.database.run(votes.results, room.row.id, room.state.removed, number)

@@ -23,7 +23,7 @@ class TakenSeat(NamedTuple):
 
 async def take_seat(database: Database, room: LiveRoom, join: RoomJoin) -> TakenSeat:
     """The seat of the client's token, or a new one. Raises errors.Refused."""
-    place = await _back(database, room, join.token)
+    place = await seat_of_token(database, room, join.token)
     power = await _power(database, room, join.secret, place)
     if place and _suits(room.state, place.seat, power):
         if place.seat.number in room.state.removed:
@@ -67,7 +67,7 @@ async def _power(
     raise NotAllowed("This host link is no longer valid.", "Ask for a new one.")
 
 
-async def _back(database: Database, room: LiveRoom, token: str) -> StoredSeat | None:
+async def seat_of_token(database: Database, room: LiveRoom, token: str) -> StoredSeat | None:
     """The seat of a token; None for a forged token, or one of another room that had the
     same code.
     """

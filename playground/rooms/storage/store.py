@@ -17,7 +17,7 @@ from typing import NamedTuple, cast
 from django.db import IntegrityError, transaction
 from django.db.models import F, OuterRef, Q, Subquery
 
-from playground.models import Change, Crowd, Poll, Room, Seat, Vote
+from playground.models import Change, Crowd, Lesson, Poll, Room, Seat, Solution, Vote
 from playground.rooms.model import access_codes, room_limits
 from playground.rooms.model.commands import Decision
 from playground.rooms.model.frames import RoomPerson
@@ -309,7 +309,7 @@ def delete_rooms(which: Q) -> int:
     """Delete at most 500 of these rooms with all that belongs to them; how many there were."""
     with transaction.atomic():
         rooms = list(Room.objects.filter(which).values_list("id", flat=True)[:500])
-        for table in (Change, Seat, Crowd, Poll, Vote):
+        for table in (Change, Seat, Crowd, Poll, Vote, Lesson, Solution):
             table.objects.filter(room_id__in=rooms)._raw_delete(table.objects.db)
         Room.objects.filter(id__in=rooms)._raw_delete(Room.objects.db)
     return len(rooms)

@@ -38,18 +38,19 @@ class Result(NamedTuple):
 def withhold_answer(room: int, revision: int, decided: Decision) -> Decision:
     """The change without the answer, which is stored in the same transaction."""
     match decided.kind:
-        case "ask":
+        case "ask" | "step" if "options" in decided.body:
             if Poll.objects.filter(room_id=room).count() >= room_limits.polls_max:
                 raise errors.LimitReached(f"A room has {room_limits.polls_max} questions at most.")
             body = json.dumps(decided.body, ensure_ascii=False)
             about = {"room_id": room, "number": revision, "round": ROUNDS["vote1"], "body": body}
             Poll(**about).save(force_insert=True)
             public = {key: said for key, said in decided.body.items() if key not in SECRETS}
-            return Decision("ask", public)
+            return Decision(decided.kind, public)
         case "phase":
             _opened(room, decided.body["question"], ROUNDS.get(decided.body["to"], 0))
         case "reveal":
-            return Decision("reveal", _revealed(room, decided.body))
+            shown = {key: said for key, said in decided.body.items() if key != "removed"}
+            return Decision("reveal", shown | _revealed(room, decided.body))
         case "unmask" if "question" in decided.body:
             _store_answer(room, decided.body)
             return Decision("unmask", decided.body | _revealed(room, decided.body))

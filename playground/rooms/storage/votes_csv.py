@@ -1,4 +1,4 @@
-"""Writes the results of a room's questions as a CSV table."""
+"""Writes the results of a room's questions and tasks as a CSV table."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from io import StringIO
 from typing import Final
 
+from playground.rooms.storage.lessons import TaskResult
 from playground.rooms.storage.votes import Result
 
 HEAD: Final = ("question", "asked after event", "made by", "option", "right", "vote 1", "vote 2")
@@ -22,10 +23,13 @@ def csv_file_name(code: str) -> str:
     return f"questions-{code}.csv"
 
 
-def csv_table(results: Iterable[Result]) -> str:
-    """One row for each option: the votes of both rounds, and how voters changed their choice."""
+def csv_table(results: Iterable[Result | TaskResult]) -> str:
+    """One row for each option: the votes of both rounds, and how voters changed their choice.
+
+    A task has one row, with the option “solved”.
+    """
     some = list(results)
-    wide = max((len(one.moves) for one in some), default=0)
+    wide = max((len(one.moves) for one in some if isinstance(one, Result)), default=0)
     moved = [f"then option {number}" for number in range(1, wide + 1)]
     text = StringIO()
     writer = csv.writer(text)
@@ -35,7 +39,10 @@ def csv_table(results: Iterable[Result]) -> str:
     return text.getvalue()
 
 
-def _rows(one: Result) -> Iterator[list[str | int]]:
+def _rows(one: Result | TaskResult) -> Iterator[list[str | int]]:
+    if isinstance(one, TaskResult):
+        yield [text_cell(one.label), "", "lesson", "solved", "yes", one.solved, ""]
+        return
     about = [text_cell(one.body["text"]), one.body["count"], one.body["made"]]
     for place, option in enumerate(one.body["options"]):
         right = "yes" if one.body["answer"] == place else ""

@@ -22,6 +22,7 @@ REST: dict[str, Any] = {
     "explore": "bully/?",
     "relink": "host",
     "questions": 3,
+    "solve": {"since": 1},
     "vote": {"question": 1, "round": 1, "option": 0, "at": 0},
 }
 NAMES = sorted(set(ROOM_COMMANDS) - {"create", "join"})

@@ -3,17 +3,21 @@
 from typing import Any
 
 import pytest
+from msgspec.structs import replace
 
 from playground.rooms.model import room_limits
 from playground.rooms.model.commands import CHANGING, GAME, Request, decide
 from playground.rooms.model.frames import ROOM_COMMANDS, PlayheadSet, RoomCommand, RoomShow
 from playground.rooms.model.game_shapes import RoomAct, RoomCast, RoomPlay
 from playground.rooms.model.game_state import GameState
+from playground.rooms.model.lesson_shapes import LessonPosition, RoomDisclose
+from playground.rooms.model.lessons import StoredLesson
 from playground.rooms.model.permissions import ALLOWED, check_powers
 from playground.rooms.model.poll_shapes import RoomAsk, RoomPhase
 from playground.rooms.model.refusals import NoRoom, NotAllowed
 from playground.rooms.model.state import RoomChange, RoomState, Seated, fold
 from protocols import errors
+from protocols.lessons.reader import read_lesson
 
 STATE = RoomState("bully/?n=5&do=crash:5@3")
 VIEWER, COHOST, HOST = (
@@ -42,6 +46,11 @@ MAY = {
     "future": "cohost host",
     "countdown": "cohost host",
     "lost": "viewer",
+    "lesson": "cohost host",
+    "step": "cohost host",
+    "disclose": "cohost host",
+    "page": "viewer cohost host",
+    "solve": "viewer",
     "unseat": "cohost host",
     "questions": "cohost host",
     "ask": "cohost host",
@@ -74,6 +83,9 @@ ASKED: dict[str, Any] = {
     "gather": True,
     "lock": True,
     "lobby": True,
+    "lesson": "",
+    "step": 1,
+    "disclose": RoomDisclose(since=0),
     "future": False,
     "countdown": 30,
     "unseat": 9,
@@ -92,12 +104,13 @@ ASKED: dict[str, Any] = {
     "endgame": True,
 }
 
+LESSON = StoredLesson("0" * 16, read_lesson("# L\n## S\n[Run](/bully/?#e=1)")["lesson"], [""])
 HANDED = RoomChange(1, "handover", 3, 0, {"seat": 9})
 
 
 def asked(seat: Seated, name: str, value: Any = None, other: Any = None) -> Request:
     command = RoomCommand(id="c", **{name: ASKED[name] if value is None else value})
-    return Request(seat, name, command, other or Seated(9, "viewer", 0))
+    return Request(seat, name, command, other or Seated(9, "viewer", 0), lesson=LESSON)
 
 
 def may(who: str, name: str) -> bool:
@@ -107,6 +120,8 @@ def may(who: str, name: str) -> bool:
 
 def state_for(name: str) -> RoomState:
     """The role can be taken back while somebody else is host."""
+    if name in ("step", "disclose"):
+        return RoomState(STATE.scenario, lesson=LessonPosition(LESSON.key, 1, since=0, step=1))
     return fold(STATE, HANDED) if name == "takeback" else STATE
 
 
@@ -166,7 +181,7 @@ def test_a_full_log_takes_nothing(name: str):
     full = RoomState(STATE.scenario, revision=room_limits.changes_max)
     with pytest.raises(errors.LimitReached):
         decide(full, asked(HOST, name))
-    nearly = RoomState(STATE.scenario, revision=room_limits.changes_max - 1)
+    nearly = replace(state_for(name), revision=room_limits.changes_max - 1)
     decide(nearly, asked(HOST, name), play_of(name, HOST))
 
 
