@@ -5,7 +5,7 @@ import { createRoomHeader, whyClosed } from "./header.js";
 import { createFutureSwitch } from "./hidden-future.js";
 import { createHostPanel } from "./host-panel.js";
 import { forgetHostedRoom, rememberHostedRoom } from "./hosted-room.js";
-import { loadGameLazily, loadPollsLazily } from "./lazy-loading.js";
+import { loadGameLazily, loadLessonLazily, loadPollsLazily } from "./lazy-loading.js";
 import { createFollower, createLeader, shownIn } from "./lead-and-follow.js";
 import { createLobby } from "./lobby.js";
 import { createLostButton } from "./lost-button.js";
@@ -32,6 +32,10 @@ const ABOUT_THE_RUN = new Set([
  * @param {RoomChange[] | null} changes @param {number} [seat] */
 export const changedByOthers = (changes, seat) => changes === null || changes.some(
   ({ kind, actor }) => ABOUT_THE_RUN.has(kind) && actor !== seat);
+
+/** Whether the server has chosen the run or the playhead, as it does for a lesson. The host who
+ * asked for it must follow too. @param {RoomChange[] | null} changes */
+const shownByLesson = (changes) => Boolean(changes?.some(({ body }) => body.position && body.scenario));
 
 /** While the class plays the run, the host's stage has it as the class has it.
  * @param {Stage} stage @param {boolean} played */
@@ -99,8 +103,9 @@ export function enterRoom(stage, inRoom) {
   const projector = mode === "screen" ? createProjector(stage, place) : null;
   const questions = loadPollsLazily({ stage, place, socket, reins: inRoom.reins, put });
   const game = loadGameLazily({ stage, place, socket, reins: inRoom.reins });
+  const lesson = loadLessonLazily({ stage, place, socket, reins: inRoom.reins, explore: student.explore }, fragment);
   const strip = createRoomHeader(byId("room"), { ...student, desk: () => desk?.open(),
-    ask: questions.open, gather: () => socket.command({ gather: true }),
+    ask: questions.open, lesson: lesson.open, gather: () => socket.command({ gather: true }),
     takeBack: () => socket.command({ takeback: true }) });
 
   /** @param {Partial<Place>} patch */
@@ -113,6 +118,7 @@ export function enterRoom(stage, inRoom) {
     strip.draw(place);
     desk?.draw(place);
     for (const part of [future, lobby, lost, projector]) part?.draw();
+    lesson.draw();
     questions.draw();
     game.draw();
   }
@@ -141,6 +147,7 @@ export function enterRoom(stage, inRoom) {
   function welcomed(me, state) {
     const first = place.me === null;
     keys.seated(me.token);
+    if (reloadsFor(state)) return;
     put({ me, state });
     if (becomes(me.role)) return;
     if (mode === "host" && me.creator) rememberHostedRoom(code);
@@ -160,11 +167,27 @@ export function enterRoom(stage, inRoom) {
 
   /** @param {RoomState} state @param {RoomChange[] | null} changes */
   function changed(state, changes) {
+    if (reloadsFor(state)) return;
     const parted = state.curtain !== place.state?.curtain;
+    const played = isPlayed(state) || isPlayed(place.state);
+    const stepped = shownByLesson(changes);
+    if (stepped) stage.select(null);
+    if (stepped && state.lesson?.since !== place.state?.lesson?.since) stage.branches.opening(state.scenario);
     put({ state });
     if (leader && isPlayed(state) !== yielded) yieldTo(stage, yielded = !yielded);
-    if (leader && (parted || changedByOthers(changes, place.me?.seat))) follower.follow(state);
-    if (!leader) student.hear(state, parted || changedByOthers(changes));
+    if (leader && (stepped || (parted && played) || changedByOthers(changes, place.me?.seat))) {
+      follower.follow(leads() ? { ...state, curtain: null } : state); // a leading host has all events
+    }
+    if (!leader) student.hear(state, stepped || parted || changedByOthers(changes));
+  }
+
+  /** The server renders a page for one protocol, and a lesson may go on to another one.
+   * @param {RoomState} state */
+  function reloadsFor({ scenario }) {
+    if (scenario.startsWith(`${stage.store.get().description.slug}/`)) return false;
+    socket.close();
+    page.location.reload();
+    return true;
   }
 
   /** Another page is the right one for what one has become.

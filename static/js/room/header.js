@@ -17,6 +17,7 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {() => void} gather
  * @property {() => void} desk
  * @property {() => void} ask
+ * @property {() => void} lesson
  * @property {() => void} takeBack
  */
 
@@ -74,7 +75,7 @@ const overHands = ({ over }) =>
   (over ? [el("a", { class: SMALL, href: "/join/" }, "Join a class")] : []);
 
 /** @param {Place} place @param {Hands} hands */
-function hostHands({ crowd, state, known, me }, { gather, desk, ask, takeBack }) {
+function hostHands({ crowd, state, known, me }, { gather, desk, ask, lesson, takeBack }) {
   const groups = exploredRuns(crowd, state?.scenario ?? "", known);
   const offered = groups.reduce((sum, { count }) => sum + count, 0);
   const why = isOpen(state) ? "A question is open" : isPlayed(state) ? "The class plays this run" : "";
@@ -84,6 +85,7 @@ function hostHands({ crowd, state, known, me }, { gather, desk, ask, takeBack })
     button({ class: SMALL, "data-key": "gather" }, gather, "Everyone back to me"),
     button({ class: SMALL, "data-key": "ask", "aria-haspopup": "dialog", disabled: why !== "",
       title: why || "Ask the class what happens next" }, ask, "Question"),
+    button({ class: SMALL, "data-key": "lesson", "aria-haspopup": "dialog", disabled: isPlayed(state) }, lesson, "Lesson"),
     button({ class: SMALL, "data-key": "desk", "aria-haspopup": "dialog" }, desk,
       offered ? offersWords(offered) : "Join code and class"),
   ];

@@ -1,4 +1,4 @@
-// The scripts of a room's game and of its questions are loaded when the first of them begins.
+// The scripts of a room's game, questions and lesson are loaded when the first of them begins.
 
 /** @param {import("./types.js").PollParts} parts */
 export function loadPollsLazily(parts) {
@@ -28,6 +28,19 @@ export function loadGameLazily(parts) {
     refused: (command) => {
       if (command && "act" in command) void game.get().then(({ refused }) => refused());
     },
+  };
+}
+
+/** A host's page loads it at once, because a lesson may be dropped on it.
+ * @param {import("./types.js").LessonParts} parts @param {string} fragment of the opened address */
+export function loadLessonLazily(parts, fragment) {
+  const lesson = lazily(async () => (await import("./lesson/lesson-in-room.js")).createLesson(parts, fragment));
+  return {
+    draw: () => {
+      const { mode, state } = parts.place;
+      if (lesson.isLoading() || mode === "host" || state?.lesson) void lesson.get().then(({ draw }) => draw());
+    },
+    open: async () => (await lesson.get()).open(),
   };
 }
 

@@ -28,7 +28,7 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {(role: Role) => void} onRole
  * @property {(crowd: import("../wire.js").RoomCrowd) => void} onCrowd for hosts
  * @property {(people: import("../wire.js").RoomPerson[]) => void} onPeople
- * @property {(told: Told) => void} onTold about a question
+ * @property {(told: Told) => void} onTold about a question or a lesson
  * @property {(game: import("../wire.js").RoomGame | null) => void} onGame as far as it is ours to know
  * @property {(kind: "host" | "cohost", secret: string) => void} onSecret
  * @property {(refusal: Refusal, command: Command | undefined) => void} onRefusal
@@ -51,7 +51,7 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {Refusal | null} refused at the door
  */
 
-const ABOUT_QUESTIONS = /** @type {const} */ (["ideas", "poll", "ballot", "tally", "results"]);
+const ABOUT_QUESTIONS = /** @type {const} */ (["ideas", "poll", "ballot", "tally", "results", "page", "verdict"]);
 const SEEN_EVERY = 16;
 const SEEN_MS = 1_000;
 const SEEN_EVENTS = 500;

@@ -48,8 +48,22 @@ const STEPS = {
     if (body.to === "done") return { question: null, curtain: null, deadline: 0 };
     return { question: question && { ...question, phase: body.to }, deadline: 0 };
   },
-  reveal: ({ question }, { body: { question: number, ...told } }) => (question?.number === number
-    ? { question: question && { ...question, ...told, phase: "reveal" }, curtain: null, deadline: 0 } : {}),
+  reveal: (state, change) => {
+    const { question: number, answer, because, rounds, position } = change.body;
+    if (!state.question || state.question.number !== number) return {};
+    return {
+      ...(position && STEPS.disclose(state, change)), curtain: null, deadline: 0,
+      question: { ...state.question, answer, because, rounds, phase: "reveal" },
+    };
+  },
+  disclose: (state, change) => ({
+    lesson: change.body.position,
+    ...(change.body.scenario && { ...STEPS.show(state, change), gathered: change.revision, deadline: 0 }),
+  }),
+  step: (state, change) => ({
+    ...STEPS.disclose(state, change), mode: change.body.mode ?? state.mode,
+    ...(change.body.options ? STEPS.ask(state, change) : { question: null, deadline: 0 }),
+  }),
   play: (_, { body, revision, at }) => ({
     ...NEW_ACTIVITY, scenario: body.scenario, game: revision, gathered: revision, question: null,
     ...further(body, at),
@@ -87,7 +101,9 @@ export const isPlayed = (state) => Boolean(state?.game);
  * @param {RoomState} state @param {RoomChange} change @returns {RoomState} */
 export function foldRoom(state, change) {
   const step = STEPS[change.kind];
-  return { ...state, ...step?.(state, change), revision: change.revision };
+  // A lesson hides what its later questions ask about.
+  const hidden = change.kind in STEPS && "visible" in change.body && { curtain: change.body.visible };
+  return { ...state, ...step?.(state, change), ...hidden, revision: change.revision };
 }
 
 /** Where a playhead stands by now that was seen some time ago.

@@ -23,6 +23,7 @@
 /** @typedef {import("./lead-and-follow.js").Stage & {diagram: {update: (patch: any) => void},
  *   toast: import("../ui/toast.js").Toast, origin: string, openTab: (tab: string) => void,
  *   own: Pick<ReturnType<typeof import("../connection/stage-socket.js").createStageSocket>, "retry" | "rest">,
+ *   select: (selection: null) => void, branches: ReturnType<typeof import("../branches/start.js").createBranches>,
  *   broke: (fault: import("../connection/stage-socket.js").ServerFault) => void}} Stage */
 
 /**
@@ -33,4 +34,5 @@
  * @property {import("./stage-in-room.js").Reins} reins
  */
 /** @typedef {Parts & {put: (patch: Partial<Place>) => void}} PollParts */
+/** @typedef {Parts & {explore: () => void}} LessonParts `explore` gives a viewer a copy of the run */
 export {};

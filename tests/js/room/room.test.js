@@ -30,7 +30,7 @@ test("a room is the fold of its changes", () => {
   const state = changes.reduce(foldRoom, STATE);
   assert.deepEqual(state, {
     ...STATE, scenario: "x/?n=4", revision: 8, playhead: { ...playhead, at: 102 }, mode: "follow",
-    gathered: 4, locked: true, removed: [9], handed: 7, kinds: { 1: "cohost", 3: "host" },
+    found: false, gathered: 4, locked: true, removed: [9], handed: 7, kinds: { 1: "cohost", 3: "host" },
   });
   assert.equal(foldRoom(state, change(9, "close")).closed, true);
   const back = foldRoom(state, change(9, "handover", { seat: 1, hosts: [1, 5] }));

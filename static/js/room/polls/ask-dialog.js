@@ -38,6 +38,7 @@ export function createPollDialog({ stage, place, socket, put }) {
 
   function open() {
     stage.playback.pause();
+    answers.checked = false; // the screen may be mirrored by now
     at = stage.store.get().count;
     const total = stage.store.get().trace.events.length;
     fill(heading, `About what follows event ${at} of ${total}, where your playhead stands. `

@@ -1,7 +1,7 @@
 // The panel of a question in a room: the text, the options, and at the end the answer and the
 // votes.
 import { heldVotes, letter, openVote, phaseTitle, stanceText, votedWords, votesWords } from "./status-texts.js";
-import { el, fill, set, setText } from "../../ui/dom.js";
+import { byId, el, fill, setText } from "../../ui/dom.js";
 
 /** @typedef {import("./status-texts.js").Question} Question */
 
@@ -13,16 +13,16 @@ import { el, fill, set, setText } from "../../ui/dom.js";
  * @property {boolean} sending
  * @property {number} voted in the vote that is open
  * @property {number} here viewers
+ * @property {HTMLElement | null} clock the countdown
  */
 
-/** Characters of an option that finds room beside another on a phone; of all that needs smaller
- * letters on a projector. */
+/** Characters of an option that finds room beside another on a phone. */
 const SHORT = 12;
-const LONG = 260;
 
 /** @param {Document} page @param {(option: number) => void} choose
- * @param {() => void} reveal brings the panel into sight */
-export function createPollPanel(page, choose, reveal) {
+ * @param {() => void} reveal brings the panel into sight
+ * @param {(question: Question) => HTMLElement[]} footOf what the host may do */
+export function createPollPanel(page, choose, reveal, footOf) {
   const parts = {
     head: el("p", { class: "over" }),
     text: el("h2", { id: "question-text", dir: "auto", tabindex: -1, "aria-live": "polite" }),
@@ -36,30 +36,26 @@ export function createPollPanel(page, choose, reveal) {
   let drawn = "";
   let phase = "";
 
-  /** @param {Question} question */
-  function begin({ phase: now, text, options }) {
-    phase = now;
-    reveal();
-    set(root, { "data-long": [text, ...options].join("").length > LONG });
-  }
-
-  /** @param {Asked | null} asked @param {HTMLElement[]} foot what the host may do */
-  function draw(asked, foot) {
+  /** @param {Asked | null} asked */
+  function draw(asked) {
     if (!asked) {
       root.remove();
       drawn = phase = "";
       return;
     }
-    if (!root.isConnected) home(page, asked.mode).append(root);
+    if (!root.isConnected) byId("class-panel").append(root);
     const reached = root.contains(page.activeElement);
     const { question, voted, here, mode } = asked;
     const now = openVote(question.phase);
-    if (phase !== question.phase) begin(question);
-    setText(parts.head, phaseTitle(question.phase));
+    if (phase !== `${question.number} ${question.phase}`) {
+      phase = `${question.number} ${question.phase}`;
+      fill(parts.foot, ...footOf(question));
+      reveal();
+    }
+    fill(parts.head, phaseTitle(question.phase), asked.clock);
     setText(parts.text, question.text);
     setText(parts.stance, stanceText(question, asked));
     setText(parts.count, mode !== "viewer" && now ? votedWords(voted, here) : "");
-    fill(parts.foot, ...foot);
     const key = JSON.stringify([question, asked.chosen]);
     if (key !== drawn) fill(parts.body, ...bodyOf(asked, choose));
     drawn = key;
@@ -69,18 +65,15 @@ export function createPollPanel(page, choose, reveal) {
   return { draw };
 }
 
-/** On a screen it stands beside the code, elsewhere in the tab “Class”.
- * @param {Document} page @param {string} mode */
-function home(page, mode) {
-  const id = mode === "screen" ? "room-card" : "class-panel";
-  return /** @type {HTMLElement} */ (page.getElementById(id));
-}
-
 /** @param {Asked} asked @param {(option: number) => void} choose */
 function bodyOf({ question, mode, chosen }, choose) {
-  if (question.phase === "reveal") return answer(question, chosen);
   const now = openVote(question.phase);
-  if (mode === "viewer" && now) return [ballot(question, chosen, now, choose)];
+  return mode === "viewer" && now ? [ballot(question, chosen, now, choose)] : optionsOrVotes(question, chosen);
+}
+
+/** For somebody who cannot vote now. @param {Question} question @param {(number | null)[]} chosen */
+export function optionsOrVotes(question, chosen) {
+  if (question.phase === "reveal") return answer(question, chosen);
   return [el("ol", { class: `choices ${widthOf(question)}` }, ...question.options.map((option, place) =>
     el("li", { class: "choice" }, ...saying(option, place, marks(chosen, place, 0)))))];
 }

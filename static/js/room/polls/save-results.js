@@ -5,17 +5,17 @@ import { saveAs } from "../../ui/save-file.js";
 
 /** @param {Pick<import("../types.js").PollParts, "place" | "socket">} parts */
 export function createSaveResults({ place, socket }) {
+  let asked = "";
   const root = el("p", { class: "small muted ask-results" },
     button({ class: "button button-small", "data-key": "results" },
-      () => socket.command({ results: true }), "Save all results (.csv)"),
-    " Every question of this room with its counts. No names.");
-  let asked = "";
+      () => (asked = socket.command({ results: true })), "Save all results (.csv)"),
+    " Every question and task of this room with its counts. No names.");
 
-  /** Saves each file that the server sends once. */
+  /** Saves the file that this button has asked for, once. */
   function told() {
     const { results } = place.told;
-    if (!results || results.id === asked) return;
-    asked = results.id;
+    if (!results || results.id !== asked) return;
+    asked = "";
     saveAs(results.file, forSpreadsheet(results.text), "text/csv");
   }
 

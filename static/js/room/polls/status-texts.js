@@ -21,11 +21,20 @@ export const letter = (place) => String.fromCharCode(65 + place);
 
 /** @type {{[phase: string]: string}} */
 const HEADS = {
-  vote1: "What happens next?", discuss: "Discuss", vote2: "Second vote", reveal: "The answer",
+  vote1: "First vote", discuss: "Discuss", vote2: "Second vote", reveal: "The answer",
 };
 
 /** @param {string} phase */
 export const phaseTitle = (phase) => HEADS[phase] ?? "";
+
+/** Where the host may lead a question from each phase; the first is the usual way.
+ * @type {{[phase: string]: [to: string, words: string][]}} */
+export const NEXT_PHASES = {
+  vote1: [["discuss", "Close the vote and discuss"], ["reveal", "Reveal"], ["done", "Withdraw"]],
+  discuss: [["vote2", "Vote again"], ["reveal", "Reveal"], ["done", "Withdraw"]],
+  vote2: [["reveal", "Reveal"], ["done", "Withdraw"]],
+  reveal: [["done", "Done"]],
+};
 
 /** @param {number} votes */
 export const votesWords = (votes) => `${votes} ${votes === 1 ? "vote" : "votes"}`;
@@ -54,7 +63,7 @@ const LED = {
   discuss: ["The class talks it over. Nobody sees any counts yet.",
     "Talk it over with your neighbour, then vote again"],
   vote2: ["The class votes again.", "Vote again on your phone"],
-  reveal: ["Everybody sees the answer. The run goes on from here.", ""],
+  reveal: ["Everybody sees the answer.", ""],
 };
 
 /** @param {Question} question @param {(number | null)[]} chosen */
@@ -73,3 +82,13 @@ export const heldVotes = (rounds) => rounds
   .map((counts, place) => ({ title: VOTES[place] ?? "", place, counts,
     total: counts.reduce((sum, one) => sum + one, 0) }))
   .filter(({ total, place }) => place === 0 || total > 0);
+
+/** Such as “15 of 23 were right in the second vote, 4 in the first.”
+ * @param {Pick<Question, "answer" | "rounds">} question */
+export function scoreText({ answer, rounds }) {
+  const [first, second] = heldVotes(rounds);
+  const { counts, total } = second ?? first;
+  if (answer === null || total === 0) return "";
+  const score = `${counts[answer]} of ${total} ${counts[answer] === 1 ? "was" : "were"} right`;
+  return second ? `${score} in the second vote, ${first.counts[answer]} in the first.` : `${score}.`;
+}

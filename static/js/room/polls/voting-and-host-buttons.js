@@ -1,28 +1,19 @@
 // Questions in a room ("What happens next?"): the panel for everybody, a viewer's vote, and the
 // host's buttons.
-import { createPollPanel, histogram } from "./options-and-histogram.js";
-import { openVote } from "./status-texts.js";
-import { isOpen } from "../state.js";
+import { createCountdown } from "./countdown.js";
+import { createLiveCounts } from "./live-counts.js";
+import { createPollPanel } from "./options-and-histogram.js";
+import { questionSlide } from "./question-slide.js";
+import { NEXT_PHASES, openVote } from "./status-texts.js";
+import { showOnProjector } from "../projector/slide.js";
+import { isOpen, isPlayed } from "../state.js";
 import { confirmThen } from "../../ui/confirm-dialog.js";
-import { button, byId, el, recallInTab, rememberInTab, set } from "../../ui/dom.js";
+import { button, byId, set } from "../../ui/dom.js";
 
 /** @typedef {import("./status-texts.js").Question} Question */
-/** @typedef {import("../socket.js").Told} Told */
 /** @typedef {import("../types.js").PollParts} Parts */
 
 const STANDS = "A question is open: the run stands still. Reveal the answer, or withdraw the question.";
-
-/** Whether this tab showed the future before the question. */
-const BEFORE = "parley.future.before";
-
-/** Where the host may lead a question from each phase; the first is the usual way.
- * @type {{[phase: string]: [to: string, words: string][]}} */
-const STEPS = {
-  vote1: [["discuss", "Discuss"], ["reveal", "Reveal"], ["done", "Withdraw"]],
-  discuss: [["vote2", "Vote again"], ["reveal", "Reveal"], ["done", "Withdraw"]],
-  vote2: [["reveal", "Reveal"], ["done", "Withdraw"]],
-  reveal: [["done", "Done"]],
-};
 
 /** What ends a question sooner than the usual way does, which nobody can take back.
  * @type {{[to: string]: import("../../ui/confirm-dialog.js").Asking}} */
@@ -42,13 +33,13 @@ const ENDS = {
 /** @param {Parts} parts */
 export function createPolls({ stage, place, socket, reins, put }) {
   const page = byId("stage").ownerDocument;
-  const panel = createPollPanel(page, choose, () => stage.openTab("tab-class"));
-  const counts = createCounts(() => socket.command({ tally: true }));
+  const panel = createPollPanel(page, choose, bringToFront, footOf);
+  const counts = place.mode === "host" ? createLiveCounts({ place, socket }) : null;
+  const countdown = createCountdown({ place, socket });
   /** @type {{number: number, chosen: (number | null)[], at: number} | null} */
   let sent = null;
   let asked = 0;
-  /** @type {boolean | null} null: as the page before this one left it */
-  let stood = recallInTab(BEFORE, "") ? null : false;
+  let stood = false;
   let plays = false;
 
   /** @param {number} option */
@@ -79,12 +70,11 @@ export function createPolls({ stage, place, socket, reins, put }) {
     if (place.told.ballot?.question !== number) socket.command({ ballot: true });
   }
 
-  /** The stage shows nothing of what follows; the host's stands still besides. */
+  /** The host's stage stands still while a question is open. */
   function stand() {
-    const now = isOpen(place.state) && !place.over;
+    const now = isOpen(place.state) && !isPlayed(place.state) && !place.over;
     if (now === stood) return;
     stood = now;
-    hide(now);
     if (place.mode !== "host") return;
     reins.held = now ? () => STANDS : null;
     if (now) stage.playback.pause();
@@ -92,29 +82,33 @@ export function createPolls({ stage, place, socket, reins, put }) {
     plays = false;
   }
 
-  /** What was to be seen before is to be seen again, though the page was loaded anew meanwhile.
-   * @param {boolean} on */
-  function hide(on) {
-    const before = recallInTab(BEFORE, "");
-    const { spoilers } = stage.store.get();
-    if (on && !before) rememberInTab(BEFORE, spoilers ? "shown" : "hidden");
-    if (!on) rememberInTab(BEFORE, "");
-    stage.store.set({ spoilers: !on && before === "shown" });
+  /** Nothing that a student has opened may cover the question. */
+  function bringToFront() {
+    stage.select(null);
+    if (place.mode === "viewer") {
+      for (const dialog of page.querySelectorAll("dialog")) dialog.close();
+      for (const opener of page.querySelectorAll("button")) {
+        if (opener.matches('.bar [aria-expanded="true"], [data-menu][aria-expanded="true"]')) opener.click();
+      }
+    }
+    stage.openTab("tab-class");
   }
 
   /** @param {Question} question */
   function footOf(question) {
-    if (place.mode !== "host") return [];
-    const steps = (STEPS[question.phase] ?? []).map(([to, words], at) => button({
+    if (!counts) return [];
+    const steps = (NEXT_PHASES[question.phase] ?? []).map(([to, words], at) => button({
       class: at === 0 ? "button button-small button-main" : "button button-small", "data-key": to,
     }, () => (at > 0 && ENDS[to] ? confirmThen(ENDS[to], () => step(question, to))
       : step(question, to)), words));
-    return question.phase === "reveal" ? steps : [...steps, counts.draw(question, place.told)];
+    if (place.state?.lesson) steps.shift(); // the lesson's main button does this
+    return question.phase === "reveal" ? steps : [...steps, countdown.control, counts.root];
   }
 
   /** @param {Question} question @param {string} to */
-  function step({ number }, to) {
-    plays = to === "reveal";
+  function step({ number, count, made }, to) {
+    // At the end of the run, playing would start it again. A lesson shows its own outcome.
+    plays = to === "reveal" && made !== "lesson" && count < stage.playback.length;
     socket.command({ phase: { question: number, to } });
   }
 
@@ -124,20 +118,28 @@ export function createPolls({ stage, place, socket, reins, put }) {
 
   function draw() {
     desk?.told();
-    const question = (!place.over && place.state?.question) || null;
+    // The game draws its own vote.
+    const question = (!place.over && !isPlayed(place.state) && place.state?.question) || null;
     if (place.told.ballot !== heard) sent = null;
     heard = place.told.ballot;
     set(page.body, { "data-question": question?.phase ?? null });
     stand();
-    if (!question) return panel.draw(null, []);
+    if (!question) return present(null);
     remember(question);
     const { poll } = place.told;
     const now = openVote(question.phase);
-    panel.draw({
+    counts?.draw(question);
+    present({
       question, mode: place.mode, chosen: chosenFor(question), sending: sent !== null,
       voted: poll?.question === question.number && poll.round === now ? poll.voted : 0,
-      here: place.crowd.here,
-    }, footOf(question));
+      here: place.crowd.here, clock: countdown.clock(),
+    });
+  }
+
+  /** @param {import("./options-and-histogram.js").Asked | null} shown */
+  function present(shown) {
+    if (place.mode === "screen") showOnProjector("question", shown && questionSlide(shown, place.told.page));
+    else panel.draw(shown);
   }
 
   async function open() {
@@ -148,26 +150,3 @@ export function createPolls({ stage, place, socket, reins, put }) {
 
   return { draw, open };
 }
-
-/** How the class has voted so far: for the host's eyes, asked for while it is unfolded.
- * @param {() => void} ask */
-function createCounts(ask) {
-  let known = "";
-  const body = el("div", {});
-  const root = /** @type {HTMLDetailsElement} */ (el("details", { class: "question-counts" },
-    el("summary", { "data-key": "counts" }, "How they have voted"),
-    el("p", { class: "small muted" }, "Only hosts see this before the answer."), body));
-  root.addEventListener("toggle", () => root.open && ask());
-
-  /** @param {Question} question @param {Told} told */
-  function draw(question, { poll, tally }) {
-    const key = JSON.stringify([question.number, question.phase, poll]);
-    if (key !== known && root.open) ask();
-    known = key;
-    const rounds = tally?.question === question.number ? tally.rounds : null;
-    body.replaceChildren(...(rounds ? [histogram({ ...question, rounds }, [])] : []));
-    return root;
-  }
-  return { draw };
-}
-

@@ -1,0 +1,96 @@
+// A prepared lesson in a room: asks the server for the current step, and shows it in the tab “Class”
+// or on the projector.
+import { createHostControls } from "./host-controls.js";
+import { createLessonOpener } from "./open-lesson.js";
+import { resultsTable, stepLabel, stepText, taskProgress } from "./step-content.js";
+import { stepSlide } from "./step-slide.js";
+import { createStudentTask } from "./student-task.js";
+import { createCountdown } from "../polls/countdown.js";
+import { showOnProjector } from "../projector/slide.js";
+import { isPlayed } from "../state.js";
+import { createMarks } from "../../lesson/marks.js";
+import { namesIn } from "../../lesson/spans.js";
+import { byId, el, fill, set, setText } from "../../ui/dom.js";
+
+/** @typedef {import("../../wire.js").RoomPage} Page */
+
+/** @param {import("../types.js").LessonParts} parts @param {string} fragment of the opened address */
+export function createLesson(parts, fragment) {
+  const { stage, place, socket } = parts;
+  const countdown = createCountdown(parts);
+  const opener = place.mode === "host" ? createLessonOpener(parts, fragment) : null;
+  const host = opener && createHostControls(parts, currentPage, countdown.control);
+  const controls = place.mode === "viewer" ? createStudentTask(parts, currentPage) : host;
+  const mark = createMarks(byId("diagram"));
+  const head = el("p", { class: "over" });
+  const title = el("h2", { id: "lesson-title", dir: "auto", "aria-live": "polite" });
+  const content = el("div");
+  const root = el("section", { id: "lesson", class: "lesson-step", "aria-labelledby": "lesson-title" },
+    head, title, content, controls?.root);
+  let requested = "";
+  let drawn = "";
+  let compared = 0;
+  let wasInLobby = false;
+
+  /** Null until the page of the room's step has come. */
+  function currentPage() {
+    const { page } = place.told;
+    return page && !place.over && page.position.since === place.state?.lesson?.since ? page : null;
+  }
+
+  /** A host's page has the shortest solution, so it changes with the number of solutions. */
+  function requestPage() {
+    const page = currentPage();
+    const wanted = JSON.stringify([place.state?.lesson, (host && page && taskProgress(page, place)?.done) || 0]);
+    if (wanted !== requested) socket.command({ page: true });
+    requested = wanted;
+  }
+
+  function draw() {
+    opener?.openFromAddress();
+    const { state } = place;
+    if (host && wasInLobby && !state?.lobby && state?.lesson?.step === 0) socket.command({ step: 1 });
+    wasInLobby = Boolean(state?.lobby);
+    if (!state?.lesson || place.over || place.game || isPlayed(state)) return clear();
+    requestPage();
+    const page = currentPage();
+    set(byId("stage").ownerDocument.body, { "data-lesson": true });
+    if (!page) return;
+    compare(page);
+    mark(namesIn(page.text.flat()));
+    const clock = state.question ? null : countdown.clock();
+    if (place.mode === "screen") showOnProjector("lesson", stepSlide(page, place, clock));
+    else drawPanel(page, clock);
+  }
+
+  /** Not on phones: each would load the other run over a socket of its own. @param {Page} page */
+  function compare({ versus, position: { since } }) {
+    if (place.mode === "viewer" || compared === since || !versus[place.shown]) return;
+    compared = since;
+    stage.branches.linked(place.shown, versus[place.shown]);
+  }
+
+  /** @param {Page} page @param {HTMLElement | null} clock */
+  function drawPanel(page, clock) {
+    if (!root.isConnected) byId("class-panel").prepend(...(host ? [host.navigation] : []), root);
+    fill(head, place.state?.found ? "One of you found this" : stepLabel(page), clock);
+    if (drawn !== JSON.stringify(page.position)) {
+      drawn = JSON.stringify(page.position);
+      setText(title, page.title);
+      fill(content, page.results ? resultsTable(page.results) : stepText(page));
+      stage.openTab("tab-class");
+    }
+    controls?.draw(page);
+  }
+
+  function clear() {
+    root.remove();
+    host?.navigation.remove();
+    drawn = "";
+    mark([]);
+    set(byId("stage").ownerDocument.body, { "data-lesson": false });
+    showOnProjector("lesson", null);
+  }
+
+  return { draw, open: () => opener?.openDialog(currentPage()?.teaching?.titles ?? []) };
+}

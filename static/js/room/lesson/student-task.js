@@ -1,0 +1,83 @@
+// A student's work on a task: each changed run goes to the server, which says whether it is a solution.
+import { isTaskOpen } from "./step-content.js";
+import { isSolved } from "../../exercises/progress.js";
+import { button, el, fill, setText } from "../../ui/dom.js";
+
+/** @typedef {import("../../wire.js").RoomPage} Page */
+
+/** The server takes one attempt a second. */
+const ATTEMPT_MS = 1_200;
+
+/** @param {import("../types.js").LessonParts} parts @param {() => Page | null} currentPage */
+export function createStudentTask({ stage, place, socket, explore }, currentPage) {
+  const status = el("p", { class: "lesson-status", role: "status" });
+  const actions = el("p", { class: "room-buttons" });
+  const root = el("div", { class: "lesson-text" }, status, actions);
+  let work = { since: 0, begun: false, solved: false, sent: "" };
+  let pausing = false;
+  let heard = place.told.verdict;
+
+  function check() {
+    const page = currentPage();
+    if (!page || page.position.since !== work.since || !isTaskOpen(page) || work.solved) return;
+    const { trace: { done, header } } = stage.store.get();
+    if (page.exercise && isSolved(page.exercise.name)) send(page.exercise.name, "");
+    if (!page.task || !done || !header) return;
+    if (!work.begun && header.text === page.task.scenario && mayExplore()) {
+      work.begun = true;
+      explore();
+    }
+    // A run that the host shows is not the student's work.
+    const own = place.exploring && ![page.task.scenario, place.state?.scenario].includes(header.text);
+    if (own) send(header.text, header.text);
+  }
+
+  const mayExplore = () => place.state?.mode === "explore" && place.state.curtain === null;
+
+  /** @param {string} attempt tells it from the attempt before @param {string} scenario */
+  function send(attempt, scenario) {
+    if (pausing || attempt === work.sent) return;
+    work.sent = attempt;
+    pausing = true;
+    socket.command({ solve: { since: work.since, scenario } });
+    setTimeout(() => {
+      pausing = false;
+      check();
+    }, ATTEMPT_MS);
+  }
+
+  /** @param {string} scenario */
+  function startAgain(scenario) {
+    if (!place.exploring) explore();
+    stage.session.open(scenario);
+  }
+
+  /** @param {Page} page */
+  function draw(page) {
+    const { task, exercise, position: { since } } = page;
+    if (since !== work.since) work = { since, begun: false, solved: false, sent: "" };
+    const verdict = place.told.verdict?.since === since ? place.told.verdict : undefined;
+    work.solved ||= page.solved || Boolean(verdict?.solved);
+    if (verdict && verdict !== heard) {
+      stage.select(null);
+      stage.openTab("tab-class");
+    }
+    heard = verdict;
+    const open = isTaskOpen(page) && !work.solved;
+    const failed = verdict?.scenario === place.shown;
+    setText(status, work.solved ? "✓ You solved it." : open && failed ? "This run does not solve the task yet." : "");
+    status.toggleAttribute("data-solved", work.solved);
+    fill(actions,
+      open && task && mayExplore() && place.shown !== task.scenario
+        && button({ class: "button", "data-key": "again" }, () => startAgain(task.scenario), "Start again"),
+      open && exercise && el("a", { class: "button button-main", "data-key": "exercise", target: "_blank",
+        href: `/exercises/${exercise.name}/` }, "Open the exercise"));
+    check();
+  }
+
+  // Exploring changes the store, so it must wait until the store has told all its watchers.
+  stage.store.watch(["trace"], () => queueMicrotask(check));
+  // The exercise is solved in another tab.
+  for (const type of ["storage", "focus"]) window.addEventListener(type, check);
+  return { root, draw };
+}

@@ -1,0 +1,26 @@
+// A question, its discussion and its answer on the projector.
+import { optionsOrVotes } from "./options-and-histogram.js";
+import { letter, openVote, scoreText, stanceText, votedWords } from "./status-texts.js";
+import { plainText } from "../../lesson/spans.js";
+import { el } from "../../ui/dom.js";
+
+/** @param {import("./options-and-histogram.js").Asked} asked
+ * @param {import("../../wire.js").RoomPage} [page] the step of a lesson, whose question it may be
+ * @returns {import("../projector/slide.js").Slide} */
+export function questionSlide(asked, page) {
+  const { question, voted, here, clock } = asked;
+  const { phase, text, answer, options } = question;
+  const step = page?.position.since === question.number ? page : null;
+  const side = el("div", { class: "lesson-text" }, ...optionsOrVotes(question, []));
+  if (phase === "reveal") {
+    side.append(...(step?.explanation ?? []).map((spans) => el("p", {}, plainText(spans))));
+    const headline = answer === null ? text : [el("b", {}, `${letter(answer)}: `), options[answer]];
+    return { headline, explanation: scoreText(question), side };
+  }
+  side.append(...(step?.hints ?? []).map((spans) => el("p", {}, el("b", {}, "Hint: "), plainText(spans))));
+  const context = phase === "vote1" && step?.text.map(plainText).join(" ");
+  return {
+    headline: text, explanation: context || el("b", {}, stanceText(question, asked)), side, clock,
+    progress: openVote(phase) ? { done: voted, of: Math.max(here, voted), text: votedWords(voted, here) } : null,
+  };
+}
