@@ -27,6 +27,7 @@ from playground.pages import (
 )
 from playground.pages.catalogue.view import catalogue
 from playground.pictures import views as picture_views
+from playground.rooms import lesson_upload
 from playground.rooms import views as room_views
 from playground.rooms.consumer import RoomSocket
 from playground.run_socket.consumer import RunSocket
@@ -68,6 +69,7 @@ urlpatterns = [
     path("learn/<slug:name>.md", tours.tour_file, name="tour_file"),
     path("learn/<slug:name>/", tours.tour),
     path("learn/<slug:name>/<int:step>", tours.tour, name="tour"),
+    path("room/<str:code>/lesson", lesson_upload.upload, name="room_lesson"),
     path("<mistyped:address>", typed_address.redirect_to_page, name="mistyped"),
     path("challenges/", challenges.challenges, name="challenges"),
     path("glossary/", glossary.glossary_page, name="glossary"),
