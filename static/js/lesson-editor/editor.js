@@ -11,23 +11,16 @@ import { saveAs } from "../ui/save-file.js";
 /** Where the text is kept. `saved` is needed if other tabs change it too.
  * @typedef {{save: (markdown: string) => unknown, saved?: () => string, note: string}} Keeping */
 
-const EXAMPLE = `# Title of the lesson
-
-## A step with a question
-
-The first [link to a run](/two-generals/?r=3#e=5) is shown. What does [General B](#b) do at dawn?
-
-- [x] B attacks
-  > A quote is the reply to an option.
-- [ ] B holds
-
-<!-- A comment is a note for the teacher. -->
-
-## A step with a task
-
-[Leave one general alone.](#goal=agreement&with=drop.1)
-
-> A quote below a task is a hint.`;
+const EXAMPLE = [
+  "# Title of the lesson",
+  "## A step with a question",
+  "The first [link to a run](/two-generals/?r=3#e=5) is shown. What does [General B](#b) do at dawn?",
+  "- [x] B attacks\n  > A quote is the reply to an option.\n- [ ] B holds",
+  "<!-- A comment is a note for the teacher. -->",
+  "## A step with a task",
+  "[Leave one general alone.](#goal=agreement&with=drop.1)",
+  "> A quote below a task is a hint.",
+].join("\n\n");
 
 /** @param {string} markdown @param {Keeping} keeping @param {Document} page */
 export function createLessonEditor(markdown, { save, saved, note }, page) {

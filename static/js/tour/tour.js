@@ -152,7 +152,7 @@ export function createTour(stage, tour, tab) {
     save({ onOwn, own: onOwn ? scenario : attempt().own });
     const { task } = step();
     if (!task || !trace.report) return respond({});
-    const { solved, wrong } = taskResult(task, scenario, trace.report);
+    const { solved, wrong } = taskResult(task, scenario, /** @type {import("../wire.js").Report} */ (trace.report));
     notice = wrong.length > 0 ? `Not allowed in this task: ${wrong.join("; ")}. Press Undo.`
       : `Not solved yet. ${trace.report.result?.text ?? ""}`;
     if (!onOwn) notice = "";
