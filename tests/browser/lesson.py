@@ -90,7 +90,7 @@ def start_class(page: Page) -> None:
 
 def arrived(stage: Stage) -> Stage:
     """All of the run is here, or as much of it as the host lets anybody see."""
-    if "who hides" not in words(stage).inner_text():
+    if not re.search("who hides|begins soon", words(stage).inner_text()):
         return stage.settle()
     stage.until(stage.traces)
     expect(stage.page.locator("#loading")).to_be_hidden()

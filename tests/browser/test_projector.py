@@ -97,11 +97,12 @@ def the_teacher_finds_the_way_back(lesson: Class) -> None:
 
 
 def test_the_projector_grows_with_the_screen_and_shows_problems(profile: Profile):
-    lesson = begin(profile)
+    lesson = begin(profile, count=15)
     screen = lesson.screen()
     lesson.host.page.get_by_role("button", name="Question", exact=True).click()
     lesson.host.page.get_by_role("button", name="Ask: ").first.click()
     expect(screen.page.locator("#projector-headline")).to_contain_text("?")
+    expect(screen.page.locator(".dg-label").first).to_be_visible()
     for width, height in ((1920, 1080), (853, 480), (1280, 720)):  # 853×480 is 150 % zoom
         everything_is_large_and_in_sight(screen, width, height)
     a_lost_connection_is_shown(screen.page)

@@ -9,12 +9,13 @@ export function showsFuture({ state, exploring, over, mode }) {
 }
 
 /** @param {Omit<import("./types.js").Parts, "reins">} parts */
-export function createFutureSwitch({ stage: { store }, place, socket }) {
+export function createFutureSwitch({ stage: { store, diagram }, place, socket }) {
   /** @type {boolean | null} */
   let applied = null;
   let drawing = false;
 
   function draw() {
+    diagram.update({ curtain: place.state?.curtain });
     if (showsFuture(place) === applied) return;
     applied = showsFuture(place);
     drawing = true;

@@ -43,7 +43,7 @@ const guess = (text) => text.length * 7.1;
 /**
  * @param {Trace} trace
  * @param {Story} story
- * @param {{width: number} & Partial<Settings>} view
+ * @param {{width: number, curtain?: number | null} & Partial<Settings>} view
  * @param {Marks} [previous]
  * @returns {Marks}
  */
@@ -65,7 +65,7 @@ export function layout(trace, story, view, previous) {
   addArrows(marks, story, trace.done);
   // Where room is short, a message needs its label more than a timeout, which has its symbol.
   placeNotes(marks, added.filter(({ kind }) => kind !== "timer-fired"));
-  addLabels(marks, trace.done);
+  addLabels(marks, trace.done || trace.events.length === view.curtain);
   placeNotes(marks, added.filter(({ kind }) => kind === "timer-fired"));
   if (previous && trace.done) wholes.set(trace.events, marks);
   return marks;

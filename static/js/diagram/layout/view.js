@@ -19,6 +19,7 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {Selection|null} cause the message or event that explains the selection
  * @property {"ticks"|"events"} rows what has a line of its own
  * @property {boolean} spoilers whether the future shows, ghosted
+ * @property {number|null} [curtain] a room sends only so many events, so labels do not wait for more
  * @property {ReadonlySet<number>} unfolded stretches that are not folded, by their first event
  * @property {import("./ghosts.js").PreviousRun|null} previousRun what the run before had otherwise
  * @property {boolean} causality whether past and future of what is looked at are told apart
