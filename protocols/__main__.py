@@ -14,7 +14,6 @@ import json
 import sys
 import traceback
 from collections.abc import Iterable, Sequence
-from pathlib import Path
 from shlex import join, quote
 from time import monotonic
 from typing import Any, Final
@@ -133,7 +132,7 @@ def _lesson(files: list[str]) -> int:
         raise protocols.Refused("Checking a lesson needs markdown-it-py.", hint) from error
     status = 0
     for file in files:
-        errors = check_file(Path(file))
+        errors = check_file(file)
         lines = [f"{file}:{one['line']}: {one['sentence']}" for one in errors]
         _write([Row(_printable(line)) for line in lines or [f"{file}: no mistakes"]])
         status |= bool(errors)

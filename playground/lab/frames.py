@@ -9,12 +9,14 @@ from msgspec import UNSET, Meta, Raw, Struct, UnsetType
 
 from playground.lab import lab_limits
 from playground.wire.frames import Id, Pong, Refusal, Text, asked_in
-from protocols.analysis.goals import GOAL_MAX_CHARS
+from protocols import limits
 from protocols.job_arguments import DEFAULT_SECONDS, DEFAULT_SEEDS
 
 Sweep = Annotated[str, Meta(max_length=200)]
 Name = Annotated[str, Meta(max_length=40, pattern="^[a-z][a-z0-9_]*$|^$")]
-Goal = Annotated[str, Meta(max_length=GOAL_MAX_CHARS, pattern="^[a-z0-9][A-Za-z0-9_.,=-]*$|^$")]
+Goal = Annotated[
+    str, Meta(max_length=limits.goal_max_chars, pattern="^[a-z0-9][A-Za-z0-9_.,=-]*$|^$")
+]
 Count = Annotated[int, Meta(ge=0, le=lab_limits.faults_max)]
 
 

@@ -10,10 +10,10 @@ from typing import Any, Final, NamedTuple
 from protocols.kernel.authoring.property import Nature, Property, View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import Malformed
+from protocols.kernel.common.limits import goal_max_chars
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.search.counterexample.counterexample import property_numbers
 
-GOAL_MAX_CHARS: Final = 200
 CONDITION: Final = re.compile(r"(\w+)(?:=(holds))?|(\w+)\.(\w+)=([\w.-]+)", re.ASCII)
 
 
@@ -35,8 +35,8 @@ def is_property(goal: str) -> bool:
 
 def read_goal(goal: str, scenario: Scenario) -> tuple[Condition, ...]:
     """Parses `agreement` or `s1.role=leader,settled=holds`. Raises Malformed."""
-    if len(goal) > GOAL_MAX_CHARS:
-        raise Malformed(f"The goal has {len(goal)} characters.", f"At most {GOAL_MAX_CHARS}.")
+    if len(goal) > goal_max_chars:
+        raise Malformed(f"The goal has {len(goal)} characters.", f"At most {goal_max_chars}.")
     return tuple(_condition(part, scenario) for part in goal.split(","))
 
 

@@ -13,10 +13,10 @@ from protocols.lessons.shapes import LessonError
 from protocols.lessons.tasks import solution_steps
 
 
-def check_file(path: Path) -> list[LessonError]:
+def check_file(path: str | Path) -> list[LessonError]:
     """The mistakes in the file, or else its tasks without a solution. Raises Refused."""
     try:
-        with path.open("rb") as file:
+        with Path(path).open("rb") as file:
             content = file.read(FILE_MAX_BYTES + 1)
     except OSError as error:
         raise Refused(f"Cannot read {path}: {error.strerror}.") from error

@@ -11,6 +11,7 @@ nodes_max: Final = 64
 events_max: Final = 50_000
 ticks_max: Final = 1_000_000
 interventions_max: Final = 200
+goal_max_chars: Final = 200
 text_max_chars: Final = 8_192
 in_flight_max: Final = 5_000
 copies_max: Final = 9
