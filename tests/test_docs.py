@@ -23,6 +23,7 @@ PAGES = [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]
 NAMES = [page.relative_to(ROOT).as_posix() for page in PAGES]
 TITLE = re.compile(r"^#+ (.+)$", re.MULTILINE)
 LINK = re.compile(r"\]\(([^)\s]+)\)")
+CODE_SPAN = re.compile(r"`[^`\n]+`")  # Markdown makes no link of what it contains
 COMMAND = "python -m protocols "
 
 
@@ -46,7 +47,7 @@ def anchors(page: Path) -> set[str]:
 def broken_links(page: Path) -> list[str]:
     """The links to files, pages and headings that are not there."""
     broken = []
-    for link in LINK.findall(prose(page)):
+    for link in LINK.findall(CODE_SPAN.sub("", prose(page))):
         place, _, anchor = link.partition("#")
         target = (page.parent / place) if place else page
         if "://" in link:
