@@ -44,7 +44,7 @@ def three_players(lesson: Class) -> dict[str, Stage]:
     """Phones by the node that each of them plays; Lieutenant 1 may lie; no clock runs."""
     phones = [lesson.phone() for _ in range(3)]
     host = lesson.host.page
-    expect(host.locator("#room-say")).to_have_text("3 follow")
+    expect(host.locator("#room-say")).to_have_text("3 students here")
     lesson.desk().get_by_role("button", name="Play it together").click()
     setup = host.get_by_role("dialog", name="Play it together")
     expect(setup).to_contain_text("3 people play 4 nodes")

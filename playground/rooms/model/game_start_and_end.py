@@ -43,6 +43,7 @@ def begin_game(
     before: dict[str, Any] = {
         "scenario": state.scenario,
         "playhead": paused_at(state.playhead.count),
+        "visible": state.curtain,  # a lesson may hide the future
     }
     if play and play.before and play.scenario == state.scenario:
         before = play.before  # the room still shows the result of the previous game

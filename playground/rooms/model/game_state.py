@@ -19,7 +19,7 @@ from playground.rooms.model.state import RoomChange
 from protocols import errors, masked, parse, playing
 from protocols.playing import Frontier, Game, Moment
 
-PUBLIC: Final = frozenset({"curtain", "playhead", "scenario"})
+PUBLIC: Final = frozenset({"curtain", "playhead", "scenario", "visible"})
 NO_GAME: Final = errors.NotEnabled("Nobody plays just now.", "The host can begin a game.")
 
 
@@ -29,10 +29,11 @@ class GameState(Struct, frozen=True):
     what the protocol's rule says, for players who were wrong or late. `since`: the server's time in
     ms at which the game began to wait for tick `at`.
 
-    `before`: the room's `scenario` and `playhead` before the game; empty in logs of earlier
+    `before`: the fields of a change that restore the host's run; empty in logs of earlier
     releases. `accusations`: whom each node accuses. `question`: the number of the vote on the
     traitor; 0 before it opens. `votes`: its count for each option, once the game is revealed.
-    `moved_on`: since the reveal, the host has shown something else than the result.
+    `events`: the length of the revealed run. `moved_on`: since the reveal, the host has shown
+    something else than the result.
     """
 
     number: int
@@ -51,6 +52,7 @@ class GameState(Struct, frozen=True):
     accusations: dict[str, str] = {}
     question: int = 0
     votes: list[int] = []
+    events: int = 0
     moved_on: bool = False
 
     @property
@@ -92,12 +94,19 @@ def fold_game(play: GameState | None, change: RoomChange) -> GameState | None:
     if change.kind == "play":
         about = (change.revision, body["game"], body["timeout"], body["blind"], body["cast"])
         return GameState(*about, change.at, body["at"], before=body.get("before", {}))
-    if play is None or change.kind in ("endgame", "lesson", "step"):
+    if play is None or change.kind in ("endgame", "step"):
         return None
     if play.unmasked and change.kind in ("show", "playhead", "ask"):
-        return replace(play, moved_on=True)
+        return play if _repeats_result(play, change) else replace(play, moved_on=True)
     step = _steps.get(change.kind)
     return step(play, change) if step else play
+
+
+def _repeats_result(play: GameState, change: RoomChange) -> bool:
+    """Whether the change shows the end of the game's run, as a host's page may by itself."""
+    body = change.body
+    at_end = body.get("playhead", body).get("count") == play.events
+    return at_end and change.kind != "ask" and body.get("scenario", play.scenario) == play.scenario
 
 
 def _act(play: GameState, change: RoomChange) -> GameState:
@@ -145,8 +154,8 @@ def _ask(play: GameState, change: RoomChange) -> GameState:
 
 
 def _unmask(play: GameState, change: RoomChange) -> GameState:
-    rounds = change.body.get("rounds")
-    return replace(play, unmasked=True, votes=rounds[0] if rounds else [])
+    rounds, events = change.body.get("rounds"), change.body["playhead"]["count"]
+    return replace(play, unmasked=True, events=events, votes=rounds[0] if rounds else [])
 
 
 _steps: Final = {

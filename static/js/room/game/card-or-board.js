@@ -3,9 +3,10 @@
 import { createBoard } from "./board.js";
 import { createCard } from "./player-card.js";
 import { gameSlide } from "./slide.js";
-import { clockText, phaseOf } from "./text.js";
+import { phaseOf } from "./text.js";
 import { createBallot } from "./traitor-vote.js";
 import { accusationProgress } from "./vote-text.js";
+import { clockText } from "../polls/countdown.js";
 import { votedWords } from "../polls/status-texts.js";
 import { fitText } from "../projector/scaling.js";
 import { showOnProjector } from "../projector/slide.js";

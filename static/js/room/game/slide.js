@@ -7,8 +7,9 @@ import { el } from "../../ui/dom.js";
 
 /** @typedef {import("./text.js").Game} Game */
 
-/** More lies than this do not fit below the votes; the replay shows all of them. */
+/** This many lies fit below the votes for this many suspects. Phones and the replay show all lies. */
 const LIES_MAX = 2;
+const SUSPECTS_MAX = 4;
 
 /** @param {Game} game @param {import("../../types.js").Trace} trace
  * @returns {import("../projector/slide.js").Slide} */
@@ -26,7 +27,8 @@ export function gameSlide(game, trace) {
       const explanation = [el("b", {}, voteResultText(game)), " ", outcomeText(trace.report?.properties ?? [])];
       if (!game.lies) return { headline, explanation };
       const { picture, side } = suspects();
-      return { headline, explanation, picture, side: el("div", { class: "game-result" }, side, lieList(trace, LIES_MAX)) };
+      const lies = game.suspects.length <= SUSPECTS_MAX && lieList(trace, LIES_MAX);
+      return { headline, explanation, picture, side: el("div", { class: "game-result" }, side, lies) };
     }
   }
 }

@@ -49,19 +49,11 @@ function traitorsText({ suspects, lies }) {
 }
 
 /** Such as “Agreement is broken.”, without a title's abbreviation in brackets.
- * @param {Pick<import("../../types.js").PropertyLine, "title" | "type" | "status">[]} properties */
+ * @param {Pick<import("../../types.js").PropertyLine, "title" | "status">[]} properties */
 export function outcomeText(properties) {
   const broken = properties.filter(({ status }) => status === "violated");
-  const named = broken.length > 0 ? broken : properties.filter(({ type }) => type === "safety");
-  if (named.length === 0) return "";
-  const [one, several] = broken.length > 0 ? ["is broken", "are broken"] : ["holds", "hold"];
-  return `${listed(named.map(({ title }) => title.replace(/ \(.*\)$/, "")))} ${named.length === 1 ? one : several}.`;
-}
-
-/** Such as “0:24”. @param {number} ms */
-export function clockText(ms) {
-  const seconds = Math.max(0, Math.ceil(ms / 1000));
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+  if (broken.length === 0) return properties.length > 0 ? "No property is broken." : "";
+  return `${listed(broken.map(({ title }) => title.replace(/ \(.*\)$/, "")))} ${broken.length === 1 ? "is" : "are"} broken.`;
 }
 
 /** @param {Player[]} players */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import {
-  clockText, emptyAnswer, headlineText, isChosen, isComplete, lastAnswerText, lieTexts, nodesForLatecomers,
+  emptyAnswer, headlineText, isChosen, isComplete, lastAnswerText, lieTexts, nodesForLatecomers,
   outcomeText, secretText, slipsWords, whoPlays, withChoice, withSameForAll,
 } from "../../../../static/js/room/game/text.js";
 import { voteResultText } from "../../../../static/js/room/game/vote-text.js";
@@ -27,10 +27,6 @@ test("it is said whom the game waits for, and when it waits for nobody", () => {
   assert.equal(whoPlays(player({ names: [] })), "nobody plays it");
 });
 
-test("the clock shows minutes and seconds, and stops at zero", () => {
-  assert.deepEqual([9_500, 61_000, -500].map(clockText), ["0:10", "1:01", "0:00"]);
-});
-
 /** @param {string} traitors @param {number[]} votes for A, B, C and Nobody */
 const revealed = (traitors, votes = []) => game({ unmasked: true, votes,
   suspects: [..."ABC"].map((node) => ({ node, title: node, traitor: traitors.includes(node) })) });
@@ -45,10 +41,10 @@ test("the vote is right, wrong, tied or empty, with any number of traitors", () 
   assert.equal(voteResultText(revealed("B")), "");
 });
 
-test("the outcome names the broken properties, or else those that hold", () => {
+test("the outcome names the broken properties", () => {
   const agreement = /** @type {const} */ ({ title: "Agreement (IC1)", type: "safety", status: "holds" });
   const validity = { ...agreement, title: "Validity (IC2)" };
-  assert.equal(outcomeText([agreement, validity]), "Agreement and Validity hold.");
+  assert.equal(outcomeText([agreement, validity]), "No property is broken.");
   assert.equal(outcomeText([{ ...agreement, status: "violated" }, validity]), "Agreement is broken.");
 });
 

@@ -287,6 +287,22 @@ def test_the_host_gets_back_the_run_from_before_the_game(commands: list[str]):
     assert (table.state.question, table.state.curtain) == (None, None)
 
 
+def test_a_future_that_was_hidden_before_the_game_is_hidden_after_it():
+    table = Table()
+    table.state = RoomState(GENERALS, curtain=3)
+    table.begin().do(HOST, "endgame", True)
+    assert table.state.curtain == 3
+
+
+def test_the_result_stays_until_the_host_shows_something_else():
+    table = Table().begin().finish()
+    table.do(HOST, "unmask", True)
+    table.do(HOST, "playhead", PlayheadSet(table.state.playhead.count))
+    assert not view(table)["moved_on"]
+    table.do(HOST, "playhead", PlayheadSet(0))
+    assert view(table)["moved_on"]
+
+
 def test_a_game_that_an_earlier_release_began_has_a_vote_and_ends():
     body = Table().do(HOST, "play", RoomPlay(FOUR, who=["2"])).body
     del body["before"]
