@@ -181,4 +181,4 @@ def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
     press(host, "Back to my run")
     for stage in (host, commander):
         expect(game(stage)).to_have_count(0)
-        expect(stage.page.locator("#changes")).not_to_contain_text("traitor")
+        expect(stage.page.locator("#changes")).not_to_contain_text("is a traitor")

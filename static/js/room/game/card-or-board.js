@@ -94,7 +94,7 @@ export function createGame({ stage, place, socket, reins }) {
   /** @param {Game | null} game */
   function drawPanel(game) {
     const phase = game && (host || !game.moved_on) ? phaseOf(game) : "";
-    const fillsPage = !host && phase !== "" && (Boolean(game?.you) || phase === "vote" || phase === "result");
+    const fillsPage = !host && phase !== "" && Boolean(phase === "result" ? game?.lies : game?.you ?? game?.question);
     set(page.body, { "data-playing": fillsPage });
     if (phase && (fillsPage || phase !== drawnPhase)) stage.openTab("tab-class");
     drawnPhase = phase;
