@@ -41,7 +41,7 @@ export function createProjector({ store }, place) {
   function drawProgress(progress) {
     // Without the secret in its link, the projector is not told who is here.
     const informed = place.me && place.me.role !== "viewer";
-    setText(byId("room-count"), informed ? progress?.text ?? crowdWords(place.crowd) : "");
+    setText(byId("room-count"), informed ? progress?.text ?? crowdWords({ ...place.crowd, exploring: 0 }) : "");
     set(byId("projector-progress"), { hidden: !informed || !progress, value: progress?.done, max: progress?.of || 1 });
   }
 
