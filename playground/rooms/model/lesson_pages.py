@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from string import ascii_uppercase
+from typing import Final
 
 from playground.rooms.model.lesson_shapes import (
     LessonPosition,
@@ -15,12 +16,14 @@ from playground.rooms.model.lessons import StoredLesson, room_moment
 from protocols.lessons.shapes import LessonSpan, LessonStep
 from protocols.lessons.spans import plain_text
 
+END: Final = "The projector shows the results of the class."
+
 
 def public_page(command_id: str, lesson: StoredLesson, position: LessonPosition) -> RoomPage:
     """The page for students and the projector."""
     step = lesson.step(position.step)
     if step is None:
-        text = [] if position.step else lesson.content["introduction"]
+        text = [[LessonSpan(text=END)]] if position.step else lesson.content["introduction"]
         return RoomPage(command_id, position, lesson.content["title"], _without_runs(text))
     task, moment = step["task"], step["moment"]
     hidden = step["question"] and not position.explained

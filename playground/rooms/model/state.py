@@ -239,7 +239,8 @@ def _disclose(state: RoomState, change: RoomChange) -> dict[str, Any]:
 def _step(state: RoomState, change: RoomChange) -> dict[str, Any]:
     """A lesson opens, closes or goes to another step, whose question is asked at once."""
     asked = _ask(state, change) if "options" in change.body else {"question": None, "deadline": 0}
-    return {**_disclose(state, change), **asked, "mode": change.body.get("mode", state.mode)}
+    mode = change.body.get("mode", state.mode)
+    return {**_disclose(state, change), **asked, "mode": mode, "future": False}
 
 
 _steps = {

@@ -10,9 +10,14 @@ import { openModal } from "../ui/modal.js";
  * @param {import("../ui/toast.js").Toast} toast */
 export async function startClass({ scenario, trace, count, description }, origin, toast) {
   const start = countAtStart(trace.events, count, presetTick(description, scenario));
-  const open = () => openRoom({ scenario, count: start }, origin, toast);
-  const href = await hostedRoomAddress();
-  if (!href) return open();
+  await openOrReturn(() => openRoom({ scenario, count: start }, origin, toast));
+}
+
+/** @param {() => void} open opens a new room @param {string} [fragment] for the room that is open */
+export async function openOrReturn(open, fragment = "") {
+  const address = await hostedRoomAddress();
+  if (!address) return open();
+  const href = address + fragment;
   const dialog = openModal({ "aria-label": "Your room is open" },
     el("h2", {}, "Your room is open"),
     el("p", {}, "A new room has another code, so your students would have to join again."),

@@ -61,7 +61,7 @@ const STEPS = {
     ...(change.body.scenario && { ...STEPS.show(state, change), gathered: change.revision, deadline: 0 }),
   }),
   step: (state, change) => ({
-    ...STEPS.disclose(state, change), mode: change.body.mode ?? state.mode,
+    ...STEPS.disclose(state, change), mode: change.body.mode ?? state.mode, future: false,
     ...(change.body.options ? STEPS.ask(state, change) : { question: null, deadline: 0 }),
   }),
   play: (_, { body, revision, at }) => ({

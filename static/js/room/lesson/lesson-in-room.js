@@ -2,7 +2,7 @@
 // or on the projector.
 import { createHostControls } from "./host-controls.js";
 import { createLessonOpener } from "./open-lesson.js";
-import { resultsTable, stepLabel, stepText, taskProgress } from "./step-content.js";
+import { isTaskOpen, resultsTable, stepLabel, stepText, taskProgress } from "./step-content.js";
 import { stepSlide } from "./step-slide.js";
 import { createStudentTask } from "./student-task.js";
 import { createCountdown } from "../polls/countdown.js";
@@ -54,13 +54,19 @@ export function createLesson(parts, fragment) {
     if (!state?.lesson || place.over || place.game || isPlayed(state)) return clear();
     requestPage();
     const page = currentPage();
-    set(byId("stage").ownerDocument.body, { "data-lesson": true });
+    set(byId("stage").ownerDocument.body, { "data-lesson": page?.task && isTaskOpen(page) ? "task" : true });
     if (!page) return;
     compare(page);
     mark(namesIn(page.text.flat()));
     const clock = state.question ? null : countdown.clock();
-    if (place.mode === "screen") showOnProjector("lesson", stepSlide(page, place, clock));
+    if (place.mode === "screen") showOnProjector("lesson", stepSlide(page, place, clock, narration()));
     else drawPanel(page, clock);
+  }
+
+  /** The stage's sentence about the event at the playhead. */
+  function narration() {
+    const parts = [...byId("narration").childNodes].filter((node) => !(node instanceof Element && node.matches(".before")));
+    return stage.store.get().count > 0 ? parts.map((node) => node.textContent).join(" ") : "";
   }
 
   /** Not on phones: each would load the other run over a socket of its own. @param {Page} page */
@@ -79,6 +85,7 @@ export function createLesson(parts, fragment) {
       setText(title, page.title);
       fill(content, page.results ? resultsTable(page.results) : stepText(page));
       stage.openTab("tab-class");
+      if (page.position.hints === 0) byId("class-panel").scrollTop = 0;
     }
     controls?.draw(page);
   }
@@ -92,5 +99,6 @@ export function createLesson(parts, fragment) {
     showOnProjector("lesson", null);
   }
 
+  if (place.mode === "screen") stage.store.watch(["trace", "count"], draw);
   return { draw, open: () => opener?.openDialog(currentPage()?.teaching?.titles ?? []) };
 }

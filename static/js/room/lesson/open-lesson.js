@@ -15,10 +15,11 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
   /** @param {string | Blob | Promise<string>} file */
   async function upload(file) {
     dialog?.close();
-    if (place.state?.revision && !place.state.lobby) stage.toast("Opening the lesson…");
+    if (!inAddress) stage.toast("Opening the lesson…");
     try {
       const { key } = await post(`/room/${place.code}/lesson`, await file, { "Parley-Seat": place.me?.token ?? "" });
-      socket.command({ lesson: key });
+      // The lesson that is open already keeps its place.
+      if (key !== place.state?.lesson?.key) socket.command({ lesson: key });
     } catch (error) {
       showProblem("This lesson cannot be opened",
         ...problemsOf(error).map(({ line, sentence }) => (line ? `Line ${line}: ${sentence}` : sentence)));
@@ -64,7 +65,7 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
   /** Does nothing until the host has a seat, and nothing a second time. */
   function openFromAddress() {
     if (!inAddress || !place.me) return;
-    if (!place.state?.lesson) void upload(decodeSource(inAddress));
+    void upload(decodeSource(inAddress));
     inAddress = undefined;
   }
 

@@ -58,11 +58,6 @@ export function createStudentTask({ stage, place, socket, explore }, currentPage
     if (since !== work.since) work = { since, begun: false, solved: false, sent: "" };
     const verdict = place.told.verdict?.since === since ? place.told.verdict : undefined;
     work.solved ||= page.solved || Boolean(verdict?.solved);
-    if (verdict && verdict !== heard) {
-      stage.select(null);
-      stage.openTab("tab-class");
-    }
-    heard = verdict;
     const open = isTaskOpen(page) && !work.solved;
     const failed = verdict?.scenario === place.shown;
     setText(status, work.solved ? "✓ You solved it." : open && failed ? "This run does not solve the task yet." : "");
@@ -72,11 +67,19 @@ export function createStudentTask({ stage, place, socket, explore }, currentPage
         && button({ class: "button", "data-key": "again" }, () => startAgain(task.scenario), "Start again"),
       open && exercise && el("a", { class: "button button-main", "data-key": "exercise", target: "_blank",
         href: `/exercises/${exercise.name}/` }, "Open the exercise"));
+    if (verdict && verdict !== heard) {
+      stage.select(null);
+      stage.openTab("tab-class");
+      root.scrollIntoView({ block: "nearest" });
+    }
+    heard = verdict;
     check();
   }
 
   // Exploring changes the store, so it must wait until the store has told all its watchers.
   stage.store.watch(["trace"], () => queueMicrotask(check));
+  // On a phone, closing the sheet of a selection would hide the task too.
+  stage.store.watch(["selection"], ({ selection }) => !selection && currentPage()?.task && stage.openTab("tab-class"));
   // The exercise is solved in another tab.
   for (const type of ["storage", "focus"]) window.addEventListener(type, check);
   return { root, draw };
