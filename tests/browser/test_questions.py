@@ -17,7 +17,8 @@ REASON = "Lieutenant 1 decides"  # as the run says it, long after the moment
 
 
 def asked(stage: Stage) -> Locator:
-    return stage.page.locator("#question")
+    on_projector = stage.page.url.endswith("/screen")
+    return stage.page.locator("body" if on_projector else "#question")
 
 
 def press(lesson: Class, name: str) -> None:
@@ -60,7 +61,7 @@ def test_a_class_votes_twice_and_is_answered(
     host.page.keyboard.press("ArrowRight")
     expect(host.page.locator("#toasts")).to_contain_text("A question is open")
     host.page.reload()
-    press(lesson, "Discuss")
+    press(lesson, "Close the vote and discuss")
     for stage in (early, late, screen):
         expect(asked(stage)).to_contain_text("with your neighbour")
     press(lesson, "Vote again")
@@ -120,3 +121,49 @@ def own_question(lesson: Class, phone: Stage) -> None:
     ]
     assert [row[0] for row in rows[-2:]] == [HOSTILE, HOSTILE]
     assert rows[-2][3] == "'=1+1"
+
+
+def ask_yes_or_no(lesson: Class) -> None:
+    desk = open_desk(lesson)
+    for label, text in (("Question", "Do they agree?"), ("Option A", "yes"), ("Option B", "no")):
+        desk.get_by_label(label, exact=True).fill(text)
+    desk.get_by_role("button", name="Ask this").last.click()
+
+
+def test_a_vote_is_not_covered_and_a_mirrored_laptop_gives_nothing_away(profile: Profile):
+    lesson = begin(profile, reduced_motion="reduce")
+    host, phone = lesson.host, lesson.phone()
+    phone.page.set_viewport_size({"width": 360, "height": 640})
+    host.grasp("0~2.Order")
+    host.action("drop").click()
+    expect(host.rows()).to_have_count(1)
+    host.page.keyboard.press("Escape")
+    expect(host.page.locator("#whatif")).to_be_visible()
+    end = int(host.scrubber.get_attribute("max") or 0)
+    host.seek(end)
+    phone.page.get_by_role("button", name="Explore").click()
+    phone.seize("1")
+    phone.page.locator(".bar [data-menu]:visible").first.click()
+
+    ask_yes_or_no(lesson)
+    expect(phone.page.locator("#actions:visible, .drop-menu:visible")).to_have_count(0)
+    vote(phone, "yes")
+    host.page.locator("#tab-why").click()
+    expect(host.page.locator("#whatif")).to_be_hidden()
+    host.page.locator("#tab-class").click()
+
+    host.page.get_by_text("How they have voted").click()
+    counts = asked(host).locator("td b")
+    expect(counts).to_have_text(["1", "0"])
+    vote(phone, "no")
+    expect(counts).to_have_text(["0", "1"])
+
+    before = len(lesson.frames[phone.page])
+    press(lesson, "Reveal")
+    confirm(host.page, "Reveal the answer")
+    press(lesson, "Done")
+    ask_yes_or_no(lesson)
+    vote(phone, "no")
+    at(phone, end)
+    assert '"playing":true' not in "".join(lesson.frames[phone.page][before:])
+    expect(host.page.locator(".question-counts")).not_to_have_attribute("open", "")

@@ -10,10 +10,14 @@ from typing import Any
 from urllib.error import HTTPError
 from urllib.request import Request, urlopen
 
+import pytest
+
+from protocols.lessons.tasks import solution_steps
 from tests.playground.rooms.room_client import Person, new_room, people
 from tests.serving import Site
 
 LESSON = (Path(__file__).parent / "prepared_lesson.md").read_bytes()
+TOURS = sorted((Path(__file__).parents[3] / "protocols/lessons/tours").glob("*.md"))
 TASK = "two-generals/?r=4"
 SOLUTION = f"{TASK}&do=drop:b~a.Ack.2"
 
@@ -152,8 +156,8 @@ async def test_two_workers_and_a_restart_keep_the_lesson(workers: Callable[[int]
         asked = await change(host, student, step=2)
         await student.do(vote={"question": asked, "round": 1, "option": 1, "at": 1})
         task = await change(host, student, step=3)
-        too_many = f"{SOLUTION}&do=crash:a@30"
-        for scenario in (TASK, "two-generals/?r=3&do=drop:a~b.Ack", too_many, SOLUTION, SOLUTION):
+        forbidden = f"{SOLUTION}&do=copy:a~b.Attack"
+        for scenario in (TASK, "two-generals/?r=3&do=drop:a~b.Ack", forbidden, SOLUTION, SOLUTION):
             answer = await student.do(solve={"since": task, "scenario": scenario})
             assert answer["verdict"]["solved"] == (scenario == SOLUTION), scenario
         await change(host, countdown=600)
@@ -181,3 +185,30 @@ async def test_two_workers_and_a_restart_keep_the_lesson(workers: Callable[[int]
         counts = [(row["option"], row["vote 1"]) for row in rows]
         assert counts == [("Both generals", "0"), ("Only General A", "1"), ("solved", "1")]
         assert "ack" in await device.do(delete=True)
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("tour", TOURS, ids=lambda path: path.stem)
+async def test_a_class_goes_through_each_tour(site: Site, tour: Path):
+    host, student, _ = await room_at(site.url, site.url)
+    async with people(host, student):
+        await change(host, lesson=(await upload(host, tour.read_bytes()))["key"])
+        steps, expected = host.state.lesson.steps, 0
+        for step in range(1, steps + 1):
+            since = await change(host, student, step=step)
+            shown = await page(host)
+            if host.state.question:
+                option = host.state.question.options.index(shown["teaching"]["answer"])
+                await student.do(vote={"question": since, "round": 1, "option": option, "at": 1})
+                await change(host, phase={"question": since, "to": "reveal"})
+            elif shown["task"]:
+                solution = solution_steps(shown["teaching"]["task_link"])[-1]["moment"]
+                await student.do(solve={"since": since, "scenario": solution["scenario"]})
+            elif shown["exercise"]:
+                await student.do(solve={"since": since})
+            else:
+                continue
+            expected += 1
+        await change(host, step=steps + 1)
+        results = (await page(host))["results"]
+        assert [one["solved"] or sum(one["right"]) for one in results] == [1] * expected
