@@ -6,6 +6,7 @@ from math import atan2, degrees
 from typing import Any, Final, NamedTuple
 
 from protocols import Event, Run, header
+from protocols.kernel.reporting.sentences import label
 
 WIDTH_PX: Final = 340
 HEIGHT_PX: Final = 250
@@ -67,7 +68,7 @@ def _lane(title: str, x: int, crash_y: int | None) -> dict[str, Any]:
 
 def _label(sent: Event) -> str:
     assert sent.body is not None, "a message that is sent has a body"
-    return sent.body.label.format(**dict(sent.body.pairs()))
+    return label(sent.body)
 
 
 def _line(start: Point, end: Point, spacing: int, *, dropped: bool) -> dict[str, Any]:

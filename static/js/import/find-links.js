@@ -25,7 +25,9 @@ export function textOfFile(bytes) {
     return comment.slice(LINK_KEYWORD.length);
   }
   // Windows PowerShell writes redirected output as UTF-16.
-  return new TextDecoder({ "ÿþ": "utf-16le", "þÿ": "utf-16be" }[raw.slice(0, 2)] ?? "utf-8").decode(bytes);
+  const text = new TextDecoder({ "ÿþ": "utf-16le", "þÿ": "utf-16be" }[raw.slice(0, 2)] ?? "utf-8").decode(bytes);
+  // Older Windows editors write Windows-1252, whose letters beyond ASCII are all invalid as UTF-8.
+  return text.includes("\ufffd") && !/[\x80-\ufffc]/.test(text) ? raw : text;
 }
 
 /** Everything that has the form of a link to a run, those with a query first. The server repairs

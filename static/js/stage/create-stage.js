@@ -153,6 +153,7 @@ export function createStage(options = {}) {
     store, session: led, playback, diagram, setSpeed, toast, origin: location.origin, connect, inRoom,
     own: socket, broke: states.broke, seek: session.seek, open: openRun, openChanged, link,
     openTab: side.open, closePanel: side.close, select: hands.select, memory, branches: beside, history: browser,
+    closeDrawer: () => drawer.close(),
   };
   const loadedTabs = new Set();
   const drawer = createDrawer(side.close);

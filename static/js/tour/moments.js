@@ -26,7 +26,7 @@ export function createMoments({ store, session, playback, diagram, branches, his
   }
 
   function arrive() {
-    const { trace, description, speed } = store.get();
+    const { trace } = store.get();
     if (!awaited || !trace.done || trace.header?.text !== awaited.moment.scenario) return;
     const { moment: { scenario, versus, count }, playFrom } = awaited;
     awaited = null;
@@ -34,6 +34,13 @@ export function createMoments({ store, session, playback, diagram, branches, his
     store.set({ canUndo: false, canRedo: false });
     branches.linked(scenario, versus);
     if (!versus) branches.dismiss(); // some presets are compared with another one by default
+    playTo(count, playFrom);
+    arrived();
+  }
+
+  /** @param {number | null} count null: to the run's result @param {number | null} playFrom null: jump */
+  function playTo(count, playFrom) {
+    const { trace, scenario, description, speed } = store.get();
     const target = count ?? bestCount(trace.events, presetTick(description, scenario));
     const from = reducedMotion() ? target : Math.min(playFrom ?? target, target);
     session.seek(from);
@@ -43,7 +50,6 @@ export function createMoments({ store, session, playback, diagram, branches, his
       playback.setSpeed(Math.max(speed, (times[target - 1] - times[from]) / PACE / PLAY_SECONDS));
       playback.play();
     }
-    arrived();
   }
 
   // Both wait until the session has finished the update that it reports.
@@ -55,5 +61,5 @@ export function createMoments({ store, session, playback, diagram, branches, his
     playback.setSpeed(speed);
     if (playing) queueMicrotask(() => session.seek(target));
   });
-  return { show, isLoading: () => awaited !== null };
+  return { show, playTo, isLoading: () => awaited !== null };
 }

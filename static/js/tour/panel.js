@@ -40,11 +40,9 @@ export function drawStep(steps, number, { go, detour }) {
 
 /** @param {StepView} view @param {Actions} actions */
 export function drawAttempt(view, actions) {
-  const { number, isLast, step, attempt, away } = view;
+  const { isLast, step, attempt } = view;
   const open = isOpen(step, attempt);
-  const small = { class: "button button-small", "data-key": "return" };
-  fill(byId("tour-return"), away ? button(small, actions.returnToStep, step.task ? "Start the task again" : `Back to step ${number}`)
-    : attempt.own !== "" && button(small, actions.showOwn, "Show my changes"));
+  fill(byId("tour-return"), ...runButtons(view, actions));
   fill(byId("tour-activity"), ...step.question ? questionParts(step.question, attempt, actions) : [], ...helpParts(view, actions));
   fill(byId("tour-reply"), ...replyParts(view, actions));
   show(byId("tour-end"), isLast && !open);
@@ -64,6 +62,18 @@ export function namesShown({ step, attempt }) {
   const option = question?.options[attempt.choice ?? (attempt.done ? question.right : -1)];
   const afterwards = isOpen(step, attempt) ? [] : [option?.reply ?? [], ...explanation];
   return namesIn([...text, question?.text ?? [], option?.text ?? [], ...hints.slice(0, attempt.hints), ...afterwards].flat());
+}
+
+/** @param {StepView} view @param {Actions} actions */
+function runButtons({ number, step: { task, moment }, attempt, away }, { returnToStep, showOwn, detour }) {
+  const small = { class: "button button-small", "data-key": "return" };
+  const { scenario, versus } = moment;
+  if (away) return [button(small, returnToStep, task ? "Start the task again" : `Back to step ${number}`)];
+  return [
+    attempt.solutionShown > 0 && button(small, returnToStep, "Try it yourself"),
+    versus && button(small, () => detour({ ...moment, scenario: versus, versus: scenario }), "Show the other run"),
+    attempt.own !== "" && button(small, showOwn, "Show my changes"),
+  ];
 }
 
 /** @param {Question} question @param {Attempt} attempt @param {Actions} actions */
@@ -117,7 +127,7 @@ function replyParts({ step, attempt, notice }, { detour }) {
 
 /** @param {Question} question @param {number | null} choice */
 function verdict({ options, right }, choice) {
-  const quoted = (/** @type {number} */ index) => `“${plainText(options[index].text).replace(/^“(.*)”$|\.$/, "$1")}”`;
   if (choice === right) return "That is right.";
-  return choice === null ? `The answer is ${quoted(right)}.` : `You chose ${quoted(choice)}, but the answer is ${quoted(right)}.`;
+  const answer = plainText(options[right].text).replace(/^“(.*)”$|\.$/, "$1");
+  return choice === null ? `The answer is “${answer}”.` : `No, the answer is “${answer}”.`;
 }

@@ -77,6 +77,7 @@ export function createTour(stage, tour, tab) {
   /** @param {Moment} moment @param {number | null} [playFrom] */
   function show(moment, playFrom) {
     [knownRun, notice] = [moment.scenario, ""];
+    stage.closeDrawer();
     moments.show(moment, playFrom);
     stage.openTab("tab-tour");
     draw();
@@ -91,7 +92,8 @@ export function createTour(stage, tour, tab) {
   /** Plays up to the answer, or to the next change of the solution. @param {Partial<Attempt>} changes */
   function advance(changes) {
     save({ ...changes, onOwn: false });
-    show(momentOf(step(), attempt()), step().moment.count);
+    const moment = momentOf(step(), attempt());
+    show(moment, moment === step().moment ? null : step().moment.count ?? 0);
     scrollToLatest();
   }
 
@@ -156,6 +158,10 @@ export function createTour(stage, tour, tab) {
     notice = wrong.length > 0 ? `Not allowed in this task: ${wrong.join("; ")}. Press Undo.`
       : `Not solved yet. ${trace.report.result?.text ?? ""}`;
     if (!onOwn) notice = "";
+    if (solved) {
+      stage.closeDrawer();
+      moments.playTo(null, count);
+    }
     respond({ done: solved });
   }
 

@@ -1,0 +1,204 @@
+"""Guided tours and own lessons, with the controls that a reader has."""
+
+import re
+from collections.abc import Callable
+from urllib.parse import parse_qsl
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from playground.pages.tour_list import TOURS, tour_markdown
+from protocols.lessons.reader import read_lesson
+from protocols.lessons.shapes import LessonMoment, LessonQuestion, LessonTask
+from protocols.lessons.spans import plain_text
+from protocols.lessons.tasks import solution_steps
+from tests.browser.conftest import Watch
+from tests.browser.stage import Stage, choose, promised
+
+LESSON = """# Généraux
+
+## Two losses
+
+[Drop two orders.](/two-generals/?r=1&k=2#goal=agreement&with=drop.2)
+
+<!-- Only for the teacher. -->
+
+## Another protocol
+
+[Three servers](/raft/?n=3#e=6) need [a voting rule](/exercises/raft-vote/).
+"""
+
+
+def press(page: Page, name: str) -> None:
+    page.get_by_role("button", name=name, exact=True).click()
+
+
+def expect_moment(page: Page, moment: LessonMoment) -> None:
+    expect(page.locator("#diagram")).to_have_attribute("aria-busy", "false")
+    slider = page.locator("#scrubber")
+    expect(slider).to_have_attribute("max", str(len(promised(moment["scenario"]).events)))
+    if moment["count"] is not None:
+        expect(slider).to_have_value(str(moment["count"]))
+
+
+def predict(page: Page, question: LessonQuestion, *, wrong_first: bool) -> None:
+    reply, options, right = page.locator("#tour-reply"), question["options"], question["right"]
+    expect(page.locator("#diagram")).to_have_attribute("data-spoilers", "hidden")
+    wrong = (right + 1) % len(options)
+    choices = [wrong, right] if wrong_first else [right, wrong]
+    for choice in choices:
+        page.locator(".tour-option").nth(choice).click()
+        if choice == choices[0]:
+            expect(reply).to_be_empty()
+            page.locator("#tour-answer").click()
+        expect(reply).to_contain_text("That is right." if choice == right else "No, the answer")
+        expect(reply).to_contain_text(plain_text(options[choice]["reply"]))
+        if outcome := options[choice]["moment"] or question["outcome"]:
+            expect_moment(page, outcome)
+
+
+def intervene(stage: Stage, intervention: str) -> None:
+    match re.split("[:@]", intervention):
+        case ["drop", message]:
+            act_on_message(stage, message, "drop")
+        case ["crash", _, message] if "~" in message:
+            act_on_message(stage, message, "crash-after")
+        case ["delay", message, ticks]:
+            act_on_message(stage, message, "delay")
+            stage.menu.get_by_label("Extra delay in ticks").fill(ticks)
+            stage.page.keyboard.press("Enter")
+        case ["fire", timer, _]:
+            node, name = timer.split(".")
+            stage.seize(node)
+            stage.action(f"fire-{name}").click()
+        case ["traitor", node, strategy]:
+            stage.seize(node)
+            stage.action("traitor").click()
+            stage.menu.get_by_label("Strategy").select_option(strategy)
+            stage.menu.locator("[type=submit]").click()
+        case _:
+            pytest.fail(f"Add the clicks for {intervention} to this test.")
+
+
+def act_on_message(stage: Stage, message: str, action: str) -> None:
+    stage.arrow(message).press("Enter")
+    stage.action(action).click()
+
+
+def set_parameter(page: Page, name: str, value: str) -> None:
+    page.locator("#parameters-open").click()
+    field = page.locator(f"#parameters [name={name}]:visible")
+    if field.get_attribute("type") == "checkbox":
+        field.set_checked(value == "1")
+    elif field.get_attribute("type"):
+        field.fill(value)
+        field.press("Enter")
+    else:
+        field.select_option(value)
+
+
+def solve(page: Page, task: LessonTask) -> None:
+    for name, value in task["parameters"].items():
+        set_parameter(page, name, value)
+    solution = solution_steps(task["link"])[-1]["moment"]["scenario"]
+    for key, value in parse_qsl(solution):
+        if key == "do" and (key, value) not in parse_qsl(task["start"]["scenario"]):
+            intervene(Stage(page), value)
+    expect(page.locator("#tour-reply").get_by_text("Solved.")).to_be_visible()
+
+
+@pytest.mark.parametrize(
+    "name",
+    [one if one == "two-generals" else pytest.param(one, marks=pytest.mark.soak) for one in TOURS],
+)
+def test_a_reader_takes_a_tour(person: Callable[..., Page], name: str) -> None:
+    lesson = read_lesson(tour_markdown(name))["lesson"]
+    page = person(reduced_motion="reduce")
+    page.goto("/learn/")
+    page.get_by_role("link", name=lesson["title"]).click()
+    for number, step in enumerate(lesson["steps"], 1):
+        expect(page).to_have_url(f"/learn/{name}/{number}")
+        expect(page.locator("#tour-heading")).to_have_text(step["title"])
+        expect_moment(page, step["moment"])
+        for hint in step["hints"]:
+            page.get_by_role("button", name="hint").click()
+            expect(page.locator("#tour-activity")).to_contain_text(plain_text(hint))
+        if step["question"]:
+            predict(page, step["question"], wrong_first=number % 2 == 0)
+        if step["task"]:
+            solve(page, step["task"])
+        page.locator("#tour-next").click()
+    expect(page.locator(f"[data-tour={name}]")).to_contain_text("Take the tour again")
+    page.goto("/")
+    following = TOURS[(TOURS.index(name) + 1) % len(TOURS)]
+    expect(page.locator(".start:visible")).to_have_attribute("data-tour", following)
+
+
+def test_a_reader_keeps_the_place_and_own_changes(page: Page) -> None:
+    stage = Stage(page).open("/learn/two-generals/1")
+    expect(stage.head("a")).to_have_attribute("data-named", "")
+    expect(stage.arrow("a~b.Attack")).to_have_attribute("data-named", "")
+    intervene(stage, "drop:a~b.Attack")
+    expect(page.locator("#tour-return")).to_have_text("Back to step 1")
+    page.reload()
+    press(page, "Back to step 1")
+    expect(stage.arrow("a~b.Attack")).to_have_attribute("data-fate", "delivered")
+    page.keyboard.press("PageDown")
+    page.keyboard.press("PageDown")
+    expect(page.locator("#tour-reply")).to_contain_text("The answer is “Ack 2”")
+    page.go_back()
+    press(page, "Show my changes")
+    expect(stage.arrow("a~b.Attack")).to_have_attribute("data-fate", "dropped")
+    page.go_forward()
+    expect(page).to_have_title("Two generals, step 2 · Parley")
+    page.goto("/")
+    expect(page.get_by_role("link", name="Continue at step 2")).to_be_visible()
+    page.goto("/two-generals/")
+    expect(page.locator("#diagram")).to_have_attribute("data-spoilers", "shown")
+
+
+def test_a_teacher_corrects_a_file_and_tries_it(page: Page, watch: Watch) -> None:
+    watch.allow("status of 4")
+    mistaken = LESSON.replace("n=3", "n=300")
+    content = mistaken.replace("\n", "\r\n").encode("cp1252")
+    page.goto("/learn/")
+    page.set_input_files("#own-file", {"name": "a.md", "mimeType": "", "buffer": content})
+    press(page, "Line 11")
+    field = page.get_by_label("The lesson in Markdown")
+    expect(field).to_have_value(mistaken)
+    field.fill(LESSON)
+    press(page, "Try the lesson")
+    expect(page.locator("#tour-heading")).to_have_text("Two losses")
+    for change in (1, 2):
+        press(page, "Next")
+        expect(page.locator("#tour-reply")).to_contain_text(f"change {change} of 2")
+        expect(page.locator(".dg-arrow[data-fate=dropped]")).to_have_count(change)
+    press(page, "Next")
+    expect(page.locator(".dg-node")).to_have_count(3)
+    with page.expect_download() as download:
+        choose(page, "#tour-download")
+    assert download.value.path().read_text() == LESSON
+
+    student = page.context.new_page()
+    student.goto(re.sub(r"\d\?protocol=raft", "", page.url))
+    without_note = re.sub("<!--.*-->", "", LESSON)
+    expect(student.get_by_label("The lesson in Markdown")).to_have_value(without_note)
+    student.evaluate("localStorage.setItem('parley.exercise.raft-vote.solved', '1')")
+    expect(page.locator("#tour-reply")).to_have_text("Solved.")
+
+
+@pytest.mark.soak
+def test_moments_become_a_lesson(page: Page, accessible: Callable[..., None]) -> None:
+    for link in ("/two-generals/?r=3&do=drop:a~b.Ack#e=14&vs=r=3", "/raft/?n=3#e=10"):
+        Stage(page).open(link)
+        choose(page, "#add-moment")
+        press(page, "Check")
+    expect(page.get_by_text("No mistakes in 2 steps.")).to_be_visible()
+    accessible(page)
+    press(page, "Copy the link for students")
+    page.goto(page.get_by_label("Link for students").input_value())
+    expect(page.locator("#scrubber")).to_have_value("14")
+    expect(page.locator(".dg-ghost")).to_have_count(1)
+    accessible(page)
+    choose(page, "#tour-teach")
+    expect(page).to_have_url(re.compile("/room/.*/host"))
