@@ -68,9 +68,8 @@ def intervene(stage: Stage, intervention: str) -> None:
             stage.menu.get_by_label("Extra delay in ticks").fill(ticks)
             stage.page.keyboard.press("Enter")
         case ["fire", timer, _]:
-            node, name = timer.split(".")
-            stage.seize(node)
-            stage.action(f"fire-{name}").click()
+            stage.seize(timer.split(".")[0])
+            stage.action(f"fire-{timer}").click()
         case ["traitor", node, strategy]:
             stage.seize(node)
             stage.action("traitor").click()
@@ -94,7 +93,7 @@ def set_parameter(page: Page, name: str, value: str) -> None:
         field.fill(value)
         field.press("Enter")
     else:
-        field.select_option(value)
+        field.select_option(value or "none")  # canonical links leave out `mutation=none`
 
 
 def solve(page: Page, task: LessonTask) -> None:
@@ -155,6 +154,21 @@ def test_a_reader_keeps_the_place_and_own_changes(page: Page) -> None:
     expect(page.get_by_role("link", name="Continue at step 2")).to_be_visible()
     page.goto("/two-generals/")
     expect(page.locator("#diagram")).to_have_attribute("data-spoilers", "shown")
+
+
+@pytest.mark.soak
+def test_next_and_back_never_wait_for_a_run_or_an_animation(page: Page) -> None:
+    steps = read_lesson(tour_markdown("raft-election"))["lesson"]["steps"]
+    Stage(page).open("/learn/raft-election/4")
+    for key in ["PageDown"] * 4 + ["PageUp", "PageUp", "PageDown", "PageDown"]:
+        page.keyboard.press(key)
+    expect_moment(page, steps[5]["moment"])
+    page.keyboard.press("PageDown")
+    expect_moment(page, steps[5]["question"]["outcome"])
+    expect(page.locator("#play")).not_to_contain_text("Pause")
+    expect_moment(page, steps[5]["question"]["outcome"])
+    expect(page.locator("#tour-return")).to_be_empty()
+    expect(page.locator("#undo")).to_be_disabled()
 
 
 def test_a_teacher_corrects_a_file_and_tries_it(page: Page, watch: Watch) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
 from math import atan2, degrees
 from typing import Any, Final, NamedTuple
 
@@ -11,7 +12,7 @@ from protocols.kernel.reporting.sentences import label
 WIDTH_PX: Final = 340
 HEIGHT_PX: Final = 250
 LEFT_PX: Final = 56
-RIGHT_PX: Final = 36
+RIGHT_PX: Final = 44
 TOP_PX: Final = 46
 ROW_PX: Final = 80
 LETTER_PX: Final = 7
@@ -35,6 +36,7 @@ def miniature(run: Run) -> dict[str, Any]:
     nodes = header(run.scenario)["nodes"]
     spacing = (WIDTH_PX - LEFT_PX - RIGHT_PX) // max(len(nodes) - 1, 1)
     xs = {node["id"]: LEFT_PX + spacing * place for place, node in enumerate(nodes)}
+    titles = _fitting({node["id"]: node["title"] for node in nodes}, spacing)
     flights = _flights(run.events)
     ticks = list(dict.fromkeys(event.at for flight in flights for event in flight))[:TICKS_SHOWN]
     ys = {tick: TOP_PX + ROW_PX * row for row, tick in enumerate(sorted(ticks))}
@@ -50,7 +52,7 @@ def miniature(run: Run) -> dict[str, Any]:
     return {
         "width": WIDTH_PX,
         "height": HEIGHT_PX,
-        "lanes": [_lane(node["title"], xs[node["id"]], crashes.get(node["id"])) for node in nodes],
+        "lanes": [_lane(titles[node], x, crashes.get(node)) for node, x in xs.items()],
         "arrows": [arrow(*flight) for flight in flights if all(e.at in ys for e in flight)],
     }
 
@@ -59,6 +61,14 @@ def _flights(events: list[Event]) -> list[tuple[Event, Event]]:
     """The messages between two nodes in the order of their arrival: sent, and arrived."""
     sends = {e.message: e for e in events if e.kind == "message-sent" and e.sender != e.receiver}
     return [(sends[e.message], e) for e in events if e.kind in ARRIVALS and e.message in sends]
+
+
+def _fitting(titles: dict[str, str], spacing: int) -> dict[str, str]:
+    """The titles, or their initials if two neighbouring heads would overlap."""
+    letters = max((len(a + b) / 2 for a, b in pairwise(titles.values())), default=0)
+    if letters * LETTER_PX + HEAD_PADDING_PX <= spacing:
+        return titles
+    return {node: "".join(word[0] for word in title.split()) for node, title in titles.items()}
 
 
 def _lane(title: str, x: int, crash_y: int | None) -> dict[str, Any]:

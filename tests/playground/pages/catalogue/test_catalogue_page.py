@@ -42,7 +42,7 @@ def test_a_scenario_shows_the_result_of_its_run(web: Client) -> None:
 
 def test_only_the_scenarios_on_the_page_are_simulated_and_only_once(web: Client) -> None:
     web.get("/")
-    assert result_of.cache_info().misses == 1
+    assert result_of.cache_info().misses == len(tour_cards())
     web.get("/?q=raft")
     web.get("/?q=Raft")  # not from the page cache
     assert result_of.cache_info().misses == 1 + SCENARIOS_PER_PAGE
