@@ -104,9 +104,9 @@ def influence_of_work(_step, run):
     work, receipt = position(run, "request-made", "2"), position(run, "message-delivered", "1")
     clocks = protocols.clocks(run.events)
     assert shown_clock(run, "message-delivered", "1") == 3
-    assert work < receipt
-    assert not protocols.happened_before(clocks[work], clocks[receipt])
-    return "No"
+    assert receipt < work
+    assert not protocols.happened_before(clocks[receipt], clocks[work])
+    return "Neither"
 
 
 def early_answer(_step, run):
