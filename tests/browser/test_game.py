@@ -1,4 +1,4 @@
-"""Be the protocol: three phones play generals, one of them a traitor, and the class votes on who."""
+"""Three phones play generals, one of them a traitor, and the class votes on who it is."""
 
 import json
 from collections.abc import Callable

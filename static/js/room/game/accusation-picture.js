@@ -1,7 +1,8 @@
 // The picture of who accuses whom, with what each node reported.
 import { arrowBetween, boxesFor, HEIGHT, WIDTH } from "./accusation-layout.js";
 import { accusationText, reportText } from "./vote-text.js";
-import { el, set } from "../../ui/dom.js";
+import { el } from "../../ui/dom.js";
+import { svg } from "../../ui/svg.js";
 
 /** @param {import("./vote-text.js").Suspect[]} suspects */
 export function accusationPicture(suspects) {
@@ -14,10 +15,10 @@ export function accusationPicture(suspects) {
       role: "img", "aria-label": `${suspect.title} ${accusationText(suspect, suspects)}` });
   });
   const head = svg("marker", { id: "game-arrowhead", markerWidth: 4, markerHeight: 4, refX: 3, refY: 2, orient: "auto" },
-    svg("path", { d: "M0 0L4 2L0 4z" }));
+    [svg("path", { d: "M0 0L4 2L0 4z" })]);
   return el("div", { class: "game-accusations" },
     ...suspects.map((suspect, index) => suspectBox(suspect, boxes[index])),
-    svg("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}` }, head, ...arrows));
+    svg("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}` }, [head, ...arrows]));
 }
 
 /** @param {import("./vote-text.js").Suspect} suspect @param {import("./accusation-layout.js").Box} box */
@@ -26,12 +27,4 @@ function suspectBox(suspect, box) {
     el("strong", {}, suspect.title), el("span", {}, reportText(suspect)));
   for (const [name, length] of Object.entries(box)) root.style.setProperty(`--${name}`, String(length));
   return root;
-}
-
-/** @param {string} tag @param {import("../../ui/dom.js").Attributes} attributes @param {Element[]} children */
-function svg(tag, attributes, ...children) {
-  const node = document.createElementNS("http://www.w3.org/2000/svg", tag);
-  set(node, attributes);
-  node.append(...children);
-  return node;
 }
