@@ -146,6 +146,8 @@ class Proposal(Message, label="Block {view}{command} on {parent}", tint="command
     certified: Chain = signed()
 
     def in_words(self, name_of: Callable[[str], str]) -> str:
+        if self.command not in COMMANDS:  # sealed, while a class plays the run
+            return f"Do you vote for my block of view {self.view}?"
         under = below(self)
         on = f"extends block {under[-1]}" if under else "starts a new chain"
         on = f"extends a block of view {self.parent}" if under is None else on
