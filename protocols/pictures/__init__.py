@@ -6,6 +6,7 @@ PNG needs the package resvg-py, and GIF also Pillow; without them these function
 
 from __future__ import annotations
 
+from protocols.kernel.reporting.sentences import label as arrow_label
 from protocols.kernel.run import Run
 from protocols.pictures import raster
 from protocols.pictures.json_export import run_json
@@ -18,6 +19,7 @@ from protocols.pictures.text_diagram import text
 __all__ = [
     "PictureOptions",
     "animation_frames",
+    "arrow_label",
     "gif",
     "mermaid",
     "neutral_preview_png",

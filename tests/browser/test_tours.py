@@ -85,7 +85,7 @@ def act_on_message(stage: Stage, message: str, action: str) -> None:
 
 
 def set_parameter(page: Page, name: str, value: str) -> None:
-    page.locator("#parameters-open").click()
+    press(page, "Open “Parameters”")
     field = page.locator(f"#parameters [name={name}]:visible")
     if field.get_attribute("type") == "checkbox":
         field.set_checked(value == "1")

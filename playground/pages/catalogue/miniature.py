@@ -7,7 +7,7 @@ from math import atan2, degrees
 from typing import Any, Final, NamedTuple
 
 from protocols import Event, Run, header
-from protocols.kernel.reporting.sentences import label
+from protocols.pictures import arrow_label
 
 WIDTH_PX: Final = 340
 HEIGHT_PX: Final = 250
@@ -78,7 +78,7 @@ def _lane(title: str, x: int, crash_y: int | None) -> dict[str, Any]:
 
 def _label(sent: Event) -> str:
     assert sent.body is not None, "a message that is sent has a body"
-    return label(sent.body)
+    return arrow_label(sent.body)
 
 
 def _line(start: Point, end: Point, spacing: int, *, dropped: bool) -> dict[str, Any]:

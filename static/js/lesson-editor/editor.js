@@ -14,7 +14,7 @@ import { saveAs } from "../ui/save-file.js";
 const EXAMPLE = [
   "# Title of the lesson",
   "## A step with a question",
-  "The first [link to a run](/two-generals/?r=3#e=5) is shown. What does [General B](#b) do at dawn?",
+  "The first [link to a run](LINK) is shown. What does [General B](#b) do at dawn?",
   "- [x] B attacks\n  > A quote is the reply to an option.\n- [ ] B holds",
   "<!-- A comment is a note for the teacher. -->",
   "## A step with a task",

@@ -1,9 +1,7 @@
 // Asks the server to read a lesson's Markdown, and to solve a task.
-import { request } from "../connection/request.js";
+import { request, send } from "../connection/request.js";
 
 /** @typedef {import("../wire.js").LessonError} LessonError */
-
-const OFFLINE = "The server did not answer. Check your connection, then try again.";
 
 /** The mistakes behind any error of this module; line 0 where no line is at fault.
  * @param {any} error @returns {LessonError[]} */
@@ -11,7 +9,7 @@ export const problemsOf = (error) => error.problems ?? [{ line: 0, sentence: err
 
 /** @param {string} path @param {string | Blob} body @param {HeadersInit} [headers] */
 export async function post(path, body, headers = {}) {
-  const response = await fetch(path, { method: "POST", body, headers }).catch(() => Promise.reject(new Error(OFFLINE)));
+  const response = await send(path, { method: "POST", body, headers });
   if (response.ok) return response.json();
   const { errors } = await response.json().catch(() => ({}));
   /** @type {LessonError[]} */

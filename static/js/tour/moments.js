@@ -34,6 +34,7 @@ export function createMoments({ store, session, playback, diagram, branches, his
     store.set({ canUndo: false, canRedo: false });
     branches.linked(scenario, versus);
     if (!versus) branches.dismiss(); // some presets are compared with another one by default
+    session.seek(0); // scrolls to the top, so that the diagram then shows as much of the past as fits
     playTo(count, playFrom);
     arrived();
   }

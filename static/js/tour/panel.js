@@ -27,13 +27,14 @@ import { isOpen } from "./attempt.js";
 /** The parts that stay the same throughout a step.
  * @param {Step[]} steps @param {number} number from 1 @param {Actions} actions */
 export function drawStep(steps, number, { go, detour }) {
-  const { title, text } = steps[number - 1];
+  const { title, text, task } = steps[number - 1];
+  const paragraphs = text.map((spans) => spans.map((span) => (span.text === task?.label ? { ...span, strong: true } : span)));
   setText(byId("tour-place"), `${number} of ${steps.length}`);
   fill(byId("tour-steps"), ...steps.map((step, index) => el("li", {}, button(
     { title: `Step ${index + 1}: ${step.title}`, "data-key": index, "aria-current": index + 1 === number && "step" },
     () => go(index + 1)))));
   setText(byId("tour-heading"), title);
-  fill(byId("tour-text"), ...drawParagraphs(text, detour));
+  fill(byId("tour-text"), ...drawParagraphs(paragraphs, detour));
   set(byId("tour-back"), { "aria-disabled": String(number === 1) });
   byId("tour-scroll").scrollTop = 0;
 }
@@ -99,8 +100,9 @@ function helpParts({ step: { task, exercise, hints }, attempt }, { hint, detour 
   if (attempt.done || attempt.solutionShown > 0) return [];
   return [
     exercise && el("a", { class: "button", href: `/exercises/${exercise.name}/`, target: "_blank" }, "Open the exercise in a new tab"),
-    task && el("p", { class: "small muted" }, Object.keys(task.parameters).length > 0 ? "" : "Select an arrow or a node to change the run. ",
-      "Next shows the solution."),
+    task && Object.keys(task.parameters).length > 0
+      && button({ class: "button", "data-key": "parameters" }, () => byId("parameters-open").click(), "Open “Parameters”"),
+    task && el("p", { class: "small muted" }, "Next shows the solution."),
     ...hints.slice(0, attempt.hints).map((spans, index) =>
       el("p", { "data-key": `hint ${index}`, tabindex: -1 }, el("strong", {}, "Hint: "), ...drawSpans(spans, detour))),
     attempt.hints < hints.length

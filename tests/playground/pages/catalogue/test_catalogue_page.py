@@ -45,7 +45,7 @@ def test_only_the_scenarios_on_the_page_are_simulated_and_only_once(web: Client)
     assert result_of.cache_info().misses == len(tour_cards())
     web.get("/?q=raft")
     web.get("/?q=Raft")  # not from the page cache
-    assert result_of.cache_info().misses == 1 + SCENARIOS_PER_PAGE
+    assert result_of.cache_info().misses == len(tour_cards()) + SCENARIOS_PER_PAGE
 
 
 def test_further_scenarios_are_on_the_next_page(web: Client) -> None:
