@@ -19,6 +19,7 @@ def test_from_the_lobby_to_a_students_run(profile: Profile, accessible: Callable
     screen, phone = lesson.screen(), lesson.phone()
     the_lobby_shows_the_code_and_names(lesson, screen, phone)
     accessible(host.page)
+    expect(phone.page.get_by_role("button", name="Explore")).to_be_disabled()
     lobby.get_by_role("button", name="Begin").click()
     expect(screen.page.locator("#lobby")).to_be_hidden()
     the_class_begins_at_the_first_message(host, screen, phone)

@@ -104,7 +104,7 @@ export function enterRoom(stage, inRoom) {
   const questions = loadPollsLazily({ stage, place, socket, reins: inRoom.reins, put });
   const game = loadGameLazily({ stage, place, socket, reins: inRoom.reins });
   const lesson = loadLessonLazily({ stage, place, socket, reins: inRoom.reins, explore: student.explore }, fragment);
-  const strip = createRoomHeader(byId("room"), { ...student, desk: () => desk?.open(),
+  const strip = createRoomHeader({ ...student, desk: () => desk?.open(),
     ask: questions.open, lesson: lesson.open, gather: () => socket.command({ gather: true }),
     takeBack: () => socket.command({ takeback: true }) });
 
@@ -173,6 +173,8 @@ export function enterRoom(stage, inRoom) {
     const stepped = shownByLesson(changes);
     if (stepped) stage.select(null);
     if (stepped && state.lesson?.since !== place.state?.lesson?.since) stage.branches.opening(state.scenario);
+    const answered = place.state?.question && !state.question && !state.lesson && !place.game;
+    if (answered && mode === "viewer") stage.closePanel(); // on a phone, the empty tab covers the narration
     put({ state });
     if (leader && isPlayed(state) !== yielded) yieldTo(stage, yielded = !yielded);
     if (leader && (stepped || (parted && played) || changedByOthers(changes, place.me?.seat))) {

@@ -33,8 +33,8 @@ export function whyClosed(code, refusal, mode) {
   return `${code === CLOSE_CODES.forbidden ? REMOVED : GONE} ${STAYS}`;
 }
 
-/** @param {HTMLElement} root @param {Hands} hands */
-export function createRoomHeader(root, hands) {
+/** @param {Hands} hands */
+export function createRoomHeader(hands) {
   /** @param {Place} place */
   function draw(place) {
     const [words, buttons] = [byId("room-say"), byId("room-hands")];
@@ -93,6 +93,7 @@ function hostHands({ crowd, state, known, me }, { gather, desk, ask, lesson, tak
 
 /** Why nobody may explore just now. @param {Place["state"]} state */
 function reasonToStay(state) {
+  if (state?.lobby) return "The class has not begun yet";
   if (isOpen(state)) return "A question is open: it is about the host’s run";
   if (state?.mode === "follow") return "The host keeps everybody together just now";
   if (isPlayed(state)) return "The class plays this run just now";

@@ -22,7 +22,7 @@ export async function openOrReturn(open, fragment = "") {
     el("h2", {}, "Your room is open"),
     el("p", {}, "A new room has another code, so your students would have to join again."),
     el("p", {}, el("a", { class: "button button-main", href }, "Return to your room"), " ",
-      button({ class: "button" }, () => { dialog.close(); open(); }, "Open a new room"), " ",
+      button({ class: "button" }, () => { dialog.close(); open(); }, "New room"), " ",
       button({ class: "button" }, () => dialog.close(), "Cancel")));
   return undefined;
 }

@@ -21,7 +21,7 @@
  * @property {"connecting" | "open" | "lost"} link
  */
 /** @typedef {import("./lead-and-follow.js").Stage & {diagram: {update: (patch: any) => void},
- *   toast: import("../ui/toast.js").Toast, origin: string, openTab: (tab: string) => void,
+ *   toast: import("../ui/toast.js").Toast, origin: string, openTab: (tab: string) => void, closePanel: () => void,
  *   own: Pick<ReturnType<typeof import("../connection/stage-socket.js").createStageSocket>, "retry" | "rest">,
  *   select: (selection: null) => void, branches: ReturnType<typeof import("../branches/start.js").createBranches>,
  *   broke: (fault: import("../connection/stage-socket.js").ServerFault) => void}} Stage */

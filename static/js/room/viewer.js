@@ -26,7 +26,7 @@ export function createStudent({ stage, place, put, socket, follower, reins }) {
   let gathered = 0;
 
   const mayExplore = () =>
-    viewer && !place.over && place.state?.mode === "explore" && place.state.curtain === null;
+    viewer && !place.over && place.state?.mode === "explore" && place.state.curtain === null && !place.state.lobby;
 
   /** Why the stage does not do what its person wants. */
   function held() {
