@@ -109,7 +109,7 @@ def additions(state: RoomState, lesson: StoredLesson | None, kind: str, body: Bo
         outcome = question["options"][question["right"]]["moment"] or question["outcome"]
         added = _shown(room_moment(outcome)) if outcome else {}
         added["position"] = asdict(replace(position, explained=True))
-    shown = {"scenario": state.scenario, "playhead": asdict(state.playhead)} | body | added
+    shown: Body = {"scenario": state.scenario, "playhead": asdict(state.playhead), **body, **added}
     playhead = body if kind == "playhead" else shown["playhead"]
     return added | {"visible": _visible(lesson, position.step, shown["scenario"], playhead)}
 

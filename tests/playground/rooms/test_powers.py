@@ -39,12 +39,14 @@ def forbidden(role: str) -> list[str]:
 
 async def powerless(url: str, join: dict[str, Any], role: str) -> dict[str, Any]:
     """Joins so, is taken for that, and is refused all that this may not do; the welcome."""
-    asked = [{"id": "j", "join": join}, *map(frame, forbidden(role))]
-    heard, closed = await ask(url, *asked)
-    assert heard[0]["welcome"]["role"] == role
-    codes = {one["refusal"]["id"]: one["refusal"]["code"] for one in heard[1:]}
-    assert codes == {f"c-{name}": "NotAllowed" for name in forbidden(role)}
-    assert closed is None
+    # On two sockets: there are more commands than a viewer may send at once.
+    for names in (forbidden(role)[::2], forbidden(role)[1::2]):
+        asked = [{"id": "j", "join": join}, *map(frame, names)]
+        heard, closed = await ask(url, *asked)
+        assert heard[0]["welcome"]["role"] == role
+        codes = {one["refusal"]["id"]: one["refusal"]["code"] for one in heard[1:]}
+        assert codes == {f"c-{name}": "NotAllowed" for name in names}
+        assert closed is None
     return heard[0]["welcome"]
 
 

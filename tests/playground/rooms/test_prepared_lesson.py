@@ -190,9 +190,10 @@ async def test_two_workers_and_a_restart_keep_the_lesson(workers: Callable[[int]
 @pytest.mark.soak
 @pytest.mark.parametrize("tour", TOURS, ids=lambda path: path.stem)
 async def test_a_class_goes_through_each_tour(site: Site, tour: Path):
+    file = await asyncio.to_thread(tour.read_bytes)
     host, student, _ = await room_at(site.url, site.url)
     async with people(host, student):
-        await change(host, lesson=(await upload(host, tour.read_bytes()))["key"])
+        await change(host, lesson=(await upload(host, file))["key"])
         steps, expected = host.state.lesson.steps, 0
         for step in range(1, steps + 1):
             since = await change(host, student, step=step)

@@ -3,7 +3,7 @@ import { request } from "../../connection/request.js";
 import { decodeSource } from "../../editor/source-link.js";
 import { looksLikeLesson, markdownIn } from "../../lesson/link.js";
 import { post, problemsOf, tourMarkdown } from "../../lesson/load.js";
-import { button, el, fill, icon } from "../../ui/dom.js";
+import { button, byId, el, fill, icon } from "../../ui/dom.js";
 import { openModal, showProblem } from "../../ui/modal.js";
 
 /** @param {import("../types.js").Parts} parts @param {string} fragment of the opened address */
@@ -34,8 +34,9 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
     event.preventDefault(); // else the page would leave the room and open the lesson as a tour
     void upload(lesson);
   }
-  document.addEventListener("drop", (event) => receive(event, event.dataTransfer), true);
-  document.addEventListener("paste", (event) => receive(event, event.clipboardData), true);
+  const page = byId("stage").ownerDocument;
+  page.addEventListener("drop", (event) => receive(event, event.dataTransfer), true);
+  page.addEventListener("paste", (event) => receive(event, event.clipboardData), true);
 
   /** @param {string[]} titles of the open lesson's steps; none if no lesson is open */
   function openDialog(titles) {

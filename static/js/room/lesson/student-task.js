@@ -81,6 +81,6 @@ export function createStudentTask({ stage, place, socket, explore }, currentPage
   // On a phone, closing the sheet of a selection would hide the task too.
   stage.store.watch(["selection"], ({ selection }) => !selection && currentPage()?.task && stage.openTab("tab-class"));
   // The exercise is solved in another tab.
-  for (const type of ["storage", "focus"]) window.addEventListener(type, check);
+  for (const type of ["storage", "focus"]) root.ownerDocument.defaultView?.addEventListener(type, check);
   return { root, draw };
 }
