@@ -62,6 +62,7 @@ export function createSession(parts, fragment) {
     open: (/** @type {string} */ text, atResult = false) => open(session, text, atResult),
     back: (/** @type {any} */ state, /** @type {string} */ hash) => back(session, state, hash),
     led: (/** @type {string} */ text, /** @type {number} */ count) => followHost(session, text, count),
+    showOnly: (/** @type {string} */ text) => showRun(session, text, true),
     expect: (/** @type {Wanted} */ count) => expect(session, count),
     follow: (/** @type {Trace} */ trace, /** @type {Beginning | null} */ beginning) =>
       showRoomsRun(session, trace, beginning),
@@ -272,8 +273,9 @@ function opening({ trace }, scenario) {
 
 /** Shows a run: from memory where it is there, else as the server brings it. Until the server has
  * understood which run that is, what it says belongs to another.
- * @param {Session} session @param {string} text */
-function showRun(session, text) {
+ * @param {Session} session @param {string} text
+ * @param {boolean} [only] runs that were asked for earlier are not shown meanwhile */
+function showRun(session, text, only = false) {
   const { socket, store, history, memory } = session.parts;
   const past = memory.get(text);
   if (past) {
@@ -282,7 +284,7 @@ function showRun(session, text) {
     session.draw();
   }
   const id = socket.open(opening(session, text));
-  session.ignoresUntil = past ? id : "";
+  session.ignoresUntil = past || only ? id : "";
 }
 
 /** Goes to another run of the list, at the same tick. @param {Session} session

@@ -17,11 +17,10 @@ export function createMoments({ store, session, playback, diagram, branches, his
   /** @param {Moment} moment @param {number | null} [playFrom] the count from which to play up to it */
   function show(moment, playFrom = null) {
     const isOther = awaited !== null || moment.scenario !== store.get().scenario;
-    const count = playFrom ?? moment.count ?? 0;
     awaited = { moment, playFrom };
-    store.set({ selection: null });
-    if (isOther) session.led(moment.scenario, count);
-    else session.expect(count);
+    store.set({ selection: null, scenario: moment.scenario }); // a reconnect asks for this scenario
+    session.expect(playFrom ?? moment.count ?? 0);
+    if (isOther) session.showOnly(moment.scenario);
     arrive();
   }
 
