@@ -31,7 +31,13 @@ NONDETERMINISTIC = {
     *("socket", "subprocess", "tempfile", "threading", "time", "uuid"),
 }
 # The command line alone has a clock: it is told how long to search.
-CLOCKS = (("protocols/__main__.py", "time"), ("protocols/browser/lab_jobs.py", "time"))
+# Searches have a deadline, and a command reads its file.
+SYSTEM_IMPORTS = (
+    ("protocols/__main__.py", "time"),
+    ("protocols/browser/lab_jobs.py", "time"),
+    ("protocols/lessons/tasks.py", "time"),
+    ("protocols/lessons/checker.py", "pathlib"),
+)
 
 
 def files(*endings: str) -> Iterator[tuple[str, str]]:
@@ -74,9 +80,12 @@ def standard(module: str) -> bool:
 def pure_imports(name: str, text: str) -> list[str]:
     """protocols/ imports the standard library and itself, and nothing that must be installed.
 
-    The exception is the module that writes PNG and GIF: it imports two packages on first use.
+    The exceptions write PNG and GIF, and read lessons. `import protocols` loads none of them.
     """
-    packages = ("resvg_py", "PIL") if name == "protocols/pictures/raster.py" else ()
+    packages = {
+        "protocols/pictures/raster.py": ("resvg_py", "PIL"),
+        "protocols/lessons/blocks.py": ("markdown_it",),
+    }.get(name, ())
     if not name.endswith(".py") or not name.startswith("protocols/"):
         return []
     return [
@@ -96,7 +105,7 @@ def deterministic(name: str, text: str) -> list[str]:
         f"{name} imports {module}"
         for module in imports(text)
         if module.partition(".")[0] in NONDETERMINISTIC
-        and (name, module.split(".")[0]) not in CLOCKS
+        and (name, module.split(".")[0]) not in SYSTEM_IMPORTS
     ]
     for node in nodes(text):
         word = getattr(node, "id", None) or getattr(node, "attr", None)

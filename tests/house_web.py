@@ -41,11 +41,17 @@ FOLDERS: dict[str, tuple[str, ...]] = {
     "lab": ("ui", "connection", "challenges", *READING),
     "share": ("ui", "connection"),
     "editor": ("ui", "connection"),
-    "import": ("ui", "connection", "editor"),
-    "room": ("ui", "connection", "interventions", "player", *READING),
+    "exercises": ("ui", "editor", "text"),
+    "lesson": ("ui", "connection", "editor"),
+    "lesson-editor": ("ui", "lesson", "player", "panels", "text"),
+    "import": ("ui", "connection", "editor", "lesson"),
+    "room": (
+        *("ui", "connection", "interventions", "player", "diagram/layout", "branches"),
+        *("branches/diff", "editor", "exercises", "lesson", *READING),
+    ),
     "stage": (
         *("ui", "connection", "glossary", "interventions", "player", "diagram", "panels"),
-        *("branches", "challenges", "lab", "share", "import", "room", *READING),
+        *("branches", "challenges", "lab", "share", "import", "lesson-editor", "room", *READING),
     ),
     "watched-file": ("ui", "connection"),
     "sandbox": ("connection", "run"),
@@ -54,7 +60,7 @@ FOLDERS: dict[str, tuple[str, ...]] = {
         *("ui", "connection", "player", "panels", "lab", "share"),
         *("stage", "sandbox", "editor", "text"),
     ),
-    "exercises": ("ui", "editor", "own-protocol", "text"),
+    "tour": ("ui", "player", "challenges", "exercises", "lesson", "room", "stage"),
 }
 # The entry points: one for each page. Nothing imports them.
 ENTRIES = "pages"
@@ -217,10 +223,14 @@ def safe_pages(name: str, text: str) -> list[str]:
     if not name.startswith("playground/"):
         return []
     exceptions = {
-        "csrf_exempt": "playground/short_links/views.py",  # no cookie; it checks the Origin header
-        "mark_safe": "playground/pages/markdown.py",  # the parser escapes all HTML
+        "csrf_exempt": (  # Parley sets no cookie; these views check the Origin header
+            "playground/short_links/views.py",
+            "playground/lessons/views.py",
+            "playground/rooms/lesson_upload.py",
+        ),
+        "mark_safe": ("playground/pages/markdown.py",),  # the parser escapes all HTML
     }
-    banned = "|".join(word for word, allowed in exceptions.items() if name != allowed)
+    banned = "|".join(word for word, allowed in exceptions.items() if name not in allowed)
     return list(hits(name, text, re.compile(rf"\b(?:{banned})\b")))
 
 

@@ -74,8 +74,9 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.job_arguments": ("protocols",),
     "protocols.own_file": (*COMMON, "protocols.loader", "protocols"),
     "protocols.exercises": (*COMMON, *RUN, "protocols.kernel", "protocols"),
+    "protocols.lessons": (*KERNEL, "protocols.analysis", "protocols.exercises", "protocols"),
     "protocols.browser": (*COMMON, *COMMANDS, "protocols.job_arguments", "protocols.stage"),
-    "protocols.__main__": (*KERNEL, *COMMANDS, "protocols.own_file"),
+    "protocols.__main__": (*KERNEL, *COMMANDS, "protocols.own_file", "protocols.lessons"),
 }
 
 BASE = ("playground.config", "playground.monitoring", "playground.socket_limits")
@@ -98,6 +99,7 @@ SERVER: dict[str, tuple[str, ...]] = {
     "playground.simulation": (*BASE, "playground.wire"),
     "playground.run_socket": (*BASE, *RUNS),
     "playground.rendering": (*BASE, *RUNS, "playground.body_store", *CHILD),
+    "playground.lessons": ("playground.security", *RENDERING),
     "playground.sandbox": ("playground.bundle", "playground.wire"),
     "playground.pages": (*BASE, *RUNS, *RENDERING, "playground.sandbox"),
     "playground.pages.catalogue": (*BASE, "playground.pages"),
@@ -112,6 +114,7 @@ SERVER: dict[str, tuple[str, ...]] = {
         *ROOMS,
         *RENDERING,
         "playground.rooms.session",
+        "playground.lessons",
         "playground.pages",
     ),
     "playground.serving": (*BASE, *RUNS, "playground.rooms.model"),

@@ -17,6 +17,9 @@ const LIMIT = `A link can carry at most ${SOURCE_BYTES_MAX / 1000} kB of code`;
 const DAMAGED = "The code in this link is incomplete or damaged. Some programs cut long links: "
   + "ask for the whole link, for example in a text file.";
 
+/** The value of `src`; empty if there is none. @param {string} fragment with its # */
+export const encodedSourceIn = (fragment) => new URLSearchParams(fragment.slice(1)).get("src") ?? "";
+
 /** Rejects with an Error whose message is for the reader if the JSON is too large.
  * @param {unknown} json @returns {Promise<string>} */
 export async function encodeSource(json) {

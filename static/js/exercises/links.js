@@ -1,5 +1,5 @@
 // The link to an exercise: `?hints=0` hides the hints, and `#src=` has the file of a teacher's own.
-import { encodedSourceIn } from "../own-protocol/editor-link.js";
+import { encodedSourceIn } from "../editor/source-link.js";
 import { fragmentOf } from "../text/link-text.js";
 import { copyText } from "../ui/clipboard.js";
 import { button, byId, el, set, show } from "../ui/dom.js";

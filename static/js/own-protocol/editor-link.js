@@ -4,9 +4,6 @@ import { decodeSource } from "../editor/source-link.js";
 const PATH = /^(?:library|services)\/[\w-]{1,100}\.py$/;
 const FILES_MAX = 30;
 
-/** The value of `src`; empty if there is none. @param {string} fragment with its # */
-export const encodedSourceIn = (fragment) => new URLSearchParams(fragment.slice(1)).get("src") ?? "";
-
 /** The query and fragment of `address` at the page `path`, with this source.
  * @param {string} path @param {string} address @param {string} encoded empty for the original code */
 export function editorAddress(path, address, encoded) {

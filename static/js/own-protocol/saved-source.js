@@ -1,8 +1,8 @@
 // Keeps the edited source in the address, and the last edits of each page in this browser.
-import { encodeSource } from "../editor/source-link.js";
+import { encodedSourceIn, encodeSource } from "../editor/source-link.js";
 import { fragmentOf } from "../text/link-text.js";
 import { recall, recallInTab, remember, rememberInTab } from "../ui/dom.js";
-import { editorAddress, encodedSourceIn } from "./editor-link.js";
+import { editorAddress } from "./editor-link.js";
 
 /** @typedef {import("../sandbox/sandbox.js").Source} Source */
 
