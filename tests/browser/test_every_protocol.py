@@ -90,13 +90,17 @@ FIRST_SCREENS = """async ([presets, patience]) => {
 }"""
 
 
+@pytest.mark.parametrize("all_windows", [False, pytest.param(True, marks=pytest.mark.soak)])
 @pytest.mark.parametrize("slug", catalogue())
-def test_no_labels_overlap_on_the_first_screen_of_any_preset(slug: str, stage: Stage) -> None:
+def test_no_labels_overlap_on_the_first_screen_of_any_preset(
+    slug: str, all_windows: bool, stage: Stage
+) -> None:
+    """`./dev check` gives each protocol one of the windows, in turn."""
     page = stage.open(f"/{slug}/").page
     presets = [
         one | {"events": len(promised(one["query"]).events)} for one in describe(slug)["presets"]
     ]
-    for window in WINDOWS:
+    for window in WINDOWS if all_windows else [WINDOWS[catalogue().index(slug) % len(WINDOWS)]]:
         resize(page, *window)
         assert page.evaluate(FIRST_SCREENS, [presets[::-1], PATIENCE_MS]) == [], window
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from benchmarks.bugs import BUGS
@@ -13,9 +14,10 @@ from tests.browser.stage import Stage
 STATES = 20_000
 
 
-def test_every_known_bug_is_red_on_the_stage(person: Callable[..., Page]) -> None:
+@pytest.mark.parametrize("stride", [4, pytest.param(1, marks=pytest.mark.soak)])
+def test_known_bugs_are_red_on_the_stage(stride: int, person: Callable[..., Page]) -> None:
     stage = Stage(person(reduced_motion="reduce"))
-    for bug in (bug for bug in BUGS if bug.fewest):
+    for bug in [bug for bug in BUGS if bug.fewest][::stride]:
         faults = faults_of(bug.faults)
         bounds = {"properties": (bug.breaks,), "states_max": STATES, "prove": False}
         *_, came = find(parse(bug.text), faults, **bounds)
