@@ -28,6 +28,8 @@ EXPORT = re.compile(r"^export ((?:async )?function|const) (\w+)", re.MULTILINE)
 EMPTY = re.compile(r"^export \{\};\n", re.MULTILINE)
 INDENT = re.compile(r"^[ \t]+", re.MULTILINE)
 LEFT = re.compile(r"^(?:import|export)\b.*", re.MULTILINE)
+# The space in `--dark: ;` and in `var(--dark, )` is a value.
+NEEDLESS_SPACE = re.compile(r"(?<!:);?\s*(})\s*|\s*({)\s*|([;:,])\s++(?![;)])")
 SHEET = re.compile(r'^@import "\./([\w-]+)\.css";\n', re.MULTILINE)
 
 
@@ -85,6 +87,18 @@ def join_modules(read: Read, entry: str) -> str:
         return f'import("{path if path.startswith("../") else "./" + path}.js")'
 
     return _flat(LATER.sub(from_entry, "".join(one.text for one in done.values())) + face)
+
+
+def compact_script(joined: str) -> str:
+    """Without the line breaks that can end neither a statement nor a comment."""
+    return re.sub(r"(?m)^(?!.*//)(.*[;{,(\[])\n", r"\1", joined)
+
+
+def compact_sheet(joined: str) -> str:
+    """Without comments, and without the spaces around braces and after separators."""
+    parts = re.split(r"""("[^"\n]*"|'[^'\n]*')|/\*.*?\*/""", joined)
+    parts[::2] = (re.sub(NEEDLESS_SPACE, r"\1\2\3", one) for one in parts[::2])
+    return "".join(filter(None, parts))
 
 
 def _resolved(module: str, target: str) -> str:

@@ -10,7 +10,14 @@ from typing import Any
 
 from whitenoise.storage import CompressedManifestStaticFilesStorage
 
-from playground.bundle import join_modules, join_sheets, script_entries, sheet_entries
+from playground.bundle import (
+    compact_script,
+    compact_sheet,
+    join_modules,
+    join_sheets,
+    script_entries,
+    sheet_entries,
+)
 
 COMMENT = re.compile(r"\s*(//|/?\*)")
 COMPILE_HINT = "//# allFunctionsCalledOnLoad\n"
@@ -72,9 +79,9 @@ def _joined_files(paths: dict[str, Any]) -> Iterator[tuple[str, str]]:
     modules, sheets = _sources(paths, "js"), _sources(paths, "css")
     for entry in script_entries(modules):
         hint = COMPILE_HINT if entry.startswith("pages/") else ""
-        yield f"js/{entry}.js", hint + join_modules(modules.__getitem__, entry)
+        yield f"js/{entry}.js", hint + compact_script(join_modules(modules.__getitem__, entry))
     for entry in sheet_entries(sheets):
-        yield f"css/{entry}.css", join_sheets(sheets.__getitem__, entry)
+        yield f"css/{entry}.css", compact_sheet(join_sheets(sheets.__getitem__, entry))
 
 
 def _sources(paths: dict[str, Any], kind: str) -> dict[str, str]:

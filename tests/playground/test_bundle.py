@@ -11,6 +11,8 @@ import pytest
 from playground.bundle import (
     Unknown,
     bare,
+    compact_script,
+    compact_sheet,
     join_modules,
     join_sheets,
     script_entries,
@@ -170,3 +172,9 @@ def test_a_vendored_library_is_imported_once_from_the_entrys_folder():
     lines = joined_folders("pages/main", modules).splitlines()
     assert [one for one in lines if "vendor" in one] == ['import * as $0 from "../../vendor/v.js";']
     assert {"const{b}=$0;", "const{c:d}=$0;"} < set(lines)
+
+
+def test_compacting_keeps_comments_closed_and_strings_and_empty_values_whole() -> None:
+    assert compact_script("f(a,\nb); // why;\nreturn\nc;\n") == "f(a,b); // why;\nreturn\nc;"
+    sheet = 'a :is(b, c) {\n--off: ;\ncontent: ", { "; /* why */\n}\n'
+    assert compact_sheet(sheet) == 'a :is(b,c){--off: ;content:", { ";}'
