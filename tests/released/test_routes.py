@@ -54,16 +54,33 @@ PAGES = {  # at least one for each route, with the scenarios that must stand on 
     "/preview.png?page=class": [],
     "/qr.svg?path=/raft/": [],
     "/embed/raft/?seed=2": [RAFT],
+    "/J/no-room": [],
+    "/Raft/": [],
+    "/new/": [],
+    "/write/": [],
+    "/raft/edit/": [],
+    "/source/library/raft.py": [],
+    "/exercises/": [],
+    "/exercises/own/": [],
+    "/exercises/raft-vote/": [],
+    "/learn/": [],
+    "/learn/own/": [],
+    "/learn/own/1": [],
+    "/learn/paxos/": [],
+    "/learn/paxos/2": [],
+    "/learn/paxos.md": [],
+    "/room/no-room/lesson": [],
     "/learn/read": [],
     "/learn/solve": [],
     "/s/": [],
-    "/s/no-link": [],
     "/raft/parameters/?seed=2": [RAFT],
     "/compare/raft/paxos/?accident=none&seed=2&left.do=cut:s1/s2,s3@6": [RAFT + CUT],
     "/compare/raft/raft/pair/?left.seed=2&left.do=cut:s1/s2,s3@6&right.seed=4": [
         *(RAFT + CUT, "raft/?n=3&t=12&h=5&logs=empty&seed=4"),
     ],
 }
+# These files change with each release, and test_stored_short_links.py opens short links.
+NOT_RECORDED = ("static/", "sandbox/", "write/definitions.json", "^[sS]/")
 SOCKETS = ("/ws/", "/ws/lab/", "/ws/room/")
 EXAMPLES = (
     *("PARLEY_BASE_URL=https://parley.example", "PARLEY_DEBUG=1", "PARLEY_HOSTS=parley.example"),
@@ -79,7 +96,8 @@ FILES = ("compose.yaml",)  # reads variables by itself
 def addresses() -> Entries:
     """What every example answers. Raises ValueError for a route that has none."""
     shown = {resolve(path.partition("?")[0]).route for path in PAGES if path != "/raft"}
-    if missing := {str(one.pattern) for one in urlpatterns} - shown:
+    routes = {str(one.pattern) for one in urlpatterns}
+    if missing := {one for one in routes - shown if not one.startswith(NOT_RECORDED)}:
         raise ValueError(f"PAGES has no example of {', '.join(missing)}")
     if len(sockets) != len(SOCKETS) + 1:  # the last refuses all other addresses
         raise ValueError("SOCKETS has not every socket")
