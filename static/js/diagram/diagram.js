@@ -111,7 +111,7 @@ export function createDiagram(root, callbacks = {}) {
     if (!view.trace.header) return; // the page would have to lay itself out for nothing
     const { times } = marks.scale;
     const turned = view.steps !== marks.settings.steps || view.rows !== marks.settings.rows;
-    if (turned || next.trace || next.story || next.description || next.ruler || next.unfolded) {
+    if (turned || next.trace || next.story || next.description || next.ruler || next.unfolded || next.curtain) {
       measureUp();
     }
     if (view.count !== before) {

@@ -15,7 +15,7 @@ const AHEAD = 40;
 /** A shortened label stands so much clear of the lifelines. */
 const CLEAR = 8;
 /** The share of its arrow at which a label stands best: arrows of a fan are apart near their ends. */
-const WISH = { middle: 0.5, fan: 0.75, beyond: 2 };
+const WISH = { inFlight: 0.25, middle: 0.5, fan: 0.75, beyond: 2 };
 /** How many arrows may cross a label, in the first attempt and in the second. */
 const CROSSINGS = [1, 4];
 /** If so many arrows of a fan have no room for the label, the others are not tried. */
@@ -67,7 +67,8 @@ function equalMessages({ settings }, arrows) {
  * @param {Marks} marks @param {Arrow[]} equal */
 function labelTogether(marks, equal) {
   const forms = formsOf(marks, equal[0]);
-  const wish = equal[0].message.fate === "withheld" ? WISH.beyond : equal.length > 1 ? WISH.fan : WISH.middle;
+  const wish = marks.open.has(equal[0]) ? WISH.inFlight
+    : equal[0].message.fate === "withheld" ? WISH.beyond : equal.length > 1 ? WISH.fan : WISH.middle;
   /** @param {Arrow} arrow @param {Form} form @param {number} crossed */
   const place = ({ way }, { text, word }, crossed) => {
     const width = marks.settings.measure(word ? `${text} · ${word}` : text);

@@ -43,7 +43,7 @@ const guess = (text) => text.length * 7.1;
 /**
  * @param {Trace} trace
  * @param {Story} story
- * @param {{width: number, curtain?: number | null} & Partial<Settings>} view
+ * @param {{width: number} & Partial<Settings>} view
  * @param {Marks} [previous]
  * @returns {Marks}
  */
@@ -65,7 +65,10 @@ export function layout(trace, story, view, previous) {
   addArrows(marks, story, trace.done);
   // Where room is short, a message needs its label more than a timeout, which has its symbol.
   placeNotes(marks, added.filter(({ kind }) => kind !== "timer-fired"));
-  addLabels(marks, trace.done || trace.events.length === view.curtain);
+  // A room sends no events beyond its curtain, so even messages in flight get their labels now.
+  const stopped = trace.events.length === view.curtain;
+  if (stopped) for (const arrow of marks.open) if (!arrow.label) queueLabel(marks, arrow);
+  addLabels(marks, trace.done || stopped);
   placeNotes(marks, added.filter(({ kind }) => kind === "timer-fired"));
   if (previous && trace.done) wholes.set(trace.events, marks);
   return marks;
@@ -77,7 +80,7 @@ const sameGround = (marks, trace, settings) =>
   && marks.settings.width === settings.width && marks.settings.description === settings.description
   && marks.settings.ruler === settings.ruler && marks.settings.steps === settings.steps
   && marks.settings.rows === settings.rows && marks.settings.printed === settings.printed
-  && marks.lanes.ids.join() === idsOf(trace).join();
+  && marks.settings.curtain === settings.curtain && marks.lanes.ids.join() === idsOf(trace).join();
 
 /** @param {import("./folds.js").Folds} one @param {import("./folds.js").Folds} other */
 const sameFolds = (one, other) => one.closed.length === other.closed.length

@@ -186,3 +186,11 @@ test("equal messages share a label where arrows cross, but not on paper", () => 
   const printed = layout({ ...trace, done: true }, readStory(trace), { width: 600, printed: true });
   assert.ok(arrowsOf(printed).every(({ label }) => !label.shared));
 });
+
+test("messages in flight get labels when a room holds back the later events", () => {
+  const { trace: whole, description } = load(NAMES[0]);
+  const curtain = whole.events.findIndex(({ kind }) => kind === "message-sent") + 1;
+  const trace = { ...whole, events: whole.events.slice(0, curtain), done: false };
+  const labels = (view) => arrowsOf(layout(trace, readStory(trace), { width: 900, description, ...view })).map(({ label }) => label?.tight);
+  assert.deepEqual([labels({}), labels({ curtain })], [[undefined], [false]]);
+});
