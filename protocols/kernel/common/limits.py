@@ -37,6 +37,7 @@ def table() -> tuple[Limit, ...]:
         Limit("events_max", events_max, "events", "a run that reaches it ends there and says so"),
         Limit("ticks_max", ticks_max, "ticks", "the latest tick a scenario may name"),
         Limit("interventions_max", interventions_max, "interventions", "changes in one scenario"),
+        Limit("goal_max_chars", goal_max_chars, "characters", "length of a challenge's goal"),
         Limit("text_max_chars", text_max_chars, "characters", "length of a scenario's text"),
         Limit("in_flight_max", in_flight_max, "messages", "on their way at one moment"),
         Limit("copies_max", copies_max, "copies", "extra copies of one message"),

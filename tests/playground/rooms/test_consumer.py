@@ -157,6 +157,11 @@ async def test_before_joining_nothing_goes(site: Site):
             "act": {"at": 0, "words": []},
             "nudge": "",
             "accuse": "1",
+            "countdown": 30,
+            "lesson": "",
+            "step": 1,
+            "disclose": {"since": 0},
+            "solve": {"since": 0},
         }
         (heard,), _ = await ask(site.url, {"id": "c", name: value.get(name, True)})
         assert heard["refusal"]["code"] == "NotAllowed", name

@@ -124,7 +124,9 @@ async def test_the_host_sees_how_many_follow_and_what_the_others_do(workers: Wor
         await host.do(gather=True)
         await host.until(lambda: host.crowd["exploring"] == 0)
         sites[1].kill()
-        await host.until(lambda: host.crowd["here"] == 6 and bool(viewers[1].closes))
+        await viewers[1].until(lambda: bool(viewers[1].closes))
+        await viewers[1].do(explore="bully/?n=4")  # now at the other worker, and counted once
+        await host.until(lambda: (host.crowd["here"], host.crowd["exploring"]) == (6, 1))
         assert not any(one.crowd for one in viewers)
         sites[1].start()
 
