@@ -24,6 +24,7 @@ export async function addMoment(state, origin) {
   const dialog = openModal({ class: "dialog dialog-wide", "aria-label": "My lesson" },
     el("div", { class: "dialog-head" }, el("h2", {}, "Added to your lesson"),
       button({ class: "button button-icon", "aria-label": "Close" }, () => dialog.close(), icon("close"))),
+    el("p", { class: "small muted" }, "For another step, close this dialog, go to another moment and add it in the same way."),
     editor.root);
   dialog.addEventListener("close", () => byId("share-open").focus());
   editor.goToLine(Infinity);

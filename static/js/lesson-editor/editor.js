@@ -14,12 +14,13 @@ import { saveAs } from "../ui/save-file.js";
 const EXAMPLE = [
   "# Title of the lesson",
   "## A step with a question",
-  "The first [link to a run](LINK) is shown. What does [General B](#b) do at dawn?",
-  "- [x] B attacks\n  > A quote is the reply to an option.\n- [ ] B holds",
+  "The first [link to a run](LINK) is shown. A link such as [General B](#b) marks the node with the id b.",
+  "[What does B do at dawn?](#e=16) This link plays on to event 16 after the answer.",
+  "- [x] B attacks\n  > The x marks the right option. A line with > is the reply to an option.\n- [ ] B holds",
   "<!-- A comment is a note for the teacher. -->",
   "## A step with a task",
-  "[Leave one general alone.](#goal=agreement&with=drop.1)",
-  "> A quote below a task is a hint.",
+  "[Leave one general alone.](#goal=agreement&with=drop.1) The reader must break the property agreement with one drop.",
+  "> A line with > below a task is a hint.",
 ].join("\n\n");
 
 /** @param {string} markdown @param {Keeping} keeping @param {Document} page */

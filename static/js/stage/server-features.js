@@ -28,8 +28,8 @@ async function enter(stage) {
  * @param {Stage} stage */
 function alone(stage) {
   const { store, origin, toast } = stage;
-  byId("present").addEventListener("click", async () =>
-    (await import("../room/start-class.js")).startClass(store.get(), origin, toast));
+  byId("present").onclick = async () => // a tour replaces this handler
+    (await import("../room/start-class.js")).startClass(store.get(), origin, toast);
   byId("challenge-set").addEventListener("click", async () =>
     (await import("../challenges/create-dialog.js")).openCreateDialog(stage));
   byId("add-moment").addEventListener("click", async () =>

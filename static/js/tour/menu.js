@@ -18,6 +18,7 @@ export function createTourMenu({ toast, origin, link }, { name, lesson, fragment
   withMarkdown("tour-edit", async (markdown) => tab.location.assign(`/learn/${OWN}/${await lessonFragment(markdown)}`));
   withMarkdown("tour-teach", async (markdown) =>
     (await import("../room/lesson/start-class.js")).startClass(markdown, lesson.steps[0].moment.scenario, origin, toast));
+  byId("present").onclick = () => byId("tour-teach").click();
   byId("tour-copy").addEventListener("click", async () =>
     toast(await copyText(tab.location.href) ? "Link copied." : "Copy the link from the address bar."));
   for (const id of ["tour-leave", "tour-explore"]) byId(id).addEventListener("click", () => tab.location.assign(link()));

@@ -24,17 +24,27 @@ import { isOpen } from "./attempt.js";
  * @property {import("../lesson/spans.js").ShowMoment} detour
  */
 
+/** A selection replaces the tour in the side panel, so a task's text is repeated above it. */
+const reminder = el("section", { id: "tour-reminder", class: "small wide-only" });
+
 /** The parts that stay the same throughout a step.
  * @param {Step[]} steps @param {number} number from 1 @param {Actions} actions */
 export function drawStep(steps, number, { go, detour }) {
   const { title, text, task } = steps[number - 1];
   const paragraphs = text.map((spans) => spans.map((span) => (span.text === task?.label ? { ...span, strong: true } : span)));
+  const fromTaskOn = (/** @type {typeof text[0]} */ spans) => {
+    const start = spans.findIndex((span) => span.text === task?.label);
+    return start < 0 ? [] : spans.slice(start);
+  };
   setText(byId("tour-place"), `${number} of ${steps.length}`);
   fill(byId("tour-steps"), ...steps.map((step, index) => el("li", {}, button(
     { title: `Step ${index + 1}: ${step.title}`, "data-key": index, "aria-current": index + 1 === number && "step" },
     () => go(index + 1)))));
   setText(byId("tour-heading"), title);
   fill(byId("tour-text"), ...drawParagraphs(paragraphs, detour));
+  fill(reminder, ...drawParagraphs(paragraphs.map(fromTaskOn).filter((spans) => spans.length > 0)));
+  if (task) byId("selected").prepend(reminder);
+  else reminder.remove();
   set(byId("tour-back"), { "aria-disabled": String(number === 1) });
   byId("tour-scroll").scrollTop = 0;
 }
@@ -87,7 +97,7 @@ function questionParts({ text, options, right, action, outcome }, { choice, done
     el("div", { class: "tour-options", role: "group", "aria-labelledby": "tour-question" }, ...options.map((option, index) =>
       button({ class: "button tour-option", "data-key": index, "aria-pressed": String(index === choice) }, () => choose(index),
         plainText(option.text), done && index === right && el("small", {}, "✓ Answer")))),
-    !done && (choice === null ? el("p", { class: "small muted" }, "Choose first. Next shows the answer without a choice.")
+    !done && (choice === null ? el("p", { class: "small muted" }, "Choose an answer, or press Next to see it.")
       : button({ class: "button button-main", id: "tour-answer" }, () => {
         byId("tour-next").focus(); // this button disappears
         next();
@@ -116,7 +126,8 @@ function replyParts({ step, attempt, notice }, { detour }) {
   const { choice, done, solution, solutionShown } = attempt;
   const explanation = isOpen(step, attempt) || (exercise && !done) ? [] : drawParagraphs(step.explanation, detour);
   if (question && done) {
-    const { reply } = question.options[choice ?? question.right];
+    const own = question.options[choice ?? question.right].reply;
+    const reply = own.length > 0 ? own : question.options[question.right].reply;
     return [el("p", {}, el("strong", {}, verdict(question, choice)), " ", ...drawSpans(reply, detour)), ...explanation];
   }
   if (done) return [el("strong", {}, "Solved."), ...explanation];
