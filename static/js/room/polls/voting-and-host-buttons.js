@@ -70,7 +70,7 @@ export function createPolls({ stage, place, socket, reins, put }) {
     if (place.told.ballot?.question !== number) socket.command({ ballot: true });
   }
 
-  /** The host's stage stands still while a question is open. */
+  /** The host's playback is paused while a question is open. */
   function stand() {
     const now = isOpen(place.state) && !isPlayed(place.state) && !place.over;
     if (now === stood) return;
