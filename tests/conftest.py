@@ -27,7 +27,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     # Whitenoise warns of a folder that is not there, and here a warning is an error.
     (ROOT / "var" / "static").mkdir(parents=True, exist_ok=True)
-    settings.load_profile("soak" if config.option.markexpr == "soak" else "check")
+    settings.load_profile("soak" if config.option.markexpr.startswith("soak") else "check")
     # Simulations make many objects and hardly a circle: Python would look for some all the time.
     gc.set_threshold(50_000, 20, 20)
 
@@ -42,7 +42,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Func
     protocol's random runs go to one worker, which then simulates them once."""
     for item in items:
         grows = "scale" in item.fixturenames or hasattr(item.obj, "hypothesis")
-        if grows and config.option.markexpr == "soak":
+        if grows and config.option.markexpr.startswith("soak"):
             item.add_marker(pytest.mark.soak)
             item.add_marker(pytest.mark.timeout(3_600))
         if hasattr(item.module, "campaign") and (slug := slug_of(item)):
@@ -56,7 +56,7 @@ def slug_of(item: pytest.Function) -> str | None:
 @pytest.fixture
 def scale(request: pytest.FixtureRequest) -> int:
     """By how much a campaign is longer than in ./dev check: 1, or 10 in ./dev soak."""
-    return 10 if request.config.option.markexpr == "soak" else 1
+    return 10 if request.config.option.markexpr.startswith("soak") else 1
 
 
 @pytest.fixture
