@@ -1,4 +1,4 @@
-"""Stores three rooms as a release writes them, for test_stored_rooms.py.
+"""Stores four rooms as a release writes them, for test_stored_rooms.py.
 
     python -m tests.released.record_rooms CHECKOUT
 
@@ -20,12 +20,13 @@ from typing import Any, Final
 
 from websockets.asyncio.client import ClientConnection
 
-from tests.playground.rooms.room_client import Person, ask, gathered, ids, new_room, people
+from tests.playground.rooms.room_client import Person, ask, gathered, ids, new_room, people, upload
 from tests.released.keeping import HERE, Entries, save
 from tests.serving import Site, migrate
 
 GENERALS: Final = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 BRANCH: Final = "bully/?n=4&do=crash:4@3&do=request:1:elect@4"
+SOLUTION: Final = "two-generals/?r=4&do=drop:b~a.Ack.2"  # of the task in lesson.md
 FIRST_VOTE: Final = (0, 1, 1, 2)
 SECOND_VOTE: Final = (2, 1, 2, 2)
 OPEN_VOTE: Final = (1, 0, 1)
@@ -113,6 +114,23 @@ async def lesson(url: str) -> dict[str, Any]:
         return {**await group.told(url), "chosen": chosen, "results": results}
 
 
+async def prepared_lesson(url: str) -> dict[str, Any]:
+    """A class with a projector. One student has solved the task, and a question is open."""
+    room = await new_room(url)
+    group = Group(url, room, 2)
+    projector = Client([url], room["code"], secret=room["cohost"], screen=True)
+    async with people(group.host), people(projector, *group.students):
+        await group.do(lesson=(await upload(group.host, (HERE / "lesson.md").read_bytes()))["key"])
+        task = await group.do(step=3)
+        await group.students[0].do(solve={"since": task, "scenario": SOLUTION})
+        await group.vote(await group.do(step=1), 1, (2, 0))
+        readers = {"host": group.host, "student": group.students[0], "projector": projector}
+        pages = {name: (await one.say("page", {"page": True})) for name, one in readers.items()}
+    link = f"room/{room['code']}/screen#c={room['cohost']}"  # as the host's page writes it
+    stored = {"pages": pages, "projector_link": link, "projector_token": projector.token}
+    return {**await group.told(url), **stored}
+
+
 async def ask_for_seat(url: str, student: Person) -> None:
     (answer,), _ = await ask(url, {"id": "seat", "join": {"code": student.code}})
     student.token = answer["welcome"]["token"]
@@ -163,7 +181,7 @@ async def handed_over(url: str) -> dict[str, Any]:
 
 
 async def rooms(url: str) -> Entries:
-    return {make.__name__: await make(url) for make in (lesson, games, handed_over)}
+    return {make.__name__: await make(url) for make in (lesson, prepared_lesson, games, handed_over)}
 
 
 def main() -> None:

@@ -24,6 +24,7 @@ from tests.released.keeping import HERE, Entries, load, lost
 from tests.serving import Site, migrate
 
 RELEASES: Final = sorted(path.stem for path in (HERE / "rooms").glob("*.sql"))
+WITH_LESSONS: Final = [name for name in RELEASES if "prepared_lesson" in load(f"rooms/{name}.json")]
 NOW: Final = int(time.time())
 
 
@@ -158,6 +159,24 @@ async def test_the_votes_count_and_the_open_vote_goes_on(url: str, rooms: Entrie
         assert state
         assert state.question
         assert (state.question.answer, state.question.rounds[0]) == (1, [0, 3])
+
+
+@pytest.mark.parametrize("release", WITH_LESSONS, indirect=True)
+async def test_a_prepared_lesson_goes_on_with_its_projector(url: str, rooms: Entries):
+    room = rooms["prepared_lesson"]
+    host, student, _ = (back(url, room, one["seat"]) for one in room["people"])
+    join = {"secret": room["projector_link"].partition("=")[2], "screen": True}
+    projector = Person([url], room["code"], **join)
+    still_open = Person([url], room["code"], **join, token=room["projector_token"])
+    async with people(host, student, projector, still_open):
+        for name, one in (("host", host), ("student", student), ("projector", projector)):
+            assert not lost(room["pages"][name], await one.say("page", {"page": True})), name
+        await host.do(phase={"question": room["state"]["question"]["number"], "to": "reveal"})
+        await host.do(step=4)
+        for one in (projector, still_open):
+            solved, question = (await one.do(page=True))["page"]["results"]
+            assert (solved["solved"], question["right"], question["votes"]) == (1, [1, 0], [2, 0])
+            await one.until(lambda one=one: one.crowd.get("here") == 1)
 
 
 async def test_a_game_goes_on(url: str, rooms: Entries):

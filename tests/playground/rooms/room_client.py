@@ -13,6 +13,8 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager, suppress
 from hashlib import sha256
 from typing import Any
+from urllib.error import HTTPError
+from urllib.request import Request, urlopen
 
 import msgspec
 from websockets.asyncio.client import ClientConnection, connect
@@ -258,6 +260,18 @@ async def answer_from(wire: ClientConnection) -> dict[str, Any]:
         frame = json.loads(await asyncio.wait_for(wire.recv(), PATIENCE_S))
         if not {"changes", "role", "resync", "crowd", "trace"} & set(frame):
             return frame
+
+
+async def upload(person: Person, file: bytes, token: str | None = None) -> dict[str, Any]:
+    url = person.urls[0]
+    headers = {"Parley-Seat": person.token if token is None else token, "Origin": url.rstrip("/")}
+    try:
+        request = Request(f"{url}room/{person.code}/lesson", file, headers)
+        answer = await asyncio.to_thread(urlopen, request)
+    except HTTPError as error:
+        answer = error
+    with answer:
+        return json.load(answer)
 
 
 async def new_room(url: str, scenario: str = "bully/?", **options: Any) -> dict[str, Any]:

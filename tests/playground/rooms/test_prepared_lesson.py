@@ -7,13 +7,11 @@ from collections.abc import Callable
 from io import StringIO
 from pathlib import Path
 from typing import Any
-from urllib.error import HTTPError
-from urllib.request import Request, urlopen
 
 import pytest
 
 from protocols.lessons.tasks import solution_steps
-from tests.playground.rooms.room_client import Person, new_room, people
+from tests.playground.rooms.room_client import Person, new_room, people, upload
 from tests.serving import Site
 
 LESSON = (Path(__file__).parent / "prepared_lesson.md").read_bytes()
@@ -36,18 +34,6 @@ class Listener(Person):
         self.heard += json.dumps(trace)
         await super().follow(wire, trace, size)
         self.most = max(self.most, len(self.run.events))
-
-
-async def upload(person: Person, file: bytes, token: str | None = None) -> dict[str, Any]:
-    url = person.urls[0]
-    headers = {"Parley-Seat": person.token if token is None else token, "Origin": url.rstrip("/")}
-    try:
-        request = Request(f"{url}room/{person.code}/lesson", file, headers)
-        answer = await asyncio.to_thread(urlopen, request)
-    except HTTPError as error:
-        answer = error
-    with answer:
-        return json.load(answer)
 
 
 async def change(host: Person, *others: Person, **command: Any) -> int:
