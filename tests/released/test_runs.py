@@ -5,25 +5,15 @@ Sentences in events may be rewritten. `python -m tests.released.record` wrote ru
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from fnmatch import fnmatchcase
 from hashlib import sha256
+from itertools import pairwise
 from typing import Any
 
 import pytest
 
 import protocols
+from tests.released.corrections import CORRECTED, UNRELEASED
 from tests.released.keeping import Entries, canonical, load
-
-CORRECTED: dict[str, str] = {
-    "raft/*": "A split vote is an election that no candidate can win any more, not any with two.",
-}
-"""Entries of runs.json whose events were corrected on purpose, and why.
-
-`raft/*` names all entries of Raft whose events have changed. `python -m tests.released.record` then
-writes the new outcome beside the old one. To correct a run once more before a release, delete
-`corrected` from its entry and run the command again.
-"""
 
 SENTENCES = {"why", "rule", "reason"}  # keys of an event
 RUNS = load("runs.json")
@@ -65,26 +55,24 @@ def outcome(link: str) -> dict[str, str]:
     return {"ends": events[-1].as_dict()["reason"], "events": digest}
 
 
-def released(entry: dict[str, Any]) -> dict[str, str]:
-    """The outcome in the release that recorded the run."""
-    return {"ends": entry["ends"], "events": entry["events"]}
+def outcomes(entry: dict[str, Any]) -> list[dict[str, str]]:
+    """The outcome in the first release that offered the run, then that of each correction."""
+    corrected = entry.get("corrected", {})
+    first = {"ends": entry["ends"], "events": entry["events"]}
+    return [first, *(corrected[release] for release in CORRECTED if release in corrected)]
 
 
-def reasons(name: str) -> Iterator[str]:
-    """The names in CORRECTED that stand for this entry."""
-    return (one for one in CORRECTED if fnmatchcase(name, one))
+def corrected_in(release: str) -> set[str]:
+    return {name for names in CORRECTED[release].values() for name in names}
 
 
 def with_new_runs(recorded: Entries) -> Entries:
-    """The recorded entries, those of new scenarios, and the new outcome of those in CORRECTED."""
+    """The recorded entries, those of new scenarios, and the outcomes of unreleased corrections."""
     offered = {name: link for slug in protocols.catalogue() for name, link in links(slug).items()}
     new = {name: link for name, link in offered.items() if name not in recorded}
     entries = recorded | {name: {"link": link, **outcome(link)} for name, link in new.items()}
-    for name, entry in entries.items():
-        if any(reasons(name)) and "corrected" not in entry:
-            now = outcome(entry["link"])
-            if now != released(entry):
-                entry["corrected"] = now
+    for name in corrected_in(UNRELEASED):
+        entries[name].setdefault("corrected", {})[UNRELEASED] = outcome(entries[name]["link"])
     return entries
 
 
@@ -108,15 +96,12 @@ def test_runs_keep_their_events(slug: str):
     changed = [
         f"{name}: python -m protocols run '{entry['link']}'"
         for name, entry in entries_of(slug).items()
-        if outcome(entry["link"]) != entry.get("corrected", released(entry))
+        if outcome(entry["link"]) != outcomes(entry)[-1]
     ]
     assert not changed, "\n".join(["other events than in the release:", *changed])
 
 
 def test_each_correction_has_a_reason_and_is_needed():
-    corrected = {name: entry for name, entry in RUNS.items() if "corrected" in entry}
-    assert not [name for name, one in corrected.items() if one["corrected"] == released(one)]
-    assert not [name for name in corrected if not any(reasons(name))], "not in CORRECTED"
-    used = {reason for name in corrected for reason in reasons(name)}
-    assert set(CORRECTED) == used, "CORRECTED names runs that have not changed"
-    assert all(CORRECTED.values())
+    recorded = {(release, name) for name in RUNS for release in RUNS[name].get("corrected", {})}
+    assert recorded == {(release, name) for release in CORRECTED for name in corrected_in(release)}
+    assert not [name for name in RUNS if any(a == b for a, b in pairwise(outcomes(RUNS[name])))]
