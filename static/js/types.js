@@ -59,8 +59,6 @@
  *
  * @typedef {{round: number, fromSeq: number, fromAt: number, toSeq: number|null,
  *   toAt: number|null}} Round
- * @typedef {{name: string, node: string, seq: number, at: number, due: number,
- *   end: number|null, fate: "pending"|"fired"|"cancelled"}} Timer
  * @typedef {{property: string, reason: string, seq: number, at: number}} Violation
  *
  * @typedef {object} Story
@@ -71,8 +69,6 @@
  * @property {Span[]} spans
  * @property {Partition[]} partitions
  * @property {Round[]} rounds
- * @property {Timer[]} timers
- * @property {Map<string, Timer>} timerByName
  * @property {Violation[]} violations
  * @property {Map<string, number>} causes an event's own name to its seq
  *

@@ -1,5 +1,6 @@
 // The table of differences between the two runs at the playhead: figures, properties, and the state
 // of the nodes that both runs have.
+import { persistedFields } from "../node-state/fields.js";
 import { verdictOf } from "../text/verdict.js";
 import { formatValue, plural } from "../text/format.js";
 import { byId, el, fill, icon } from "../ui/dom.js";
@@ -31,8 +32,8 @@ export function figuresOf(sides) {
 }
 
 /** What can still happen by itself: messages on their way, timers that are set. @param {Side} side */
-function toCome({ now, story, count }) {
-  const set = story.timers.filter(({ seq, end }) => seq < count && (end === null || end >= count));
+function toCome({ now }) {
+  const set = Object.values(now.nodes).flatMap(({ timers }) => timers);
   const found = [
     now.inFlight.size > 0 && plural(now.inFlight.size, "message"),
     set.length > 0 && plural(set.length, "timer"),
@@ -100,10 +101,11 @@ function roleOf(id, { trace, description }) {
 }
 
 /** @param {Side} side @param {string} id @param {string} field */
-function valueOf({ now }, id, field) {
-  const node = now.nodes[id];
-  if (node && !node.up) return "down";
-  return formatValue(node?.state[field]);
+function valueOf(side, id, field) {
+  const node = side.now.nodes[id];
+  const value = formatValue(node?.state[field]);
+  if (!node || node.up) return value;
+  return persistedFields(side, id).includes(field) ? `${value} (down)` : "down";
 }
 
 /** @param {(Side & {name: string, side: string})[]} sides */

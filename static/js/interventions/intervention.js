@@ -9,7 +9,7 @@
 /** @typedef {import("../types.js").Description
  *   & {strategies?: {name: string, doc: string}[]}} Description */
 
-/** @typedef {{nodes: {[id: string]: any}, inFlight: Set<string>, at: number}} Now */
+/** @typedef {import("../run/state.js").State} Now */
 /**
  * What actions are judged by. `next` is the first tick at which a change leaves alone what has
  * been seen.

@@ -4,7 +4,6 @@ import {
   withUndo,
 } from "./intervention.js";
 import { isolate } from "./partition-actions.js";
-import { timersOf } from "../node-state/waiting.js";
 import { formatValue, nodeTitle } from "../text/format.js";
 import { timerTitle } from "../text/titles.js";
 
@@ -145,9 +144,9 @@ function argumentField({ name, choices }) {
 
 /** The timers that are set at the playhead.
  * @param {string} id @param {View} view @returns {Action[]} */
-function timers(id, { trace, story, description, count, next }) {
+function timers(id, { trace, description, now, next }) {
   if (whyNoSuchFault(description, "timer")) return [];
-  return timersOf(story, id, count).slice(-SHOWN_TIMERS).map(({ name, due }) => ({
+  return (now.nodes[id]?.timers ?? []).slice(-SHOWN_TIMERS).map(({ name, due }) => ({
     id: `fire-${name}`, label: `Trigger the ${timerTitle(description, trace.header?.nodes ?? [], name)} now`,
     help: `set for tick ${due}`, change: additionOf(`fire:${name}@${next}`),
   }));

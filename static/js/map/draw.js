@@ -13,6 +13,7 @@ import { sharesOf, wordAt } from "./labels.js";
 import { channelsOf } from "./messages.js";
 import { partitionLine } from "./partitions.js";
 import { chipFields, chipOf } from "../node-state/chips.js";
+import { persistedFields } from "../node-state/fields.js";
 import { labelOf, messageName } from "../text/format.js";
 import { html, reconcile, setAttributes, svg } from "../ui/svg.js";
 
@@ -74,11 +75,18 @@ export function drawNodes({ nodes }, view, places, state) {
   const last = trace.events[count - 1];
   const heads = headsOf(trace.header?.nodes ?? [], state);
   const bodies = heads.map((head) => ({
-    ...head, chip: chipOf(head.id, state.nodes[head.id]?.state, fields), fresh: last?.node === head.id,
+    ...head, chip: chipOf(head.id, currentFields(view, head.id, state.nodes[head.id]), fields), fresh: last?.node === head.id,
   }));
   const tabbed = chosen ?? bodies[0]?.id;
   reconcile(nodes, bodies, ({ id }) => id, makeNode, (element, body) =>
     shapeNode(element, body, places, { chosen: body.id === chosen, tabbed: body.id === tabbed }));
+}
+
+/** A crashed leader is no “follower”: a node that is down has only the fields that it persists.
+ * @param {View} view @param {string} id @param {import("../run/state.js").NodeState | undefined} node */
+function currentFields(view, id, node) {
+  if (!node || node.up) return node?.state;
+  return Object.fromEntries(persistedFields(view, id).map((name) => [name, node.state[name]]));
 }
 
 /** @type {WeakMap<object, import("../diagram/layout/colours.js").Hues>} */

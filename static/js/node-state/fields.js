@@ -28,6 +28,15 @@ export function hintsOf(description, role) {
     .map(({ name, display }) => [name, display]));
 }
 
+/** The names of the fields that a node keeps in a crash, without history variables.
+ * @param {{description: import("../types.js").Description | null, trace: import("../types.js").Trace}} run
+ * @param {string} id @returns {string[]} */
+export function persistedFields({ description, trace }, id) {
+  const role = trace.header?.nodes.find((node) => node.id === id)?.role;
+  const fields = description?.roles.find(({ name }) => name === role)?.fields ?? [];
+  return fields.filter(({ durable, display }) => durable && display !== "ghost").map(({ name }) => name);
+}
+
 /** @param {any} value @returns {any[]} its entries: a record's are pairs */
 export function entriesOf(value) {
   if (Array.isArray(value)) return value;

@@ -4,7 +4,6 @@
  * @typedef {import("../types.js").Trace} Trace
  * @typedef {import("../types.js").Story} Story
  * @typedef {import("../types.js").StoryMessage} StoryMessage
- * @typedef {import("../types.js").Timer} Timer
  * @typedef {import("../types.js").Description} Description
  * @typedef {import("../wire.js").Waiting} Waiting
  * @typedef {{trace: Trace, story: Story, count: number, now: import("../run/state.js").State,
@@ -31,11 +30,11 @@ export function waitsWord(nodes, waits) {
 export function waitingAt(view, id) {
   const { trace, story, count, now, description } = view;
   const node = now.nodes[id];
-  if (count === 0 || !node?.up || trace.events[count - 1]?.kind === "run-ended") return [];
+  if (!node?.started || !node.up || trace.events[count - 1]?.kind === "run-ended") return [];
   const coming = comingTo(story, now, id);
   const rounds = roundAhead(view);
   const wakes = [
-    ...timersOf(story, id, count).map(({ name, due }) =>
+    ...node.timers.map(({ name, due }) =>
       `Its ${timerTitle(description, trace.header?.nodes ?? [], name)} fires at tick ${due}.`),
     ...coming.slice(0, SHOWN).map((message) =>
       `On its way: ${labelOf(message, description)} from ${nodeTitle(trace, message.from)}.`),
@@ -44,20 +43,6 @@ export function waitingAt(view, id) {
   ];
   const nothing = "It will not act again by itself: no timer is set, and no message is on its way.";
   return [waitsWord(trace.header?.nodes ?? [], node.waits), ...(wakes.length > 0 ? wakes : [nothing])].filter(Boolean);
-}
-
-/** Those that are set: set again it replaces itself, and a crash takes it away.
- * @param {Story} story @param {string} id @param {number} count @returns {Timer[]} */
-export function timersOf(story, id, count) {
-  const since = story.spans.findLast(({ node, type, fromSeq }) =>
-    node === id && type === "down" && fromSeq < count)?.fromSeq ?? -1;
-  /** @type {Map<string, Timer>} */
-  const last = new Map();
-  for (const timer of story.timers) {
-    if (timer.seq >= count) break;
-    if (timer.node === id && timer.seq > since) last.set(timer.name.split(".")[1], timer);
-  }
-  return [...last.values()].filter(({ end }) => end === null || end >= count);
 }
 
 /** @param {Story} story @param {import("../run/state.js").State} now @param {string} id

@@ -1,7 +1,7 @@
 // The state of one node at the playhead: every field, drawn as its role declares it (a list, a grid, a
 // ledger, a history), with those marked that have just changed.
 import {
-  countFilled, gridOf, hintsOf, historyOf, ledgerOf, listOf, previousValue,
+  countFilled, gridOf, hintsOf, historyOf, ledgerOf, listOf, persistedFields, previousValue,
 } from "../node-state/fields.js";
 import { columnsAt, gridFields, knowledgeOf, named, pathsOf, rowText } from "../node-state/knowledge-grid.js";
 import { waitingAt } from "../node-state/waiting.js";
@@ -29,7 +29,7 @@ export function fieldsOf(now, before) {
  * @returns {(Node | false)[]} */
 export function nodeDetails(state, id) {
   const node = state.now.nodes[id];
-  if (!node) return [el("p", { class: "muted small" }, "It has not started yet.")];
+  if (!node?.started) return [el("p", { class: "muted small" }, "It has not started yet.")];
   const before = stateAt(state.trace, Math.max(0, state.count - 1));
   return [
     (!node.up || node.paused || node.traitor !== null) && el("p", {}, condition(node)),
@@ -61,15 +61,16 @@ function stateOf(state, id, before) {
     before: before[field], former: previousValue(trace.events, count, id, field),
     columns: columnsAt(state, field),
   }));
-  if (rows.length + drawn.length === 0) return [nothing(node)];
+  if (rows.length + drawn.length === 0) return [el("p", { class: "muted small" }, "This node keeps no state.")];
   const table = rows.length > 0 && el("table", { class: "state" }, el("tbody", {}, ...rows));
-  return [...drawn, table];
+  const note = !node.up && el("p", { class: "muted small" }, crashNote(persistedFields(state, id)));
+  return [note, ...drawn, table];
 }
 
-/** @param {{up: boolean}} node */
-function nothing({ up }) {
-  const word = up ? "It has not started yet." : "It is down and has lost its state.";
-  return el("p", { class: "muted small" }, word);
+/** @param {string[]} persisted */
+function crashNote(persisted) {
+  if (persisted.length === 0) return "This node persists nothing, so the crash has reset its state.";
+  return `Persisted: ${persisted.map(words).join(", ")}. A crash resets the rest of a node's state.`;
 }
 
 /** @param {{up: boolean, paused: boolean, traitor: string | null}} node */

@@ -19,7 +19,7 @@ export { stateAt } from "./state.js";
 /** @param {WireEvent[]} events @returns {Story} */
 const blank = (events) => ({
   events, length: 0, messages: [], byName: new Map(), spans: [], partitions: [], rounds: [],
-  timers: [], timerByName: new Map(), violations: [], causes: new Map(),
+  violations: [], causes: new Map(),
 });
 
 /**
@@ -145,24 +145,6 @@ function round(story, event, seq) {
 }
 
 /** @type {Reader} */
-function setTimer(story, event, seq) {
-  const name = event.timer ?? "";
-  /** @type {import("../types.js").Timer} */
-  const timer = {
-    name, node: event.node ?? "", seq, at: event.at, due: event.due ?? event.at,
-    end: null, fate: "pending",
-  };
-  story.timers.push(timer);
-  story.timerByName.set(name, timer);
-}
-
-/** @param {"fired"|"cancelled"} fate @returns {Reader} */
-const endTimer = (fate) => (story, event, seq) => {
-  const timer = story.timerByName.get(event.timer ?? "");
-  if (timer) Object.assign(timer, { end: seq, fate });
-};
-
-/** @type {Reader} */
 function violate(story, event, seq) {
   story.violations.push({
     property: event.property ?? "", reason: event.reason ?? "", seq, at: event.at,
@@ -185,8 +167,5 @@ const READERS = {
   "network-held": part("hold"),
   "network-healed": heal,
   "round-started": round,
-  "timer-set": setTimer,
-  "timer-fired": endTimer("fired"),
-  "timer-cancelled": endTimer("cancelled"),
   "property-violated": violate,
 };

@@ -4,7 +4,9 @@
  *
  * @typedef {import("../types.js").Trace} Trace
  * @typedef {import("../types.js").WireEvent} WireEvent
- * @typedef {{state: {[field: string]: any}, up: boolean, paused: boolean,
+ * @typedef {{name: string, due: number}} Timer `due`: the tick at which it fires
+ * @typedef {{state: {[field: string]: any}, timers: readonly Timer[],
+ *   started: boolean, up: boolean, paused: boolean,
  *   downSince?: number, traitor: string|null, waits?: import("../wire.js").Waiting|null,
  *   status?: import("../wire.js").Status|null}} NodeState
  * @typedef {{status: string, seq: number|null, reason: string}} PropertyState
@@ -16,6 +18,10 @@
  */
 
 const EVERY = 256;
+
+/** What a handler does. These events directly follow the event that ran the handler. */
+const EFFECTS = new Set(["message-sent", "message-duplicated", "message-withheld", "timer-set",
+  "timer-cancelled"]);
 
 /** @type {WeakMap<WireEvent[], {key: string, states: State[]}>} */
 const checkpoints = new WeakMap();
@@ -39,7 +45,7 @@ const initial = (trace) => ({
 });
 
 /** @returns {NodeState} */
-const blankNode = () => ({ state: {}, up: true, paused: false, traitor: null });
+const blankNode = () => ({ state: {}, timers: [], started: false, up: true, paused: false, traitor: null });
 
 /** A safety property holds until it is broken; the others wait to be reached.
  * @param {string} type */
@@ -76,6 +82,10 @@ export function stateAt(trace, count) {
     step(state, trace.events[seq], seq);
     if ((seq + 1) % EVERY === 0) states[(seq + 1) / EVERY] ??= copy(state);
   }
+  // A step changes a node's fields at its first event, so its timers must change there too.
+  for (let seq = end; end > 0 && EFFECTS.has(trace.events[seq]?.kind); seq += 1) {
+    if (trace.events[seq].timer) step(state, trace.events[seq], seq);
+  }
   return state;
 }
 
@@ -84,7 +94,6 @@ function step(state, event, seq) {
   state.at = event.at;
   const node = event.node === null || event.node === undefined
     ? null : (state.nodes[event.node] ??= blankNode());
-  if (node && event.kind === "node-crashed") node.state = {};
   if (node && event.waits !== undefined) node.waits = event.waits;
   if (node && event.status !== undefined) node.status = event.status;
   if (node && event.state) Object.assign(node.state, event.state);
@@ -98,15 +107,40 @@ const told = (status) => (state, event, _, seq) => {
   state.properties[event.property ?? ""] = { status, seq, reason: event.reason ?? "" };
 };
 
+/** `s1.election` and `s1.election.2` are two settings of the same timer.
+ * @param {readonly Timer[]} timers of one node @param {string} timer */
+const withoutTimer = (timers, timer) =>
+  timers.filter(({ name }) => name.split(".")[1] !== timer.split(".")[1]);
+
+/** @type {Step} */
+function setTimer(_, { timer = "", due = 0 }, node) {
+  node.timers = [...withoutTimer(node.timers, timer), { name: timer, due }];
+}
+
+/** @type {Step} */
+function endTimer(_, { timer = "" }, node) {
+  node.timers = withoutTimer(node.timers, timer);
+}
+
+/** A timer that is due during a pause fires when the pause ends. @type {Step} */
+function pause(_, { until = 0 }, node) {
+  node.paused = true;
+  node.timers = node.timers.map(({ name, due }) => ({ name, due: Math.max(due, until) }));
+}
+
 /** @type {{[kind: string]: Step}} */
 const STEPS = {
   "message-sent": (state, event) => state.inFlight.add(event.message ?? ""),
   "message-duplicated": (state, event) => state.inFlight.add(event.message ?? ""),
   "message-delivered": (state, event) => state.inFlight.delete(event.message ?? ""),
   "message-dropped": (state, event) => state.inFlight.delete(event.message ?? ""),
-  "node-crashed": (_, { at }, node) => Object.assign(node, { up: false, paused: false, downSince: at }),
+  "timer-set": setTimer,
+  "timer-fired": endTimer,
+  "timer-cancelled": endTimer,
+  "node-started": (_, __, node) => Object.assign(node, { started: true }),
+  "node-crashed": (_, { at }, node) => Object.assign(node, { up: false, paused: false, downSince: at, timers: [] }),
   "node-recovered": (_, __, node) => Object.assign(node, { up: true }),
-  "node-paused": (_, __, node) => Object.assign(node, { paused: true }),
+  "node-paused": pause,
   "node-resumed": (_, __, node) => Object.assign(node, { paused: false }),
   "node-turned": (_, event, node) => Object.assign(node, { traitor: event.strategy ?? "" }),
   "property-violated": told("violated"),

@@ -3,8 +3,9 @@ import { test } from "node:test";
 
 import { figuresOf, propertiesOf, statesOf } from "../../../static/js/compare/differences.js";
 import { mostImportantEvent } from "../../../static/js/compare/pane.js";
+import { readStory } from "../../../static/js/run/messages-and-faults.js";
 import { stateAt } from "../../../static/js/run/state.js";
-import { load } from "../runs.js";
+import { load, traceOf } from "../runs.js";
 
 function side(name, count = Infinity) {
   const { trace, story, description: told } = load(name);
@@ -38,6 +39,20 @@ test("nodes that both have show what their authors show, and what differs", () =
   const rows = statesOf([side("generals"), side("generals", 0)]);
   assert.ok(rows.some(({ what, differs }) => /decision/.test(what) && differs));
   assert.deepEqual(statesOf([side("generals"), side("bully")]).filter(({ what }) => /order/.test(what)), []);
+});
+
+test("a timer that is set again counts once; a crash leaves no timer, but the persisted fields", () => {
+  const trace = traceOf([
+    { kind: "node-started", node: "1", state: { term: 2, role: "leader" } },
+    { kind: "timer-set", node: "1", timer: "1.beat", due: 5 },
+    { kind: "timer-set", node: "1", timer: "1.beat.2", due: 6 },
+    { kind: "node-crashed", node: "1", state: { role: "follower" } },
+  ], 1);
+  const description = { roles: [{ name: "peer", fields: [{ name: "term", durable: true }, { name: "role" }] }] };
+  const sides = [3, 4].map((count) =>
+    ({ trace, story: readStory(trace), description, count, now: stateAt(trace, count) }));
+  assert.deepEqual(figuresOf(sides).find(({ what }) => what === "Still to come").cells, ["1 timer", "nothing"]);
+  assert.deepEqual(statesOf(sides).map(({ cells }) => cells), [["2", "2 (down)"], ["leader", "down"]]);
 });
 
 test("of what happened at one tick, the event that says most is told", () => {

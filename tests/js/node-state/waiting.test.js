@@ -11,10 +11,10 @@ const set = (/** @type {string} */ timer, /** @type {number} */ at, /** @type {n
   ({ kind: "timer-set", node: timer.split(".")[0], timer, at, due });
 
 /** What node 1 waits for at the end of these events. */
-function waits(/** @type {any[]} */ events, header = {}) {
-  const made = traceOf(events);
+function waits(/** @type {any[]} */ events, header = {}, first = STARTED) {
+  const made = traceOf([first, ...events]);
   const trace = /** @type {any} */ ({ ...made, header: { ...made.header, ...header } });
-  const count = events.length;
+  const count = made.events.length;
   return waitingAt(/** @type {any} */ ({
     trace, story: readStory(trace), count, now: stateAt(trace, count), description: null,
   }), "1");
@@ -66,6 +66,6 @@ test("where all go in step the next round wakes it, until the last", () => {
 });
 
 test("before the start and after the end there is nothing to wait for", () => {
-  assert.deepEqual(waits([]), []);
+  assert.deepEqual(waits([], {}, { ...STARTED, node: "2" }), []);
   assert.deepEqual(waits([STARTED, { kind: "run-ended", node: null, at: 9 }]), []);
 });

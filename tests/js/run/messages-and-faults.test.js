@@ -65,14 +65,6 @@ test("rounds follow each other however many nodes start them", () => {
     [[1, 0, 6], [2, 6, 12], [3, 12, null]]);
 });
 
-test("timers end fired or cancelled, or stay set at a node that died", () => {
-  const { story } = load("bully");
-  const pending = story.timers.filter(({ fate }) => fate === "pending");
-  assert.deepEqual(new Set(pending.map(({ node }) => node)), new Set(["4"]));
-  assert.ok(story.timers.some(({ fate }) => fate === "fired"));
-  assert.ok(story.timers.some(({ fate }) => fate === "cancelled"));
-});
-
 for (const name of NAMES) {
   test(`${name}: every cause that an event names is known and earlier`, () => {
     const { story, trace } = load(name);

@@ -6,20 +6,20 @@ import { crowd, load, NAMES, traceOf } from "../runs.js";
 
 test("before the first event every node is up and knows nothing", () => {
   assert.deepEqual(stateAt(traceOf([], 1), 0), {
-    nodes: { 1: { state: {}, up: true, paused: false, traitor: null } },
+    nodes: { 1: { state: {}, timers: [], started: false, up: true, paused: false, traitor: null } },
     properties: {}, inFlight: new Set(), at: 0,
   });
 });
 
-test("a crash leaves what is durable, a recovery adds to it", () => {
+test("a crash and a restart change only the fields that their events name", () => {
   const trace = traceOf([
     { kind: "node-started", node: "1", state: { term: 1, votes: 2 } },
-    { kind: "node-crashed", node: "1", at: 3, state: { term: 1 } },
-    { kind: "node-recovered", node: "1", at: 5, state: { votes: 0 } },
+    { kind: "node-crashed", node: "1", at: 3, state: { votes: 0 } },
+    { kind: "node-recovered", node: "1", at: 5, state: { votes: 1 } },
   ]);
   assert.deepEqual(stateAt(trace, 2).nodes[1],
-    { state: { term: 1 }, up: false, downSince: 3, paused: false, traitor: null });
-  assert.deepEqual(stateAt(trace, 3).nodes[1].state, { term: 1, votes: 0 });
+    { state: { term: 1, votes: 0 }, timers: [], started: true, up: false, downSince: 3, paused: false, traitor: null });
+  assert.deepEqual(stateAt(trace, 3).nodes[1].state, { term: 1, votes: 1 });
   assert.equal(stateAt(trace, 3).nodes[1].up, true);
 });
 
