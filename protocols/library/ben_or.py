@@ -548,7 +548,7 @@ class BenOr(Protocol):
             "Give Node 5 the strategy “random”: the honest nodes still decide value 1.",
             action=Action("Let Node 5 lie at random",
                 "n=6&ones=6&against=lies&until=2&do=traitor:5:random",
-                ("decided", "0.decision=1")),
+                ("decided", "0.decision=1", "sent=88")),
         ),
         Preset(
             "one-too-few", "One proposal is not enough",

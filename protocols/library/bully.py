@@ -481,7 +481,7 @@ class Bully(Protocol):
             "Let Node 2 suspect the leader at tick 0 too: Node 2 holds an election in any case, "
             "so the number of messages stays the same.",
             action=Action("Let Node 2 suspect the leader too", "&do=request:2:elect@0",
-                ("sent=19",)),
+                ("sent=19", "tick 0: sent 2~3.Election")),
         ),
         Preset(
             "all-at-once", "All nodes notice the crash",
@@ -492,7 +492,7 @@ class Bully(Protocol):
             "Let only Node 1 suspect the leader: Node 1 makes all others hold elections too, so "
             "the number of messages stays the same.",
             action=Action("Let only Node 1 suspect the leader",
-                "n=6&do=crash:6@0&do=request:1:elect@0", ("sent=29",)),
+                "n=6&do=crash:6@0&do=request:1:elect@0", ("sent=29", "tick 1: sent 5~6.Election")),
         ),
         Preset(
             "highest-returns", "Node 6 restarts", "n=6&do=crash:6@0&do=recover:6@2",

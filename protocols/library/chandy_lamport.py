@@ -375,7 +375,8 @@ class ChandyLamport(Protocol):
             action=Action("Let Bank 0 pay at tick 3",
                 "n=2&do=request:0:snapshot@0&do=request:0:pay:to=1,amount=10@3"
                 "&do=request:1:pay:to=0,amount=20@2",
-                ("0.recorded=100", "1.recorded=80", "0.channels~20")),
+                ("0.recorded=100", "1.recorded=80", "0.channels~20",
+                 "tick 2: 0.money=100", "tick 2: 1.money=80")),
         ),
         Preset(
             "two-begin", "Two banks start a snapshot",

@@ -485,7 +485,9 @@ class Crdt(Protocol):
             "to the others, 6 messages in all, and every replica then shows 10.",
             "Drop one State and duplicate another: every replica still shows 10 in the end.",
             action=Action("Drop one State and duplicate another",
-                "do=drop:a~b.State&do=copy:b~a.State", ("converged", "b.value=10"))),
+                "do=drop:a~b.State&do=copy:b~a.State",
+                ("converged", "b.value=10",
+                 "tick 7: dropped a~b.State", "tick 14: delivered b~a.State*2"))),
         Preset("below-zero", "Below zero for a moment",
             "data=pn-counter&start=empty&do=request:a:increment:by=2@2"
             "&do=request:c:decrement:by=1@4",

@@ -884,7 +884,7 @@ class Orders(Protocol):
             action=Action(
                 "Turn off “Idempotency key”",
                 "&key=0",
-                ("c1.told=cancelled", 'product.shelf~"A": 5'),
+                ("c1.told=cancelled", 'product.shelf~"A": 5', 'tick 77: product.shelf~"A": 3'),
             ),
         ),
         Preset(

@@ -867,7 +867,11 @@ class Payments(ServiceCalls):
             "P1 answers three charges with error 503. The gateway waits 4, 8 and 16 ticks before "
             "its three retries, and the last retry succeeds.",
             "Turn on “Jitter”: each retry then waits a random time, at most 4, 8 and 16 ticks.",
-            action=Action("Turn on “Jitter”", "&jitter=1", ("client.told=succeeded",)),
+            action=Action(
+                "Turn on “Jitter”",
+                "&jitter=1",
+                ("client.told=succeeded", "tick 15: sent gateway~p1.Charge.3"),
+            ),
         ),
         Preset(
             "breaker",
@@ -935,7 +939,7 @@ class Payments(ServiceCalls):
             action=Action(
                 "Crash the gateway earlier",
                 "do=crash:gateway@3&do=recover:gateway@10",
-                ("charged_once", "client.told=succeeded"),
+                ("charged_once", "client.told=succeeded", "tick 14: sent gateway~p1.Charge"),
             ),
         ),
         Preset(
@@ -982,7 +986,7 @@ class Payments(ServiceCalls):
             action=Action(
                 "Reuse the key at tick 2",
                 "do=request:client:reuse@2",
-                ("charged_once", "client.told=succeeded"),
+                ("charged_once", "client.told=succeeded", "tick 3: sent gateway~client.Answer"),
             ),
         ),
         Preset(
@@ -1008,7 +1012,7 @@ class Payments(ServiceCalls):
             action=Action(
                 "Drop P1's answer to the charge",
                 "&do=drop:p1~gateway.Result",
-                ("client.told=succeeded", "sent=6"),
+                ("client.told=succeeded", "sent=6", "tick 6: dropped p1~gateway.Result"),
             ),
         ),
         Preset(

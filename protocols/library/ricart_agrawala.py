@@ -352,7 +352,7 @@ class RicartAgrawala(MutualExclusionWithN):
             "of Node 0 is earlier, although Node 0 has not entered yet.",
             "Remove the delay: Node 0 then enters at tick 2 instead of tick 11.",
             action=Action("Remove the delay", "do=request:0:want@0&do=request:1:want@1",
-                ("everyone_enters", "in_order"))),
+                ("everyone_enters", "in_order", "tick 2: 0.section=inside"))),
         Preset("no-tie-break", "Me first, forever",
             "mutation=no-tie-break&do=request:0:want@0&do=request:1:want@0",
             "Nodes 0 and 1 request with the same timestamp, and each node puts its own request "

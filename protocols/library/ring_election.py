@@ -532,7 +532,7 @@ class RingElection(Protocol):
             "Delay the number of Node 5 by 4 ticks: the number of messages stays the same, because "
             "it depends only on the order of the nodes.",
             action=Action("Delay the number of Node 5", "do=delay:5~1.Election:4",
-                ("sent=14", "known"))),
+                ("sent=14", "known", "tick 5: delivered 5~1.Election"))),
         Preset("textbook", "The ring of the textbook", "n=8&order=textbook",
             "The eight nodes have the same order as in a textbook figure. The election takes 22 "
             "messages, and the announcement takes 8 messages.",

@@ -326,7 +326,7 @@ class SuzukiKasami(MutualExclusionWithN):
             "Let Node 3 request the critical section at tick 0: Node 3 has the token and enters "
             "first.",
             action=Action("Let Node 3 request too", "&do=request:3:want@0",
-                ("everyone_enters", "0.token=true", "sent=5"))),
+                ("everyone_enters", "0.token=true", "sent=5", "tick 0: 3.section=inside"))),
         Preset("for-nothing", "Three entries without a message",
             "do=request:0:want@0&do=request:0:want@5&do=request:0:want@10",
             "Node 0 has the token, and no other node requests it. Node 0 enters three times "

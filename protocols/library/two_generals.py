@@ -527,7 +527,8 @@ class TwoGenerals(Protocol):
             "The network duplicates the order and Ack 1. The copies change nothing, and both "
             "generals attack.",
             "Drop the original order: a copy of the order is enough, and both generals attack.",
-            action=Action("Drop the original order", "&do=drop:a~b.Attack", ("victory",))),
+            action=Action("Drop the original order", "&do=drop:a~b.Attack",
+                ("victory", "tick 4: b.level=0", "tick 6: b.level=1"))),
         Preset("cut", "The valley is closed", "r=4&do=cut:a/b@6",
             "The order arrives before a network partition starts at tick 6. Ack 1 does not arrive, "
             "and neither general attacks.",

@@ -11,6 +11,23 @@ from protocols.analysis.solve_challenge import asked, shrink_within, spent
 ALL = [(slug, one) for slug in protocols.catalogue() for one in protocols.challenges_of(slug)]
 IDS = [f"{slug}/{one.name}" for slug, one in ALL]
 REACHED = ("violated", "witnessed")
+# The challenges that ask whether something is possible, and whose answer is no.
+IMPOSSIBLE = {
+    "bully/crashes",
+    "byzantine-generals/of-four",
+    "causal-broadcast/order",
+    "chandy-lamport/in-order",
+    "lamport-mutex/late",
+    "lease/numbered",
+    "maekawa/one-lock-twice",
+    "primary-backup/one-dies",
+    "quorum-store/overlap",
+    "ricart-agrawala/both-inside",
+    "ring-election/two",
+    "signed-generals/of-three",
+    "three-phase-commit/crashes",
+    "two-phase-commit/half-committed",
+}
 
 
 def status(scenario, name):
@@ -32,7 +49,8 @@ def test_the_search_settles_it(slug, one):
     start = parse(f"{slug}/?{one.query}")
     assert status(start, one.goal) not in REACHED and not spent(start)
     finding = solve(start, one)
-    if one.asks and finding.verdict == "none":
+    if f"{slug}/{one.name}" in IMPOSSIBLE:
+        assert one.asks and finding.verdict == "none"
         return
     assert finding.found, "give it more faults, or ask whether it is possible"
     solved = finding.found.scenario

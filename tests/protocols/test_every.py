@@ -25,6 +25,7 @@ LIT = re.compile(r"[A-Za-z0-9_.-]+")
 LABEL = 36  # characters: the button is 288 px wide
 HEADLINE = 120  # characters: three lines on a phone
 LINES = 150  # what is longer is no golden: nobody would read it
+SAME_RUN_PROMISED = {("hotstuff", "steady")}  # the hint says that the change makes no difference
 
 
 @pytest.fixture(params=SLUGS)
@@ -41,7 +42,7 @@ def told(request):
 
 
 def test_it_can_be_described_in_json(told):
-    assert json.loads(json.dumps(told)) == json.loads(json.dumps(told))
+    assert json.loads(json.dumps(told)) == told
     assert ID.fullmatch(told["slug"])
     for name in ("title", "subtitle", "family", "timing", "links"):
         assert told[name], name
@@ -137,7 +138,12 @@ def test_the_suggested_change_does_what_the_text_promises(slug, name):
     assert changed.report()["ineffective"] == [], "each change must show"
     assert one.action.leads_to, "a promise is needed to compare with"
     assert unmet(changed, one.action.leads_to) == []
-    for run in (Run(protocols.preset(slug, name)).finish(), changed):
+    original = Run(protocols.preset(slug, name)).finish()
+    if (slug, name) in SAME_RUN_PROMISED:
+        assert changed.digest() == original.digest()
+    else:
+        assert unmet(original, one.action.leads_to), "the promise also holds without the change"
+    for run in (original, changed):
         assert 0 < len(run.report()["result"]["text"]) <= HEADLINE
 
 

@@ -16,7 +16,9 @@ class Action(NamedTuple):
     - `not agreement`: the property is violated, or the situation has not occurred,
     - `s1.role=leader`: the value of a node's field at the end,
     - `s1.log~b`: what the text of such a value contains,
-    - `sent=8`: the number of messages.
+    - `sent=8`: the number of messages,
+    - `tick 4: s1.role=leader`: a node's field at the end of that tick,
+    - `tick 4: sent a~b.Ack`: the message is `sent`, `delivered` or `dropped` at that tick.
     """
 
     label: str
