@@ -63,6 +63,26 @@ servers still never apply different commands at the same log index. Raft relies 
 progress: a leader remains the leader only if its messages usually arrive before the election
 timeouts of its followers. Raft does not tolerate Byzantine servers, which send false messages.
 
+## How etcd's Raft differs
+
+This simulation follows Figure 2 of the Raft paper. A comparison with the Raft library of etcd 3.6,
+with its pre-vote and its quorum check turned off, found seven differences:
+
+- A new etcd leader appends an empty entry, with which it commits the entries of earlier terms.
+  Here, those entries wait for the next command.
+- An etcd server ignores a request from an older term. Here, the server rejects the request and
+  sends its own term.
+- An etcd follower answers entries that start below its commit index with that index, and stores
+  nothing. Here, the follower handles such entries like any others.
+- An etcd server refuses its vote if it knows a leader of that term. Here, the server may still vote
+  if it has not voted in that term.
+- An etcd candidate becomes a follower when a majority has refused it. Here, the candidate waits for
+  a leader or for its election timeout.
+- An etcd leader has a separate heartbeat message, and announces a new commit index immediately.
+  Here, the next AppendEntries message does both.
+- An etcd follower adds a hint to a rejection, so that the leader can go back many entries in one
+  step. Here, the leader goes back one entry for each rejection.
+
 ## What to look for
 
 - Each election timeout is random, between one and two times the parameter “Election timeout”, so
