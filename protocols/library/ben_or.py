@@ -418,7 +418,7 @@ class BenOr(Protocol):
         phases = [str(number) for number in sorted({one.decided_in for one in decided})]
         return f"{who} value {decided[0].decision} in {listed_or_counted(phases, 'phase')}."
 
-    @safety("No two nodes decide different values")
+    @safety("No two honest nodes decide different values")
     def agreement(self, view: View) -> str | None:
         """Holds also for a node that crashes after its decision."""
         decided = _decided(view)
@@ -431,7 +431,7 @@ class BenOr(Protocol):
                 return Violation(f"{', but '.join(said)}.", *subjects)
         return None
 
-    @safety("If a node decides a value, at least one honest node started with this value")
+    @safety("If an honest node decides a value, at least one honest node started with this value")
     def validity(self, view: View) -> str | None:
         """If all honest nodes begin with the same value, no other decision is possible."""
         begun = {s.fields["estimate"] for s in self.seats() if s.id not in view.traitors}
@@ -443,7 +443,8 @@ class BenOr(Protocol):
         return Violation(said, f"{odd.id}.decision")
 
     @safety(
-        "Every node decides at most one phase after the first decision", title="Close decisions"
+        "No honest node decides more than one phase after the first decision",
+        title="Close decisions",
     )
     def close(self, view: View) -> str | None:
         """All nodes that do not decide in the first phase of a decision adopt the decided value."""
@@ -454,7 +455,7 @@ class BenOr(Protocol):
         said = (f"{phases[phase].title} decides in phase {phase}" for phase in (first, last))
         return f"{', but '.join(said)}."
 
-    @liveness("Every node that does not crash decides a value", title="Termination")
+    @liveness("Every honest node that does not crash decides a value", title="Termination")
     def decided(self, view: View) -> str | None:
         """Reached with probability 1, but after an unknown number of phases."""
         waiting = [one for one in view.correct(Peer) if one.decision is None]

@@ -326,7 +326,8 @@ class CausalBroadcast(Protocol):
         return (asked["write"] + asked["note"]) * (self.n - 1)
 
     @safety(
-        "If a node delivers broadcast a and then sends broadcast b, every node delivers a before b",
+        "If a node delivers broadcast a and then sends broadcast b, no other node delivers b "
+        "before a, unless one of the two nodes crashes",
         title="Causal order",
     )
     def causal_order(self, view: View) -> str | None:
@@ -351,7 +352,8 @@ class CausalBroadcast(Protocol):
         return None
 
     @liveness(
-        "If two nodes never crash, each of them eventually delivers every broadcast of the other",
+        "Once the system is idle, the nodes that never crashed have delivered all of each other's "
+        "broadcasts",
         title="Eventual delivery",
     )
     def nothing_missed(self, view: View) -> str | None:

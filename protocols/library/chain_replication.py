@@ -572,8 +572,10 @@ class ChainReplication(Protocol):
         removed = (one.title for one in view.each(Server) if one.id not in master.chain)
         return f"{said} The Master has removed {listed(removed)}."
 
-    @safety("The list of updates that a server has applied is a prefix of its predecessor's list",
-        title="Update propagation")  # fmt: skip
+    @safety(
+        "The list of updates that a live server has applied is a prefix of its predecessor's list",
+        title="Update propagation",
+    )  # fmt: skip
     def prefix(self, view: View) -> str | None:
         """Of the servers that are up."""
         up = view.up(Server)
@@ -599,8 +601,10 @@ class ChainReplication(Protocol):
                         return Violation(said, f"{client.id}.result", f"{one.id}.history")
         return None
 
-    @safety("Each server remembers the updates that its successor has not applied yet",
-        title="In-process requests")  # fmt: skip
+    @safety(
+        "Each live server remembers the updates that its successor has not applied yet",
+        title="In-process requests",
+    )  # fmt: skip
     def in_process(self, view: View) -> str | None:
         """Of the servers that are up."""
         up = view.up(Server)
@@ -623,8 +627,10 @@ class ChainReplication(Protocol):
                 return Violation(said, f"{one.id}.history")
         return None
 
-    @liveness("Every client gets its reply, and all live servers finish the repair of the chain",
-        title="Termination", ends=True)  # fmt: skip
+    @liveness(
+        "Every live client gets its reply, and all live servers finish the repair of the chain",
+        title="Termination", ends=True,
+    )  # fmt: skip
     def done(self, view: View) -> str | None:
         """Only heartbeats are left to send."""
         clients = [one for one in view.up(Client) if one.doing]

@@ -311,7 +311,10 @@ class ChandyLamport(Protocol):
                 return Violation(f"{said}, but {sent}.", f"{one.id}.recorded", f"{two.id}.recorded")
         return None
 
-    @liveness("Every snapshot that has started is eventually completed", title="Termination")
+    @liveness(
+        "If a live bank has recorded its state, every live bank completes its part of the snapshot",
+        title="Termination",
+    )
     def completed(self, view: View) -> str | None:
         """Judged for the banks that are up."""
         banks = view.up(Bank)

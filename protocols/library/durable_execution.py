@@ -387,8 +387,7 @@ class DurableExecution(WorkflowProtocol):
         return Violation(said, "server.result", *BOOKS)
 
     @liveness(
-        "The order is eventually shipped, or cancelled and refunded, and the customer learns the "
-        "result",
+        "The workflow eventually ends, and all its activities have taken effect or are compensated",
         title="Termination",
     )
     def ends_well(self, view: View) -> str | None:

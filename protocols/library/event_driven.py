@@ -507,7 +507,10 @@ class EventDriven(Protocol):
             return f"{said} Subscribers have ignored {quantity(ignored, 'duplicate')}."
         return f"{said} All events are processed." if expected else said
 
-    @safety("Only committed events take effect", title="Integrity")
+    @safety(
+        "An event takes effect only if a service has committed it or is still working on it",
+        title="Integrity",
+    )
     def no_phantom(self, view: View) -> str | None:
         told = {event for one in view.each(Subscriber) for event in one.applied}
         true = {e for one in view.each(Owner) for e in (*one.committed, *one.at_work)}
@@ -548,8 +551,8 @@ class EventDriven(Protocol):
         return None
 
     @safety(
-        "Once the system is idle and the dead-letter queue is empty, every service knows which "
-        "users and notes exist",
+        "Once the system is idle, no node is down and the dead-letter queue is empty, every "
+        "service knows which users and notes exist",
         title="Eventual consistency",
     )
     def copies_agree(self, view: View) -> str | None:
@@ -563,7 +566,9 @@ class EventDriven(Protocol):
         return None
 
     @safety(
-        "Once the system is idle, no note of a deleted user exists", title="Referential integrity"
+        "Once the system is idle, no node is down and the dead-letter queue is empty, no note of a "
+        "deleted user exists",
+        title="Referential integrity",
     )
     def no_orphans(self, view: View) -> str | None:
         left = {about for one in view.each(Subscriber) for about in one.known if "/" in about}

@@ -533,7 +533,8 @@ class Gossip(Protocol):
     pushes, pulls, both = rounds_of(PUSH), rounds_of(PULL), rounds_of(PUSH_PULL)
 
     @safety(
-        "No node forgets its own secret or a version that it has written",
+        "No node forgets its own secret, or a version that it has written, while another node "
+        "knows it",
         title="Integrity",
     )
     def only_grows(self, view: View) -> str | None:

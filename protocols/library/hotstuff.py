@@ -494,7 +494,10 @@ class HotStuff(Protocol):
 
     same_order = byzantine_replication.same_order
 
-    @safety("No two blocks of one view get a quorum certificate", title="Unique certificate")
+    @safety(
+        "No honest replica collects quorum certificates for two blocks of one view",
+        title="Unique certificate",
+    )
     def one_certificate(self, view: View) -> str | None:
         """Two quorums share an honest replica, which votes once in a view."""
         for one in view.correct(Replica):
@@ -505,7 +508,8 @@ class HotStuff(Protocol):
         return None
 
     @safety(
-        "Once a block is executed, all certified blocks of later views extend the executed block",
+        "Once a block is executed, all blocks of later views for which an honest replica collects "
+        "a quorum certificate extend the executed block",
         title="Finality",
     )
     def kept(self, view: View) -> str | None:

@@ -598,12 +598,15 @@ class MultiPaxos(Protocol):
         """The leader of a ballot uses each slot for one command only."""
         return _ballot_with_two_values(list(view.each(Replica)))
 
-    @safety("All replicas execute the same commands in the same order", title="Total order")
+    @safety("No two replicas execute different commands in the same slot", title="Total order")
     def same_order(self, view: View) -> str | None:
         """Of any two replicas, one may have executed more commands than the other."""
         return _out_of_order(list(view.each(Replica)))
 
-    @liveness("The leader eventually executes every command that it proposes", title="Termination")
+    @liveness(
+        "Eventually a live replica leads and has executed every command that it proposes",
+        title="Termination",
+    )
     def done(self, view: View) -> str | None:
         """The other replicas learn about chosen commands from a Commit or the next Accept."""
         leader = _newest_leader(view.up(Replica))

@@ -523,7 +523,10 @@ class Nakamoto(Protocol):
         said = "The shop has delivered the goods, but its chain no longer contains the payment."
         return Violation(said, f"{SHOP}.goods", f"{SHOP}.confirmations")
 
-    @safety("A node replaces its chain only by a chain with more work", title="Most-work rule")
+    @safety(
+        "An honest node replaces its chain only by a chain with more work",
+        title="Most-work rule",
+    )
     def more_work(self, view: View) -> str | None:
         """Otherwise, two chains with equal work could replace each other again and again."""
         honest = (one for one in view.each(Follower) if one.id != ATTACKER)
@@ -547,7 +550,7 @@ class Nakamoto(Protocol):
         return f"The shop has delivered after {seen}, but {self.z} are required."
 
     @liveness(
-        "All nodes have the same chain of the required length, and no block is secret",
+        "All live nodes have the same chain of the required length, and none of them hides a block",
         title="Convergence", ends=True,
     )  # fmt: skip
     def one_chain(self, view: View) -> str | None:

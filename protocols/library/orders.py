@@ -738,7 +738,8 @@ class Orders(Protocol):
         return f"Order {odd[0]} has received the wrong number of items." if odd else None
 
     @safety(
-        "Once the system is idle, only confirmed orders have taken stock or money",
+        "Once the system is idle and no order is pending, only confirmed orders have taken stock "
+        "or money",
         title="Atomicity",
     )
     def belongs(self, view: View) -> str | None:

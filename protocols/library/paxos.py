@@ -475,7 +475,8 @@ class Paxos(AcceptorProtocol):
         return f"Value {odd[0]} is chosen, but no proposer has proposed it." if odd else None
 
     @liveness(
-        "Every live proposer with a value, and every live learner, learns the chosen value",
+        "Every live learner learns the chosen value; without learners, every live proposer with a "
+        "value does",
         title="Termination",
     )
     def decided(self, view: View) -> str | None:

@@ -761,7 +761,7 @@ class Payments(ServiceCalls):
         return None
 
     @safety(
-        "The final status of a payment never changes, and a payment leads to at most one receipt",
+        "The final status of a payment never changes, and there are no more receipts than payments",
         title="Stability",
     )
     def settled(self, view: View) -> str | None:
@@ -773,8 +773,8 @@ class Payments(ServiceCalls):
         return " ".join(said) or None
 
     @safety(
-        "Once the system is idle, the gateway and the providers have recorded the same number of "
-        "charges",
+        "Once the system is idle, the gateway is up and every payment has succeeded or failed, the "
+        "gateway and the providers have recorded the same number of charges",
         title="Reconciliation",
     )
     def books_agree(self, view: View) -> str | None:

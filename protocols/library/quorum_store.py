@@ -349,7 +349,10 @@ class QuorumStore(Protocol):
         """The client asks all servers, and all servers answer, whatever W and R are."""
         return 2 * self.n * asked.total()
 
-    @safety("A read returns the last value that the client has written", title="Read your writes")
+    @safety(
+        "A read never returns an older value than the client has written or read before",
+        title="Read your writes",
+    )
     def reads_its_writes(self, view: View) -> str | None:
         """Of finished requests: the client makes one request at a time."""
         written = 0, INITIAL

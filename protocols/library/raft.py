@@ -901,7 +901,8 @@ class Raft(Protocol):
         return _different_entries_applied(list(view.each(Server)))
 
     @liveness(
-        "Eventually all live servers follow one leader and have applied the leader's entries",
+        "Eventually all live servers follow one leader, store its log and have applied the entries "
+        "of its own term",
         title="Progress", ends=True,
     )  # fmt: skip
     def settled(self, view: View) -> str | None:

@@ -371,7 +371,10 @@ class ReliableBroadcast(Protocol):
                 return Violation(f"{', but '.join(said)}.", one.id, two.id)
         return None
 
-    @safety("If the sender is honest, no honest node delivers a value that the sender did not send")
+    @safety(
+        "If the sender is honest and does not crash, no honest node delivers a value that the "
+        "sender did not send",
+    )
     def integrity(self, view: View) -> str | None:
         """Traitors cannot replace the value of an honest sender."""
         if SENDER in view.faulty:
@@ -390,7 +393,7 @@ class ReliableBroadcast(Protocol):
         first = next((one for one in peers if one.delivered), None)
         return still_missing(behind, f"delivered a value, but {first.title} has") if first else None
 
-    @liveness("If the sender is honest, every honest node delivers a value")
+    @liveness("If the sender is honest and does not crash, every honest node delivers a value")
     def validity(self, view: View) -> str | None:
         """A traitor as the sender may prevent every delivery."""
         behind = [one for one in view.correct(Peer) if not one.delivered]

@@ -493,7 +493,10 @@ class RingElection(Protocol):
             f"{one.title} follows the leader with number {one.leader}, but number {top} is higher."
         )
 
-    @liveness("Every live node eventually learns the leader", title="Termination")
+    @liveness(
+        "Once an election has started, every live node eventually learns the leader",
+        title="Termination",
+    )
     def known(self, view: View) -> str | None:
         """Only required after some node has started an election."""
         started = any(one.candidate or one.beaten for one in view.each(Member))

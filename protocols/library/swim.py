@@ -537,7 +537,10 @@ class Swim(Protocol):
                 return Violation(said, f"{one.id}.view", f"{other.id}.incarnation")
         return None
 
-    @safety("A member that has been declared dead stays dead", title="Stability")
+    @safety(
+        "A live member that has declared another member dead never takes that back",
+        title="Stability",
+    )
     def stays_dead(self, view: View) -> str | None:
         """Other parts of a system may already have acted on the declared death."""
         for one, other, standing in _words(view):
@@ -560,7 +563,8 @@ class Swim(Protocol):
         return None
 
     @liveness(
-        "Every live member eventually declares each crashed member dead", title="Completeness"
+        "Every live member eventually declares each member dead that has crashed and stays down",
+        title="Completeness",
     )
     def completeness(self, view: View) -> str | None:
         """The strong completeness of the literature on failure detectors."""

@@ -184,7 +184,10 @@ def executed_in_words(view: View) -> str:
     return f"{who} executed {listed_or_counted(most, unit)}."
 
 
-@safety("All honest replicas execute the same operations in the same order", title="Total order")
+@safety(
+    "No two honest replicas execute different operations at the same position",
+    title="Total order",
+)
 def same_order(_: Any, view: View) -> str | None:
     """One replica may have executed fewer operations than another, but no different ones."""
     replicas = view.correct(Executor)
@@ -211,7 +214,7 @@ def believed(_: Any, view: View) -> str | None:
     return None
 
 
-@liveness("The client gets a result for every operation that it requests", title="Termination")
+@liveness("A live client gets a result for every operation that it requests", title="Termination")
 def answered(protocol: Any, view: View) -> str | None:
     """Needs a quorum of honest replicas and messages that arrive in time.
 
