@@ -9,6 +9,7 @@ from protocols.kernel.authoring.mutation import Mutation
 from protocols.kernel.authoring.node import Node, Reason, durable, ghost
 from protocols.kernel.authoring.node_status import Lasting, Status, Waits
 from protocols.kernel.authoring.parameter import choice, decimal, param, switch
+from protocols.kernel.authoring.period import Period
 from protocols.kernel.authoring.preset import Accident, Action, Preset
 from protocols.kernel.authoring.property import View, Violation, liveness, safety, witness
 from protocols.kernel.authoring.protocol import Network, Protocol
@@ -30,6 +31,7 @@ __all__ = [
     "Mutation",
     "Network",
     "Node",
+    "Period",
     "Preset",
     "Protocol",
     "Reason",

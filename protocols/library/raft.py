@@ -113,7 +113,7 @@ with its pre-vote and its quorum check turned off, found seven differences:
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import combinations
 from typing import ClassVar, Final
 
@@ -125,6 +125,7 @@ from protocols.kernel import (
     Message,
     Mutation,
     Node,
+    Period,
     Preset,
     Protocol,
     Reason,
@@ -142,6 +143,7 @@ from protocols.kernel import (
     listed,
     liveness,
     param,
+    quantity,
     recovered,
     request,
     safety,
@@ -180,6 +182,8 @@ NEW_ENTRY = f"{PAPER}, §5.3: the leader sends each new entry to all followers"
 RETRY = f"{PAPER}, §5.3: after a rejection, the leader retries with an earlier entry"
 HEARTBEAT = f"{PAPER}, §5.2: a leader sends heartbeats to prevent new elections"
 OWN_TERM = f"{PAPER}, §5.4.2: a leader counts copies only for entries of its own term"
+# With more elections than Figure 8 needs, the headline counts them even if the run ends well.
+USUAL_ELECTIONS_MAX: Final = 6
 # Figure 7: the terms of the log entries, of the leader of term 8 and of its followers.
 FIGURE_7 = ("1114455666", "111445566", "1114", "11144556666", "111445566677", "1114444",
             "11122233333")  # fmt: skip
@@ -836,8 +840,41 @@ class Raft(Protocol):
         if not leader.log:
             return f"{self._failed_terms(view, leader.term)} {leads}.".lstrip()
         if leader.commit < len(leader.log):
-            return f"{leads}, with {_commands(leader.log)} in its log."
+            leads += f", with {_commands(leader.log)} in its log"
         return f"{leads}. {self._applied_in_words(up)}"
+
+    def outage_of(self, view: View, periods: Iterator[Period]) -> str:
+        """Counts the elections, one for each term, and the ticks in which no leader can commit."""
+        ticks, can_commit = 0, False
+        for period in periods:
+            can_commit = self._can_commit(period)
+            ticks += 0 if can_commit else period.ticks
+        elections = max(s.term for s in view.each(Server)) - LOGS[self.logs][0]
+        if can_commit and elections <= USUAL_ELECTIONS_MAX and not self.settled.judge(self, view):
+            return ""
+        counts = f"{quantity(elections, 'election')} and {quantity(ticks, 'tick')}"
+        outage = f"The run had {counts} in which no leader could commit."
+        leader = _newest_leader(view.up(Server))
+        if leader is None:
+            return outage
+        if not can_commit:
+            return f"{leader.title} leads but cannot commit. {outage}"
+        others = [s.title for s in view.up(Server) if s.leader != leader.id]
+        but = f", but {with_verb(others, 'does', 'do')} not follow it" if others else ""
+        return f"{leader.title} leads term {leader.term}{but}. {outage}"
+
+    def _can_commit(self, period: Period) -> bool:
+        """Whether a leader is connected to a majority of servers that are in no later term.
+
+        Single messages that are dropped or late are not considered.
+        """
+        servers = [s for s in period.running if isinstance(s, Server)]
+        reached = (
+            sum(s.term <= leader.term and period.connected(leader.id, s.id) for s in servers)
+            for leader in servers
+            if leader.role == LEADER
+        )
+        return max(reached, default=0) >= self.majority
 
     def _applied_in_words(self, up: list[Server]) -> str:
         """Which live servers have applied the most commands."""

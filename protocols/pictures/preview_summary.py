@@ -116,7 +116,7 @@ def _violation(run: Run) -> tuple[int, dict[str, int]]:
     """
     report = run.report()
     for one in report["properties"]:
-        if one["status"] == "violated" and one["reason"] == report["result"]["text"]:
+        if one["status"] == "violated" and report["result"]["text"].startswith(one["reason"]):
             names = run.beside(one["seq"])["between"]
             # Liveness is violated by what a node never received, up to the end of the run.
             return one["seq"], {

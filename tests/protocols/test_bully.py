@@ -451,4 +451,4 @@ def test_the_statuses_of_a_node_and_the_result():
         "follows Node 4",
     ]
     assert headline(whole) == "Node 4 leads, and every other live node follows it."
-    assert headline(cut_off) == "No live node leads."
+    assert headline(cut_off) == ("Termination is not reached. No live node leads.")

@@ -119,4 +119,6 @@ def test_the_statuses_of_a_node_and_the_result():
         headline(whole) == "The snapshot shows 300 coins: "
         "90 + 90 + 100 coins in the accounts and 20 on the channels."
     )
-    assert headline(cut_off) == "The snapshot is complete at 0 of 3 banks."
+    assert headline(cut_off) == (
+        "Termination is not reached. The snapshot is complete at 0 of 3 banks."
+    )

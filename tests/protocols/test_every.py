@@ -147,6 +147,18 @@ def test_the_suggested_change_does_what_the_text_promises(slug, name):
         assert 0 < len(run.report()["result"]["text"]) <= HEADLINE
 
 
+@pytest.mark.parametrize("slug", SLUGS)
+def test_the_headline_names_a_liveness_property_that_is_not_reached(slug):
+    for one in protocols.get(slug).presets[:3]:
+        report = Run(protocols.preset(slug, one.name)._replace(until=2)).finish().report()
+        liveness = [row for row in report["properties"] if row["type"] == "liveness"]
+        pending = [row["title"] for row in liveness if row["status"] == "pending"]
+        if pending and not report["result"]["broken"]:
+            assert report["result"]["text"].startswith(f"{pending[0]} is not reached. ")
+        else:
+            assert "is not reached" not in report["result"]["text"]
+
+
 def test_presets_have_different_names_and_scenarios(protocol):
     names = [one.name for one in protocol.presets]
     texts = [protocols.preset(protocol.slug(), name).text for name in names]

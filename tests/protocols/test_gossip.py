@@ -297,4 +297,6 @@ def test_the_statuses_of_a_node_and_the_result():
         "knows all",
     ]
     assert headline(whole) == "All 4 people know every secret after 4 calls."
-    assert headline(cut_off) == "0 of 4 people know every secret after 4 calls."
+    assert headline(cut_off) == (
+        "Convergence is not reached. 0 of 4 people know every secret after 4 calls."
+    )

@@ -67,4 +67,6 @@ def test_the_statuses_of_a_node_and_the_result():
         "idle",
     ]
     assert headline(whole) == "The storage accepted value b (token 2), then value a (token 3)."
-    assert headline(cut_off) == "The storage accepted value b (token 2). C1 has not finished."
+    assert headline(cut_off) == (
+        "Termination is not reached. The storage accepted value b (token 2). C1 has not finished."
+    )

@@ -132,4 +132,6 @@ def test_the_statuses_of_a_node_and_the_result():
         "idle",
     ]
     assert headline(whole) == "Node 1 has entered and left the critical section."
-    assert headline(cut_off) == "Node 1 is still waiting to enter."
+    assert headline(cut_off) == (
+        "Starvation freedom is not reached. Node 1 is still waiting to enter."
+    )

@@ -82,4 +82,6 @@ def test_the_statuses_of_a_node_and_the_result():
         headline(whole)
         == "Node 8 leads, and every other node follows it. The ring completed 1 phase."
     )
-    assert headline(cut_off) == "No live node leads. The ring completed 1 phase."
+    assert headline(cut_off) == (
+        "Termination is not reached. No live node leads. The ring completed 1 phase."
+    )

@@ -17,6 +17,7 @@ SAFETY = (
     "state_machine_safety",
 )  # fmt: skip
 FIRST = "do=fire:s1.election@2"
+HALF_CONNECTED = "n=5&do=fire:s3.election@2&do=cut:s4/s1,s3,s5@8&do=cut:s5/s1,s2@8"
 
 
 def rows(one):
@@ -338,3 +339,51 @@ def test_the_refusal_of_a_second_vote_in_a_term_cites_section_5_2():
     assert {e.rule for e in replies if not e.body.granted} == {
         "Ongaro & Ousterhout 2014, §5.2: a server votes for at most one candidate in a term"
     }
+
+
+@pytest.mark.parametrize(
+    "fault",
+    [
+        "cut:s2,s3~s1@8",
+        "hold:s2,s3~s1@8",
+        "crash:s2@8&do=crash:s3@8",
+        "crash:s2@8&do=pause:s3@8-60",
+    ],
+)
+def test_the_headline_says_that_the_leader_cannot_commit(fault):
+    """S1 can commit only from its election at tick 4 to the fault at tick 8."""
+    one = run(f"until=50&{FIRST}&do={fault}&do=request:s1:submit:command=a@10")
+    assert headline(one) == (
+        "Progress is not reached. S1 leads but cannot commit. "
+        "The run had 1 election and 46 ticks in which no leader could commit."
+    )
+
+
+@pytest.mark.parametrize(
+    "fault", ["cut:s2~s1@8&do=heal@18", "crash:s2@8&do=recover:s2@18", "pause:s2@8-18"]
+)
+def test_the_ticks_after_a_fault_has_ended_are_no_outage(fault):
+    """The outage is 4 ticks before the election and 10 ticks of the fault."""
+    one = run(f"n=2&t=30&until=40&{FIRST}&do={fault}&do=request:s1:submit:command=a@40")
+    assert "S1 leads term 1. The run had 1 election and 14 ticks" in headline(one)
+
+
+@pytest.mark.parametrize(
+    ("query", "progress"),
+    [
+        (f"{HALF_CONNECTED}&do=request:s3:submit:command=a@9", "pending"),
+        (f"{FIRST}&do=cut:s1/s3@10&do=heal@300", "holds"),
+        ("do=crash:s2@0&do=crash:s3@0", "violated"),
+    ],
+)
+def test_the_headline_counts_repeated_elections(query, progress):
+    one = run(f"until=400&{query}")
+    terms = {event.body.term for event in sends(one, "RequestVote")}
+    assert rows(one)["settled"]["status"] == progress
+    assert len(terms) > 10 and f"The run had {len(terms)} elections" in headline(one)
+
+
+def test_the_headline_says_that_no_survivor_has_applied_a_committed_command():
+    one = run(f"{FIRST}&do=request:s1:submit:command=a@6&do=crash:s1@9")
+    assert rows(one)["settled"]["status"] == "holds"
+    assert headline(one).endswith("command a in its log. No live server has applied a command.")

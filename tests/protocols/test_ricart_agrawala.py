@@ -132,7 +132,7 @@ def test_the_statuses_of_a_node_and_the_result():
         "idle",
     ]
     assert headline(whole) == "Nodes 0, 1 and 2 have entered one at a time. Node 1 was last."
-    assert (
-        headline(cut_off)
-        == "Node 0 is in the critical section. Nodes 1 and 2 are still waiting to enter."
+    assert headline(cut_off) == (
+        "Starvation freedom is not reached. "
+        "Node 0 is in the critical section. Nodes 1 and 2 are still waiting to enter."
     )

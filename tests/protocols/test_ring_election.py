@@ -186,4 +186,6 @@ def test_the_statuses_of_a_node_and_the_result():
     whole, cut_off = opened(SLUG, "one-starts"), opened(SLUG, "one-starts", until=10)
     assert head_texts(whole, "2") == ["idle", "candidate", "defeated", "follows Node 5"]
     assert headline(whole) == "Node 5 leads, and every other node follows it."
-    assert headline(cut_off) == "Node 5 leads, but Nodes 2, 3 and 4 do not follow it."
+    assert headline(cut_off) == (
+        "Termination is not reached. Node 5 leads, but Nodes 2, 3 and 4 do not follow it."
+    )

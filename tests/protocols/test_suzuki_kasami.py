@@ -128,7 +128,7 @@ def test_the_statuses_of_a_node_and_the_result():
         "token holder, idle",
     ]
     assert headline(whole) == "Node 2 has the token, and no node is left waiting for it."
-    assert (
-        headline(cut_off)
-        == "Node 0 is in the critical section. Nodes 1 and 2 are still waiting to enter."
+    assert headline(cut_off) == (
+        "Starvation freedom is not reached. "
+        "Node 0 is in the critical section. Nodes 1 and 2 are still waiting to enter."
     )

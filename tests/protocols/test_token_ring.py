@@ -463,6 +463,7 @@ def test_the_statuses_of_a_node_and_the_result():
         "idle",
     ]
     assert headline(whole) == "The resource accepted 2 writes, from Node 1, then Node 3."
-    assert (
-        headline(cut_off) == "Node 1 is in the critical section. Node 3 is still waiting to enter."
+    assert headline(cut_off) == (
+        "Starvation freedom is not reached. "
+        "Node 1 is in the critical section. Node 3 is still waiting to enter."
     )

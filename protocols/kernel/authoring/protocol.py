@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from functools import cached_property
 from typing import Any, ClassVar, Final, NamedTuple
 
@@ -13,6 +13,7 @@ from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.mutation import MUTATION, NONE, Mutation, parameter_for
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.parameter import RESERVED, Parameter
+from protocols.kernel.authoring.period import Period
 from protocols.kernel.authoring.preset import Accident, Preset
 from protocols.kernel.authoring.property import Property, View
 from protocols.kernel.authoring.seat import Place, Seat
@@ -124,6 +125,13 @@ class Protocol:
         say.
 
         Read at the end of a run that violates no property. The sentence of a violation comes first.
+        """
+        return ""
+
+    def outage_of(self, view: View, periods: Iterator[Period]) -> str:  # noqa: ARG002
+        """What the final state does not show about an outage, such as its length; else empty.
+
+        Read at the end of a run that violates no safety property. It replaces `result_of`.
         """
         return ""
 

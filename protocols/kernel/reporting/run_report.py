@@ -7,6 +7,7 @@ from typing import Any, Final
 from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.values import plain
+from protocols.kernel.reporting.periods import periods
 from protocols.kernel.reporting.sentences import intervention_sentence
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.live_run import LiveRun
@@ -29,23 +30,33 @@ def report(live: LiveRun) -> dict[str, Any]:
 
 
 def result(live: LiveRun) -> dict[str, Any]:
-    """What the run has led to, as one sentence, and whether it violates a property.
+    """What the run has led to, as a headline, and whether it violates a property.
 
-    That sentence comes from the first violated property, safety before liveness, otherwise from the
-    protocol.
+    The headline begins with the first violated property, safety before liveness, or else with the
+    first liveness property that the run has not reached by its end. The rest is the protocol's.
     """
-    violated = [one for one in properties(live) if one["status"] == "violated"]
-    if violated:
-        first = min(violated, key=lambda one: one["type"] != Nature.SAFETY)
-        return {"broken": True, "text": first["reason"]}
+    rows = properties(live)
+
+    def first(nature: Nature, status: str) -> dict[str, Any] | None:
+        return next((row for row in rows if (row["type"], row["status"]) == (nature, status)), None)
+
+    if violated := first(Nature.SAFETY, "violated"):
+        return {"broken": True, "text": violated["reason"]}
     if live.world.now < 0:
         return {"broken": False, "text": ""}
-    protocol = live.scenario.protocol
+    protocol, ended = live.scenario.protocol, bool(live.world.ended)
+    violated = first(Nature.LIVENESS, "violated")
     try:
-        text = protocol.result_of(live.machine.view(situation(live, idle=bool(live.world.ended))))
+        view = live.machine.view(situation(live, idle=ended))
+        outage = protocol.outage_of(view, periods(live.places, live.events)) if ended else ""
+        text = outage if outage or violated else protocol.result_of(view)
     except (Exception, SystemExit) as error:
         live.raise_bug("in the result of a run", error)
-    return {"broken": False, "text": text}
+    if violated:
+        text = f"{violated['reason']} {text}" if text else violated["reason"]
+    elif ended and (unmet := first(Nature.LIVENESS, "pending")):
+        text = f"{unmet['title']} is not reached. {text or unmet['reason']}"
+    return {"broken": bool(violated), "text": text}
 
 
 def counts(live: LiveRun) -> dict[str, Any]:
