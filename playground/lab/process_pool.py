@@ -130,7 +130,7 @@ def progress_made(line: bytes) -> str:
 def _searched(progress: dict[str, Any]) -> str:
     tried = f"{progress['walks']:,} random walks and {progress['moves']:,} steps were tried"
     clean, best = progress["clean"], progress["best"]
-    found = f", and a way with {_faults(best['faults'])} was found" if best else ""
+    found = ", and a counterexample was found" if best else ""
     return f"{tried}{found}{f'; nothing breaks with fewer than {_faults(clean)}' if clean else ''}"
 
 

@@ -30,7 +30,9 @@ from protocols.analysis.shortest_violation import explained
 from protocols.analysis.solve_challenge import shrink_within, solution
 from protocols.cli.search_arguments import Search
 from protocols.cli.text_pages import paragraph
-from protocols.kernel.common.wording import quantity
+from protocols.kernel.authoring.property import Nature
+from protocols.kernel.common.wording import listed, quantity
+from protocols.kernel.reporting.run_report import at_will
 from protocols.kernel.search.counterexample.shrink import shrink_found
 from protocols.pictures.text_canvas import Row
 
@@ -72,6 +74,8 @@ def lines_of(search: Search, clock: Clock) -> Iterator[Line]:
         now = clock()
         if isinstance(one, protocols.Finding):
             finding = _finding(one, told_of(one.found), now - begun)
+            if not finding["found"]:
+                finding["said"] += _only_safety(search)
             if one.verdict == "none":
                 finding["said"] += _nothing_allowed(search)
             yield {"finding": finding}
@@ -142,7 +146,8 @@ def said(one: protocols.Finding) -> str:
     correct.
     """
     if one.found:
-        size = f"{quantity(one.found.faults, 'fault')} and {quantity(one.found.steps, 'step')}"
+        # The explanation lists the faults, also those of timing, which `found.faults` leaves out.
+        size = quantity(one.found.steps, "step")
         return f"Counterexample found: {size}.{' No smaller one exists.' if one.minimal else ''}"
     if one.verdict == "none":
         return "No counterexample exists within these bounds: the search tried every run."
@@ -153,6 +158,16 @@ def said(one: protocols.Finding) -> str:
     if one.timeouts is not None:
         proven = f" None exists with at most {quantity(one.timeouts, 'timeout')}."
     return f"No counterexample found; the search stopped {where}.{proven}"
+
+
+def _only_safety(search: Search) -> str:
+    """The liveness properties that were left out, if only safety was searched; else nothing."""
+    declared = search.scenario.protocol.properties
+    searched = {one.nature for one in declared if one.name in search.properties}
+    liveness = [f"{one.title} ({one.name})" for one in declared if one.nature is Nature.LIVENESS]
+    if searched != {Nature.SAFETY} or not liveness:
+        return ""
+    return f" The search checked only safety, not {listed(liveness, 'or')}."
 
 
 def _nothing_allowed(search: Search) -> str:
@@ -175,6 +190,8 @@ def page(asked: dict[str, Any], finding: dict[str, Any], width: int, run: str) -
     link.
     """
     bounds = [f"{kind} {count}" for kind, count in asked["faults"].items()] or ["none"]
+    if at_will(protocols.parse(asked["scenario"])):
+        bounds.append("besides changes of timing")
     yield Row(f"Searched: {asked['scenario']}", "faint")
     yield Row(
         f"Properties: {', '.join(asked['properties'])}. Faults: {', '.join(bounds)}.", "faint"

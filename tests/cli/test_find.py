@@ -35,11 +35,11 @@ def violated(link: str) -> set[str]:
 @pytest.mark.parametrize(
     ("words", "status", "verdict"),
     [
-        (BROKEN, 1, "Counterexample found: 0 faults and 5 steps. No smaller one exists."),
+        (BROKEN, 1, "Counterexample found: 5 steps. No smaller one exists."),
         (
             (*BROKEN, "--first"),
             1,
-            "Counterexample found: 0 faults and 5 steps. No smaller one exists.",
+            "Counterexample found: 5 steps. No smaller one exists.",
         ),
         (SMALL, 0, "No counterexample exists within these bounds: the search tried every run."),
         (
@@ -54,6 +54,18 @@ def test_the_verdict_in_honest_words(say: Say, words: list[str], status: int, ve
     assert (ended, err) == (status, "")
     assert any(line.startswith(verdict) for line in out.splitlines())
     assert "correct" not in out
+
+
+def test_an_early_timer_is_not_called_0_faults(say: Say) -> None:
+    out = say(*BROKEN, "--faults", "none")[1]
+    assert "One timer that fires early is enough." in out and "0 faults" not in out
+    assert "Faults: none, besides changes of timing." in out
+
+
+def test_a_search_says_when_it_checked_only_safety(say: Say) -> None:
+    assert "checked only safety, not Termination (everybody_learns)." in say(*SMALL)[1]
+    assert "checked only safety, not Progress (settled)." in say("raft", "--within", "1ms")[1]
+    assert "only safety" not in say(*SMALL, "--property", "everybody_learns")[1]
 
 
 def test_the_link_shows_what_was_found(say: Say) -> None:

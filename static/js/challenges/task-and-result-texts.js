@@ -30,7 +30,7 @@ export const goalText = (goal, properties) => conditionsOf(goal).map(({ node, na
 /** What is said when it is done, and what the search knows of it.
  * @param {number} faults @param {{found: {faults: number} | null, clean: number} | null} answer */
 export function solvedText(faults, answer) {
-  if (faults === 0) return "Solved, and nothing had to go wrong.";
+  if (faults === 0) return "Solved with timing and requests alone.";
   const how = `Solved with ${plural(faults, "fault")}`;
   if (!answer) return `${how}.`;
   if (answer.found && answer.found.faults < faults) return `${how}. There is a solution with fewer.`;

@@ -110,7 +110,7 @@ export function createAttack(stage) {
       here && seq >= 0 ? button({ class: "attack-moment" }, () => seek(seq + 1), text) : text);
     return el("article", { class: "attack" },
       el("h3", {}, icon("broken"), first.text),
-      minimal && el("p", { class: "small muted" }, MINIMAL),
+      minimal && found.faults > 0 && el("p", { class: "small muted" }, MINIMAL),
       el("div", { class: "measure-hands" }, !here && button(
         { class: "button button-small button-main" }, () => open(found.scenario), "Open this run"),
       here && button({ class: "button button-small create-challenge" }, dare, "Create a challenge"), ...hands),
