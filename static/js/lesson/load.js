@@ -3,6 +3,9 @@ import { request, send } from "../connection/request.js";
 
 /** @typedef {import("../wire.js").LessonError} LessonError */
 
+/** A proxy refuses a large file before the server can answer with this sentence. */
+const TOO_LONG = "The file has more than 32,000 characters. Split the lesson.";
+
 /** The mistakes behind any error of this module; line 0 where no line is at fault.
  * @param {any} error @returns {LessonError[]} */
 export const problemsOf = (error) => error.problems ?? [{ line: 0, sentence: error.message }];
@@ -12,8 +15,9 @@ export async function post(path, body, headers = {}) {
   const response = await send(path, { method: "POST", body, headers });
   if (response.ok) return response.json();
   const { errors } = await response.json().catch(() => ({}));
+  const sentence = response.status === 413 ? TOO_LONG : `The server answered with error ${response.status}. Try again.`;
   /** @type {LessonError[]} */
-  const problems = errors ?? [{ line: 0, sentence: `The server answered with error ${response.status}. Try again.` }];
+  const problems = errors ?? [{ line: 0, sentence }];
   throw Object.assign(new Error(problems[0].sentence), { problems });
 }
 
