@@ -1065,7 +1065,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} handed
  * @property {boolean} locked
  * @property {boolean} closed
- * @property {Record<string, "host"|"cohost"|"viewer">} kinds
+ * @property {Record<string, "host"|"cohost"|"viewer"|"screen">} kinds
  * @property {number[]} removed
  * @property {number|null} curtain
  * @property {RoomQuestion|null} question
@@ -1090,7 +1090,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * first.
  *
  * `seats`: the viewers' seats, so that a host can remove somebody. `lost`: how many have pressed
- * "I'm lost"; a projector is sent 0.
+ * "I'm lost". A projector is sent neither `lost` nor `branches`, which may solve an open task.
  *
  * @typedef {object} RoomCrowd
  * @property {number} here
@@ -1237,11 +1237,11 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * Join a room, or come back: with a seat's token, a host's secret, or just the code.
+ * Join a room, or come back: with a seat's token, a link's secret, or just the code.
  *
  * `epoch` and `revision`: the state that the client has already; 0 is none. `run`: the events that
- * it has. `screen`: a host's secret for a projector, which is sent the room's run as viewers are,
- * and sees no more than they do.
+ * it has. `screen`: send only what a projector shows, even to a host's seat. The projector's
+ * secret implies it; the projector links of earlier releases have a co-host's secret.
  *
  * @typedef {object} RoomJoin
  * @property {string} code
@@ -1349,6 +1349,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * You have joined. `token` gives you the same seat after a reload. `now` is the server's time
  * in ms. `creator`: you created this room, and may take the host's role back at any time.
+ * `projector`: for hosts, the secret of the projector's link.
  *
  * Without a `state` you have it already: the changes since your revision follow.
  *
@@ -1358,13 +1359,14 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} code
  * @property {number} epoch
  * @property {number} revision
- * @property {"host"|"cohost"|"viewer"} role
+ * @property {"host"|"cohost"|"viewer"|"screen"} role
  * @property {number} seat
  * @property {string} name
  * @property {string} token
  * @property {number} now
  * @property {Record<string, number>} limits
  * @property {boolean} creator
+ * @property {string} [projector]
  * @property {RoomState} [state]
  */
 
@@ -1389,7 +1391,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * Your role has changed.
  *
  * @typedef {object} RoomRole
- * @property {"host"|"cohost"|"viewer"} role
+ * @property {"host"|"cohost"|"viewer"|"screen"} role
  */
 
 /**
@@ -1407,7 +1409,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @typedef {object} RoomPerson
  * @property {number} seat
  * @property {string} name
- * @property {"host"|"cohost"|"viewer"} role
+ * @property {"host"|"cohost"|"viewer"|"screen"} role
  */
 
 /**

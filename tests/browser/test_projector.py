@@ -141,3 +141,27 @@ def a_lost_connection_is_shown(page: Page) -> None:
     online = True
     sockets[-1].close()
     expect(page.get_by_role("alert")).to_be_hidden()
+
+
+def test_the_projector_secret_does_not_open_the_hosts_page(profile: Profile):
+    lesson = begin(profile)
+    link = lesson.desk().locator("#room-screen").get_attribute("href") or ""
+    assert "/screen#p=" in link
+    changed = link.replace("/screen#p=", "/host#k=")
+    screen = Stage(lesson.page())
+    screen.page.goto(changed)
+    expect(screen.page).to_have_url(re.compile("/screen$"))
+    expect(words(screen)).to_contain_text("follows the host")
+
+    hosts_own_tab = Stage(lesson.host.page.context.new_page())
+    hosts_own_tab.page.goto(changed)
+    expect(words(hosts_own_tab)).to_have_text("nobody has joined yet")
+
+
+def test_a_projector_link_with_the_cohost_secret_still_opens(profile: Profile):
+    lesson = begin(profile)
+    lesson.desk().locator("#room-lock").check()
+    secret = lesson.host.page.evaluate("JSON.parse(localStorage['parley.rooms'])[0].cohost")
+    screen = Stage(lesson.page())
+    screen.page.goto(f"/room/{lesson.code}/screen#c={secret}")
+    expect(words(screen)).to_contain_text("follows the host")

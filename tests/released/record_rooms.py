@@ -118,15 +118,18 @@ async def prepared_lesson(url: str) -> dict[str, Any]:
     """A class with a projector. One student has solved the task, and a question is open."""
     room = await new_room(url)
     group = Group(url, room, 2)
-    projector = Client([url], room["code"], secret=room["cohost"], screen=True)
-    async with people(group.host), people(projector, *group.students):
+    async with people(group.host):
+        secret = group.host.welcome.get("projector", room["cohost"])
+    projector = Client([url], room["code"], secret=secret, screen=True)
+    async with people(group.host, projector, *group.students):
         await group.do(lesson=(await upload(group.host, (HERE / "lesson.md").read_bytes()))["key"])
         task = await group.do(step=3)
         await group.students[0].do(solve={"since": task, "scenario": SOLUTION})
         await group.vote(await group.do(step=1), 1, (2, 0))
         readers = {"host": group.host, "student": group.students[0], "projector": projector}
         pages = {name: (await one.say("page", {"page": True})) for name, one in readers.items()}
-    link = f"room/{room['code']}/screen#c={room['cohost']}"  # as the host's page writes it
+    field = "c" if secret == room["cohost"] else "p"  # as the host's page writes it
+    link = f"room/{room['code']}/screen#{field}={secret}"
     stored = {"pages": pages, "projector_link": link, "projector_token": projector.token}
     return {**await group.told(url), **stored}
 
@@ -181,7 +184,9 @@ async def handed_over(url: str) -> dict[str, Any]:
 
 
 async def rooms(url: str) -> Entries:
-    return {make.__name__: await make(url) for make in (lesson, prepared_lesson, games, handed_over)}
+    return {
+        make.__name__: await make(url) for make in (lesson, prepared_lesson, games, handed_over)
+    }
 
 
 def main() -> None:

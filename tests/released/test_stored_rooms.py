@@ -106,7 +106,9 @@ def test_the_pages_of_each_room_open(url: str, rooms: Entries):
 
 async def test_the_secret_links_still_give_their_rights(url: str, rooms: Entries):
     for room in rooms.values():
-        assert (await welcomed(url, room, secret=room["cohost"]))["role"] == "cohost"
+        cohost = await welcomed(url, room, secret=room["cohost"])
+        projector = await welcomed(url, room, secret=cohost["projector"])
+        assert (cohost["role"], projector["role"]) == ("cohost", "screen")
     for name in ("lesson", "games"):
         now = await welcomed(url, rooms[name], secret=rooms[name]["host"])
         assert (now["role"], now["creator"]) == ("host", True), name

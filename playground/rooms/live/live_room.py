@@ -112,7 +112,7 @@ class LiveRoom:
 
     @property
     def has_host(self) -> bool:
-        """Whether a host or co-host is connected to this process."""
+        """Whether a host, co-host or projector is connected to this process."""
         return any(member.kind != "viewer" for member in self.members)
 
     def crowd(self) -> RoomCrowd:
@@ -126,7 +126,9 @@ class LiveRoom:
         """Set the viewers at all processes; hosts are told if that has changed."""
         if crowd != self.seen_crowd:
             self.seen_crowd, self.crowd_text = crowd, write(crowd=crowd)
-            self.screen_crowd_text = write(crowd=msgspec.structs.replace(crowd, lost=0))
+            self.screen_crowd_text = write(
+                crowd=msgspec.structs.replace(crowd, lost=0, branches=[])
+            )
             self.wake()
 
     def polled(self, poll: RoomPoll) -> None:

@@ -8,6 +8,7 @@ from hashlib import sha256
 from typing import Any, Final, NamedTuple
 
 from django.core import signing
+from django.utils.crypto import salted_hmac
 
 ALPHABET: Final = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 """Crockford's: no I, L, O, U."""
@@ -44,6 +45,13 @@ def is_code(code: str) -> bool:
 def new_secret() -> str:
     """128 random bits, for a link's fragment or a browser's storage."""
     return secrets.token_urlsafe(16)
+
+
+def projector_secret(room: int, epoch: int) -> str:
+    """128 bits that open only this room's projector view. They are derived from the server's secret
+    key, so every host can be given the same link although no secret is stored.
+    """
+    return salted_hmac("parley.projector", f"{room}:{epoch}", algorithm="sha256").hexdigest()[:32]
 
 
 def new_epoch() -> int:

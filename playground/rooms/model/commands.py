@@ -137,7 +137,10 @@ def _unseat(state: RoomState, asked: Request) -> Decision:
 
 
 def _handover(state: RoomState, asked: Request) -> Decision:
-    return Decision("handover", {"seat": _somebody_else(state, asked).number})
+    other = _somebody_else(state, asked)
+    if other.kind == "screen":
+        raise NotAllowed("A projector cannot become the host.", "Name another seat.")
+    return Decision("handover", {"seat": other.number})
 
 
 def _takeback(state: RoomState, asked: Request) -> Decision:

@@ -58,11 +58,11 @@ Token = Annotated[str, Meta(max_length=300)]
 
 
 class RoomJoin(Struct, forbid_unknown_fields=True, frozen=True):
-    """Join a room, or come back: with a seat's token, a host's secret, or just the code.
+    """Join a room, or come back: with a seat's token, a link's secret, or just the code.
 
     `epoch` and `revision`: the state that the client has already; 0 is none. `run`: the events that
-    it has. `screen`: a host's secret for a projector, which is sent the room's run as viewers are,
-    and sees no more than they do.
+    it has. `screen`: send only what a projector shows, even to a host's seat. The projector's
+    secret implies it; the projector links of earlier releases have a co-host's secret.
     """
 
     code: Code
@@ -168,6 +168,7 @@ class RoomCreated(Struct, frozen=True):
 class RoomWelcome(Struct, frozen=True):
     """You have joined. `token` gives you the same seat after a reload. `now` is the server's time
     in ms. `creator`: you created this room, and may take the host's role back at any time.
+    `projector`: for hosts, the secret of the projector's link.
 
     Without a `state` you have it already: the changes since your revision follow.
     """
@@ -184,6 +185,7 @@ class RoomWelcome(Struct, frozen=True):
     now: int
     limits: dict[str, int]
     creator: bool
+    projector: str | UnsetType = UNSET
     state: RoomState | UnsetType = UNSET
 
 

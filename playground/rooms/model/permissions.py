@@ -8,7 +8,9 @@ from typing import Final
 from playground.rooms.model.refusals import NotAllowed
 from playground.rooms.model.state import Power
 
-ALL: Final[frozenset[Power]] = frozenset({"host", "cohost", "viewer"})
+PEOPLE: Final[frozenset[Power]] = frozenset({"host", "cohost", "viewer"})
+SCREEN: Final[frozenset[Power]] = frozenset({"screen"})
+ALL: Final = PEOPLE | SCREEN
 HOSTS: Final[frozenset[Power]] = frozenset({"host", "cohost"})
 HOST: Final[frozenset[Power]] = frozenset({"host"})
 VIEWER: Final[frozenset[Power]] = frozenset({"viewer"})
@@ -19,9 +21,9 @@ voids its secret links, and taking the role back."""
 ALLOWED: Final[dict[str, frozenset[Power]]] = {
     "seen": ALL,
     "ping": ALL,
-    "explore": ALL,
-    "follow": ALL,
-    "people": HOSTS,
+    "explore": PEOPLE,
+    "follow": PEOPLE,
+    "people": HOSTS | SCREEN,  # the lobby shows the pseudonyms
     "show": HOSTS,
     "add": HOSTS,
     "remove": HOSTS,
@@ -51,11 +53,11 @@ ALLOWED: Final[dict[str, frozenset[Power]]] = {
     "relink": CREATOR,
     "close": CREATOR,
     "delete": CREATOR,
-    "act": ALL,
+    "act": PEOPLE,
     "play": HOSTS,
     "cast": HOSTS,
     "nudge": HOSTS,
-    "accuse": ALL,
+    "accuse": PEOPLE,
     "suspects": HOSTS,
     "unmask": HOSTS,
     "endgame": HOSTS,

@@ -26,7 +26,7 @@ class RoomCrowd(Struct, frozen=True):
     first.
 
     `seats`: the viewers' seats, so that a host can remove somebody. `lost`: how many have pressed
-    "I'm lost"; a projector is sent 0.
+    "I'm lost". A projector is sent neither `lost` nor `branches`, which may solve an open task.
     """
 
     here: int = 0

@@ -15,8 +15,8 @@ from msgspec.structs import replace
 from playground.rooms.model.lesson_shapes import LessonPosition
 from playground.rooms.model.poll_shapes import RoomQuestion
 
-Kind = Literal["host", "cohost", "viewer"]
-Power = Literal["creator", "host", "cohost", "viewer"]
+Kind = Literal["host", "cohost", "viewer", "screen"]
+Power = Literal["creator", "host", "cohost", "viewer", "screen"]
 """what a seat may act as: its kind, and the room's creator whatever kind that is just now"""
 Mode = Literal["follow", "explore"]
 _NEW_ACTIVITY: Final = {"lobby": False, "deadline": 0, "found": False}

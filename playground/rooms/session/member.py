@@ -12,6 +12,7 @@ from playground.rooms.live.change_log import append
 from playground.rooms.live.hub import Hub
 from playground.rooms.live.live_room import LiveRoom, Waker
 from playground.rooms.model import room_limits
+from playground.rooms.model.access_codes import projector_secret
 from playground.rooms.model.commands import ABOUT_A_SEAT, CHANGING, Request
 from playground.rooms.model.frames import (
     LIMITS,
@@ -27,7 +28,7 @@ from playground.rooms.model.frames import (
 from playground.rooms.model.game_masked_run import masked_name
 from playground.rooms.model.game_player_view import view_of_game
 from playground.rooms.model.game_state import GameState
-from playground.rooms.model.permissions import check_powers
+from playground.rooms.model.permissions import HOSTS, check_powers
 from playground.rooms.model.refusals import REMOVED
 from playground.rooms.model.state import Kind
 from playground.rooms.session import lesson_requests, poll_requests
@@ -42,6 +43,8 @@ from protocols import errors, parse
 
 SELDOM: Final = frozenset({"explore", "follow", "questions", "solve"})
 """commands that need much work or are told to hosts: a member may send one of them a second"""
+NO_SEAT: Final = 0
+"""seats count from 1, so this one has no player's card in a game"""
 CURTAINED: Final = errors.NotEnabled(
     "What comes next is hidden just now.", "You may explore once it is shown."
 )
@@ -70,7 +73,7 @@ class Member:
         self.polled: str | None = None  # the last frame about votes
         self.seen_play: tuple[GameState | None, Kind] = (None, self.role)
         self.told_game = ""
-        self.screen = join.screen
+        self.screen = join.screen or self.kind == "screen"
         claim = None if join.run is UNSET else join.run
         self.run = RunSubscription(hub.run_cache, claim, waker)
 
@@ -98,6 +101,11 @@ class Member:
         """What its seat is by now."""
         return self.room.state.kind_of(self.seat)
 
+    @property
+    def on_host_page(self) -> bool:
+        """Whether this socket may be sent what only hosts see."""
+        return self.kind in HOSTS and not self.screen
+
     def welcome(self, command_id: str, join: RoomJoin) -> str:
         """The first frame. It has the room's state, unless the client has one that can be
         continued.
@@ -119,6 +127,7 @@ class Member:
                 now=milliseconds(),
                 limits=LIMITS,
                 creator=self.seat.creator,
+                projector=projector_secret(row.id, row.epoch) if self.on_host_page else UNSET,
                 state=UNSET if resumes else state,
             )
         )
@@ -155,7 +164,7 @@ class Member:
         """Raises errors.Refused if this member may not ask for this, or not so often."""
         if self.number in self.room.state.removed:
             raise REMOVED
-        if name not in CHANGING or self.kind == "viewer":
+        if name not in CHANGING or self.kind not in HOSTS:
             # Commands that change the room are judged again when they are appended to its log.
             check_powers(self.room.state.powers_of(self.seat), name)
         if name in SELDOM and not self.seldom.take(monotonic()):
@@ -180,12 +189,12 @@ class Member:
 
     def _game(self) -> str | None:
         """The game that the class plays as this seat may see it, if that has changed."""
-        play, kind = now = (self.room.play, self.kind)
+        play, _ = now = (self.room.play, self.kind)
         if now == self.seen_play:
             return None
         self.seen_play = now
-        host = kind != "viewer" and not self.screen
-        game = view_of_game(play, self.room.row.epoch, self.number, host=host) if play else None
+        epoch, seat = self.room.row.epoch, NO_SEAT if self.screen else self.number
+        game = view_of_game(play, epoch, seat, host=self.on_host_page) if play else None
         text = write(game=game)
         self.told_game, before = text, self.told_game
         return text if text != before else None
@@ -199,7 +208,7 @@ class Member:
             if self.kind == "viewer" and play.node_of(self.number):
                 return None
             return self.run.next(masked_name(play, state.scenario), state.curtain, monotonic())
-        if self.kind != "viewer" and not self.screen:
+        if self.on_host_page:
             return None
         if state.curtain is not None:
             self.own = ""

@@ -56,6 +56,9 @@ async def _power(
     """
     if not secret:
         return None
+    projector = access_codes.projector_secret(room.row.id, room.row.epoch)
+    if access_codes.matches(secret, access_codes.hashed(projector)):
+        return "screen"
     kept = await database.run(store.hashes, room.row.id)
     powers: tuple[Power, ...] = ("creator", "host", "cohost")
     for power in powers:

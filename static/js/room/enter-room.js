@@ -63,9 +63,10 @@ export function enterRoom(stage, inRoom) {
   const socket = createRoomSocket({
     origin: stage.origin,
     hello: () => {
-      const { cohost = "", secret = "" } = mode === "viewer" ? {} : keys.get();
+      // The projector links of earlier releases have the co-host's secret.
+      const { cohost = "", secret = "", projector: screenSecret = cohost } = mode === "viewer" ? {} : keys.get();
       const screen = mode === "screen";
-      return { code, token: keys.token(), secret: screen ? cohost : secret, screen, run: run.claim() };
+      return { code, token: keys.token(), secret: screen ? screenSecret : secret, screen, run: run.claim() };
     },
     onWelcome: welcomed, onState: changed, onRole: becomes,
     onTrace: (frame) => run.hear(frame), onFault: stage.broke,
@@ -73,8 +74,8 @@ export function enterRoom(stage, inRoom) {
     onTold: (told) => put({ told: { ...place.told, ...told } }), onGame: (game) => put({ game }),
     onLink: (link) => put({ link }),
     onSecret: (kind, fresh) => {
-      keys.put(kind === "cohost" ? { cohost: fresh } : { secret: fresh });
-      desk?.linked();
+      keys.put({ [kind === "host" ? "secret" : kind]: fresh });
+      if (kind !== "projector") desk?.linked();
     },
     onRefusal: ({ sentence, hint }, command) => {
       stage.toast(sentence, { hint, bad: true });
@@ -196,8 +197,9 @@ export function enterRoom(stage, inRoom) {
    * @param {import("./state.js").Role} role */
   function becomes(role) {
     const { location } = /** @type {Window} */ (page.defaultView);
-    const wrong = mode === "viewer" ? role !== "viewer" : mode === "host" && role === "viewer";
-    if (wrong) location.replace(mode === "viewer" ? `/room/${code}/host` : `/j/${code}`);
+    const modeOfRole = role === "cohost" ? "host" : role;
+    const wrong = mode !== "screen" && mode !== modeOfRole;
+    if (wrong) location.replace(role === "viewer" ? `/j/${code}` : `/room/${code}/${modeOfRole}`);
     else if (place.me) put({ me: { ...place.me, role } });
     return wrong;
   }

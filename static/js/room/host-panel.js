@@ -30,9 +30,9 @@ export function createHostPanel(parts) {
   /** @type {{text: string, before: import("../types.js").WireEvent[]} | null} a student's run that is loading */
   let projecting = null;
 
-  /** @param {"secret" | "cohost"} which @param {"host" | "screen"} page */
-  const linkTo = (which, page) =>
-    `${stage.origin}/room/${place.code}/${page}#${which === "cohost" && page === "screen" ? "c" : "k"}=${keys.get()[which] ?? ""}`;
+  /** @param {"secret" | "cohost"} which */
+  const hostLink = (which) => `${stage.origin}/room/${place.code}/host#k=${keys.get()[which] ?? ""}`;
+  const projectorLink = () => `${stage.origin}/room/${place.code}/screen#p=${keys.get().projector ?? ""}`;
 
   /** @param {string} link @param {string} hint */
   async function give(link, hint) {
@@ -45,7 +45,7 @@ export function createHostPanel(parts) {
   }
 
   const cohost = () =>
-    give(linkTo("cohost", "host"), "A person who opens it can lead the class like you, but not delete the room.");
+    give(hostLink("cohost"), "A person who opens it can lead the class like you, but not delete the room.");
 
   byId("room-lobby").addEventListener("click", () => {
     dialog.close();
@@ -60,7 +60,7 @@ export function createHostPanel(parts) {
     return undefined;
   });
   byId("room-second").addEventListener("click", () =>
-    give(linkTo("secret", "host"), "For a second device of your own: the person who opens it is the host."));
+    give(hostLink("secret"), "For a second device of your own: the person who opens it is the host."));
   inputById("room-lock").addEventListener("change", () =>
     socket.command({ lock: inputById("room-lock").checked }));
   inputById("room-together").addEventListener("change", () =>
@@ -98,7 +98,7 @@ export function createHostPanel(parts) {
     set(byId("room-play"), { disabled: isPlayed(state) });
     for (const id of ["room-delete", "room-cohost"]) show(byId(id), me.creator);
     show(byId("room-second"), me.creator && Boolean(keys.get().secret));
-    set(byId("room-screen"), { href: linkTo("cohost", "screen") });
+    set(byId("room-screen"), { href: projectorLink() });
     setText(byId("room-crowd"), crowdWords(crowd));
     drawOffers(now);
     fill(byId("room-people"), ...peoplePresent(people, crowd).map((one) => line(one, host)));
@@ -144,7 +144,7 @@ export function createHostPanel(parts) {
 
   return {
     draw,
-    projectorLink: () => linkTo("cohost", "screen"),
+    projectorLink,
     open: () => {
       show(byId("room-link-row"), false);
       setText(byId("room-copied"), "");

@@ -30,7 +30,7 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {(people: import("../wire.js").RoomPerson[]) => void} onPeople
  * @property {(told: Told) => void} onTold about a question or a lesson
  * @property {(game: import("../wire.js").RoomGame | null) => void} onGame as far as it is ours to know
- * @property {(kind: "host" | "cohost", secret: string) => void} onSecret
+ * @property {(kind: "host" | "cohost" | "projector", secret: string) => void} onSecret
  * @property {(refusal: Refusal, command: Command | undefined) => void} onRefusal
  * @property {(code: number, refusal: Refusal | null) => void} onOut for good
  * @property {(link: "connecting" | "open" | "lost", loss?: {wait: number, code: number}) => void}
@@ -130,9 +130,10 @@ function hear(room, frame) {
 
 /** A server of the version before does not say who created the room: there its host may delete it.
  * @param {Room} room @param {any} frame */
-function welcomed(room, { id, epoch, state, now, seat, name, role, token, creator = role === "host" }) {
+function welcomed(room, { id, epoch, state, now, seat, name, role, token, projector, creator = role === "host" }) {
   Object.assign(room, { epoch, clock: now - Date.now(), state: state ?? room.state });
   room.line.settle(id);
+  if (projector) room.options.onSecret("projector", projector);
   if (room.state) room.options.onWelcome({ seat, name, role, token, creator }, room.state);
   room.line.enter();
 }

@@ -4,7 +4,7 @@
  * @typedef {import("../wire.js").RoomState} RoomState
  * @typedef {import("../wire.js").RoomChange} RoomChange
  * @typedef {import("../wire.js").Playhead} RoomPlayhead
- * @typedef {"host" | "cohost" | "viewer"} Role
+ * @typedef {"host" | "cohost" | "viewer" | "screen"} Role
  */
 
 import { countAt, PACE } from "../player/playback.js";

@@ -3,13 +3,14 @@
  * a host. The seat of a host or a screen belongs to one tab, the seat of a viewer to the whole
  * browser.
  *
- * @typedef {{code: string, token?: string, secret?: string, cohost?: string}} Keys
+ * @typedef {{code: string, token?: string, secret?: string, cohost?: string, projector?: string}} Keys
  */
 
 import { recall, recallInTab, remember, rememberInTab } from "../ui/dom.js";
 
 const KEY = "parley.rooms";
 const MOST = 8;
+const SECRET_FIELDS = { secret: "k", cohost: "c", projector: "p" };
 
 /** @param {string} text @returns {Keys[]} */
 function parsed(text) {
@@ -24,7 +25,10 @@ function parsed(text) {
 /** The list with these keys first. Pure. @param {Keys[]} all @param {Keys} keys */
 export function withKeysFirst(all, keys) {
   const before = all.find(({ code }) => code === keys.code);
-  return [{ ...before, ...keys }, ...all.filter((one) => one !== before)].slice(0, MOST);
+  const merged = { ...before, ...keys };
+  // A host who tries the projector's secret on the host's page must not lose the room.
+  if (before?.secret && merged.secret === merged.projector) merged.secret = before.secret;
+  return [merged, ...all.filter((one) => one !== before)].slice(0, MOST);
 }
 
 /** @param {string} code @param {boolean} tab whether the seat is this tab's alone */
@@ -47,6 +51,6 @@ export function createTokens(code, tab) {
  * @returns {Partial<Keys>} */
 export function readSecrets(fragment) {
   const fields = new URLSearchParams(fragment.replace(/^#/, ""));
-  const [secret, cohost] = [fields.get("k") ?? "", fields.get("c") ?? ""];
-  return { ...(secret && { secret: secret.slice(0, 64) }), ...(cohost && { cohost: cohost.slice(0, 64) }) };
+  const secrets = Object.entries(SECRET_FIELDS).map(([name, field]) => [name, fields.get(field)?.slice(0, 64)]);
+  return Object.fromEntries(secrets.filter(([, secret]) => secret));
 }

@@ -278,3 +278,10 @@ async def new_room(url: str, scenario: str = "bully/?", **options: Any) -> dict[
     """A room: its code and its secrets."""
     (made,), _ = await ask(url, {"id": "new", "create": scenario}, **options)
     return made["created"]
+
+
+async def projector_secret(url: str, room: dict[str, Any]) -> str:
+    """The secret of the projector's link. Asking for it takes a co-host's seat."""
+    join = {"code": room["code"], "secret": room["cohost"]}
+    (answer,), _ = await ask(url, {"id": "j", "join": join})
+    return answer["welcome"]["projector"]

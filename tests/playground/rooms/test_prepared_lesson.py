@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from protocols.lessons.tasks import solution_steps
-from tests.playground.rooms.room_client import Person, new_room, people, upload
+from tests.playground.rooms.room_client import Person, new_room, people, projector_secret, upload
 from tests.serving import Site
 
 LESSON = (Path(__file__).parent / "prepared_lesson.md").read_bytes()
@@ -51,10 +51,11 @@ async def page(person: Person) -> dict[str, Any]:
 async def room_at(host_url: str, class_url: str) -> tuple[Listener, Listener, Listener]:
     """A host, a student and a projector, who have not joined yet."""
     room = await new_room(host_url)
+    projector = await projector_secret(host_url, room)
     return (
         Listener([host_url], room["code"], secret=room["host"]),
         Listener([class_url], room["code"]),
-        Listener([class_url], room["code"], secret=room["cohost"], screen=True),
+        Listener([class_url], room["code"], secret=projector),
     )
 
 
@@ -130,6 +131,7 @@ async def test_only_the_host_learns_how_many_are_lost(site: Site):
         for one in (host, screen):
             await one.until(lambda one=one: one.crowd.get("exploring") == 1)
         assert (host.crowd["lost"], screen.crowd["lost"], student.crowd) == (1, 0, {})
+        assert [len(one.crowd["branches"]) for one in (host, screen)] == [1, 0]
         await student.do(lost=False)
         await host.until(lambda: host.crowd["lost"] == 0)
 

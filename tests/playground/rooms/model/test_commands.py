@@ -26,15 +26,22 @@ VIEWER, COHOST, HOST = (
     Seated(3, "host", 0, creator=True),
 )
 DEPUTY = Seated(4, "host", 0)
-WHO = {"nobody": None, "viewer": VIEWER, "cohost": COHOST, "deputy": DEPUTY, "host": HOST}
+WHO = {
+    "nobody": None,
+    "viewer": VIEWER,
+    "cohost": COHOST,
+    "deputy": DEPUTY,
+    "host": HOST,
+    "screen": Seated(5, "screen", 0),
+}
 MAY = {
     "create": "",
     "join": "",
-    "seen": "viewer cohost host",
-    "ping": "viewer cohost host",
+    "seen": "screen viewer cohost host",
+    "ping": "screen viewer cohost host",
     "explore": "viewer cohost host",
     "follow": "viewer cohost host",
-    "people": "cohost host",
+    "people": "screen cohost host",
     "show": "cohost host",
     "add": "cohost host",
     "remove": "cohost host",
@@ -49,7 +56,7 @@ MAY = {
     "lesson": "cohost host",
     "step": "cohost host",
     "disclose": "cohost host",
-    "page": "viewer cohost host",
+    "page": "screen viewer cohost host",
     "solve": "viewer",
     "unseat": "cohost host",
     "questions": "cohost host",
@@ -152,7 +159,7 @@ def test_who_may_do_what(who: str, name: str):
             check_powers(powers, name)
 
 
-@pytest.mark.parametrize("who", ["viewer", "cohost", "deputy", "host"])
+@pytest.mark.parametrize("who", ["screen", "viewer", "cohost", "deputy", "host"])
 @pytest.mark.parametrize("name", sorted(CHANGING))
 def test_it_is_judged_again_where_it_is_decided(who: str, name: str):
     seat = WHO[who]
