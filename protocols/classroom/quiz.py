@@ -51,7 +51,7 @@ ANSWERS: Final = {
 }
 ENDS: Final = {
     "quiescence": "No message is on its way, no timer is set",
-    "goal": "Nothing new can follow",
+    "goal": "The protocol reaches its goal",
     "horizon": "It reaches its last tick",
 }
 

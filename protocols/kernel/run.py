@@ -131,6 +131,8 @@ class Run:
         """
         effect = self._first_effect(other)
         usable = [one for one in self._snapshots if effect is None or one[1].now < effect]
+        # What a look ahead has found depends on later interventions too.
+        usable = [one for one in usable if one[1].earliest_end < 0]
         if not usable or effect == 0:
             return Run(other), 0
         count, world = usable[-1]

@@ -93,7 +93,7 @@ class Seen:
 
 ENDS = {
     "quiescence": ("No message is on its way, no timer is set",),
-    "goal": ("Nothing new can follow",),
+    "goal": ("The protocol reaches its goal",),
     "horizon": ("It reaches its last tick",),
     "nobody or nothing": ("nobody", "nothing"),
 }

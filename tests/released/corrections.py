@@ -15,5 +15,9 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "raft/preset/two-halves/random-network",
         ],
     },
-    UNRELEASED: {},
+    UNRELEASED: {
+        "The run ended before the tail had applied the update that was repeated after the crash.": [
+            "chain-replication/preset/carries-out-twice",
+        ],
+    },
 }

@@ -130,8 +130,8 @@ def safety(sentence: str, *, title: str = "") -> Callable[[Judge], Property]:
 def liveness(sentence: str, *, title: str = "", ends: bool = False) -> Callable[[Judge], Property]:
     """Must be reached; until then it is pending, and violated once nothing more can happen.
 
-    `ends`: the run ends once the property is reached and nothing more is planned, for protocols
-    that would run for ever.
+    `ends`: the run ends once the property is reached and the nodes have reacted to all
+    interventions, for protocols that would run for ever.
     """
     return _property(Nature.LIVENESS, sentence, title, ends=ends)
 

@@ -25,7 +25,7 @@ DROPPED = {
 ENDED = {
     "quiescence": "The run ends: no message is on its way and no timer is set.",
     "horizon": "The run stops at its last tick.",
-    "goal": "The run ends: no later event can change its result.",
+    "goal": "The run ends: the protocol has reached its goal.",
 }
 
 

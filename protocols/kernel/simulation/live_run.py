@@ -45,6 +45,7 @@ class LiveRun:
         # Whether the protocol relies on an order that this network does not keep.
         self.breaks_fifo = scenario.protocol.network.fifo and not scenario.network.fifo
         self.loss = threshold(scenario.network.loss)
+        self.chance_timers_fire = True
         self.budget = scenario.protocol.budget()
         self.delay_max = self.budget.delay
         self.rounds = scenario.protocol.rounds()

@@ -14,7 +14,6 @@ from protocols.kernel.common.values import new_tuple
 from protocols.kernel.execution.state_machine import Situation
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.live_run import LiveRun
-from protocols.kernel.simulation.schedule import Schedule
 
 NOBODY: Final[frozenset[str]] = frozenset()
 
@@ -132,7 +131,7 @@ def overdue(live: LiveRun, missing: str) -> str | None:
 
 def _disturbed(live: LiveRun) -> int:
     """The last tick with a fault, a request or a message that was changed by hand."""
-    touched = _touched(live.schedule)
+    touched = live.schedule.touched()
     return next((one.at for one in reversed(live.events) if _disturbs(one, touched)), 0)
 
 
@@ -143,16 +142,3 @@ def _disturbs(event: Event, touched: set[str]) -> bool:
 
 def _timer(event: Event) -> str | None:
     return next((value for key, value in event.more if key == "timer"), None)
-
-
-def _touched(schedule: Schedule) -> set[str]:
-    """The messages and timers that an intervention changes."""
-    return {
-        *schedule.drops,
-        *schedule.delays,
-        *schedule.delivers,
-        *schedule.copies,
-        *schedule.says,
-        *schedule.fires,
-        *schedule.crashes_after,
-    }

@@ -48,6 +48,11 @@ class Schedule(NamedTuple):
         """The interventions at this tick."""
         return [entry for entry in self.timed if entry[0] == tick]
 
+    def touched(self) -> set[str]:
+        """The messages and timers that an intervention changes."""
+        messages = {*self.drops, *self.delays, *self.delivers, *self.copies, *self.says}
+        return {*messages, *self.crashes_after, *self.fires}
+
 
 def schedule(scenario: Scenario) -> Schedule:
     """Sorts the interventions; within a tick faults come in a fixed order, then requests."""

@@ -32,6 +32,7 @@ from protocols.kernel.simulation.live_run import (
     TIMER,
     LiveRun,
 )
+from protocols.kernel.simulation.look_ahead import last_reaction
 from protocols.kernel.simulation.property_check import (
     check_liveness_at_end,
     check_properties,
@@ -54,6 +55,8 @@ class Simulation:
         machine = machine or machine_for(scenario.protocol, f"{scenario.slug}?{scenario.values}")
         self.live = LiveRun(scenario, machine, world.copy() if world else _beginning(machine))
         self.live.events = events if events is not None else []
+        # A search that chooses delays or timeouts as it goes turns this off: no copy knows them.
+        self.looks_ahead = True
 
     @property
     def events(self) -> list[Event]:
@@ -82,8 +85,26 @@ class Simulation:
         self._perform(tick)
         reached = live.full()
         check_properties(live)
-        reached = reached or ("goal" if live.goals and goal_reached(live) else "")
+        reached = reached or ("goal" if live.goals and self._ends_at_goal() else "")
         return self._end(reached) if reached else True
+
+    def _ends_at_goal(self) -> bool:
+        """Whether a goal is reached and the nodes have reacted to all interventions."""
+        live, world = self.live, self.live.world
+        if world.now < world.earliest_end or not goal_reached(live):
+            return False
+        if live.scenario.do and self.looks_ahead:
+            copy = Simulation(live.scenario, live.machine, world)
+            world.earliest_end = last_reaction(live, copy.live, copy._advance_without_ending)
+        return world.now >= world.earliest_end
+
+    def _advance_without_ending(self) -> bool:
+        """As `advance`, but past goals and the last tick."""
+        tick = self._next_tick()
+        if tick is not None:
+            self._perform(tick)
+            check_properties(self.live)
+        return tick is not None
 
     def _next_tick(self) -> int | None:
         live, heap = self.live, self.live.world.heap

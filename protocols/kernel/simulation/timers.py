@@ -19,6 +19,13 @@ def set_timer(live: LiveRun, node: str, timer: SetTimer, cause: str) -> None:
         undo_move(live, key)
     k = world.settings[key] = world.settings.get(key, 0) + 1
     name = timer_name(node, timer.name, k)
+    if timer.odds:
+        world.chance_timers.add(key)
+        if not live.chance_timers_fire and name not in live.schedule.fires:
+            world.timers.pop(key, None)
+            return
+    elif world.chance_timers:
+        world.chance_timers.discard(key)
     rest, dice = f"{node}\x1f{timer.name}\x1f{k}", live.timeouts
     wait = dice.until(timer.odds, rest) if timer.odds else dice.between(timer.lo, timer.hi, rest)
     due = world.now + wait

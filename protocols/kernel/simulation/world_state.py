@@ -53,6 +53,7 @@ class World:
     timers: dict[Pair, tuple[int, int]] = field(default_factory=dict)
     settings: dict[Pair, int] = field(default_factory=dict)
     moved: dict[Pair, int] = field(default_factory=dict)  # when a timer moved by hand was due
+    chance_timers: set[Pair] = field(default_factory=set)  # set with `set_chance`
     coins: dict[Pair, int] = field(default_factory=dict)
     numbers: dict[str, int] = field(default_factory=dict)
     places: dict[Pair, int] = field(default_factory=dict)
@@ -69,6 +70,7 @@ class World:
     effective: set[str] = field(default_factory=set)
     verdicts: tuple[str | None, ...] = ()
     broken: dict[int, tuple[int, int, str]] = field(default_factory=dict)
+    earliest_end: int = -1  # the tick that the last look ahead returned; -1 before the first
     ended: str = ""
 
     def copy(self) -> World:

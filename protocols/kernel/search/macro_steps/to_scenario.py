@@ -146,6 +146,7 @@ class _ScenarioBuilder:
         simulation = Simulation(
             with_interventions(self.scenario, self.done)._replace(until=NEVER - 1)
         )
+        simulation.looks_ahead = False
         simulation.live.timeouts = ChosenTimeouts(simulation.live, self.firing_ticks)
         while simulation.advance():
             pass

@@ -107,6 +107,7 @@ class _Walk:
             scenario, random_faults(scenario, at_ticks, stream, previous)
         )
         self.simulation = Simulation(self.scenario)
+        self.simulation.looks_ahead = False
         live = self.simulation.live
         live.delays = network = BiasedDelays(live, by_message, stream, len(previous.sent) or 20)
         self._biased: list[BiasedDelays | EarlyTimeouts] = [network]

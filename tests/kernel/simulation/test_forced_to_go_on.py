@@ -1,0 +1,87 @@
+"""A run that ends by itself has the same verdicts, leaders and decisions when it must go on.
+
+A `heal` that is planned after the last tick keeps a run from ending and never happens. So the
+expected answer does not depend on the rule by which runs end.
+"""
+
+from random import Random
+
+import pytest
+
+import protocols
+from protocols import Run, Scenario
+from protocols.kernel.scenario.intervention import Heal
+from tests.random_scenarios import Occurring, edited, makers, random_scenario
+
+EXTRA_TICKS = 150
+DECISIONS = {  # the fields with leaders and decisions
+    "chain-replication": ("chain", "history"),
+    "crdt": ("value",),
+    "gossip": ("known",),
+    "raft": ("role", "term", "leader", "log", "commit"),
+    "token-ring": ("entries", "ledger"),
+}
+
+
+def outcome(run: Run) -> dict:
+    report = run.report()
+    # With this bug, the values of a CRDT grow with every message, for ever.
+    fields = () if "mutation=adds-up" in run.scenario.text else DECISIONS[run.scenario.slug]
+    return {one["name"]: one["status"] for one in report["properties"]} | {
+        f"{node}.{field}": value
+        for node, about in report["nodes"].items()
+        for field, value in about["state"].items()
+        if field in fields
+    }
+
+
+def with_late_fault(slug: str, rng: Random) -> Scenario:
+    """A random scenario without random loss or delays, and an intervention near its end."""
+    scenario = random_scenario(slug, rng, most=2)
+    network = scenario.network._replace(hi=scenario.network.lo, loss="0")
+    scenario = scenario._replace(network=network)
+    run = Run(scenario)
+    run.extend(600)
+    here = Occurring(scenario, run, rng)
+    here.tick = lambda *_: here.last + rng.randint(0, 5)
+    return edited(scenario, here, [*makers(type(scenario.protocol)), "cut", "cut"], 1)
+
+
+def check(slug: str, numbers: range) -> None:
+    compared, wrong = 0, []
+    for number in numbers:
+        scenario = with_late_fault(slug, Random(f"ending {slug} {number}"))
+        run = Run(scenario)
+        if run.extend(2_000):
+            continue
+        report = run.report()
+        undisturbed = len(report["ineffective"]) == len(scenario.do)
+        if report["end"]["reason"] != "goal" or undisturbed:
+            continue
+        until = min(scenario.until, report["end"]["at"] + EXTRA_TICKS)
+        forced = Run(scenario._replace(until=until, do=(*scenario.do, Heal(until + 1)))).finish()
+        compared += 1
+        before, after = outcome(run), outcome(forced)
+        if changed := [key for key in before if before[key] != after[key]]:
+            wrong.append(f"{scenario.text} {changed}")
+    assert not wrong, "\n".join(wrong)
+    assert compared >= len(numbers) // 8
+
+
+@pytest.mark.parametrize("slug", DECISIONS)
+def test_going_on_changes_no_result(slug):
+    check(slug, range(24))
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("slug", DECISIONS)
+def test_going_on_changes_no_result_in_many_scenarios(slug):
+    check(slug, range(24, 500))
+
+
+def test_every_protocol_with_a_goal_is_checked_unless_it_mines():
+    slugs = protocols.catalogue()
+    with_goal = {slug for slug in slugs if any(one.ends for one in protocols.get(slug).properties)}
+    assert with_goal == {*DECISIONS, "nakamoto"}
+    for slug, names in DECISIONS.items():
+        assert set(names) <= {one.name for role in protocols.get(slug).roles for one in role.fields}
