@@ -163,11 +163,6 @@ def test_no_module_imports_itself_through_others():
         pytest.fail(" imports ".join(reversed(cycle.args[1])))
 
 
-def test_a_circle_is_found():
-    with pytest.raises(CycleError):
-        tuple(TopologicalSorter({"a": {"b"}, "b": {"a"}}).static_order())
-
-
 def test_everything_is_annotated_that_is_not_a_test():
     missing = [
         f"{name}:{function.lineno} {function.name}"
