@@ -1,7 +1,8 @@
-"""Installs Parley outside the checkout, as its users do, without downloading anything.
+"""Installs Parley outside the checkout, as its users do.
 
-The fresh environment gets links to those packages of this one that Parley asks for, with all that
-they need, and to no others. So a dependency that is not declared is missing there, too.
+By default nothing is downloaded. The fresh environment gets links to those packages of this one
+that Parley asks for, with all that they need, and to no others. So a dependency that is not
+declared is missing there, too.
 """
 
 import os
@@ -25,6 +26,7 @@ from tests.serving import COMPLAINT, ROOT
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
 START_S = 60
+COMMAND_S = 600  # enough for pip to download every dependency
 
 
 def build(folder: Path) -> None:
@@ -42,7 +44,7 @@ def run(*words: str | Path, cwd: Path, **env: str) -> str:
         capture_output=True,
         text=True,
         check=False,
-        timeout=120,
+        timeout=COMMAND_S,
     )
     assert done.returncode == 0, f"{done.stdout}\n{done.stderr}"
     return done.stdout
@@ -78,18 +80,24 @@ def link_packages(wanted: Iterable[str], folder: Path) -> None:
 class Installation:
     """A virtual environment with Parley in it, and the home folder of its user."""
 
-    def __init__(self, folder: Path, source: Path | str, needs: Iterable[str]) -> None:
-        """Install from `source`, a file or an address that pip takes."""
+    def __init__(
+        self, folder: Path, source: Path | str, needs: Iterable[str], *, download: bool = False
+    ) -> None:
+        """Install from `source`, a file or an address that pip takes. With `download`, pip gets
+        the requirements `needs` from its index."""
         self.folder, self.home = folder / "environment", folder / "home"
         self.home.mkdir(parents=True)
         venv.create(self.folder, with_pip=False, symlinks=True)
         places = {"base": str(self.folder), "platbase": str(self.folder)}
         self.packages = Path(get_path("purelib", "venv", places))
+        pip = [sys.executable, "-m", "pip", "--python", str(self.folder / "bin" / "python")]
+        if download:
+            run(*pip, "install", "--no-compile", "--quiet", source, *needs, cwd=folder)
+            return
         link_packages(needs, self.packages)
         tools = folder / "build"  # for a source that must be built, and for that alone
         tools.mkdir()
         link_packages(["hatchling"], tools)
-        pip = [sys.executable, "-m", "pip", "--python", str(self.folder / "bin" / "python")]
         how = ["--no-index", "--no-build-isolation", "--no-compile", "--quiet"]
         # Without --no-deps: pip looks whether all that the metadata ask for is there.
         run(*pip, "install", *how, source, cwd=folder, PYTHONPATH=str(tools))

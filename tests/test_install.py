@@ -1,5 +1,6 @@
 """Parley installed outside the checkout: from a wheel, and from a Git repository."""
 
+import asyncio
 import json
 import re
 import tarfile
@@ -10,10 +11,15 @@ from pathlib import Path
 
 import pytest
 from packaging.requirements import Requirement
-from websockets.sync.client import connect
+from websockets.frames import Frame, Opcode
+from websockets.sync.client import ClientConnection, connect
 
 import protocols
+from scripts.local_servers import wait_for
 from tests.installed import PROJECT, Installation, build, run
+from tests.playground.reference_client import whole, wire_events
+from tests.playground.rooms.room_client import new_room
+from tests.playground.socket_client import LARGE, Page
 from tests.serving import ROOT, once
 
 # One process for all of them: each would install anew.
@@ -118,3 +124,31 @@ def test_the_sdist_holds_all_that_a_wheel_is_built_from(built: Path):
     mapped = {re.sub(r"^playground/(?=docs/|static/|templates/)", "", name) for name in packed}
     assert {"pyproject.toml", "README.md", "LICENSE"} < sources
     assert mapped - sources == set()
+
+
+class PingRecorder(ClientConnection):
+    pinged = False
+
+    def process_event(self, event: object) -> None:
+        self.pinged |= isinstance(event, Frame) and event.opcode is Opcode.PING
+        super().process_event(event)
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("versions", ["lowest", "newest"])
+def test_allowed_versions_serve_websockets(versions: str, built: Path, tmp_path: Path):
+    needs = PROJECT["dependencies"]
+    if versions == "lowest":
+        needs = [one.replace(">=", "==") for one in needs]
+    installed = Installation(tmp_path, next(built.glob("*.whl")), needs, download=True)
+    with installed.serving() as url:
+        sockets = url.replace("http", "ws", 1) + "ws/"
+        with connect(sockets) as connection:
+            page = Page(connection)
+            page.say(id="c1", open={"scenario": LARGE})
+            assert page.whole_run() == wire_events(whole(LARGE))
+        # Only in a room does the server count unread bytes and send pings of its own.
+        room = asyncio.run(new_room(url))
+        with connect(f"{sockets}room/", create_connection=PingRecorder) as connection:
+            Page(connection).say(id="c1", join={"code": room["code"]})
+            wait_for(lambda: connection.pinged, "a ping")
