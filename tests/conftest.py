@@ -10,6 +10,8 @@ from hypothesis import HealthCheck, settings
 
 from tests.serving import ROOT, Site, once, static_root
 
+pytest_plugins = ["tests.markers", "tests.retries"]
+
 GOLDEN = Path(__file__).parent / "golden"
 
 # check: short enough for every commit. soak: twenty times as long.

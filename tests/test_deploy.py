@@ -52,6 +52,7 @@ def test_what_the_image_holds_is_enough(tmp_path: Path):
 
 
 @pytest.mark.parametrize("who", ["cluster", "compose"])
+@pytest.mark.real_server
 def test_nginx_takes_its_configuration(who: str):
     folder = local_servers.short_folder()
     command = local_servers.nginx(folder, "127.0.0.1:21999", ["127.0.0.1:1", "127.0.0.1:2"])

@@ -72,6 +72,11 @@ def test_without_root_a_bare_machine_is_told_the_line_to_type(
     assert "python3 python3-venv" in done.stderr
 
 
+def test_quick_asks_only_for_python_on_a_bare_machine(clone: Path, bare: Path):
+    done = dev("quick", folder=clone, PATH=str(bare))
+    assert done.stderr.endswith("--no-install-recommends python3 python3-venv\n")
+
+
 def test_a_python_without_venv_is_told_apart(clone: Path, bare: Path):
     script(bare, "python3", "case $2 in *venv*) exit 1;; esac")
     done = dev("run", folder=clone, PATH=str(bare))

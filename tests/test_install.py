@@ -68,6 +68,7 @@ def test_the_command_runs(installed: Installation):
     assert "To run it again: parley run 'two-generals/?" in drawn
 
 
+@pytest.mark.real_server
 def test_the_server_has_its_pages_scripts_and_styles(server: str):
     assert f"This is Parley {protocols.__version__}." in read(server)
     page = read(f"{server}raft/")
@@ -79,6 +80,7 @@ def test_the_server_has_its_pages_scripts_and_styles(server: str):
     assert "@layer" in read(server + style[1])
 
 
+@pytest.mark.real_server
 def test_the_server_searches(server: str):
     asked = {"scenario": "two-generals/?r=1", "faults": {}}
     with connect(server.replace("http", "ws", 1) + "ws/lab/", origin=server[:-1]) as page:
@@ -88,6 +90,7 @@ def test_the_server_searches(server: str):
     assert found["line"]["finding"]["verdict"] == "none"
 
 
+@pytest.mark.real_server
 def test_data_are_kept_in_the_users_folder(server: str, installed: Installation):
     data = installed.home / ".local" / "share" / "parley"
     names = {path.name for path in data.iterdir()}
@@ -95,11 +98,13 @@ def test_data_are_kept_in_the_users_folder(server: str, installed: Installation)
     assert not any(installed.packages.rglob("*.sqlite3*"))
 
 
+@pytest.mark.real_server
 def test_the_guide_for_authors_is_served(server: str):
     with urllib.request.urlopen(f"{server}write/", timeout=30) as answer:
         assert b'id="tutorial"' in answer.read()
 
 
+@pytest.mark.real_server
 def test_the_command_deletes_a_short_link(server: str, installed: Installation):
     with urllib.request.urlopen(f"{server}s/", b"/raft/", timeout=30) as answer:
         path = json.load(answer)["path"]

@@ -36,19 +36,19 @@ class ByHand:
 
 
 @pytest.fixture(scope="module")
-def server() -> Iterator[RedisServer]:
+def redis() -> Iterator[RedisServer]:
     made = RedisServer()
     yield made
     made.stop()
 
 
-@pytest.fixture(params=["one process", "several"])
+@pytest.fixture(params=["one process", pytest.param("several", marks=pytest.mark.real_server)])
 async def results(request: pytest.FixtureRequest) -> AsyncIterator[Results]:
     if request.param == "one process":
         yield LocalResults()
         return
-    server = request.getfixturevalue("server")
-    async with aclosing(RedisResults(server.url)) as shared:
+    redis = request.getfixturevalue("redis")
+    async with aclosing(RedisResults(redis.url)) as shared:
         await shared.redis.flushall()
         yield shared
 
@@ -175,11 +175,11 @@ async def forgotten(results: Results, key: str) -> None:
         await results.do(("DEL", SAID + key))
 
 
-async def test_web_workers_share_what_their_own_processes_find(server: RedisServer) -> None:
+async def test_web_workers_share_what_their_own_processes_find(redis: RedisServer) -> None:
     words = ["find", "two-generals/?r=2", "--faults=drop=1", "--format", "lines"]
     async with (
-        aclosing(RedisResults(server.url)) as here,
-        aclosing(RedisResults(server.url)) as there,
+        aclosing(RedisResults(redis.url)) as here,
+        aclosing(RedisResults(redis.url)) as there,
     ):
         one, other = Jobs(here, LocalExecutor(here, ProcessPool(1))), Jobs(there, ByHand())
         asked = ask(one, *words)
@@ -190,9 +190,9 @@ async def test_web_workers_share_what_their_own_processes_find(server: RedisServ
         assert nothing_sent(other)
 
 
-async def test_what_was_done_a_moment_ago_is_not_begun_again(server: RedisServer) -> None:
+async def test_what_was_done_a_moment_ago_is_not_begun_again(redis: RedisServer) -> None:
     """The last line comes between a look at the lines and the look whether anybody is at it."""
-    async with aclosing(RedisResults(server.url)) as results, results.following("k") as reading:
+    async with aclosing(RedisResults(redis.url)) as results, results.following("k") as reading:
         assert await reading.new_lines() == [] and await reading.claim()
         await results.finish("k", COMPLETE)
         assert not await reading.claim()
@@ -201,14 +201,14 @@ async def test_what_was_done_a_moment_ago_is_not_begun_again(server: RedisServer
         assert await reading.claim()
 
 
-async def test_who_asks_while_redis_stands_still_is_told(server: RedisServer) -> None:
-    async with aclosing(RedisResults(server.url)) as results:
-        server.freeze(True)
+async def test_who_asks_while_redis_stands_still_is_told(redis: RedisServer) -> None:
+    async with aclosing(RedisResults(redis.url)) as results:
+        redis.freeze(True)
         try:
             with pytest.raises(errors.Refused, match="connection"):
                 await ask(Jobs(results, ByHand()), "a")
         finally:
-            server.freeze(False)
+            redis.freeze(False)
 
 
 def test_an_update_of_the_code_makes_other_questions(monkeypatch: pytest.MonkeyPatch) -> None:

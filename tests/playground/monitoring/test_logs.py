@@ -44,6 +44,7 @@ def figures(site: Site) -> dict[str, float]:
     return {":".join([one.name, *one.labels.values()]): one.value for one in samples}
 
 
+@pytest.mark.real_server
 async def test_a_lesson_in_lines_and_figures(told: Site) -> None:
     room = await new_room(told.url, SCENARIO)
     host = Person([told.url], room["code"], secret=room["host"])

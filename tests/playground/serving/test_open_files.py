@@ -40,6 +40,7 @@ def load_page(site: Site, path: str, kept: ExitStack) -> None:
         pytest.param("-n 1024", 300, True, marks=pytest.mark.soak),
     ],
 )
+@pytest.mark.real_server
 async def test_every_student_gets_in(
     ulimit: str, students: int, warned: bool, statics: Path, tmp_path: Path
 ):

@@ -64,6 +64,7 @@ def test_the_operator_deletes_one_link(site: Site):
     assert target_of(site, kept) == f"{RAFT}#e=9"
 
 
+@pytest.mark.real_server
 def test_creation_is_limited_for_each_address(statics: Path, tmp_path: Path):
     site = Site(statics, tmp_path / "site.log", PARLEY_PROXY="127.0.0.1")
     try:
