@@ -171,7 +171,7 @@ def accessible(request: pytest.FixtureRequest) -> Callable[..., None]:
     half of a test that runs in the light, too."""
     axe = Axe()
     call = getattr(request.node, "callspec", None)
-    dark = call is not None and call.params.get("scheme") == "dark"
+    dark = call is not None and "dark" in (call.params.get("scheme"), call.params.get("dress"))
 
     def check(page: Page, part: str | None = None, *, colours: bool = dark) -> None:
         if not page.evaluate("'axe' in window"):

@@ -1,4 +1,4 @@
-"""Every page, in every dress: it opens without a complaint, and axe finds nothing."""
+"""The three main pages on four displays: they open without errors, and axe finds nothing."""
 
 from collections.abc import Callable
 from typing import Any
@@ -25,7 +25,7 @@ DRESSES = {
 
 @pytest.mark.parametrize("dress", DRESSES)
 @pytest.mark.parametrize("path", PAGES)
-def test_every_page_is_clean_and_accessible(
+def test_catalogue_stage_and_comparison_are_clean_and_accessible(
     path: str, dress: str, person: Callable[..., Page], accessible: Callable[..., None]
 ):
     page = person(**DRESSES[dress])

@@ -28,6 +28,7 @@ WORDS = {
 }
 DESK, PHONE, PROJECTOR = (1440, 900), (390, 844), (1920, 1080)
 WINDOWS = [(1366, 768), PROJECTOR, PHONE, (844, 390)]
+ONE_PER_FAMILY = {describe(slug)["family"]: slug for slug in catalogue()}.values()
 
 
 @pytest.fixture(scope="session")
@@ -49,65 +50,51 @@ def stage(only_stage: Stage, site: Site, watch: Watch) -> Iterator[Stage]:
 def test_the_stage_of(
     slug: str, stage: Stage, accessible: Callable[..., None], ruler: Page
 ) -> None:
+    """Each protocol shows its presets in one of the windows, in turn."""
     page = stage.open(f"/{slug}/").page
     assert page.context.cookies() == []
-    fits_and_is_accessible(page, accessible)
+    fits_and_is_accessible(page, accessible, dark=slug in ONE_PER_FAMILY)
+    resize(page, *WINDOWS[catalogue().index(slug) % len(WINDOWS)])
     shows_what_the_kernel_says_of_every_preset(stage, describe(slug)["presets"])
+    resize(page, 1024, 400)  # there is less to paint
     loses_a_message(stage)
     assert not judged(ruler, slug)
 
 
-def fits_and_is_accessible(page: Page, accessible: Callable[..., None]) -> None:
-    """In every dress; all of axe once, then what the dark may break, where it is narrow."""
+@pytest.mark.soak
+@pytest.mark.parametrize("slug", catalogue())
+def test_the_stage_in_dark_colours_and_in_every_window(
+    slug: str, stage: Stage, accessible: Callable[..., None]
+) -> None:
+    page = stage.open(f"/{slug}/").page
+    fits_and_is_accessible(page, accessible, dark=True)
+    for window in WINDOWS:
+        resize(page, *window)
+        shows_what_the_kernel_says_of_every_preset(stage, describe(slug)["presets"])
+
+
+def fits_and_is_accessible(page: Page, accessible: Callable[..., None], *, dark: bool) -> None:
+    """All of axe once; with `dark`, also its colour rules on a phone in the dark scheme."""
     for size in (PROJECTOR, DESK, PHONE):
         resize(page, *size)
         wide = page.evaluate("document.documentElement.scrollWidth - window.innerWidth")
         assert wide <= 0, f"the page is {wide} px wider than the screen of {size[0]} px"
         if size == DESK:
             accessible(page)
-    page.emulate_media(color_scheme="dark")
-    accessible(page, colours=True)
+    if dark:
+        page.emulate_media(color_scheme="dark")
+        accessible(page, colours=True)
 
 
 def resize(page: Page, width: int, height: int) -> None:
     page.set_viewport_size({"width": width, "height": height})
 
 
-FIRST_SCREENS = """async ([presets, patience]) => {
-    const { judgeDrawn } = await import("/js-as-it-is/geometry.js");
-    const one = (what) => document.querySelector(what);
-    const wrong = [];
-    for (const { name, query, events, beside } of presets) {
-        one(`#presets a[data-preset="${name}"]`).click();
-        const isOpen = () => location.pathname.slice(1) + decodeURI(location.search) === query
-            && Number(one("#scrubber").max) === events && (!beside || one(".dg-split-line"));
-        const end = performance.now() + patience;
-        do await new Promise(requestAnimationFrame);
-        while (!isOpen() && performance.now() < end);
-        wrong.push(...(isOpen() ? judgeDrawn() : ["never opens"]).map((it) => `${name}: ${it}`));
-    }
-    return wrong;
-}"""
-
-
-@pytest.mark.parametrize("all_windows", [False, pytest.param(True, marks=pytest.mark.soak)])
-@pytest.mark.parametrize("slug", catalogue())
-def test_no_labels_overlap_on_the_first_screen_of_any_preset(
-    slug: str, all_windows: bool, stage: Stage
-) -> None:
-    """`./dev check` gives each protocol one of the windows, in turn."""
-    page = stage.open(f"/{slug}/").page
-    presets = [
-        one | {"events": len(promised(one["query"]).events)} for one in describe(slug)["presets"]
-    ]
-    for window in WINDOWS if all_windows else [WINDOWS[catalogue().index(slug) % len(WINDOWS)]]:
-        resize(page, *window)
-        assert page.evaluate(FIRST_SCREENS, [presets[::-1], PATIENCE_MS]) == [], window
-
-
 # --- Presets: all in one go, for each call from here costs as much as the drawing.
 
-SHOW_ALL = """async ([promises, patience]) => {
+SHOW_ALL = """async ([presets, promises, patience]) => {
+    const { judgeDrawn } = await import("/js-as-it-is/geometry.js");
+    const one = (what) => document.querySelector(what);
     const all = (what) => [...document.querySelectorAll(what)];
     const text = (what) => document.querySelector(what)?.textContent.trim().replace(/\\s+/g, " ");
     const shown = () => ({
@@ -120,28 +107,41 @@ SHOW_ALL = """async ([promises, patience]) => {
         changes: all("#changes-list > li").length,
         told: text("#transcript-range").replace(/^.* of /, ""),
     });
-    const seen = [];
-    for (const promise of promises) {
-        document.querySelector("#tab-why").click();
-        document.querySelector(`#presets a[data-preset="${promise.chosen[0]}"]`).click();
-        document.querySelector("#tab-log").click();
-        const wanted = JSON.stringify(promise);
+    const until = async (condition) => {
         const end = performance.now() + patience;
-        do {
-            await new Promise((go) => setTimeout(go, 5));
-            document.querySelector("#to-end").click();
-            seen[promises.indexOf(promise)] = shown();
-        } while (JSON.stringify(shown()) !== wanted && performance.now() < end);
+        do await new Promise(requestAnimationFrame);
+        while (!condition() && performance.now() < end);
+    };
+    const overlaps = [], endings = [];
+    for (const [index, { name, query, beside }] of presets.entries()) {
+        const promise = promises[index];
+        one(`#presets a[data-preset="${name}"]`).click();
+        const isOpen = () => shown().address === query && one("#scrubber").max === promise.told
+            && (!beside || one(".dg-split-line"));
+        await until(isOpen);
+        overlaps.push(...(isOpen() ? judgeDrawn() : ["never opens"]).map((it) => `${name}: ${it}`));
+        one("#tab-log").click();
+        const endsAsPromised = () => {
+            one("#to-end").click();
+            return JSON.stringify(shown()) === JSON.stringify(promise);
+        };
+        if (!endsAsPromised()) await until(endsAsPromised);
+        endings.push(shown());
+        one("#tab-why").click();
+        one("#sheet-close").click();
     }
-    return seen;
+    return [overlaps, endings];
 }"""
 PATIENCE_MS = 10_000
 
 
 def shows_what_the_kernel_says_of_every_preset(stage: Stage, presets: list[Any]) -> None:
-    promises = [promise(one) for one in [*presets[1:], presets[0]]]
-    resize(stage.page, 1024, 400)  # there is less to paint
-    assert stage.page.evaluate(SHOW_ALL, [promises, PATIENCE_MS]) == promises
+    """Opens each preset once: no labels overlap on its first screen, and it ends as in Python."""
+    presets = [*presets[1:], presets[0]]  # the first is open already
+    promises = [promise(one) for one in presets]
+    overlaps, endings = stage.page.evaluate(SHOW_ALL, [presets, promises, PATIENCE_MS])
+    assert overlaps == [], stage.page.viewport_size
+    assert endings == promises
     heard = {text: trace for text, trace in stage.runs().items() if trace["done"]}
     for one in presets:
         run, last = promised(one["query"]), heard[one["query"]]
