@@ -5,6 +5,7 @@ by itself which files are its business. So each can be tried on a made-up file.
 """
 
 import ast
+import os
 import re
 import sys
 from collections.abc import Callable, Iterator
@@ -42,10 +43,12 @@ SYSTEM_IMPORTS = (
 
 def files(*endings: str) -> Iterator[tuple[str, str]]:
     """The text files of the tree, as a clone has them: (name, text)."""
-    for path in sorted(ROOT.rglob("*")):
+    paths = []
+    for parent, folders, names in os.walk(ROOT):
+        folders[:] = [one for one in folders if one not in IGNORED and not one.endswith("_cache")]
+        paths += [Path(parent, one) for one in names if one not in IGNORED]
+    for path in sorted(paths):
         name = path.relative_to(ROOT)
-        if IGNORED & set(name.parts) or any(p.endswith("_cache") for p in name.parts):
-            continue
         if path.is_file() and name.as_posix().endswith(endings):
             try:
                 yield name.as_posix(), path.read_text("utf-8")
