@@ -8,11 +8,11 @@ import os
 import signal
 import subprocess
 import sys
-import time
 from collections.abc import AsyncIterator
 from contextlib import aclosing
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
@@ -229,9 +229,9 @@ async def test_the_same_at_the_same_time_is_done_once_and_then_known(jobs: Jobs)
     await asyncio.sleep(0)
     assert len(children()) == 1
     answers = await asyncio.gather(early, late)
-    began = time.monotonic()
-    answers.append(await whole(jobs, words))
-    assert time.monotonic() - began < 0.1
+    with patch.object(jobs.executor, "send", wraps=jobs.executor.send) as send:
+        answers.append(await whole(jobs, words))
+    send.assert_not_called()
     assert answers[0] == answers[1] == answers[2] != []
 
 
