@@ -14,17 +14,41 @@ SERVER_TESTS = (
     "tests/playground/rooms/test_creator.py",
     "tests/playground/rooms/test_unread_sockets.py",
     "tests/test_cluster.py",
-    "tests/test_nginx.py",
+    "tests/test_nginx",
 )
 SLOW_TESTS = (
-    "tests/kernel/search/",
-    "tests/kernel/test_random_scenarios.py",
-    "tests/protocols/test_challenges.py",
+    "tests/explain/test_violation.py::test_every_mistake",
+    "tests/kernel/common/test_limits.py::test_a_hostile_scenario",
+    "tests/kernel/common/test_randomness.py::test_before_it_hears_of_the_drop",
+    "tests/kernel/scenario/test_link_text.py::test_a_changed_link",
+    "tests/kernel/search/exhaustive/test_search.py",
+    "tests/kernel/test_run.py::test_a_branch",
+    "tests/lessons/test_tour_texts.py::test_the_last_step",
+    "tests/pictures/test_formats.py",
+    "tests/pictures/test_svg.py::test_every_preset",
+    "tests/playground/lab/test_jobs.py",
+    "tests/playground/test_settings.py::test_a_public_server",
+    "tests/protocols/test_byzantine_generals.py::test_inside_the_budget",
+    "tests/protocols/test_challenges.py::test_the_search",
+    "tests/protocols/test_coffee_shop.py",
+    "tests/protocols/test_durable_execution.py",
     "tests/protocols/test_exhaustively.py",
+    "tests/protocols/test_gossip",
     "tests/protocols/test_mutations.py",
+    "tests/protocols/test_payments.py::test_random",
+    "tests/protocols/test_two_generals_random.py",
+    "tests/protocols/test_wrong_files.py",
+    "tests/test_deploy.py::test_what_the_image_holds",
+    "tests/test_docs.py::test_an_example_of_the_command_line",
     "tests/test_docs.py::test_the_example_protocol",
     "tests/test_install.py",
 )
+
+
+def uses_random_input(item: pytest.Function) -> bool:
+    """Whether Hypothesis drives the test, or it calls a generator of tests/kernel/campaign.py."""
+    names = item.function.__code__.co_names
+    return hasattr(item.obj, "hypothesis") or "campaign" in names or "scenarios" in names
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects tests
@@ -33,5 +57,9 @@ def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
         fixtures = set(item.fixturenames)
         if fixtures & SERVER_FIXTURES or item.nodeid.startswith(SERVER_TESTS):
             item.add_marker(pytest.mark.real_server)
-        if fixtures & SLOW_FIXTURES or item.nodeid.startswith(SLOW_TESTS):
+        if (
+            fixtures & SLOW_FIXTURES
+            or item.nodeid.startswith(SLOW_TESTS)
+            or uses_random_input(item)
+        ):
             item.add_marker(pytest.mark.slow)

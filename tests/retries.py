@@ -4,12 +4,9 @@ A browser or a server can be late on a busy machine. Any other test that fails o
 bug, even if it passes alone.
 """
 
-import re
 from pathlib import Path
 
 import pytest
-
-XDIST_GROUP = re.compile(r"@[\w-]+$")  # `--dist loadgroup` appends it to a test's id
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -28,5 +25,5 @@ def pytest_terminal_summary(
     failures = terminalreporter.getreports("failed") + terminalreporter.getreports("error")
     # The report of a file that cannot be imported has no keywords.
     if all("real_server" in getattr(report, "keywords", ()) for report in failures):
-        tests = sorted({XDIST_GROUP.sub("", report.nodeid) for report in failures})
+        tests = sorted({report.nodeid for report in failures})
         config.option.retry_list.write_text("".join(f"{test}\n" for test in tests), "utf-8")
