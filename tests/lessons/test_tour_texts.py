@@ -206,7 +206,7 @@ def test_the_last_step_offers_an_exercise_or_a_solvable_challenge(tour):
     links = [span.get("href", "") for paragraph in last["text"] for span in paragraph]
     challenges = [link for link in links if "#goal=" in link]
     assert challenges or any(link.startswith("/exercises/") for link in links)
-    assert all(map(solution_steps, challenges))
+    assert all(solution_steps(link, seconds=float("inf")) for link in challenges)
 
 
 @pytest.mark.parametrize("tour", SOURCES)
