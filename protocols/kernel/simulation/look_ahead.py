@@ -156,8 +156,8 @@ def _is_bookkeeping(event: Event, live: LiveRun, copy: LiveRun) -> bool:
 
 def _is_plain_reply(delivery: Event, live: LiveRun) -> bool:
     """Whether the message answers one of its receiver, and no intervention changes it."""
-    sent = next(one for one in reversed(live.events) if one.message == delivery.message)
-    answers = (sent.cause or "").startswith(f"delivered {delivery.receiver}~")
+    causes = (one.cause for one in reversed(live.events) if one.message == delivery.message)
+    answers = (next(causes, None) or "").startswith(f"delivered {delivery.receiver}~")
     return answers and delivery.message not in live.schedule.touched()
 
 
