@@ -62,9 +62,19 @@ function pause(id, view) {
     reason: whyNoSuchFault(description, "pause") ?? asleep ?? whyRunIsOver(view) ?? tooLate(view),
     help: lateHelp(view),
     fields: [{ name: "ticks", label: "For how many ticks", type: "ticks", value: "10" }],
-    change: ({ ticks }) => additionOf(`pause:${id}@${next}-${next + Number(ticks)}`)(),
+    change: ({ ticks }) => mergedPause(trace, id, next, next + Number(ticks)),
   };
   return withUndo(action, "Undo pause", inForce(trace, `pause:${id}@`));
+}
+
+/** The pauses of a node must not overlap, so a new pause is merged with those that it overlaps.
+ * @param {View["trace"]} trace @param {string} id @param {number} from @param {number} to */
+function mergedPause(trace, id, from, to) {
+  const start = `pause:${id}@`;
+  const ticksOf = (/** @type {string} */ text) => text.slice(start.length).split("-").map(Number);
+  const remove = inForce(trace, start).filter((text) => ticksOf(text)[0] < to && from < ticksOf(text)[1]);
+  const ticks = [from, to, ...remove.flatMap(ticksOf)];
+  return { add: `${start}${Math.min(...ticks)}-${Math.max(...ticks)}`, remove };
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */
@@ -148,7 +158,8 @@ function timers(id, { trace, description, now, next }) {
   if (whyNoSuchFault(description, "timer")) return [];
   return (now.nodes[id]?.timers ?? []).slice(-SHOWN_TIMERS).map(({ name, due }) => ({
     id: `fire-${name}`, label: `Trigger the ${timerTitle(description, trace.header?.nodes ?? [], name)} now`,
-    help: `set for tick ${due}`, change: additionOf(`fire:${name}@${next}`),
+    help: `set for tick ${due}`,
+    change: () => ({ add: `fire:${name}@${next}`, remove: inForce(trace, `fire:${name}@`) }),
   }));
 }
 

@@ -26,3 +26,17 @@ test("the run's own choices are offered, and others as the protocol declares the
   assert.deepEqual(wordsOf("1", "put"), ["a", "b"]);
   assert.deepEqual(wordsOf("2", "call"), []);
 });
+
+/** An action of node 1 at tick 3, in a run with these interventions. */
+const actionOf = (id, changes) =>
+  actionsFor({ type: "node", id: "1" }, viewAt(8, changes)).find((one) => one.id === id);
+
+test("triggering a timer that is already moved replaces the earlier intervention", () => {
+  assert.deepEqual(actionOf("fire-1.answer", ["fire:1.answer@9", "fire:1.answer.2@20"]).change({}),
+    { add: "fire:1.answer@3", remove: ["fire:1.answer@9"] });
+});
+
+test("a new pause is merged with the pauses that it overlaps", () => {
+  assert.deepEqual(actionOf("pause", ["pause:1@1-3", "pause:1@8-20", "pause:1@20-30"]).change({ ticks: "10" }),
+    { add: "pause:1@3-20", remove: ["pause:1@8-20"] });
+});
