@@ -554,7 +554,7 @@ class Nakamoto(Protocol):
         title="Convergence", ends=True,
     )  # fmt: skip
     def one_chain(self, view: View) -> str | None:
-        """After that, nothing new can happen."""
+        """The run ends here, although the miners would go on."""
         up = view.up(Follower)
         if not up:
             return "All nodes are down."

@@ -111,7 +111,7 @@ function plateOf(marks, xs, y, w) {
 
 /** @type {{[reason: string]: string}} */
 const ENDINGS = { quiescence: "no message is in flight", horizon: "this is the last tick to simulate",
-  goal: "nothing new can follow" };
+  goal: "the protocol has reached its goal" };
 
 /** Where none of these is, the protocol waits for somebody to want something. */
 const BUSY = new Set(["message-sent", "request-made", "timer-fired", "node-crashed"]);

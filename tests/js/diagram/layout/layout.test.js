@@ -163,7 +163,7 @@ const ended = (...events) => {
 
 test("a run that waits to be asked for something says so, any other how it ended", () => {
   assert.equal(ended().text, "Select a node to make a request.");
-  assert.equal(ended(sent("1~2.Ask", 0)).text, "The run ends at tick 4: nothing new can follow.");
+  assert.equal(ended(sent("1~2.Ask", 0)).text, "The run ends at tick 4: the protocol has reached its goal.");
 });
 
 test("the words at the end stand below what is still on its way", () => {
