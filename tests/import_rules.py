@@ -15,13 +15,14 @@ COMMON = ("protocols.kernel.common",)
 AUTHORING = (*COMMON, "protocols.kernel.authoring")
 EXECUTION = (*AUTHORING, "protocols.kernel.scenario", "protocols.kernel.execution")
 SIMULATION = (*EXECUTION, "protocols.kernel.simulation")
+VIEWS = ("protocols.kernel.graphics", "protocols.kernel.views", "protocols.kernel.views.layout")
 SEARCH = (*SIMULATION, "protocols.kernel.search.counterexample")
 METHODS = (
     "protocols.kernel.search.exhaustive",
     "protocols.kernel.search.random_walk",
     "protocols.kernel.search.macro_steps",
 )
-KERNEL = (*SEARCH, *METHODS, "protocols.kernel.search", "protocols.kernel.reporting")
+KERNEL = (*SEARCH, *METHODS, *VIEWS, "protocols.kernel.search", "protocols.kernel.reporting")
 RUN = ("protocols.kernel.declaration_checks", "protocols.kernel.run", "protocols.kernel.measure")
 COMMANDS = ("protocols.analysis", "protocols.cli", "protocols.pictures", "protocols")
 GAME = ("protocols.cards", "protocols.playing", "protocols.classroom", "protocols.explain")
@@ -32,7 +33,10 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.scenario": AUTHORING,
     "protocols.kernel.execution": AUTHORING,
     "protocols.kernel.simulation": EXECUTION,
-    "protocols.kernel.reporting": SIMULATION,
+    "protocols.kernel.graphics": (),
+    "protocols.kernel.views": SIMULATION,
+    "protocols.kernel.views.layout": (*AUTHORING, *VIEWS),
+    "protocols.kernel.reporting": (*SIMULATION, *VIEWS),
     "protocols.kernel.search.counterexample": SIMULATION,
     "protocols.kernel.search.exhaustive": SEARCH,
     "protocols.kernel.search.random_walk": SEARCH,
@@ -40,7 +44,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.search": (*SEARCH, *METHODS),
     "protocols.kernel.declaration_checks": (*AUTHORING, "protocols.kernel.scenario"),
     "protocols.kernel.own_protocols": (*AUTHORING, "protocols.kernel.declaration_checks"),
-    "protocols.kernel.run": (*SIMULATION, "protocols.kernel.reporting"),
+    "protocols.kernel.run": (*SIMULATION, *VIEWS, "protocols.kernel.reporting"),
     "protocols.kernel.measure": (*SIMULATION, "protocols.kernel.run"),
     "protocols.kernel": AUTHORING,  # what a protocol file may use
     "protocols.stage": (*KERNEL, *RUN),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Literal, NotRequired, TypedDict
 
 from playground.wire.run_shapes import Network, Value
+from playground.wire.view_shapes import ViewDescription
 
 
 class EssayPart(TypedDict):
@@ -224,6 +225,7 @@ class Description(TypedDict):
     messages: list[MessageDescription]
     strategies: list[StrategyDescription]
     properties: list[PropertyDescription]
+    views: list[ViewDescription]
     formulas: list[FormulaDescription]
     mutations: list[MutationDescription]
     presets: list[Preset]

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from typing import Any, Literal, NotRequired, TypedDict
 
+from playground.wire.view_shapes import ArrowLook, CellMark, Hue, ViewChange
+
 WIRE_VERSION = 1
 
 Value = Any
@@ -34,6 +36,9 @@ class Status(TypedDict):
     detail: str
     lasts: Literal["", "waiting", "holding"]
     reason: str
+    colour: str
+    hue: Hue
+    filled: bool
     since: int
 
 
@@ -71,15 +76,20 @@ WireEvent = TypedDict(
         "waits": NotRequired[Waiting | None],
         "recalls": NotRequired[str],
         "between": NotRequired[list[str]],
+        "arrow": NotRequired[ArrowLook],
+        "views": NotRequired[dict[str, ViewChange]],
+        "marks": NotRequired[list[CellMark]],
         "text": str,
     },
 )
 WireEvent.__doc__ = """One event. Its seq is its place in the list, from 0.
 
 `status`: what the node is from now on; `waits`: what it waits for, null: for nothing more;
-`recalls`: the name of the earlier event that `why` refers to;
+`recalls`: the name of the earlier event that `why` refers to; `arrow`: the look of a message that
+is sent, withheld or duplicated; `views`: the changes of state views, by their ids; `marks`: cells
+that the diagram shows from now on;
 `between`: the names of the events that a violation sets against each other; `text` says it in plain
-words. These five and `why`, `rule` and `reason` are no part of the digest.
+words. These and `why`, `rule` and `reason` are no part of the digest.
 """
 
 

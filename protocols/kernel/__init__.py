@@ -4,7 +4,7 @@ from protocols.kernel.authoring.challenge import Challenge, Level
 from protocols.kernel.authoring.fault import Budget, Fault, Timing, faults
 from protocols.kernel.authoring.formula import Formula, formula
 from protocols.kernel.authoring.handler import on_round, recovered, request, started, timeout, upon
-from protocols.kernel.authoring.message import Message, among, signed, whole
+from protocols.kernel.authoring.message import Arrow, Message, Sending, among, signed, whole
 from protocols.kernel.authoring.mutation import Mutation
 from protocols.kernel.authoring.node import Node, Reason, durable, ghost
 from protocols.kernel.authoring.node_status import Lasting, Status, Waits
@@ -13,18 +13,43 @@ from protocols.kernel.authoring.period import Period
 from protocols.kernel.authoring.preset import Accident, Action, Preset
 from protocols.kernel.authoring.property import View, Violation, liveness, safety, witness
 from protocols.kernel.authoring.protocol import Network, Protocol
+from protocols.kernel.authoring.scene import Scene
 from protocols.kernel.authoring.seat import Seat
+from protocols.kernel.authoring.state_view import (
+    FINAL,
+    GONE,
+    HELD,
+    MISSING,
+    Cell,
+    CellState,
+    Grid,
+    Intervals,
+    Ledger,
+    Tally,
+    Tree,
+    state_view,
+)
 from protocols.kernel.authoring.strategy import Lie, Strategy, strategy
 from protocols.kernel.common.wording import listed, quantity
 
 __all__ = [
+    "FINAL",
+    "GONE",
+    "HELD",
+    "MISSING",
     "Accident",
     "Action",
+    "Arrow",
     "Budget",
+    "Cell",
+    "CellState",
     "Challenge",
     "Fault",
     "Formula",
+    "Grid",
+    "Intervals",
     "Lasting",
+    "Ledger",
     "Level",
     "Lie",
     "Message",
@@ -35,10 +60,14 @@ __all__ = [
     "Preset",
     "Protocol",
     "Reason",
+    "Scene",
     "Seat",
+    "Sending",
     "Status",
     "Strategy",
+    "Tally",
     "Timing",
+    "Tree",
     "View",
     "Violation",
     "Waits",
@@ -59,6 +88,7 @@ __all__ = [
     "safety",
     "signed",
     "started",
+    "state_view",
     "strategy",
     "switch",
     "timeout",

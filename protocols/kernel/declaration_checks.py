@@ -443,6 +443,10 @@ def _properties(protocol: Kind) -> Wrong:
         if hasattr(Protocol, one.name):
             said = f"A property cannot be called `{one.name}`: every protocol has that attribute."
             yield Misdeclared(f"{said} Choose another name.", protocol, one.name)
+    for view in protocol.state_views:
+        if hasattr(Protocol, view.name):
+            said = f"A view cannot be called `{view.name}`: every protocol has that attribute."
+            yield Misdeclared(f"{said} Choose another name.", protocol, view.name)
 
 
 # --- Nodes -------------------------------------------------------------------------------------

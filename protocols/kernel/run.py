@@ -20,6 +20,7 @@ from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event, canonical_with_end
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.kernel.simulation.world_state import World
+from protocols.kernel.views.view_state import ViewState
 
 SNAPSHOT_EVERY: Final = 64
 Snapshot = tuple[int, World]
@@ -106,8 +107,9 @@ class Run:
 
     def beside(self, number: int) -> dict[str, Any]:
         """What the page shows beside an event: `status`, what its node is, `waits`, what it waits
-        for, `recalls`, the event that its reason refers to, and `between`, the events that
-        contradict each other in a violation.
+        for, `arrow`, the look of its message, `views` and `marks`, what it changes in the state
+        views, `recalls`, the event that its reason refers to, and `between`, the events that
+        contradict each other in a violation. None of it depends on later events.
 
         Raises ProtocolBug where the protocol fails to say what a node is or waits for.
         """
@@ -115,6 +117,11 @@ class Run:
             return self._annotations.beside(number)
         except (Exception, SystemExit) as error:
             self._simulation.live.raise_bug("in what a node is or waits for", error)
+
+    def views_at(self, number: int) -> dict[str, ViewState]:
+        """The state views that are shown after the event with that number, by their ids."""
+        self.beside(number)
+        return self._annotations.views_at(number)
 
     def digest(self, count: int | None = None) -> str:
         """The sha256 of what the first `count` events (by default all) do, without sentences."""
@@ -143,6 +150,7 @@ class Run:
         made._spacing = self._spacing
         made._snapshot_due = count + self._spacing
         made._lines, made._ends = self._lines[:count], self._ends[:count]
+        made._annotations.adopt(self._annotations, count)
         return made, count
 
     def _remember(self) -> None:

@@ -6,7 +6,7 @@ PNG needs the package resvg-py, and GIF also Pillow; without them these function
 
 from __future__ import annotations
 
-from protocols.kernel.reporting.sentences import label as arrow_label
+from protocols.kernel.authoring.message import label as arrow_label
 from protocols.kernel.run import Run
 from protocols.pictures import raster
 from protocols.pictures.json_export import run_json

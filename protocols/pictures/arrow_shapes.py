@@ -7,11 +7,11 @@ from itertools import pairwise, product
 from math import atan, copysign, cos, degrees, hypot, sin
 from typing import Final, NamedTuple
 
+from protocols.kernel.graphics.shapes import TEXT_PX, Box, Line, Shape, Text
+from protocols.kernel.graphics.text_width import shorten, text_width
 from protocols.pictures.arrow_styles import ArrowStyle, arrow_end
 from protocols.pictures.label_space import LabelSpace
 from protocols.pictures.layout import Layout
-from protocols.pictures.shapes import TEXT_PX, Box, Line, Shape, Text
-from protocols.pictures.text_width import shorten, text_width
 from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Arrow, Timeline
 

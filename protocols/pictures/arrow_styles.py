@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.values import text
-from protocols.pictures.shapes import Line, Shape, Symbol
+from protocols.kernel.graphics.shapes import Line, Shape, Symbol
 from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Timeline
 

@@ -9,6 +9,8 @@ from math import ceil
 from typing import Final
 
 from protocols.kernel.common.wording import quantity
+from protocols.kernel.graphics.shapes import TEXT_PX, Box, Line, Shape, Text
+from protocols.kernel.graphics.text_width import shorten, wrap
 from protocols.kernel.run import Run
 from protocols.pictures import lifeline_shapes
 from protocols.pictures.arrow_shapes import draw_arrows, draw_labels, route
@@ -19,8 +21,6 @@ from protocols.pictures.layout import MARGIN_PX, Layout, place_events, place_lan
 from protocols.pictures.legend import draw_legend
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.selection import headline, selected_events, selected_ticks, tick_range
-from protocols.pictures.shapes import TEXT_PX, Box, Line, Shape, Text
-from protocols.pictures.text_width import shorten, wrap
 from protocols.pictures.themes import THEMES, Theme
 from protocols.pictures.timeline import ARROWS_MAX, SENDS, Timeline, read_timeline
 

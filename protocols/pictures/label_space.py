@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator
 from math import cos, radians, sin
 from typing import Final
 
+from protocols.kernel.graphics.shapes import Box, Line
 from protocols.pictures.layout import AXIS_PX, Layout
-from protocols.pictures.shapes import Box, Line
 
 COLUMN_PX: Final = 6
 

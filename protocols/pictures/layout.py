@@ -11,10 +11,10 @@ from dataclasses import dataclass, field
 from itertools import groupby, pairwise
 from typing import Final, NamedTuple
 
+from protocols.kernel.graphics.shapes import LINE_HEIGHT_PX, TEXT_PX
+from protocols.kernel.graphics.text_width import text_width, wrap
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.event_labels import SEPARATOR, Note
-from protocols.pictures.shapes import LINE_HEIGHT_PX, TEXT_PX
-from protocols.pictures.text_width import text_width, wrap
 from protocols.pictures.timeline import Timeline
 
 MARGIN_PX: Final = 20

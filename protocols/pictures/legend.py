@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from protocols.kernel.graphics.shapes import Line, Shape, Text
+from protocols.kernel.graphics.text_width import shorten, text_width
 from protocols.pictures.arrow_shapes import DASHES
 from protocols.pictures.arrow_styles import ArrowStyle, arrow_end
 from protocols.pictures.layout import MARGIN_PX, NOTE_PX
 from protocols.pictures.lifeline_shapes import draw_bar
-from protocols.pictures.shapes import Line, Shape, Text
-from protocols.pictures.text_width import shorten, text_width
 from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Timeline
 

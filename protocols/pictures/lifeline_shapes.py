@@ -6,6 +6,8 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Final
 
+from protocols.kernel.graphics.shapes import LINE_HEIGHT_PX, TEXT_PX, Box, Line, Shape, Symbol, Text
+from protocols.kernel.graphics.text_width import text_width, wrap
 from protocols.pictures.arrow_styles import CIRCLE
 from protocols.pictures.layout import (
     AXIS_PX,
@@ -16,8 +18,6 @@ from protocols.pictures.layout import (
     Layout,
     is_bold,
 )
-from protocols.pictures.shapes import LINE_HEIGHT_PX, TEXT_PX, Box, Line, Shape, Symbol, Text
-from protocols.pictures.text_width import text_width, wrap
 from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Timeline
 

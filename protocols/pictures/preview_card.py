@@ -10,12 +10,12 @@ from itertools import groupby
 from math import atan2, copysign, degrees, hypot
 from typing import Final
 
+from protocols.kernel.graphics.shapes import xml_text
+from protocols.kernel.graphics.text_width import FONT_FAMILY, shorten, text_width, wrap
 from protocols.kernel.run import Run
 from protocols.pictures.options import DEFAULT_OPTIONS
 from protocols.pictures.preview_summary import PreviewArrow, PreviewNode, Summary, summarize
 from protocols.pictures.selection import headline
-from protocols.pictures.shapes import xml_text
-from protocols.pictures.text_width import FONT_FAMILY, shorten, text_width, wrap
 from protocols.pictures.themes import LIGHT
 
 WIDTH: Final = 1200

@@ -14,7 +14,7 @@ from math import sqrt
 from typing import Final
 
 from protocols.kernel.common.errors import LimitReached, Refused
-from protocols.pictures.text_width import FONT_FILES
+from protocols.kernel.graphics.text_width import FONT_FILES
 
 LINK_KEYWORD: Final = b"parley-link\0"
 PNG_HEADER_BYTES: Final = 33  # the signature and the IHDR chunk, which must come first

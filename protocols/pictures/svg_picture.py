@@ -7,11 +7,11 @@ from math import ceil
 from typing import Final
 
 from protocols.kernel.common.errors import Malformed
+from protocols.kernel.graphics.shapes import Shape, above, element, xml_text
+from protocols.kernel.graphics.text_width import FONT_FAMILY
 from protocols.kernel.run import Run
 from protocols.pictures.drawing import Drawing, draw
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
-from protocols.pictures.shapes import Shape, above, element, xml_text
-from protocols.pictures.text_width import FONT_FAMILY
 from protocols.pictures.themes import THEMES
 
 FRAME_STEP_MIN_PX: Final = 10

@@ -8,9 +8,9 @@ from __future__ import annotations
 from textwrap import wrap
 from typing import Final
 
-from protocols.kernel.authoring.message import Message
+from protocols.kernel.authoring.message import Message, label
 from protocols.kernel.common import values
-from protocols.kernel.reporting.sentences import label, timer_title
+from protocols.kernel.reporting.sentences import timer_title
 from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions

@@ -8,7 +8,7 @@ from typing import Final
 
 @dataclass(frozen=True, slots=True)
 class Theme:
-    """Colours as `#rrggbb`. `hues` has one for each kind of message."""
+    """Colours as `#rrggbb`. `washes` are the pale fills that go with the `hues`."""
 
     bg: str
     panel: str
@@ -22,7 +22,19 @@ class Theme:
     traitor: str
     warn: str
     warn_wash: str
+    raised: str
+    hover: str
+    edge: str
+    accent: str
+    washes: tuple[str, ...]
     hues: tuple[str, ...]
+
+    def of(self, token: str) -> str:
+        """The colour of a token such as “muted” or “hue-2”; "" and "none" stay as they are."""
+        name, _, number = token.partition("-")
+        if number:
+            return (self.hues if name == "hue" else self.washes)[int(number)]
+        return token if token in ("", "none") else getattr(self, token)
 
 
 LIGHT: Final = Theme(
@@ -38,6 +50,11 @@ LIGHT: Final = Theme(
     traitor="#b0104a",
     warn="#8a5300",
     warn_wash="#fbf1dc",
+    raised="#f7f6f1",
+    hover="#ecebe3",
+    edge="#8f8a7b",
+    accent="#1f55c4",
+    washes=("#f8efe8", "#e8f2f5", "#f3ecfb", "#f0f2e8", "#f7ebf6", "#eceff8"),
     hues=("#ad5200", "#00738c", "#7a2fd0", "#586a00", "#a3219c", "#2f49b5", "#6b5844", "#0c4b47"),
 )
 DARK: Final = Theme(
@@ -53,6 +70,11 @@ DARK: Final = Theme(
     traitor="#ff5f8f",
     warn="#f0b54a",
     warn_wash="#2a2213",
+    raised="#0f1420",
+    hover="#1d2537",
+    edge="#6a7793",
+    accent="#6ea8ff",
+    washes=("#332f2c", "#1c3240", "#2b2d46", "#2b332f", "#352d34", "#262f46"),
     hues=("#f2ad43", "#4fc8d2", "#b8a1ff", "#b5cc5c", "#ffa37c", "#93adff", "#d8bd92", "#7fd6b4"),
 )
 # Only greys. The shape of its head tells the kind of an arrow.
@@ -69,6 +91,11 @@ PRINT: Final = Theme(
     traitor="#000000",
     warn="#444444",
     warn_wash="#e4e4e4",
+    raised="#f4f4f4",
+    hover="#e4e4e4",
+    edge="#777777",
+    accent="#000000",
+    washes=("#f4f4f4",) * 6,
     hues=("#222222",) * 8,
 )
 THEMES: Final = {"light": LIGHT, "dark": DARK, "print": PRINT}

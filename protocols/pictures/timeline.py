@@ -5,8 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Final
 
-from protocols.kernel.authoring.message import Message
-from protocols.kernel.reporting.sentences import label
+from protocols.kernel.authoring.message import Message, label
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Delay
 from protocols.kernel.simulation.event import Event

@@ -17,6 +17,7 @@ FRAME_BYTES: Final = 98_304
 has the report"""
 Entry = bytes | list[int]
 """An event as JSON, or a pair [from, count]: so many events of the old list from that place on."""
+_encode = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"), check_circular=False).encode
 
 
 class Claim(NamedTuple):
@@ -80,7 +81,7 @@ class RunDiff:
             place = seq if seq < self.shared else self._place(seq, lines[seq])
             if place is None:
                 entries.append(_event(lines[seq], self.run, seq))
-                size += len(lines[seq])
+                size += len(entries[-1])
             elif entries and isinstance(last := entries[-1], list) and sum(last) == place:
                 last[1] += 1
             else:
@@ -114,5 +115,5 @@ def _same_asides(old: Run, place: int, new: Run, seq: int) -> bool:
 def _event(line: bytes, run: Run, seq: int) -> bytes:
     """The event as it is sent: the canonical bytes and what is shown with them."""
     beside = {**run.beside(seq), "text": run.tell(seq)}
-    said = json.dumps(beside, ensure_ascii=False, separators=(",", ":")).encode()
+    said = _encode(beside).encode()
     return line[:-1] + b"," + said[1:]

@@ -146,6 +146,83 @@ export const CLOSE_CODES = /** @type {const} */ ({
   full: 4503,
 });
 /**
+ * Shapes, drawn in this order, with the fields of protocols/kernel/graphics/shapes.py.
+ *
+ * @typedef {object} ViewShapes
+ * @property {([number, number, number, number, ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", number, number, number, ""|"2 2"|"4 2"])[]} [boxes]
+ * @property {([number, number, number, number, ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", number, ""|"2 2"|"4 2"])[]} [lines]
+ * @property {([number, number, string, ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", boolean, "start"|"middle"|"end", number, number])[]} [texts]
+ */
+
+/**
+ * Shapes with their origin `at` a point; without `shapes`, the group has only moved.
+ *
+ * A group with a spoken `name` can be selected within its `size`: it is a cell, or else a fold.
+ * `cell` has a text for comparing runs, and the numbers of the events that wrote the cell and made
+ * it final. Cells lie above other groups.
+ *
+ * @typedef {object} ViewGroup
+ * @property {[number, number]} at
+ * @property {ViewShapes} [shapes]
+ * @property {string} [name]
+ * @property {[number, number]} [size]
+ * @property {[string, number|null, number|null]} [cell]
+ */
+
+/**
+ * Why a view is no longer drawn: its author's mistake, or a limit, which has no file.
+ *
+ * @typedef {object} ViewStop
+ * @property {string} sentence
+ * @property {string} file
+ * @property {number} line
+ */
+
+/**
+ * What an event changes in a view. A null group is removed, and a view of size 0 is hidden.
+ *
+ * `written`: a cell came, went, or changed its text or state.
+ *
+ * @typedef {object} ViewChange
+ * @property {string} [question]
+ * @property {[number, number]} [size]
+ * @property {Record<string, ViewGroup|null>} [groups]
+ * @property {boolean} [written]
+ * @property {ViewStop} [stopped]
+ */
+
+/**
+ * How a message is drawn. `colour` is what its hue stands for, such as "term 2".
+ *
+ * @typedef {object} ArrowLook
+ * @property {string} label
+ * @property {string} colour
+ * @property {0|1|2|3|4|5|null} hue
+ * @property {"request"|"reply"|"quiet"} weight
+ */
+
+/**
+ * A cell on a lifeline, at the event `seq`: a decisive moment, or part of a violation.
+ *
+ * @typedef {object} CellMark
+ * @property {number} seq
+ * @property {string} text
+ * @property {0|1|2|3|4|5|null} hue
+ * @property {"held"|"final"|"missing"|"gone"} state
+ * @property {string} label
+ * @property {boolean} broken
+ */
+
+/**
+ * A state view. With `per`, each node of that role has one, with the id `name:node`.
+ *
+ * @typedef {object} ViewDescription
+ * @property {string} name
+ * @property {string} question
+ * @property {string} per
+ */
+
+/**
  * What a node waits for, from whom, and since which tick.
  *
  * @typedef {object} Waiting
@@ -162,6 +239,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} detail
  * @property {""|"waiting"|"holding"} lasts
  * @property {string} reason
+ * @property {string} colour
+ * @property {0|1|2|3|4|5|null} hue
+ * @property {boolean} filled
  * @property {number} since
  */
 
@@ -169,9 +249,11 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * One event. Its seq is its place in the list, from 0.
  *
  * `status`: what the node is from now on; `waits`: what it waits for, null: for nothing more;
- * `recalls`: the name of the earlier event that `why` refers to;
+ * `recalls`: the name of the earlier event that `why` refers to; `arrow`: the look of a message that
+ * is sent, withheld or duplicated; `views`: the changes of state views, by their ids; `marks`: cells
+ * that the diagram shows from now on;
  * `between`: the names of the events that a violation sets against each other; `text` says it in plain
- * words. These five and `why`, `rule` and `reason` are no part of the digest.
+ * words. These and `why`, `rule` and `reason` are no part of the digest.
  *
  * @typedef {object} WireEvent
  * @property {number} at
@@ -205,6 +287,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Waiting|null} [waits]
  * @property {string} [recalls]
  * @property {string[]} [between]
+ * @property {ArrowLook} [arrow]
+ * @property {Record<string, ViewChange>} [views]
+ * @property {CellMark[]} [marks]
  * @property {string} text
  */
 
@@ -575,6 +660,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {MessageDescription[]} messages
  * @property {StrategyDescription[]} strategies
  * @property {PropertyDescription[]} properties
+ * @property {ViewDescription[]} views
  * @property {FormulaDescription[]} formulas
  * @property {MutationDescription[]} mutations
  * @property {Preset[]} presets

@@ -15,10 +15,10 @@ from PIL import Image
 
 import protocols
 from protocols import pictures
+from protocols.kernel.graphics.text_width import text_width
 from protocols.pictures import PictureOptions, mermaid_diagram, raster
 from protocols.pictures.preview_card import HEIGHT, WIDTH, preview_svg
 from protocols.pictures.preview_summary import summarize
-from protocols.pictures.text_width import text_width
 
 ROOT = Path(__file__).parents[2]
 MERE_DROP = "byzantine-generals/?do=drop:2~1.Order&do=traitor:3:always_retreat"

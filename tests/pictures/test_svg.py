@@ -13,10 +13,11 @@ import pytest
 
 import protocols
 from protocols.kernel.common.errors import Malformed
-from protocols.pictures import arrow_styles, drawing, shapes
+from protocols.kernel.graphics import shapes
+from protocols.kernel.graphics.text_width import character_widths, shorten, text_width, wrap
+from protocols.pictures import arrow_styles, drawing
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.svg_picture import animation_frames, svg
-from protocols.pictures.text_width import character_widths, shorten, text_width, wrap
 from protocols.pictures.themes import THEMES
 from tests.pictures.svg_geometry import defects, elements, numbers, size, texts
 from tests.random_scenarios import random_scenario

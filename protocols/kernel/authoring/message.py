@@ -6,7 +6,7 @@ from collections.abc import Callable, Hashable
 from operator import itemgetter
 from typing import Any, ClassVar, NamedTuple, Self, dataclass_transform
 
-from protocols.kernel.common.values import FrozenDict, freeze, plain, spoken
+from protocols.kernel.common.values import FrozenDict, FrozenList, freeze, plain, spoken, text
 
 
 class Domain(NamedTuple):
@@ -45,14 +45,37 @@ def signed() -> Any:
     return Domain((), signed=True)
 
 
+class Arrow(NamedTuple):
+    """How a message is drawn. `colour` is what its colour stands for (“term 2”), as for a Cell.
+
+    A `reply` is thin. A `quiet` message, such as a heartbeat, is a grey hairline, and only the
+    legend shows its label. A lie is never quiet.
+    """
+
+    label: str
+    colour: str = ""
+    reply: bool = False
+    quiet: bool = False
+
+
+class Sending(NamedTuple):
+    """One send. `cause` is the message that the sender is handling; `name_of` gives a title."""
+
+    sender: str
+    receiver: str
+    cause: Message | None
+    name_of: Callable[[str], str]
+
+
 @dataclass_transform(frozen_default=True, field_specifiers=(among, whole, signed))
 class Message(tuple[Any, ...]):
     """Base class of all messages. A subclass declares annotated fields; its docstring is the
     legend.
 
     `label` is the text on the arrow, a template over the fields. `tint` names the field whose value
-    decides the arrow's colour (otherwise the kind does). `says` is what the sender tells the
-    receiver, as a sentence in its own words, also a template: “Do you vote for me in term {term}?”.
+    decides the arrow's colour. `says` is what the sender tells the receiver, as a sentence in its
+    own words, also a template: “Will you vote for me in term {term}?”. `reply` and `quiet` are
+    those of Arrow.
     """
 
     __slots__ = ()
@@ -61,13 +84,23 @@ class Message(tuple[Any, ...]):
     label: ClassVar[str] = "Message"
     tint: ClassVar[str | None] = None
     _says: ClassVar[str] = ""  # a field may be called `says`
+    _reply: ClassVar[bool] = False
+    _quiet: ClassVar[bool] = False
 
-    def __init_subclass__(cls, label: str = "", tint: str | None = None, says: str = "") -> None:
+    def __init_subclass__(
+        cls,
+        label: str = "",
+        tint: str | None = None,
+        says: str = "",
+        *,
+        reply: bool = False,
+        quiet: bool = False,
+    ) -> None:
         """Reads the declared fields and gives each a position in the tuple."""
         cls.kind = cls.__name__
         cls.label = label or cls.kind
         cls.tint = tint
-        cls._says = says
+        cls._says, cls._reply, cls._quiet = says, reply, quiet
         names = [name for name, hint in cls.__annotations__.items() if "ClassVar" not in str(hint)]
         cls.fields = tuple(Field(name, _domain(cls, name)) for name in names)
         for place, name in enumerate(names, start=1):
@@ -114,10 +147,37 @@ class Message(tuple[Any, ...]):
         """
         return self._says.format(**{name: spoken(value) for name, value in self.pairs()})
 
+    def drawn_as(self, sending: Sending) -> Arrow:  # noqa: ARG002
+        """The arrow. A message whose label needs more than a template overrides this method."""
+        colour = tint_name(self.tint, getattr(self, self.tint)) if self.tint else ""
+        return Arrow(label(self), colour, self._reply, self._quiet)
+
     def __repr__(self) -> str:
         """As the author wrote it."""
         inner = ", ".join(f"{name}={value!r}" for name, value in self.pairs())
         return f"{self.kind}({inner})"
+
+
+def label(message: Message) -> str:
+    """The template `label`, filled in: a map reads “a 5, b 3”, a queue “2.3”."""
+    said = message.label.format(**{name: _shown(value) for name, value in message.pairs()})
+    return said.rstrip(" :").lstrip() or message.kind
+
+
+def _shown(value: Hashable) -> str:
+    if isinstance(value, FrozenDict):
+        return ", ".join(f"{text(key)} {text(item)}" for key, item in value)
+    if isinstance(value, FrozenList) and not (value and all(type(one) is int for one in value)):
+        return ".".join(map(text, value))
+    return text(value)
+
+
+def tint_name(field: str, value: Hashable) -> str:
+    """What the colour of a field's value stands for: “attack”, but “term 2” for a number."""
+    if isinstance(value, bool):
+        return field if value else f"not {field}"
+    name = "" if value is None else text(value)
+    return f"{field} {name}" if name.isdigit() else name
 
 
 def _domain(cls: type[Message], name: str) -> Domain | None:

@@ -28,10 +28,14 @@ class Status(NamedTuple):
 
     `name` is the role or phase (“leader”, “in doubt”), `detail` what distinguishes two of them
     (“term 2”). With `lasts`, the page also draws a bar on the lifeline until the name changes, with
-    the `reason` (“waits for the Coordinator”).
+    the `reason` (“waits for the Coordinator”). `colour` is what the colour of the bar stands for
+    (“term 2”), as for a Cell. The map tints a node that has a colour, and fills one that is
+    `filled` or HOLDING.
     """
 
     name: str
     detail: str = ""
     lasts: Lasting | None = None
     reason: str = ""
+    colour: str = ""
+    filled: bool = False

@@ -7,7 +7,7 @@ that a preset shows.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from enum import StrEnum
 from typing import Any, NamedTuple, Self, TypeVar
 
@@ -46,16 +46,20 @@ class Violation(str):
     """The sentence about a violated property, and what contradicts: ids of nodes, or `node.field`.
 
     Parley shows the events that last changed these. For a plain sentence it takes the nodes whose
-    titles the sentence contains.
+    titles the sentence contains. `cells` marks cells of the state views, each with a few words or
+    with "". A cell is named `(row, column)`, in Intervals `(row, key)` and a Tally's subject
+    `(row, phase)`; a row alone names its own cell, or else its last one. Words that begin with a
+    small letter are shown after the title of the row.
     """
 
-    __slots__ = ("subjects",)
+    __slots__ = ("cells", "subjects")
     subjects: tuple[str, ...]
+    cells: Mapping[Any, str]
 
-    def __new__(cls, sentence: str, *subjects: str) -> Self:
+    def __new__(cls, sentence: str, *subjects: str, cells: Mapping[Any, str] | None = None) -> Self:
         """`Violation("1 and 2 differ", "1.decision", "2.decision")`."""
         made = super().__new__(cls, sentence)
-        made.subjects = subjects
+        made.subjects, made.cells = subjects, cells or {}
         return made
 
 

@@ -17,6 +17,7 @@ from protocols.kernel.authoring.period import Period
 from protocols.kernel.authoring.preset import Accident, Preset
 from protocols.kernel.authoring.property import Property, View
 from protocols.kernel.authoring.seat import Place, Seat
+from protocols.kernel.authoring.state_view import StateView
 from protocols.kernel.authoring.strategy import GENERAL, Strategy
 from protocols.kernel.common.errors import BadParameter, Misdeclared
 
@@ -61,11 +62,12 @@ class Protocol:
     parameters: ClassVar[tuple[Parameter, ...]] = ()
     properties: ClassVar[tuple[Property, ...]] = ()
     formulas: ClassVar[tuple[Formula, ...]] = ()
+    state_views: ClassVar[tuple[StateView, ...]] = ()
     mutation: str = NONE
     _slug: ClassVar[str] = ""  # set for the second and later protocols of one file
 
     def __init_subclass__(cls) -> None:
-        """Collects parameters (its own first, then the base class's), properties and formulas."""
+        """Collects parameters (its own, then the base class's), properties, formulas and views."""
         body = list(cls.__dict__.items())
         found = [value._replace(name=name) for name, value in body if isinstance(value, Parameter)]
         for parameter in found:
@@ -79,6 +81,8 @@ class Protocol:
         cls.parameters = (*own, *base, *broken)
         cls.properties = tuple(value for _, value in body if isinstance(value, Property))
         cls.formulas = tuple(value for _, value in body if isinstance(value, Formula))
+        views = tuple(value for _, value in body if isinstance(value, StateView))
+        cls.state_views = views or cls.state_views
 
     def __init__(self, **values: Any) -> None:
         """Sets every parameter, by default to its default value, and checks them together."""

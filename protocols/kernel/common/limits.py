@@ -19,6 +19,9 @@ sends_per_handler_max: Final = 4_096
 memo_entries_max: Final = 20_000
 memo_values_max: Final = 3_000_000
 snapshots_max: Final = 256
+view_groups_max: Final = 4_500
+view_text_max_chars: Final = 120
+view_work_max: Final = 4_000_000
 
 
 class Limit(NamedTuple):
@@ -45,4 +48,7 @@ def table() -> tuple[Limit, ...]:
         Limit("memo_entries_max", memo_entries_max, "results", "of handlers kept per protocol"),
         Limit("memo_values_max", memo_values_max, "values", "in the states of all kept protocols"),
         Limit("snapshots_max", snapshots_max, "snapshots", "kept along one run"),
+        Limit("view_groups_max", view_groups_max, "cells and titles", "drawn in one state view"),
+        Limit("view_text_max_chars", view_text_max_chars, "characters", "in a cell or its note"),
+        Limit("view_work_max", view_work_max, "comparisons", "of cells, for one view of a run"),
     )

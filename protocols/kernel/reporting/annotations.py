@@ -1,24 +1,35 @@
 """What the page shows beside an event, and what can be derived from the events before it.
 
-That is the node's status and what it waits for, if they have changed, the earlier event that a
-reason refers to, and for a violation the events that contradict each other.
+That is the node's status and what it waits for, if they have changed, the look of an arrow, the
+changes of the state views, the earlier event that a reason refers to, and for a violation the
+events and the cells that contradict each other.
 It is computed on demand and is no part of the event.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
-from typing import Any, Final
+from collections.abc import Iterator, Sequence
+from copy import copy
+from typing import Any, Final, Self
 
-from protocols.kernel.authoring.node import Node, Reason, State
+from protocols.kernel.authoring.message import Message, Sending
+from protocols.kernel.authoring.node import Node, Reason
 from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import Violation
 from protocols.kernel.execution.state_machine import StateMachine
+from protocols.kernel.reporting.view_changes import ViewChanges
 from protocols.kernel.simulation.event import Event
+from protocols.kernel.views.default_view import views_of
+from protocols.kernel.views.palette import Palette
+from protocols.kernel.views.past import Past, concerns_node
+from protocols.kernel.views.tracker import ViewTracker
+from protocols.kernel.views.view_state import ShownCell, ViewState
 
 NUMBERS: Final = re.compile(r"\d+")
+CHECKPOINT_EVENTS: Final = 512
 Shown = dict[str, Any]
+NOTHING: Final[Shown] = {"waits": None, "status": None}
 
 
 class Annotations:
@@ -28,59 +39,148 @@ class Annotations:
         """`events` may still grow."""
         self._machine = machine
         self._events = events
-        self._read = 0
-        self._states = {
-            node: place.fresh() for node, place in machine.places.items() if _tells(place.seat.role)
-        }
-        self._now: dict[str, Shown] = {node: dict(NOTHING) for node in self._states}
-        self._news: dict[int, Shown] = {}
+        self._news: list[Shown] = []
+        self._reader: _Reader | None = None
+        self._checkpoints: list[_Reader] = []  # after 0, 1, 2, … times CHECKPOINT_EVENTS events
 
-    def beside(self, number: int) -> dict[str, Any]:
-        """The annotations of the event with that number; most events have none."""
-        event = self._events[number]
-        if event.kind == "property-violated":
-            return {"between": contradicting(self._machine, self._events, number)}
-        if isinstance(event.why, Reason) and event.node is not None:
-            cause = _last_change(self._events, number, event.node, event.why.field)
-            return self._news_of(number) | ({"recalls": cause} if cause else {})
-        return self._news_of(number)
+    def beside(self, number: int) -> Shown:
+        """The annotations of the event with that number. The caller must not change them."""
+        number = range(len(self._events))[number]
+        while (count := len(self._news)) <= number:
+            reader = self._reader or self._reader_after(count)
+            self._reader = None  # if reading raises, the next call starts from a checkpoint
+            if count == len(self._checkpoints) * CHECKPOINT_EVENTS:
+                self._checkpoints.append(reader.copy())
+            self._news.append(reader.read(self._events, count))
+            self._reader = reader
+        return self._news[number]
 
-    def _news_of(self, number: int) -> Shown:
-        if self._events[number].node not in self._states:
-            return {}
-        while self._read <= number:
-            self._follow(self._read, self._events[self._read])
-            self._read += 1
-        return self._news.get(number, {})
+    def views_at(self, number: int) -> dict[str, ViewState]:
+        """The views that are shown after the event with that number, by their ids."""
+        views = self._reader_after(range(len(self._events))[number] + 1).views
+        return {one.id: one.tracker.state for one in views if one.tracker.state and not one.stopped}
 
-    def _follow(self, number: int, event: Event) -> None:
-        node = event.node
-        if node not in self._states or not (event.state or event.kind in _COMES_OR_GOES):
-            return
-        state = self._states[node] = self._after(node, self._states[node], event)
-        old, new = self._now[node], dict(NOTHING)
-        if event.kind != "node-crashed":
-            new["waits"] = _waiting(self._machine.waits(node, state), old["waits"], event.at)
-            new["status"] = _status(self._machine.status(node, state), old["status"], event.at)
-        if new != old:
-            self._now[node] = new
-            self._news[number] = {key: new[key] for key in NOTHING if new[key] != old[key]}
+    def adopt(self, other: Annotations, count: int) -> None:
+        """Takes over what another run knows about the first `count` events, which both share."""
+        self._news = other._news[:count]
+        self._checkpoints = other._checkpoints[: len(self._news) // CHECKPOINT_EVENTS + 1]
 
-    def _after(self, node: str, state: State, event: Event) -> State:
-        numbers = self._machine.places[node].seat.role.field_numbers
-        after = list(state)
-        for name, value in event.state:
-            after[numbers[name]] = value
-        return tuple(after)
+    def _reader_after(self, count: int) -> _Reader:
+        usable = self._checkpoints[: count // CHECKPOINT_EVENTS + 1]
+        reader = usable[-1].copy() if usable else _Reader(self._machine)
+        for number in range(max(0, len(usable) - 1) * CHECKPOINT_EVENTS, count):
+            reader.read(self._events, number)
+        return reader
 
 
-NOTHING: Final[Shown] = {"waits": None, "status": None}
-_COMES_OR_GOES: Final = ("node-started", "node-crashed", "node-recovered")
+class _Reader:
+    """Annotates one event after the other."""
+
+    def __init__(self, machine: StateMachine) -> None:
+        protocol = machine.protocol
+        self._past = Past(machine)
+        self._now = dict.fromkeys(machine.places, NOTHING)
+        self._delivery: Event | None = None
+        self._arrows: dict[tuple[Message, str, str, Message | None], Shown] = {}
+        # Where colour has no other meaning, it tells the kinds of message apart.
+        self._by_kind = not (protocol.state_views or any(kind.tint for kind in protocol.messages))
+        self.views = [
+            ViewChanges(ViewTracker(view, node, self._past))
+            for view in views_of(type(protocol))
+            for node in _subjects(machine, view.per)
+        ]
+
+    def copy(self) -> Self:
+        made = copy(self)
+        made._past, made._now, made._arrows = self._past.copy(), dict(self._now), {}
+        made.views = [view.copy(made._past) for view in self.views]
+        return made
+
+    def read(self, events: Sequence[Event], number: int) -> Shown:
+        event = events[number]
+        kind, node = event.kind, event.node
+        self._past.read(event)
+        news = self._node_news(node, event.at) if node and concerns_node(event) else {}
+        if kind == "message-delivered":
+            self._delivery = event
+        elif kind == "message-duplicated":
+            original = next(events[at] for at in range(number, -1, -1) if events[at].kind != kind)
+            news["arrow"] = self._arrow(original)
+        elif kind in ("message-sent", "message-withheld"):
+            news["arrow"] = self._arrow(event)
+        elif kind == "property-violated":
+            news["between"] = contradicting(self._past.machine, events, number)
+        if isinstance(event.why, Reason) and node:
+            cause = _last_change(events, number, node, event.why.field)
+            news |= {"recalls": cause} if cause else {}
+        for view in self.views:
+            if found := view.read(number, event):
+                change, cells = found
+                if change:
+                    news.setdefault("views", {})[view.id] = change
+                between = news.get("between", ())
+                if cells and (marks := list(_marks(cells, events, number, between))):
+                    news.setdefault("marks", []).extend(marks)
+        return news
+
+    def _node_news(self, node: str, now: int) -> Shown:
+        past, old, new = self._past, self._now[node], NOTHING
+        if node not in past.down:
+            new = {
+                "waits": _waiting(past.machine.waits(node, past.states[node]), old["waits"], now),
+                "status": _status(past.statuses[node], old["status"], now, past.palette),
+            }
+        self._now[node] = new
+        return {key: new[key] for key in NOTHING if new[key] != old[key]}
+
+    def _arrow(self, event: Event) -> Shown:
+        message, delivery = event.body or event.honest, self._delivery
+        assert message is not None
+        cause = (
+            delivery.body if delivery and event.cause == f"delivered {delivery.message}" else None
+        )
+        key = (message, event.sender or "", event.receiver or "", cause)
+        shown = self._arrows.get(key)
+        if shown is None:
+            arrow = message.drawn_as(Sending(*key[1:], self._past.titles.__getitem__))
+            colour = str(arrow.colour or (message.kind if self._by_kind else ""))
+            shown = self._arrows[key] = {
+                "label": str(arrow.label),
+                "colour": colour,
+                "hue": self._past.palette[colour],
+                "weight": "quiet" if arrow.quiet else "reply" if arrow.reply else "request",
+            }
+        return shown | {"weight": "reply"} if event.honest and shown["weight"] == "quiet" else shown
 
 
-def _tells(role: type[Node[Any]]) -> bool:
-    """Whether a role says what its nodes are or wait for."""
-    return role.waits_for is not Node.waits_for or role.shown_as is not Node.shown_as
+def _subjects(machine: StateMachine, role: type[Node[Any]] | None) -> list[str | None]:
+    if role is None:
+        return [None]
+    return [node for node, place in machine.places.items() if issubclass(place.seat.role, role)]
+
+
+def _marks(
+    cells: Sequence[ShownCell], events: Sequence[Event], number: int, between: Sequence[str]
+) -> Iterator[Shown]:
+    """The cells for the lifelines.
+
+    A broken cell stands at its writer's event among `between`, or else where it was written.
+    """
+    involved = (
+        {events[at].node: at for at in range(number) if events[at].name in between}
+        if between
+        else {}
+    )
+    for cell in cells:
+        if cell.wrote is None or not cell.note or events[cell.wrote].node is None:
+            continue
+        writers = [at for at in (cell.final, cell.wrote) if at is not None]
+        parts = (
+            max(at, involved[events[at].node]) for at in writers if events[at].node in involved
+        )
+        seq = next(parts, cell.wrote)
+        look = {"text": cell.text, "hue": cell.hue, "state": str(cell.state)}
+        yield {"seq": seq, **look, "label": cell.note, "broken": cell.broken}
 
 
 def _waiting(found: Waits | None, old: Shown | None, now: int) -> Shown | None:
@@ -92,11 +192,11 @@ def _waiting(found: Waits | None, old: Shown | None, now: int) -> Shown | None:
     return {"what": found.what, "of": list(found.of), "since": since}
 
 
-def _status(found: Status | None, old: Shown | None, now: int) -> Shown | None:
+def _status(found: Status | None, old: Shown | None, now: int, palette: Palette) -> Shown | None:
     """The status as JSON; it is the same one while only its detail and its reason change."""
     if found is None:
         return None
-    shown = {**found._asdict(), "lasts": str(found.lasts or "")}
+    shown = {**found._asdict(), "lasts": str(found.lasts or ""), "hue": palette[found.colour]}
     goes_on = old is not None and all(old[key] == shown[key] for key in ("name", "lasts"))
     return {**shown, "since": old["since"] if old is not None and goes_on else now}
 

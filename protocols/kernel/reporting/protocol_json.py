@@ -23,6 +23,7 @@ from protocols.kernel.scenario.intervention import kind_of
 from protocols.kernel.scenario.link_parser import Find, parse_scenario
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import choices
+from protocols.kernel.views.default_view import views_of
 
 
 def describe(
@@ -60,6 +61,10 @@ def describe(
                 "sentence": one.sentence,
             }
             for one in protocol.properties
+        ],
+        "views": [
+            {"name": one.name, "question": one.question, "per": one.per.__name__ if one.per else ""}
+            for one in views_of(protocol)
         ],
         "formulas": [
             {

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from protocols.kernel.authoring.message import Message
+from protocols.kernel.authoring.message import Message, label
 from protocols.kernel.authoring.property import Nature, Property
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.authoring.strategy import person
-from protocols.kernel.common.values import FrozenDict, FrozenList, text
 from protocols.kernel.common.wording import listed
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.simulation.event import Event
@@ -27,20 +26,6 @@ ENDED = {
     "horizon": "The run stops at its last tick.",
     "goal": "The run ends: the protocol has reached its goal.",
 }
-
-
-def label(message: Message) -> str:
-    """The text on the arrow, as the browser writes it: a map reads “a 5, b 3”, a queue “2.3”."""
-    said = message.label.format(**{name: _shown(value) for name, value in message.pairs()})
-    return said.rstrip(" :").lstrip() or message.kind
-
-
-def _shown(value: Hashable) -> str:
-    if isinstance(value, FrozenDict):
-        return ", ".join(f"{text(key)} {text(item)}" for key, item in value)
-    if isinstance(value, FrozenList) and not (value and all(type(one) is int for one in value)):
-        return ".".join(map(text, value))
-    return text(value)
 
 
 def named(message: Message) -> str:

@@ -126,7 +126,9 @@ def overdue(live: LiveRun, missing: str) -> str | None:
     if longest is None or alone < longest:
         return None
     said = f"{missing} No fault or request has happened for {alone} ticks."
-    return Violation(said, *missing.subjects) if isinstance(missing, Violation) else said
+    if isinstance(missing, Violation):
+        return Violation(said, *missing.subjects, cells=missing.cells)
+    return said
 
 
 def _disturbed(live: LiveRun) -> int:

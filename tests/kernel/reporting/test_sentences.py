@@ -4,7 +4,7 @@ import pytest
 
 from protocols import header, parse
 from protocols.kernel import Message
-from protocols.kernel.reporting.sentences import label
+from protocols.kernel.authoring.message import label
 
 
 @pytest.mark.parametrize(

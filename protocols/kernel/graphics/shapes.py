@@ -38,6 +38,9 @@ class Box(NamedTuple):
     fill: str
     stroke: str = ""
     angle: float = 0
+    radius: float = 5
+    stroke_width: float = 1
+    dashes: str = ""
 
 
 class Symbol(NamedTuple):
@@ -91,9 +94,11 @@ def element(shape: Shape) -> str:
             ends = _attributes(x1=x, y1=y, x2=x2, y2=y2)
             paint = _attributes(stroke=stroke, stroke_width=width, stroke_dasharray=dashes)
             return f"<line{ends}{paint}/>"
-        case Box(x, y, width, height, fill, stroke):
-            place = _attributes(x=x - width / 2, y=y - height / 2, width=width, height=height, rx=5)
-            return f"<rect{place}{_attributes(fill=fill, stroke=stroke)}{_rotation(shape)}/>"
+        case Box(x, y, width, height, fill, stroke, _, radius, stroke_width, dashes):
+            place = _attributes(x=x - width / 2, y=y - height / 2, width=width, height=height)
+            paint = _attributes(rx=radius, fill=fill, stroke=stroke, stroke_dasharray=dashes)
+            thick = _attributes(stroke_width=stroke_width) if stroke_width != 1 else ""
+            return f"<rect{place}{paint}{thick}{_rotation(shape)}/>"
         case Symbol(x, y, path, stroke, fill, angle, width):
             moved = f"translate({_number(x)} {_number(y)}) rotate({_number(angle)})"
             paint = _attributes(fill=fill, stroke=stroke, stroke_width=width)

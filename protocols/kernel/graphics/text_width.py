@@ -7,7 +7,7 @@ from functools import cache
 from importlib.resources import files
 from typing import Final
 
-FONTS: Final = files("protocols") / "pictures" / "fonts"
+FONTS: Final = files("protocols") / "kernel" / "graphics" / "fonts"
 FONT_FILES: Final = (FONTS / "DejaVuSans.ttf", FONTS / "DejaVuSans-Bold.ttf")
 # Arial and Helvetica are narrower, so labels also fit where DejaVu Sans is not installed.
 FONT_FAMILY: Final = "DejaVu Sans, Arial, Helvetica, sans-serif"

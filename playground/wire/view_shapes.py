@@ -1,0 +1,91 @@
+"""What the browser is told about state views, and about the looks of arrows and marks.
+
+Lengths are in px. A hue is the number of a token `--hue-N`; null is grey.
+"""
+
+from __future__ import annotations
+
+from typing import Literal, NotRequired, TypedDict
+
+Token = Literal[
+    "", "none", "panel", "raised", "hover", "line", "lane", "edge", "muted", "text", "accent",
+    "bad", "traitor", "hue-0", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5",
+    "wash-0", "wash-1", "wash-2", "wash-3", "wash-4", "wash-5",
+]  # fmt: skip
+Dashes = Literal["", "2 2", "4 2"]
+Anchor = Literal["start", "middle", "end"]
+Hue = Literal[0, 1, 2, 3, 4, 5] | None
+
+
+class ViewShapes(TypedDict):
+    """Shapes, drawn in this order, with the fields of protocols/kernel/graphics/shapes.py."""
+
+    boxes: NotRequired[
+        list[tuple[float, float, float, float, Token, Token, float, float, float, Dashes]]
+    ]
+    lines: NotRequired[list[tuple[float, float, float, float, Token, float, Dashes]]]
+    texts: NotRequired[list[tuple[float, float, str, Token, bool, Anchor, float, float]]]
+
+
+class ViewGroup(TypedDict):
+    """Shapes with their origin `at` a point; without `shapes`, the group has only moved.
+
+    A group with a spoken `name` can be selected within its `size`: it is a cell, or else a fold.
+    `cell` has a text for comparing runs, and the numbers of the events that wrote the cell and made
+    it final. Cells lie above other groups.
+    """
+
+    at: tuple[float, float]
+    shapes: NotRequired[ViewShapes]
+    name: NotRequired[str]
+    size: NotRequired[tuple[float, float]]
+    cell: NotRequired[tuple[str, int | None, int | None]]
+
+
+class ViewStop(TypedDict):
+    """Why a view is no longer drawn: its author's mistake, or a limit, which has no file."""
+
+    sentence: str
+    file: str
+    line: int
+
+
+class ViewChange(TypedDict):
+    """What an event changes in a view. A null group is removed, and a view of size 0 is hidden.
+
+    `written`: a cell came, went, or changed its text or state.
+    """
+
+    question: NotRequired[str]
+    size: NotRequired[tuple[int, int]]
+    groups: NotRequired[dict[str, ViewGroup | None]]
+    written: NotRequired[bool]
+    stopped: NotRequired[ViewStop]
+
+
+class ArrowLook(TypedDict):
+    """How a message is drawn. `colour` is what its hue stands for, such as "term 2"."""
+
+    label: str
+    colour: str
+    hue: Hue
+    weight: Literal["request", "reply", "quiet"]
+
+
+class CellMark(TypedDict):
+    """A cell on a lifeline, at the event `seq`: a decisive moment, or part of a violation."""
+
+    seq: int
+    text: str
+    hue: Hue
+    state: Literal["held", "final", "missing", "gone"]
+    label: str
+    broken: bool
+
+
+class ViewDescription(TypedDict):
+    """A state view. With `per`, each node of that role has one, with the id `name:node`."""
+
+    name: str
+    question: str
+    per: str

@@ -1,0 +1,164 @@
+"""State views: pictures that answer one question about the nodes, such as “What is in each log?”.
+
+A view returns cells under stable keys, as a Grid, Tally, Tree, Intervals or Ledger. A key that is
+the id of a node is shown as its title. Views change no event, and searches never call them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Any, Final, NamedTuple
+
+from protocols.kernel.authoring.node import Node
+from protocols.kernel.common.errors import Misdeclared
+
+
+class CellState(StrEnum):
+    """How a cell is drawn. Each view says in its legend what the states mean."""
+
+    HELD = "held"  # outlined
+    FINAL = "final"  # filled
+    MISSING = "missing"  # dotted
+    GONE = "gone"  # struck through
+
+
+HELD: Final = CellState.HELD
+FINAL: Final = CellState.FINAL
+MISSING: Final = CellState.MISSING
+GONE: Final = CellState.GONE
+
+
+class Cell(NamedTuple):
+    """One box of a view, with a short `text` in it and a `note` next to it.
+
+    `colour` is what the colour stands for (“term 2”, “attack”): cells, arrows and statuses that
+    name the same get the same hue, and None is grey. A cell that shows a value which a traitor has
+    falsified is marked as a lie, unless it is `derived`, as a majority or a decision is.
+    """
+
+    text: str | int = ""
+    colour: Hashable = None
+    state: CellState = HELD
+    note: str = ""
+    derived: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class Content:
+    """What all kinds of view accept.
+
+    `titles` and `notes` replace the title of a row and the word under it, which for a node is its
+    lasting status. `caption` is a sentence under the view. The diagram marks each of the `moments`
+    once, at the event after which its key first appears: the cell, and its note as the label.
+    """
+
+    titles: Mapping[Any, str] = field(default_factory=dict)
+    notes: Mapping[Any, str] = field(default_factory=dict)
+    caption: str = ""
+    moments: Mapping[Any, Cell] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class Grid(Content):
+    """Cells in rows and columns: `{row: {column: Cell}}`.
+
+    `columns` gives the order and the headings of columns that are always shown. Without it, the
+    oldest columns fold away. `result` is the key of a row that stands under a line.
+    """
+
+    rows: Mapping[Any, Mapping[Any, Cell]]
+    columns: Mapping[Any, str] | None = None
+    result: Hashable = None
+
+
+@dataclass(frozen=True)
+class Tally(Content):
+    """One slot for each vote that is needed: `{row: (subject, {phase: (voters, needed)})}`."""
+
+    rows: Mapping[Any, tuple[Cell | None, Mapping[str, tuple[Collection[str], int]]]]
+
+
+@dataclass(frozen=True)
+class Tree(Content):
+    """Cells with a parent: `{key: (parent, Cell, inputs)}`. The parent of a root is None.
+
+    Inputs are leaves that are drawn in one line. `headings` stand above the levels and the inputs.
+    """
+
+    rows: Mapping[Any, tuple[Hashable, Cell, Sequence[Cell]]]
+    headings: Sequence[str] = ()
+
+
+@dataclass(frozen=True)
+class Intervals(Content):
+    """What holds now: `{row: (key, Cell)}`, or None. An interval lasts until its row's key changes.
+
+    `results` replaces the cell of the latest interval with that `(row, key)`, for what is known
+    only at its end, such as the value of a read.
+    """
+
+    rows: Mapping[Any, tuple[Hashable, Cell] | None]
+    results: Mapping[tuple[Any, Any], Cell] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class Ledger(Content):
+    """Lines in order: `{key: (text, Cell)}`; the cell may be None.
+
+    A line starts with its key if that is a number, and otherwise, in a view with `keep`, with the
+    tick at which it appeared. `cursor` is `(key, text)`: a rule under that line. `totals` are
+    `{text: Cell}`. `headings` stand above the texts and above the cells.
+    """
+
+    rows: Mapping[Any, tuple[str, Cell | None]]
+    cursor: tuple[Hashable, str] | None = None
+    totals: Mapping[str, Cell] = field(default_factory=dict)
+    headings: tuple[str, str] = ("", "")
+
+
+ViewMethod = Callable[..., Content | None]
+
+
+@dataclass(frozen=True, eq=False)
+class StateView:
+    """A declared view; see `state_view`."""
+
+    name: str
+    question: str
+    method: ViewMethod
+    columns: str
+    colour: str
+    meanings: Mapping[CellState, str]
+    keep: bool | CellState
+    per: type[Node[Any]] | None
+
+
+def state_view(
+    question: str,
+    *,
+    columns: str = "",
+    colour: str = "{}",
+    held: str = "",
+    final: str = "",
+    missing: str = "",
+    gone: str = "",
+    keep: bool | CellState = False,
+    per: type[Node[Any]] | None = None,
+) -> Callable[[ViewMethod], StateView]:
+    """Declares a method `(self, view: Scene)` of a protocol as a view. Returning None hides it.
+
+    `columns` is the noun for the columns of a grid, and `colour` a template for the colours of the
+    cells (“term {}”). `held`, `final`, `missing` and `gone` are the legend. `keep=True` retains
+    cells that the method no longer returns; `keep=GONE` also strikes them through. With `per`,
+    each node of that role has the view: the method also gets the node, `{node}` in the question
+    is its title, and the page shows the view of the selected node.
+    """
+    given: object = question  # the method itself, where an author forgets the question
+    if not isinstance(given, str):
+        raise Misdeclared('@state_view needs a question. Write `@state_view("Who has voted?")`.')
+    meanings = {FINAL: final, HELD: held, MISSING: missing, GONE: gone}
+    return lambda method: StateView(
+        method.__name__, question, method, columns, colour, meanings, keep, per
+    )

@@ -1,0 +1,1 @@
+"""Shapes and the widths of texts, for state views and for exported pictures."""

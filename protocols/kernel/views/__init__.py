@@ -1,0 +1,1 @@
+"""Follows the state views of a protocol through a run, and lays them out."""

@@ -1,0 +1,67 @@
+"""The view of a protocol that declares none, made from its `display` hints or its first fields."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any, Final
+
+from protocols.kernel.authoring.node import Node
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.authoring.scene import Scene
+from protocols.kernel.authoring.state_view import Cell, Grid, Ledger, StateView, state_view
+from protocols.kernel.common.values import freeze, order, text
+
+FIELDS_MAX: Final = 3
+
+
+def views_of(protocol: type[Protocol]) -> tuple[StateView, ...]:
+    """The declared views, or else the default one."""
+    if protocol.state_views:
+        return protocol.state_views
+    hints = [hint for role in protocol.roles for hint in role.display.items()]
+    if not hints:
+        return (fields,)
+    name, hint = min(hints, key=lambda one: one[1] != "grid")
+
+    @state_view(f"What is in “{name.replace('_', ' ')}”?")
+    def contents(_: Protocol, view: Scene) -> Grid | Ledger:
+        cells = partial(_items, by_value=hint == "grid")
+        rows = {
+            n.id: cells(getattr(n, name)) for n in view.nodes.values() if name in n.field_numbers
+        }
+        if len(rows) != 1 or hint == "grid":
+            return Grid(rows)
+        [items] = rows.values()
+        return Ledger({
+            key: (str(cell.text), None) if isinstance(key, int) else (text(key), cell)
+            for key, cell in items.items()
+        })  # fmt: skip
+
+    return (contents,)
+
+
+@state_view("What does each node store?")
+def fields(_: Protocol, view: Scene) -> Grid:
+    """The first fields of each node, with their names under them."""
+    rows = view.by_node(Node, _first_fields)
+    return Grid(rows, dict.fromkeys(range(max(map(len, rows.values()))), ""))
+
+
+def _first_fields(node: Node[Any]) -> dict[int, Cell]:
+    names = [field.name for field in node.fields if not field.ghost]
+    names.sort(key=lambda name: name not in node.chips)
+    return {
+        place: Cell(text(freeze(getattr(node, name))), note=name.replace("_", " "))
+        for place, name in enumerate(names[:FIELDS_MAX])
+    }
+
+
+def _items(value: object, *, by_value: bool) -> dict[Any, Cell]:
+    if isinstance(value, dict):
+        return {key: Cell(text(freeze(item))) for key, item in value.items()}
+    if isinstance(value, set):
+        value = sorted(value, key=order)
+    items = value if isinstance(value, list | tuple) else () if value is None else (value,)
+    if by_value and not any(isinstance(item, int) for item in items):
+        return {freeze(item): Cell("✓") for item in items}
+    return {place: Cell(text(freeze(item))) for place, item in enumerate(items, 1)}

@@ -1,0 +1,120 @@
+"""Lays out Intervals. The axis keeps the order of ticks, and stretches so that each text fits."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from itertools import islice, pairwise
+from math import ceil, inf
+from typing import Any, Final, NamedTuple
+
+from protocols.kernel.common.limits import ticks_max
+from protocols.kernel.graphics.shapes import Line
+from protocols.kernel.views.layout import parts
+from protocols.kernel.views.layout.parts import (
+    FOLD,
+    RIGHT_PX,
+    Body,
+    Group,
+    small,
+    two_lines,
+    widest,
+)
+from protocols.kernel.views.view_state import Instant, ShownCell, ShownRow, ViewState
+
+NOW: Final[Instant] = (ticks_max + 1, 0)
+STEP_MIN_PX: Final = 5
+BAR_MAX_PX: Final = 110
+TOP_PX: Final = 22
+TEXT_PX: Final = 10
+
+
+class Bar(NamedTuple):
+    """One interval."""
+
+    row: ShownRow
+    column: Any
+    cell: ShownCell
+    start: Instant
+    end: Instant
+
+
+def lay_out(state: ViewState, whole: bool) -> Body:
+    """The body of the view."""
+    keys = parts.visible_rows(state, whole)
+    pitch = parts.row_pitch(len(keys), whole)
+    left = max(parts.titles_width(state, keys, pitch), 40)
+    newest = None if whole else RIGHT_PX // STEP_MIN_PX
+    bars = [
+        Bar(row, column, row.cells[column], start, end or NOW)
+        for row in (state.rows[key] for key in keys if key is not FOLD)
+        for column, (start, end) in islice(reversed(row.detail.items()), newest)
+    ]
+    xs = _axis(bars, left, whole, tall=pitch > 2 * parts.LINE_PX)
+    tops = {key: TOP_PX + place * pitch for place, key in enumerate(keys)}
+    bottom, height = TOP_PX + len(keys) * pitch, pitch - max(1, pitch // 7)
+    cut = any(bar.start not in xs for bar in bars)
+    groups = {"axis": _axis_group(xs, bottom, left + 12 if cut else 0)}
+    if cut:
+        groups["fold"] = parts.fold_group(left - 8, 0)
+    for place, key in enumerate(keys):
+        if key is FOLD:
+            groups[f"fold row {place}"] = parts.fold_group(0, TOP_PX + place * pitch)
+        elif place % ceil(parts.SMALLEST_PX / pitch) == 0:
+            groups |= parts.title_group(state.rows[key], tops[key] + height / 2, left, pitch)
+    for row, column, cell, start, end in bars:
+        if end in xs:
+            when = f"since tick {start[0]}" if end == NOW else f"tick {start[0]} to {end[0]}"
+            name = parts.spoken(state.declared, cell, row.title, when)
+            x = xs.get(start, left)
+            box = (x + 1, tops[row.key], max(2, xs[end] - x - 2), height)
+            groups[parts.cell_id((row.key, column))] = parts.cell_group(cell, name, box, 11)
+    return Body(groups, xs[NOW], bottom)
+
+
+def _axis(bars: list[Bar], left: int, whole: bool, *, tall: bool) -> dict[Instant, int]:
+    """The x of each visible instant, the latest first."""
+    room = inf if whole else RIGHT_PX - left
+    back = _distances(bars, bars, room, tall)
+    if any(bar.cell.broken and bar.start not in back for bar in bars):
+        important = [bar for bar in bars if bar.cell.broken or bar.end == NOW]
+        squeezed = _distances(bars, important, room, tall)
+        back = squeezed if all(b.end in squeezed for b in important) else back
+    if any(bar.start not in back for bar in bars):
+        return {at: RIGHT_PX - far for at, far in back.items() if far <= room - STEP_MIN_PX}
+    # What is left over goes to the steps in proportion to their ticks.
+    needed, ticks = max(back.values()), [at[0] for at in back if at != NOW] or [0]
+    spare, now = max(0, RIGHT_PX - left - needed), ticks[0] + 1 + (ticks[0] - ticks[-1]) // 5
+    return {
+        at: left + needed - far + spare * (min(at[0], now) - ticks[-1]) // (now - ticks[-1])
+        for at, far in back.items()
+    }
+
+
+def _distances(bars: list[Bar], labelled: list[Bar], room: float, tall: bool) -> dict[Instant, int]:
+    """How far before the right edge each instant must be, for those within the room."""
+    starting = defaultdict(list)
+    for bar in labelled:
+        starting[bar.start].append(bar)
+    instants = sorted({NOW, *(bar.start for bar in bars), *(bar.end for bar in bars)}, reverse=True)
+    back = {NOW: 0}
+    for later, at in pairwise(instants):
+        far = back[later] + STEP_MIN_PX
+        for bar in starting[at]:
+            lines = two_lines(bar.cell.text) if tall else (bar.cell.text,)
+            far = max(far, back[bar.end] + min(BAR_MAX_PX, ceil(widest(lines, TEXT_PX, True)) + 9))
+        if far > room:
+            break
+        back[at] = far
+    return back
+
+
+def _axis_group(xs: dict[Instant, int], bottom: int, first: int) -> Group:
+    """A line and a number for each tick that has room for one, to the right of `first`."""
+    shapes: list[parts.Shape] = [small(0, 7, "tick", "start"), small(xs[NOW] + 4, 7, "now", "end")]
+    free = xs[NOW] - widest(["now"])
+    for (tick, count), x in xs.items():
+        half = widest([str(tick)]) / 2
+        if not count and first <= x - half and x + half <= free:
+            shapes += [Line(x, 15, x, bottom, "line", 1), small(x, 7, str(tick))]
+            free = x - half - 5
+    return Group(0, 0, tuple(shapes))

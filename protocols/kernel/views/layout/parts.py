@@ -1,0 +1,241 @@
+"""What the layouts of all kinds are made of: cells, titles of rows, and folding.
+
+Colours are the names of tokens in static/css/tokens.css.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
+from functools import lru_cache
+from typing import Any, Final, NamedTuple
+
+from protocols.kernel.authoring.state_view import FINAL, GONE, MISSING, CellState, StateView
+from protocols.kernel.common.values import text
+from protocols.kernel.graphics import text_width
+from protocols.kernel.graphics.shapes import Box, Line, Text
+from protocols.kernel.views.view_state import CellKey, ShownCell, ShownRow, ViewState, short_title
+
+WIDTH_PX: Final = 290
+RIGHT_PX: Final = WIDTH_PX - 6  # leaves room for the mark of a violation
+SMALL_PX: Final = 11
+SMALLEST_PX: Final = 9
+LINE_PX: Final = 13
+FOLD_PX: Final = 18
+TITLES_MAX_PX: Final = 96
+NOTES_MIN_PX: Final = 54  # so that cells do not move when a node becomes a “candidate”
+ROWS_MAX: Final = 8
+FOLD: Final = ...
+"""stands for the rows or columns that are folded away"""
+
+width_of = lru_cache(4096)(text_width.text_width)
+shorten = lru_cache(1024)(text_width.shorten)
+wrap = lru_cache(1024)(text_width.wrap)
+Shape = Box | Line | Text
+
+
+class Group(NamedTuple):
+    """Shapes with their origin at (x, y). Groups without a cell lie behind the others.
+
+    A group with a spoken `name` can be selected within `size`: it is a `cell`, or else a fold.
+    """
+
+    x: float
+    y: float
+    shapes: tuple[Shape, ...]
+    name: str = ""
+    size: tuple[float, float] = (0, 0)
+    cell: ShownCell | None = None
+
+
+Groups = dict[str, Group]
+
+
+class Body(NamedTuple):
+    """A view without its legend. `rows` has the middles of rows beside which a mark may stand."""
+
+    groups: Groups
+    width: float
+    height: float
+    rows: dict[Any, float] | None = None
+
+
+def cell_id(at: CellKey) -> str:
+    """The key of a cell's group."""
+    return f"cell {text(at[0])}/{text(at[1])}"
+
+
+def spoken(declared: StateView, cell: ShownCell, *place: str) -> str:
+    """“S1, index 2, 2b, committed”."""
+    meaning = declared.meanings[cell.state] or (cell.state if cell.state != "held" else "")
+    shown = cell.colour if cell.text == cell.colour[:1].upper() else cell.text
+    flags = ("a lie" * cell.lie, "breaks a property" * cell.broken)
+    return ", ".join(filter(None, (*place, shown, meaning, cell.note, *flags)))
+
+
+def cell_group(
+    cell: ShownCell, name: str, box: tuple[float, ...], size: float = 12, radius: float = 4
+) -> Group:
+    """A cell in the box (left, top, width, height), without its note."""
+    x, y, width, height = map(round, box)
+    look = Look(cell.text, cell.hue, cell.state, cell.lie, cell.broken)
+    return Group(x, y, cell_shapes(look, width, height, size, radius), name, (width, height), cell)
+
+
+class Look(NamedTuple):
+    """What decides the shapes of a cell."""
+
+    text: str
+    hue: int | None
+    state: CellState
+    lie: bool = False
+    broken: bool = False
+
+
+@lru_cache(2048)
+def cell_shapes(
+    look: Look, width: float, height: float, size: float = 12, radius: float = 4
+) -> tuple[Shape, ...]:
+    """The shapes of a cell with its top left corner at the origin."""
+    x, y, grey = width / 2, height / 2, look.hue is None
+    stroke, fill = ("muted", "raised") if grey else (f"hue-{look.hue}", f"wash-{look.hue}")
+    ink, dashes = "text" if grey else stroke, ""
+    if look.state == FINAL:
+        fill, ink = stroke, "panel"
+    elif look.state == MISSING:
+        stroke, fill, ink, dashes = "edge", "panel", "muted", "2 2"
+    elif look.state == GONE:
+        stroke, fill = "edge", "panel"
+    if look.lie:
+        stroke, dashes = "traitor", "4 2"
+    radius = min(radius, height / 4) if height < LINE_PX and radius < y else radius
+    boxes = [Box(x, y, width, height, fill, stroke, 0, radius, 2 if look.lie else 1, dashes)]
+    lines = [Line(width - 2, 2, 2, height - 2, "edge", 1)] if look.state == GONE else []
+    bold = look.state != MISSING
+    words, size = _fitted(look.text, width - 3, height, size, bold)
+    texts = centred(words, Text(x, y, "", ink, bold, size=size), size + 1)
+    if look.broken:
+        boxes.append(Box(x, y, width + 5, height + 5, "none", "bad", 0, radius + 2, 2))
+    if look.broken and height > LINE_PX:
+        boxes.append(Box(width - 1, -1, 12, 12, "bad", "panel", 0, 6))
+        texts.append(Text(width - 1, -1, "!", "panel", True, size=SMALLEST_PX))
+    if look.lie and width > 3 * LINE_PX and height > 2 * LINE_PX and len(words) == 1:
+        boxes.append(Box(width - 12, height - 2, 20, 11, "traitor", "", 0, 5))
+        texts.append(Text(width - 12, height - 2, "lie", "panel", True, size=SMALLEST_PX))
+    return (*boxes, *lines, *texts)
+
+
+def _fitted(
+    words: str, width: float, height: float, size: float, bold: bool
+) -> tuple[Sequence[str], float]:
+    """The lines and the size at which a text fits a box; no lines if the box is tiny."""
+    if not words or height < SMALLEST_PX:
+        return (), size
+    for smaller in range(int(min(size, height)), SMALLEST_PX - 1, -1):
+        if width_of(words, smaller, bold) <= width:
+            return (words,), smaller
+        lines = two_lines(words)
+        if 2 * smaller + 4 <= height and widest(lines, smaller, bold) <= width:
+            return lines, smaller
+    short = shorten(words, width, SMALLEST_PX, bold)
+    return (() if short == "…" else (short,)), SMALLEST_PX
+
+
+@lru_cache(1024)
+def two_lines(words: str) -> tuple[str, ...]:
+    """The text, broken at the space that makes it narrowest."""
+    splits = [(words[:at], words[at + 1 :]) for at, letter in enumerate(words) if letter == " "]
+    return min(splits, key=widest) if splits else (words,)
+
+
+def widest(texts: Iterable[str], size: float = SMALL_PX, bold: bool = False) -> float:
+    """The width of the widest text."""
+    return max((width_of(one, size, bold) for one in texts), default=0)
+
+
+def small(x: float, y: float, words: str, anchor: str = "middle", fill: str = "muted") -> Text:
+    """A heading or a note."""
+    return Text(round(x), round(y), words, fill, False, anchor, SMALL_PX)
+
+
+def centred(lines: Sequence[str], like: Text, pitch: float = LINE_PX) -> list[Text]:
+    """Lines in the style of `like`, around its height."""
+    return stacked(lines, like._replace(y=like.y - pitch * (len(lines) - 1) / 2), pitch)
+
+
+def stacked(lines: Sequence[str], like: Text, pitch: float = LINE_PX) -> list[Text]:
+    """Lines in the style of `like`, from its height downwards."""
+    return [
+        like._replace(y=like.y + pitch * at, text=line) for at, line in enumerate(lines) if line
+    ]
+
+
+def fold_group(x: float, y: float, width: float = FOLD_PX, height: float = FOLD_PX) -> Group:
+    """The “…” that opens the whole view."""
+    dots = Text(width / 2, height / 2 - 3, "…", "accent", True, size=13)
+    return Group(round(x), round(y), (dots,), "Show the whole view", (width, height))
+
+
+def folded(
+    keys: Sequence[Any],
+    pinned: Collection[Hashable],
+    room: float,
+    size_of: Callable[[Any], float] = lambda _: 1,
+) -> list[Any]:
+    """The pinned and then the last keys that fit the room, in order, with FOLD for each gap."""
+    first = [at for at, key in enumerate(keys) if key in pinned] if pinned else []
+    chosen: set[int] = set()
+    for at in (*first, *range(len(keys) - 1, -1, -1)):
+        if at not in chosen:
+            room -= size_of(keys[at])
+            if room < 0 and chosen:
+                break
+            chosen.add(at)
+    shown: list[Any] = []
+    for at in sorted(chosen):
+        shown += [FOLD, keys[at]] if at and at - 1 not in chosen else [keys[at]]
+    return [*shown, FOLD] if keys and len(keys) - 1 not in chosen else shown
+
+
+def visible_rows(state: ViewState, whole: bool) -> list[Any]:
+    """The keys of the rows, with FOLD for old ones. Nodes are never folded away."""
+    keys = list(state.rows)
+    if whole or len(keys) <= ROWS_MAX:
+        return keys
+    nodes = state.nodes.keys() & keys
+    return folded(keys, nodes | {key for key, _ in state.marks}, ROWS_MAX + len(nodes))
+
+
+def row_pitch(count: int, whole: bool) -> int:
+    """The distance between rows: the more rows, the lower each."""
+    if whole or count <= ROWS_MAX:
+        return 35 if whole or count < ROWS_MAX - 2 else 30
+    return max(5, min(28, 330 // count))
+
+
+def titles_width(state: ViewState, keys: Iterable[Any], pitch: float) -> int:
+    """The width of the column with the titles of the rows, and the space after it."""
+    rows = [state.rows[key] for key in keys if key is not FOLD]
+    titles = widest([row.title for row in rows], SMALL_PX, pitch > LINE_PX)
+    notes = widest([row.note for row in rows], SMALL_PX - 1) if pitch > 2 * LINE_PX else 0
+    least = NOTES_MIN_PX if rows and rows[0].key in state.nodes else 0
+    return round(min(TITLES_MAX_PX, max(titles, notes, least))) + 6
+
+
+def title_group(row: ShownRow, middle: float, width: float, pitch: float) -> Groups:
+    """The title of a row with its note."""
+    shapes = _title_shapes(row.title, row.note, width - 4, pitch)
+    return {f"title {text(row.key)}": Group(0, round(middle), shapes)}
+
+
+@lru_cache(512)
+def _title_shapes(title: str, note: str, width: float, pitch: float) -> tuple[Shape, ...]:
+    fault = {"down": "muted", "paused": "muted", "traitor": "traitor"}.get(note)
+    bold, size = pitch > LINE_PX, min(SMALL_PX, max(SMALLEST_PX, pitch))
+    like = Text(0, 0, "", fault or "text", bold, "start", size)
+    if pitch <= 2 * LINE_PX:
+        words = f"{short_title(title)} {note}" if fault else title
+        return (like._replace(text=shorten(words, width, size), bold=False),)
+    if not note:
+        return tuple(centred(wrap(title, width, size, bold, 2), like))
+    under = Text(0, 7, shorten(note, width, size - 1), fault or "muted", False, "start", size - 1)
+    return (like._replace(y=-6, text=shorten(title, width, size, bold)), under)

@@ -1,0 +1,164 @@
+"""Lays out a Tree from left to right. A first child continues the line of its parent."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from functools import lru_cache
+from itertools import accumulate
+from math import ceil
+from typing import Any, Final
+
+from protocols.kernel.authoring.state_view import StateView, Tree
+from protocols.kernel.common.values import text
+from protocols.kernel.graphics.shapes import Line
+from protocols.kernel.views.layout import parts
+from protocols.kernel.views.layout.parts import (
+    FOLD,
+    FOLD_PX,
+    LINE_PX,
+    RIGHT_PX,
+    SMALL_PX,
+    Body,
+    Group,
+    Groups,
+    small,
+    widest,
+)
+from protocols.kernel.views.view_state import MAIN, ShownRow, ViewState
+
+CELL_PX: Final = 22
+CELL_MAX_PX: Final = 90
+EDGE_PX: Final = 10
+INPUT_MAX_PX: Final = 20
+NOTE_PX: Final = 62
+NOTE_LINES_MAX: Final = 4
+
+
+def lay_out(state: ViewState, tree: Tree, whole: bool) -> Body:
+    """The body of the view. Raises ValueError if a cell is its own ancestor."""
+    rows, depths = state.rows, _depths(state)
+    levels: dict[int, list[ShownRow]] = defaultdict(list)
+    for key, depth in depths.items():
+        levels[depth].append(rows[key])
+
+    def width_of(level: Any) -> int:
+        return FOLD_PX if level is FOLD else max(map(_width, levels[level])) + EDGE_PX
+
+    shown: list[Any] = list(range(len(levels)))
+    if not whole and FOLD in parts.folded(shown, (), RIGHT_PX, width_of):
+        pinned = {depths[key] for key, _ in state.marks}
+        shown = parts.folded(shown, pinned, RIGHT_PX - FOLD_PX * (1 + len(pinned)), width_of)
+    starts = list(accumulate(map(width_of, shown), initial=4))
+    xs, end = dict(zip(shown, starts, strict=False)), starts[-1]
+    parents, lines = _lines(state, depths, xs)
+    heights = [CELL_PX + 6] * (max(lines.values(), default=0) + 1)
+    branching = {parent for key, parent in parents.items() if lines[key] != lines[parent]}
+    for key, line in lines.items():
+        below = LINE_PX * len(_note_lines(rows[key])) - CELL_PX * (key in branching)
+        heights[line] = max(heights[line], CELL_PX + 6 + below)
+    ys = list(accumulate(heights, initial=22 if tree.headings else 8))
+
+    places = {**xs, len(levels): end}
+    headings = [
+        small(places[at], 7, one, "start") for at, one in enumerate(tree.headings) if at in places
+    ]
+    groups = {"headings": Group(0, 0, tuple(headings))}
+    for place, level in enumerate(shown):
+        if level is FOLD:
+            groups[f"fold {place}"] = parts.fold_group(starts[place] - 4, ys[0] - 6)
+    with_inputs = [rows[key] for key in lines if len(rows[key].cells) > 1]
+    pitches = [(RIGHT_PX - end - _side_note(row)) // (len(row.cells) - 1) for row in with_inputs]
+    pitch = max(3, min([INPUT_MAX_PX, *pitches]))
+    widths = {level: width_of(level) - EDGE_PX for level in xs}
+    for key, line in lines.items():
+        depth, parent = depths[key], parents.get(key)
+        box = (xs[depth], ys[line], widths[depth], CELL_PX)
+        under = f"child of {rows[rows[key].detail].cells[MAIN].text}" if depth else ""
+        groups |= _node(state.declared, rows[key], under, box, pitch)
+        if depth:
+            x = xs[depths[parent]] + widths[depths[parent]] if key in parents else 4
+            rise = ys[lines.get(parent, line)] - ys[line]
+            edge = _edge(x - xs[depth], rise, "" if depth - 1 in xs else "2 2")
+            groups[f"edge {text(key)}"] = Group(xs[depth], ys[line] + CELL_PX // 2, edge)
+    return Body(groups, max(end - EDGE_PX, RIGHT_PX if with_inputs else 0), ys[-1])
+
+
+def _depths(state: ViewState) -> dict[Any, int]:
+    """The depth of each key, in pre-order. A cell whose parent is unknown is a root."""
+    children = defaultdict(list)
+    for key, row in reversed(list(state.rows.items())):
+        children[row.detail if row.detail in state.rows else FOLD].append(key)
+    depths, stack = {}, [(key, 0) for key in children[FOLD]]
+    while stack:
+        key, depth = stack.pop()
+        depths[key] = depth
+        stack += [(child, depth + 1) for child in children[key]]
+    if len(depths) < len(state.rows):
+        raise ValueError("a cell of the tree is its own ancestor")
+    return depths
+
+
+def _lines(
+    state: ViewState, depths: dict[Any, int], visible: dict[Any, int]
+) -> tuple[dict[Any, Any], dict[Any, int]]:
+    """For the visible cells: the nearest visible ancestor, if there is one, and the line."""
+    nearest: dict[Any, Any] = {}
+    parents, lines, line, previous = {}, {}, -1, None
+    for key, depth in depths.items():
+        above = nearest[key] = nearest.get(state.rows[key].detail, FOLD)
+        if depth in visible:
+            line += above != previous or len(state.rows[above].cells) > 1
+            nearest[key], lines[key], previous = key, line, key
+            if above is not FOLD:
+                parents[key] = above
+    return parents, lines
+
+
+def _note_lines(row: ShownRow) -> Sequence[str]:
+    """The note under a cell, with a new line after each semicolon."""
+    if len(row.cells) > 1:
+        return ()
+    pieces = row.cells[MAIN].note.split("; ")
+    return [
+        line for one in pieces for line in parts.wrap(one, NOTE_PX, SMALL_PX, False, NOTE_LINES_MAX)
+    ]
+
+
+def _side_note(row: ShownRow) -> int:
+    return ceil(widest([row.cells[MAIN].note]))
+
+
+@lru_cache(256)
+def _width(row: ShownRow) -> int:
+    inside = widest([row.cells[MAIN].text], bold=True) + 10
+    return ceil(min(CELL_MAX_PX, max(26, inside, widest(_note_lines(row)) - 6)))
+
+
+def _edge(x: float, y: float, dashes: str) -> tuple[Line, ...]:
+    """From the parent at (x, y) to the origin."""
+    bend = x + EDGE_PX // 2
+    corners = [(x, y, bend, y), (bend, y, bend, 0), (bend, 0, 0, 0)] if y else [(x, 0, 0, 0)]
+    return tuple(Line(x1, y1, x2, y2, "edge", 1.2, dashes) for x1, y1, x2, y2 in corners)
+
+
+@lru_cache(256)
+def _node(
+    declared: StateView, row: ShownRow, place: str, box: tuple[int, int, int, int], pitch: int
+) -> Groups:
+    x, y, width, _ = box
+    cell = row.cells[MAIN]
+    group = parts.cell_group(cell, parts.spoken(declared, cell, place), box, SMALL_PX)
+    around: list[parts.Shape] = [
+        *parts.stacked(_note_lines(row), small(width / 2, CELL_PX + 9, ""))
+    ]
+    if len(row.cells) > 1:
+        around.append(Line(width, CELL_PX // 2, width + EDGE_PX, CELL_PX // 2, "edge", 1.2))
+        around.append(small(parts.WIDTH_PX - x - 1, CELL_PX / 2, cell.note, "end"))
+    groups = {parts.cell_id((row.key, MAIN)): group._replace(shapes=(*group.shapes, *around))}
+    for at, one in row.cells.items():
+        if at != MAIN:
+            name = parts.spoken(declared, one, cell.note, f"input {at + 1}")
+            leaf = (x + width + EDGE_PX + at * pitch, y + 2, pitch - 2, CELL_PX - 4)
+            groups[parts.cell_id((row.key, at))] = parts.cell_group(one, name, leaf, SMALL_PX, 3)
+    return groups

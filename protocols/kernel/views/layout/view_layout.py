@@ -1,0 +1,133 @@
+"""Lays out a whole view: its body, the words of violations, the legend and the caption."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import lru_cache
+from math import ceil
+from typing import Final, NamedTuple
+
+from protocols.kernel.authoring.state_view import (
+    FINAL,
+    HELD,
+    Grid,
+    Intervals,
+    Ledger,
+    StateView,
+    Tally,
+    Tree,
+)
+from protocols.kernel.graphics.shapes import Text
+from protocols.kernel.views.layout import grid, intervals, ledger, parts, tally, tree
+from protocols.kernel.views.layout.parts import (
+    LINE_PX,
+    SMALL_PX,
+    WIDTH_PX,
+    Body,
+    Group,
+    Groups,
+    Look,
+    small,
+)
+from protocols.kernel.views.palette import HUES
+from protocols.kernel.views.view_state import ShownCell, ViewState
+
+MARKS_MAX: Final = 4
+MARK_BESIDE_MIN_PX: Final = 90
+LegendItem = tuple[str, Look]
+
+
+class ViewLayout(NamedTuple):
+    """Groups under keys that stay the same from event to event."""
+
+    groups: Groups
+    width: int
+    height: int
+
+
+def lay_out(state: ViewState, *, whole: bool = False) -> ViewLayout:
+    """The view without its question. With `whole`, nothing is folded and it may be wider."""
+    body = lay_out_body(state, whole=whole)
+    marks, y = _marks(state, body) if state.marks else ({}, body.height)
+    cells = [group.cell for group in body.groups.values() if group.cell]
+    items = legend_items(state.declared, cells)
+    footer, y = _footer(items, str(state.content.caption), isinstance(state.content, Tally), y)
+    return ViewLayout(body.groups | marks | footer, max(WIDTH_PX, ceil(body.width) + 6), ceil(y))
+
+
+def lay_out_body(state: ViewState, *, whole: bool = False) -> Body:
+    """Only the cells with their titles."""
+    match state.content:
+        case Grid():
+            return grid.lay_out(state, state.content, whole)
+        case Tree():
+            return tree.lay_out(state, state.content, whole)
+        case Ledger():
+            return ledger.lay_out(state, state.content, whole)
+        case Intervals():
+            return intervals.lay_out(state, whole)
+    return tally.lay_out(state, whole)
+
+
+def legend_items(declared: StateView, cells: Iterable[ShownCell]) -> tuple[LegendItem, ...]:
+    """What these cells need explained: their states, lies, and colours that no text repeats."""
+    states, colours, repeated, lie = set(), {}, set(), False
+    for cell in cells:
+        states.add(cell.state)
+        colours[cell.colour] = cell.hue
+        lie = lie or cell.lie
+        if cell.colour in cell.text or cell.text.startswith(cell.colour.rpartition(" ")[2]):
+            repeated.add(cell.colour)
+    items = [
+        (words, Look("", None, s))
+        for s, words in declared.meanings.items()
+        if words and s in states
+    ]
+    if lie:
+        items.append(("lie", Look("", None, HELD, lie=True)))
+    names = sorted(colours.keys() - repeated, key=lambda name: (len(name), name))
+    if len(names) <= len(HUES):
+        items += [(name, Look("", colours[name], FINAL)) for name in names]
+    return tuple(items)
+
+
+def _marks(state: ViewState, body: Body) -> tuple[Groups, float]:
+    """The words of the violations: beside their rows if there is room, else under the body."""
+    texts: list[Text] = []
+    y, room, free = body.height, WIDTH_PX - body.width - 12, dict(body.rows or {})
+    like = Text(0, 0, "", "bad", True, "start", SMALL_PX)
+    worded = [(at, words) for at, words in state.marks.items() if words]
+    for (key, column), words in worded[:MARKS_MAX]:
+        lines = parts.wrap(words, room, SMALL_PX, True) if room >= MARK_BESIDE_MIN_PX else []
+        if key in free and len(lines) in (1, 2):
+            texts += parts.centred(lines, like._replace(x=body.width + 12, y=free.pop(key)))
+            continue
+        row = state.rows[key]
+        subject = {Tree: row.cells[column].text, Ledger: row.detail}.get(
+            type(state.content), row.title
+        )
+        sentence = words if words[0].isupper() else f"{subject}: {words}"
+        lines = parts.wrap(sentence, WIDTH_PX, SMALL_PX, True, 2)
+        texts += parts.stacked(lines, like._replace(y=y + 8))
+        y += LINE_PX * len(lines) + 3
+    return {"marks": Group(0, 0, tuple(texts))}, y
+
+
+@lru_cache(128)
+def _footer(
+    items: tuple[LegendItem, ...], caption: str, round_cells: bool, y: float
+) -> tuple[Groups, float]:
+    groups: Groups = {}
+    x, side = 1, 11 if round_cells else 15
+    for name, look in items:
+        words = parts.shorten(name, WIDTH_PX - side - 6, SMALL_PX)
+        width = side + 5 + ceil(parts.widest([words]))
+        if x > 1 and x + width > WIDTH_PX:
+            x, y = 1, y + 17
+        sample = parts.cell_shapes(look, side, 11, radius=5.5 if round_cells else 3)
+        groups[f"legend {name}"] = Group(x, y + 4, (*sample, small(side + 5, 6, words, "start")))
+        x += width + 12
+    y += 19 if items else 0
+    if lines := parts.wrap(caption, WIDTH_PX, SMALL_PX, False, 3):
+        groups["caption"] = Group(0, y, tuple(parts.stacked(lines, small(0, 8, "", "start"), 14)))
+    return groups, y + 14 * len(lines) + 2

@@ -1,0 +1,86 @@
+"""What the events of a run up to one of them say about the nodes and the messages."""
+
+from __future__ import annotations
+
+from copy import copy
+from typing import Self
+
+from protocols.kernel.authoring.message import Message
+from protocols.kernel.authoring.node_status import Status
+from protocols.kernel.authoring.scene import Transfer
+from protocols.kernel.execution.state_machine import StateMachine
+from protocols.kernel.simulation.event import Event
+from protocols.kernel.views.palette import palette_of
+
+
+class Past:
+    """Reads events in order. It never sees a later one, so nothing drawn from it reveals one."""
+
+    def __init__(self, machine: StateMachine) -> None:
+        self.machine = machine
+        self.palette = palette_of(machine.protocol)
+        self.titles = {node: place.seat.title for node, place in machine.places.items()}
+        self.states = {node: place.fresh() for node, place in machine.places.items()}
+        self.statuses: dict[str, Status | None] = dict.fromkeys(self.states)
+        self.down = self.paused = self.traitors = self.faulty = frozenset[str]()
+        self.transfers: dict[tuple[str, str], list[Transfer]] = {}  # by kind of event and node
+        self._honest: dict[str, Message] = {}
+
+    def copy(self) -> Self:
+        """A copy that can read other events."""
+        made = copy(self)
+        made.palette, made._honest = copy(self.palette), dict(self._honest)
+        made.states, made.statuses = dict(self.states), dict(self.statuses)
+        made.transfers = {key: list(messages) for key, messages in self.transfers.items()}
+        return made
+
+    def read(self, event: Event) -> None:
+        """Reads the next event."""
+        node = event.node
+        if node is None:
+            return
+        if event.body is not None:
+            transfer = Transfer(event.at, event.sender or "", event.receiver or "", event.body)
+            self.transfers.setdefault((event.kind, node), []).append(transfer)
+            if event.honest is not None:
+                self._honest[event.message or ""] = event.honest
+        if concerns_node(event):
+            self._read_fault(event.kind, node)
+            numbers = self.machine.places[node].seat.role.field_numbers
+            state = list(self.states[node])
+            for name, value in event.state:
+                state[numbers[name]] = value
+            self.states[node] = tuple(state)
+            up = node not in self.down
+            self.statuses[node] = self.machine.status(node, self.states[node]) if up else None
+
+    def honest_version(self, event: Event) -> Message | None:
+        """What the sender should have sent, if the event's message, or its original, is a lie."""
+        return self._honest.get((event.message or "").partition("*")[0])
+
+    def fault_of(self, node: object) -> str:
+        """“down”, “traitor”, “paused” or nothing."""
+        if node in self.down:
+            return "down"
+        return "traitor" if node in self.traitors else "paused" if node in self.paused else ""
+
+    def _read_fault(self, kind: str, node: str) -> None:
+        match kind:
+            case "node-crashed":
+                self.down |= {node}
+                self.faulty |= {node}
+                self.paused -= {node}
+            case "node-recovered":
+                self.down -= {node}
+            case "node-turned":
+                self.traitors |= {node}
+                self.faulty |= {node}
+            case "node-paused":
+                self.paused |= {node}
+            case "node-resumed":
+                self.paused -= {node}
+
+
+def concerns_node(event: Event) -> bool:
+    """Whether the event changes the fields of its node, or starts, stops or turns the node."""
+    return bool(event.state) or event.kind.startswith("node-")

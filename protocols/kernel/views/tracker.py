@@ -1,0 +1,239 @@
+"""Follows one state view through a run: calls it when needed, and records who wrote each cell."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Mapping, Sequence
+from copy import copy
+from dataclasses import replace
+from typing import Any, NamedTuple, Self
+
+from protocols.kernel.authoring.message import tint_name
+from protocols.kernel.authoring.node import Node
+from protocols.kernel.authoring.property import View, Violation
+from protocols.kernel.authoring.scene import Scene, Transfer
+from protocols.kernel.authoring.state_view import (
+    FINAL,
+    MISSING,
+    Cell,
+    CellState,
+    Content,
+    Grid,
+    Intervals,
+    StateView,
+    Tally,
+)
+from protocols.kernel.common.limits import view_text_max_chars
+from protocols.kernel.common.values import freeze, text
+from protocols.kernel.simulation.event import Event
+from protocols.kernel.views.past import Past, concerns_node
+from protocols.kernel.views.rows import NO_ROW, Row, Rows, rows_of, with_retained
+from protocols.kernel.views.view_state import MAIN, CellKey, ShownCell, ShownRow, ViewState
+
+
+class Update(NamedTuple):
+    """What an event did to a view.
+
+    `written`: a cell came, went, or changed its text or state. `marked`: the cells that the
+    diagram shows, each with its label as the note. `cost`: the rows and cells that were compared.
+    """
+
+    written: bool
+    marked: list[ShownCell]
+    cost: int
+
+
+class ViewTracker:
+    """`state` is the view after the events read so far, or None while the view is hidden."""
+
+    def __init__(self, declared: StateView, node: str | None, past: Past) -> None:
+        """`node` is the subject of a view with `per`."""
+        self.declared, self.node = declared, node
+        self.question = declared.question.replace("{node}", past.titles.get(node or "", ""))
+        self.state: ViewState | None = None
+        self._past = past
+        self._rows: Rows = {}
+        self._moments: frozenset[Hashable] = frozenset()
+        # A node thaws a field when it is first read, so these know which fields the view uses.
+        self._nodes = {one: self._thawed(one) for one in past.states}
+        self._results: dict[str, dict[Any, Any]] = {}
+        self._transfers_read: set[tuple[str, str | None]] = set()
+
+    def copy(self, past: Past) -> Self:
+        """A copy that follows a copy of the past."""
+        made = copy(self)
+        made._past, made._results, made._transfers_read = past, {}, set(self._transfers_read)
+        made._nodes = {one: made._thawed(one) for one in self._nodes}
+        for one, node in made._nodes.items():
+            node.__dict__.update(self._nodes[one].__dict__)
+        return made
+
+    def read(self, number: int, event: Event) -> Update | None:
+        """Follows the event that the past has just read. None if the view stays as it is.
+
+        Raises whatever the author's method raises.
+        """
+        if event.kind == "property-violated":
+            reason = dict(event.more).get("reason")
+            return self._mark(reason.cells) if isinstance(reason, Violation) else None
+        outdated = concerns_node(event) and self._refresh(event.node or "", event)
+        if not (outdated or number == 0 or (event.kind, event.node) in self._transfers_read):
+            return None
+        content = self._call()
+        if content is not None:
+            return self._show(content, number, event)
+        shown, self.state, self._rows = self.state, None, {}
+        return Update(False, [], 1) if shown else None
+
+    def _thawed(self, node: str) -> Node[Any]:
+        return self._past.machine.places[node].thawed(self._past.states[node], None)
+
+    def _refresh(self, node: str, event: Event) -> bool:
+        """Gives the node its new state, and says whether that can change the view."""
+        thawed = self._nodes[node].__dict__
+        if any(name in thawed for name, _ in event.state):
+            self._nodes[node] = self._thawed(node)
+            self._results.pop(node, None)
+            return True
+        thawed["frozen"] = self._past.states[node]
+        if event.kind.startswith("node-"):
+            return True
+        if self.state is None or node not in self.state.rows:
+            return False
+        return self.state.rows[node].note != self._note(self.state.content, node)
+
+    def _call(self) -> Content | None:
+        past = self._past
+        view = View(self._nodes, past.down, past.faulty, past.traitors, quiet=False, idle=False)
+        scene = Scene(view, self._transfers, self._results)
+        subject = () if self.node is None else (self._nodes[self.node],)
+        return self.declared.method(past.machine.protocol, scene, *subject)
+
+    def _transfers(self, kind: str, node: str) -> Sequence[Transfer]:
+        self._transfers_read.add((kind, node))
+        return self._past.transfers.get((kind, node), ())
+
+    def _note(self, content: Content, key: Any) -> str:
+        status = self._past.statuses.get(key)
+        lasting = status.name if status and status.lasts else ""
+        return self._past.fault_of(key) or str(content.notes.get(key, lasting))
+
+    def _show(self, content: Content, number: int, event: Event) -> Update:
+        old, titles = self.state, self._past.titles
+        if old and type(old.content) is not type(content):
+            old, self._rows = None, {}
+        rows = rows_of(content, self._rows, event, titles)
+        if self.declared.keep:
+            rows = with_retained(rows, self._rows, self.declared.keep)
+        before = old.rows if old else {}
+        shown: dict[Any, ShownRow] = {}
+        written, cost = any(before[key].cells for key in before.keys() - rows.keys()), len(rows)
+        for key, row in rows.items():
+            was, note = before.get(key), self._note(content, key)
+            title = content.titles.get(key) or (was.title if was else titles.get(key) or text(key))
+            if was and row == self._rows[key] and (was.title, was.note) == (title, note):
+                shown[key] = was
+                continue
+            cells, changed = self._cells(content, row, was, number, event)
+            since = was.since if was else event.at
+            shown[key] = ShownRow(key, title, note, cells, row.detail, since)
+            written, cost = written or changed, cost + len(cells)
+        marks = {at: words for at, words in old.marks.items() if _broken(shown, at)} if old else {}
+        self._rows = rows
+        self.state = ViewState(self.declared, self.question, content, shown, marks, titles)
+        new = [key for key in content.moments if key not in self._moments]
+        if new:
+            self._moments = self._moments.union(new)
+        return Update(written, [self._shown(content.moments[key], number) for key in new], cost)
+
+    def _cells(
+        self, content: Content, row: Row, was: ShownRow | None, number: int, event: Event
+    ) -> tuple[dict[Any, ShownCell], bool]:
+        """The cells of a changed row, and whether one was written."""
+        given = (self._rows[was.key] if was else NO_ROW).cells
+        cells = dict(was.cells) if was else {}
+        removed = given.keys() - row.cells.keys()
+        written = bool(removed)
+        for column in removed:
+            del cells[column]
+        for column, cell in row.cells.items():
+            if given.get(column, NO_ROW) == cell:
+                continue
+            old, new = cells.get(column), self._shown(cell, number)
+            if old and old[:2] == new[:2] and (old.state == MISSING) == (new.state == MISSING):
+                same = old.state == new.state
+                final = old.final if same else new.final
+                new = old._replace(state=new.state, note=new.note, final=final)
+                written = written or not same
+            else:
+                voter = column[1] if isinstance(content, Tally) and column else event.sender
+                if not cell.derived and voter == event.sender and self._is_falsified(new, event):
+                    new = new._replace(lie=True)
+                written = True
+            cells[column] = new
+        return cells, written
+
+    def _shown(self, cell: object, number: int) -> ShownCell:
+        """A cell that this event has written."""
+        if not isinstance(cell, Cell):
+            raise TypeError(f"expected a Cell, not {cell!r:.40}")
+        state = CellState(cell.state)
+        colour = "" if cell.colour is None else self.declared.colour.format(_words(cell.colour))
+        wrote = None if state == MISSING and cell.text == "" else number
+        final = number if state == FINAL else None
+        hue = self._past.palette[colour]
+        return ShownCell(_words(cell.text), colour, hue, state, _words(cell.note), wrote, final)
+
+    def _is_falsified(self, cell: ShownCell, event: Event) -> bool:
+        """Whether the cell shows a value in which the event's message is a lie."""
+        honest = self._past.honest_version(event)
+        if honest is None or event.body is None:
+            return False
+        return any(
+            cell.text == text(value) or cell.colour in (text(value), tint_name(name, value))
+            for name, value in set(event.body.pairs()) - set(honest.pairs())
+        )
+
+    def _mark(self, named: Mapping[Any, str]) -> Update | None:
+        """Marks the cells of a violation. A mark stays until its cell shows something else."""
+        if self.state is None:
+            return None
+        rows, marks, marked = dict(self.state.rows), dict(self.state.marks), []
+        for name, words in named.items():
+            if found := _find(self.state, name):
+                key, column = found
+                cell = rows[key].cells.get(column) or ShownCell("", "", None, MISSING)
+                cell = cell._replace(broken=True)
+                rows[key] = replace(rows[key], cells={**rows[key].cells, column: cell})
+                marks[found] = _words(words)
+                marked.append(cell._replace(note=marks[found]))
+        self.state = self.state._replace(rows=rows, marks=marks)
+        return Update(False, marked, len(marked))
+
+
+def _words(value: object) -> str:
+    return (value if type(value) is str else text(freeze(value)))[:view_text_max_chars]
+
+
+def _broken(rows: Mapping[Any, ShownRow], at: CellKey) -> bool:
+    cell = rows[at[0]].cells.get(at[1]) if at[0] in rows else None
+    return cell is not None and cell.broken
+
+
+def _find(state: ViewState, name: Any) -> CellKey | None:
+    """The cell that a violation names; see Violation. In a grid it may be an empty place."""
+    rows, content = state.rows, state.content
+    if name in rows:
+        columns = list(rows[name].cells)
+        return (name, MAIN if MAIN in columns else columns[-1]) if columns else None
+    match name:
+        case (key, phase) if key in rows and isinstance(content, Tally):
+            return _find(state, key) if phase in rows[key].detail else None
+        case (key, wanted) if key in rows and isinstance(content, Intervals):
+            columns = [one for one in rows[key].cells if one[0] == wanted]
+            return (key, columns[-1]) if columns else None
+        case (key, column) if key in rows and isinstance(content, Grid):
+            used = any(column in row.cells for row in rows.values())
+            return (key, column) if used or column in (content.columns or ()) else None
+        case (key, column) if key in rows and column in rows[key].cells:
+            return key, column
+    return None

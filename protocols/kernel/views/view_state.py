@@ -1,0 +1,66 @@
+"""A state view after one event. All five kinds have this form: rows of cells with their history."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Mapping
+from dataclasses import dataclass
+from typing import Any, Final, NamedTuple
+
+from protocols.kernel.authoring.state_view import CellState, Content, StateView
+
+MAIN: Final = ""
+"""the column of a row's own cell: a node of a tree, a line of a ledger, the subject of a tally"""
+CellKey = tuple[Any, Any]
+"""row and column"""
+Instant = tuple[int, int]
+"""a tick, and a count that separates the ends of an interval within one tick"""
+
+
+class ShownCell(NamedTuple):
+    """A cell. `wrote` and `final` are the numbers of the events that wrote it and made it final.
+
+    `broken`: it takes part in a violation.
+    """
+
+    text: str
+    colour: str
+    hue: int | None
+    state: CellState
+    note: str = ""
+    wrote: int | None = None
+    final: int | None = None
+    lie: bool = False
+    broken: bool = False
+
+
+@dataclass(frozen=True, eq=False, slots=True)
+class ShownRow:
+    """A row. It stays the same object while it does not change, so its layout can be cached.
+
+    `detail` depends on the kind: a tally's `{phase: needed}`, a tree's parent, a ledger's text, or
+    the intervals' `{column: (start, end or None)}`. `since` is the tick at which the row appeared.
+    """
+
+    key: Hashable
+    title: str
+    note: str
+    cells: Mapping[Any, ShownCell]
+    detail: Any
+    since: int
+
+
+class ViewState(NamedTuple):
+    """`marks` has the violations' words for each broken cell, and `nodes` the nodes' titles."""
+
+    declared: StateView
+    question: str
+    content: Content
+    rows: Mapping[Any, ShownRow]
+    marks: Mapping[CellKey, str]
+    nodes: Mapping[str, str]
+
+
+def short_title(title: str) -> str:
+    """“Replica 2” as “R2”; a single word stays."""
+    first, _, last = title.rpartition(" ")
+    return f"{first[0]}{last if len(last) <= len('99') else last[0]}" if first else title
