@@ -87,22 +87,31 @@ lost message has the same effect as a traitor who sends nothing, and therefore c
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from itertools import permutations
 from math import perm
 from typing import ClassVar
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lie,
     Message,
     Network,
     Node,
     Preset,
+    Scene,
+    Sending,
     Status,
     Timing,
+    Tree,
     Waits,
     among,
     choice,
@@ -111,11 +120,12 @@ from protocols.kernel import (
     listed,
     on_round,
     param,
+    state_view,
     strategy,
     upon,
 )
 from protocols.services import generals
-from protocols.services.generals import ATTACK, COMMANDER, RETREAT, GeneralsProtocol
+from protocols.services.generals import ATTACK, COMMANDER, DECISION, RETREAT, GeneralsProtocol
 from protocols.services.shared_accidents import accidents_of
 
 PAPER = "Lamport, Shostak & Pease 1982, algorithm OM(m)"
@@ -134,10 +144,10 @@ CHOSEN_LIES = (
 )
 
 
-class Order(Message, label="{path}: {value}", tint="value"):
+class Order(Message, label="{value}", tint="value"):
     """The commander sends his order to every lieutenant, and the lieutenants report the order.
 
-    The label “0.2: attack” means: general 2 reports that general 0 ordered an attack.
+    The label “Lt 2 said attack” means: the sender reports what Lieutenant 2 has told him.
     """
 
     path: Path
@@ -153,6 +163,10 @@ class Order(Message, label="{path}: {value}", tint="value"):
         *earlier, last = map(name_of, between)
         heard = [f"{last} told me", *(f"{name} told him" for name in reversed(earlier))]
         return f"{' that '.join(heard)}: {self.value}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        sources = "".join(f"Lt {one} said " for one in reversed(self.path[1:-1]))
+        return Arrow(f"{sources}{self.value}", self.value)
 
 
 # Whenever a handler (`on_round`, `upon`) runs, the page shows one sentence: what the handler passes
@@ -316,6 +330,30 @@ class Lieutenant(Node["ByzantineGenerals"]):
         longest = len(path) == self.protocol.m + 1
         return self.heard[path] if longest else _majority(self._votes(path))
 
+    def vote_cell(self, path: Path) -> Cell:
+        """The value that counts for a path. A majority is known once the lieutenant decides."""
+        if len(path) > self.protocol.m:
+            return self.report_cell(path)
+        value = self._resolve(path) if self.decision else None
+        return Cell(value or "", value, HELD if value else MISSING, derived=True)
+
+    def report_cell(self, path: Path) -> Cell:
+        """The value that this lieutenant has for a path."""
+        value = self.heard.get(path)
+        return Cell(value, value) if value else Cell(state=MISSING)
+
+    def decision_cell(self) -> Cell:
+        """The decision, and the votes for and against it."""
+        if not self.decision:
+            return Cell(state=MISSING)
+        votes = self._votes((COMMANDER,)) if self.protocol.m else [self.decision]
+        won = votes.count(self.decision)
+        return Cell(self.decision, self.decision, FINAL, f"{won} to {len(votes) - won}")
+
+
+def _initial(cell: Cell) -> Cell:
+    return cell._replace(text=str(cell.text)[:1].upper())
+
 
 def _majority(votes: list[str]) -> str:
     """Attack if more than half of the votes say so; otherwise, also in a tie, retreat."""
@@ -393,6 +431,50 @@ class ByzantineGenerals(GeneralsProtocol):
     def messages_sent(self) -> float:
         """One message for each sequence of 1 to m + 1 different lieutenants: relayers, receiver."""
         return sum(perm(self.n - 1, k) for k in range(1, self.m + 2))
+
+    @state_view("Who told whom what?", final="decision", missing="not received")
+    def reports(self, view: Scene) -> Grid | None:
+        """For OM(0) and OM(1), where each general tells each lieutenant one value at most."""
+        if self.m > 1:
+            return None
+        lieutenants = list(view.each(Lieutenant))
+        rows: dict[str, dict[str, Cell]] = {
+            one: {} for one in (view.nodes if self.m else [COMMANDER])
+        }
+        for one in lieutenants:
+            senders = {got.sender for got in view.received(one.id)}
+            for sender in [other for other in rows if other != one.id]:
+                cell = one.report_cell((COMMANDER,) if sender == COMMANDER else (COMMANDER, sender))
+                rows[sender][one.id] = cell if sender in senders else cell._replace(state=MISSING)
+        assumed = any(c.text and c.state == MISSING for row in rows.values() for c in row.values())
+        rows[DECISION] = {one.id: one.decision_cell() for one in view.up(Lieutenant)}
+        if self.n > 5:
+            rows = {key: {to: _initial(c) for to, c in row.items()} for key, row in rows.items()}
+        columns = {one.id: f"to Lt {one.id}" for one in lieutenants}
+        caption = "A missing message counts as retreat." if assumed else ""
+        return Grid(rows, columns, DECISION, caption=caption)
+
+    @state_view("How does {node} decide?", per=Lieutenant, missing="not known yet")
+    def majorities(self, view: Scene, lieutenant: Lieutenant) -> Tree | None:
+        """From OM(2) on, each vote but the commander's is itself a majority."""
+        if self.m <= 1:
+            return None
+        root = (DECISION, lieutenant.id)
+        order = lieutenant.report_cell((COMMANDER,))
+        rows: dict[object, tuple[Hashable, Cell, list[Cell]]] = {
+            root: (None, lieutenant.decision_cell(), []),
+            COMMANDER: (root, order._replace(note="Commander"), [_initial(order)]),
+        }
+        peers = lieutenant.others[1:]
+        for peer in peers:
+            path = (COMMANDER, peer)
+            relayed = [lieutenant.vote_cell((*path, other)) for other in peers if other != peer]
+            inputs = [_initial(cell) for cell in (lieutenant.report_cell(path), *relayed)]
+            rows[peer] = (root, lieutenant.vote_cell(path)._replace(note=f"Lt {peer}"), inputs)
+        caption = (
+            "Each vote is the majority of the reports about one general. A: attack, R: retreat."
+        )
+        return Tree(rows, ("decision", "votes", "reports"), caption=caption)
 
     ic1 = generals.ic1
     ic2 = generals.ic2

@@ -64,15 +64,22 @@ payment is always in the first block of the public chain.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Sequence
 from fractions import Fraction
 from functools import cached_property
+from itertools import pairwise
 from math import comb
 from typing import ClassVar
 
 from protocols.kernel import (
+    FINAL,
+    GONE,
+    HELD,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
     Lasting,
     Message,
@@ -80,8 +87,11 @@ from protocols.kernel import (
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
+    Tree,
     View,
     Violation,
     Waits,
@@ -98,6 +108,7 @@ from protocols.kernel import (
     recovered,
     safety,
     started,
+    state_view,
     switch,
     timeout,
     upon,
@@ -122,7 +133,7 @@ HIDE = "Eyal & Sirer 2014, algorithm 1: a selfish miner publishes when another m
 RACE = "Eyal & Sirer 2014, algorithm 1: after a tie, a selfish miner publishes its next block"
 
 
-class Block(Message, label="Block {block} on {parent}", tint="finder"):
+class Block(Message, label="Block {block}, after {parent}"):
     """A miner sends a new block, with all earlier blocks of its chain, to all other nodes."""
 
     block: str
@@ -133,6 +144,13 @@ class Block(Message, label="Block {block} on {parent}", tint="finder"):
     def in_words(self, name_of: Callable[[str], str]) -> str:
         parent = "the genesis block" if self.parent == GENESIS else f"block {self.parent}"
         return f"Block {self.block} extends {parent}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=_side(self.block))
+
+
+def _side(block: str) -> str:
+    return "attacker" if block[0] == ATTACKER else "honest miners"
 
 
 class Follower(Node["Nakamoto"]):
@@ -499,6 +517,47 @@ class Nakamoto(Protocol):
         who = nodes_with_verb([one for one in view.each(Miner) if one.gave_up == most])
         return f"{said} {who} discarded {quantity(most, 'block')} after a fork."
 
+    @state_view(
+        "Which chain wins?",
+        keep=GONE,
+        final="in every node's chain",
+        held="not in every chain",
+        gone="abandoned",
+    )
+    def block_tree(self, view: Scene) -> Tree:
+        """Under a block stand the nodes whose chains end there."""
+        chains = {one.title: [GENESIS, *one.chain] for one in view.each(Follower)}
+        own = [[GENESIS, *one.own] for one in view.each(Attacker)]
+        secret = {block for one in view.each(Attacker) for block in one.own[one.shown :]}
+        agreed = set.intersection(*map(set, chains.values()))
+        parents = {b: parent for chain in (*chains.values(), *own) for parent, b in pairwise(chain)}
+        tips = defaultdict(list)
+        for title, chain in chains.items():
+            tips[chain[-1]].append(title)
+        rows: dict[str, tuple[str | None, Cell, tuple[()]]] = {
+            GENESIS: (None, Cell(GENESIS, state=FINAL), ())
+        }
+        for block, parent in parents.items():
+            notes = tips[block]
+            if len(notes) > 2:
+                notes = ["all nodes" if len(notes) == len(chains) else f"{len(notes)} nodes"]
+            if self.attack == DOUBLE and parent == GENESIS and self.confirmations([block]):
+                notes = ["payment", *notes]
+            note = "secret" if block in secret else "; ".join(notes)
+            rows[block] = (
+                parent,
+                Cell(block, _side(block), FINAL if block in agreed else HELD, note),
+                (),
+            )
+        shop = view.get(SHOP, Shop)
+        if shop.goods == DELIVERED and not shop.confirmations:
+            blocks = (got.message for got in view.received(SHOP))
+            for first in [one.blocks[0] for one in blocks if isinstance(one, Block)]:
+                rows.setdefault(
+                    first, (GENESIS, Cell(first, _side(first), GONE, "payment lost"), ())
+                )
+        return Tree(rows, caption="Under a block: the nodes whose chain ends there.")
+
     @formula(
         "paid", "1 − Σ P(k)·(1 − (q/p)ᶻ⁻ᵏ), k = 0 … z", unit="share breaking",
         source="Rosenfeld 2014: exact, with a negative binomial P", exact=False, over="z",
@@ -521,7 +580,8 @@ class Nakamoto(Protocol):
         if shop.goods == STOCKED or shop.confirmations:
             return None
         said = "The shop has delivered the goods, but its chain no longer contains the payment."
-        return Violation(said, f"{SHOP}.goods", f"{SHOP}.confirmations")
+        cells = {shop.chain[0]: "spends the shop's money elsewhere"}
+        return Violation(said, f"{SHOP}.goods", f"{SHOP}.confirmations", cells=cells)
 
     @safety(
         "An honest node replaces its chain only by a chain with more work",
@@ -535,7 +595,8 @@ class Nakamoto(Protocol):
             return None
         old, new = odd.swap.split(" for ")
         chains = f"the chain of block {old} by the chain of block {new}"
-        return f"{odd.title} has replaced {chains}, which does not contain more work."
+        said = f"{odd.title} has replaced {chains}, which does not contain more work."
+        return Violation(said, cells={old: "", new: f"replaces {old} without more work"})
 
     @safety(
         "The shop delivers only after the required number of confirmations",

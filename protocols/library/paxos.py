@@ -68,16 +68,23 @@ finishes both phases.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from typing import ClassVar
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
     Action,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Network,
     Node,
     Preset,
+    Scene,
     Seat,
     Status,
     Timing,
@@ -95,6 +102,7 @@ from protocols.kernel import (
     recovered,
     request,
     safety,
+    state_view,
     switch,
     timeout,
     upon,
@@ -268,7 +276,9 @@ class Proposer(Node["Paxos"]):
         if self.phase == IDLE:
             return Status("idle")
         if self.phase == DONE:
-            return Status(f"learned {self.decision}", ballot)
+            return Status(
+                f"learned {self.decision}", ballot, colour=self.decision or "", filled=True
+            )
         if self.phase == REFUSED:
             return Status("pre-empted", ballot)
         if self.phase == PROPOSING and self.protocol.learners:
@@ -322,6 +332,11 @@ class Proposer(Node["Paxos"]):
 
 def _asked(view: View) -> list[tuple[str, Vote]]:
     return [(one.id, vote) for one in view.each(Proposer) for vote in one.proposed]
+
+
+def _cells_of(view: View, votes: list[Vote]) -> dict[tuple[int, str], str]:
+    acceptors = view.each(Acceptor)
+    return {(vote[0], one.id): "" for one in acceptors for vote in votes if vote in one.votes}
 
 
 class Paxos(AcceptorProtocol):
@@ -438,6 +453,33 @@ class Paxos(AcceptorProtocol):
         """Random waiting times have ended a duel by then, if they can end it at all."""
         return 10 * (self.wait + self.backoff)
 
+    @state_view(
+        "Which value is chosen?", keep=True, held="accepted", final="accepted by a majority"
+    )
+    def ballots(self, view: Scene) -> Grid:
+        """An acceptor stores only its latest promise; the view keeps the earlier ones."""
+        chosen = self._chosen(view)
+        rows: dict[int, dict[str, Cell]] = defaultdict(dict)
+        for one in view.each(Acceptor):
+            if one.promised:
+                rows[one.promised][one.id] = Cell(
+                    "promise" if self.acceptors < 5 else "p", state=MISSING
+                )
+            for ballot, value in one.votes:
+                rows[ballot][one.id] = Cell(
+                    value, value, FINAL if (ballot, value) in chosen else HELD
+                )
+        count = f"{self.majority} of {self.acceptors} have accepted"
+        return Grid(
+            rows,
+            {one.id: one.title for one in view.each(Acceptor)},
+            titles={ballot: f"Ballot {ballot}" for ballot in rows},
+            notes={ballot: f"{value} chosen" for ballot, value in chosen},
+            caption=("" if chosen else "No value is chosen yet. ")
+            + ("" if self.acceptors < 5 else "p: promised."),
+            moments={v: Cell(v, v, FINAL, f"{v} is chosen: {count}") for _, v in chosen},
+        )
+
     @safety("At most one value is chosen, and no node learns another value", title="Agreement")
     def agreement(self, view: View) -> str | None:
         """Chosen means: a majority has accepted the value in one ballot."""
@@ -445,7 +487,10 @@ class Paxos(AcceptorProtocol):
         for one in (*view.each(Proposer), *view.each(Learner)):
             found.update((v, f"was learned by {one.title}") for v in one.learnt if v not in found)
         said = " and ".join(f"value {value} {how}" for value, how in sorted(found.items()))
-        return f"{said[0].upper()}{said[1:]}." if len(found) > 1 else None
+        if len(found) <= 1:
+            return None
+        votes = paxos_ballots.chosen_votes((one.votes for one in view.each(Acceptor)), self.quorum)
+        return Violation(f"{said[0].upper()}{said[1:]}.", cells=_cells_of(view, votes))
 
     @safety(
         "If a value is chosen in a ballot, every higher ballot proposes the same value",
@@ -457,7 +502,7 @@ class Paxos(AcceptorProtocol):
             (ballot, value), who, (later, other) = found
             rival = f"{view.nodes[who].title} proposes value {other} in ballot {later}"
             said = f"Value {value} was chosen in ballot {ballot}, but {rival}."
-            return Violation(said, f"{who}.value")
+            return Violation(said, f"{who}.value", cells=_cells_of(view, [(ballot, value)]))
         return None
 
     @safety("At most one value is proposed in each ballot", title="One value per ballot")

@@ -71,15 +71,22 @@ from itertools import combinations
 from typing import Any
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
     Action,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Lie,
     Message,
     Mutation,
     Preset,
+    Scene,
     Status,
+    Tally,
     Timing,
     View,
     Violation,
@@ -88,6 +95,7 @@ from protocols.kernel import (
     quantity,
     safety,
     signed,
+    state_view,
     strategy,
     timeout,
     upon,
@@ -120,7 +128,7 @@ PREPARE, COMMIT = "prepare", "commit"
 Certificates = tuple[tuple[int, int, str], ...]  # sequence number, view, operation
 
 
-class PrePrepare(Message, label="PrePrepare {number}: {op}", tint="op"):
+class PrePrepare(Message, label="PrePrepare {op} as number {number}", tint="op"):
     """The primary tells all backups which sequence number an operation gets."""
 
     view: int
@@ -153,7 +161,7 @@ class Commit(Message, label="Commit {op}", tint="op"):
         return f"I have prepared {_named(self.op)} with sequence number {self.number}"
 
 
-class ViewChange(Message, label="ViewChange {view}"):
+class ViewChange(Message, label="ViewChange to view {view}"):
     """A replica asks for the next view and proves which operations it has prepared."""
 
     view: int
@@ -165,7 +173,7 @@ class ViewChange(Message, label="ViewChange {view}"):
         return f"I ask for a change to view {self.view}, and I have prepared {have}"
 
 
-class NewView(Message, label="NewView {view}"):
+class NewView(Message, label="NewView: view {view}"):
     """The new primary starts a view and proves that 2f + 1 replicas have asked for the view."""
 
     view: int
@@ -294,15 +302,39 @@ class Replica(Executor["PBFT"]):
         return Status("backup", view)
 
     def waits_for(self) -> Waits | None:
-        """For an operation to be executed, or for the next view."""
+        """For the next messages that an operation needs, or for the next view."""
         held = self.wanted.get(self.view, {})
         if self.view == self.entered:
-            what = f"operation {self.pending[0]} to be executed" if self.pending else ""
-            return Waits(what, self._others()) if what else None
+            return self._next_needed() if self.pending else None
         missing = tuple(one for one in self.replicas if one not in held)
         more = max(0, self.protocol.quorum - len(held))
         requests = f"{quantity(more, 'more request')} for view {self.view}"
         return Waits(requests if more else f"view {self.view} to begin", missing)
+
+    def current_number(self) -> int:
+        """The first sequence number of this view that is not committed; else the last one."""
+        numbers = sorted(number for view, number in self.accepted if view == self.view)
+        return next((one for one in numbers if one not in self.committed), max(numbers, default=1))
+
+    def matching_votes(self, number: int) -> dict[str, tuple[list[str], int]]:
+        """For each phase: who has voted for the accepted operation, and how many must."""
+        subject = (self.view, number, self.accepted.get((self.view, number)))
+        return {
+            "Prepare": (self.votes.get((PREPARE, *subject), []), self.protocol.quorum - 1),
+            "Commit": (self.votes.get((COMMIT, *subject), []), self.protocol.quorum),
+        }
+
+    def _next_needed(self) -> Waits:
+        number, primary = self.current_number(), self.primary(self.view)
+        op = self.accepted.get((self.view, number))
+        for phase, (voters, needed) in self.matching_votes(number).items():
+            if op and number not in self.committed and len(voters) < needed:
+                silent = [one for one in self._others() if one not in voters]
+                senders = tuple(one for one in silent if phase == "Commit" or one != primary)
+                return Waits(
+                    f"{quantity(needed - len(voters), f'more {phase}')} for {_named(op)}", senders
+                )
+        return Waits("the next PrePrepare", () if primary == self.id else (primary,))
 
     def _ignore(self, message: Message, why: str) -> None:
         self.because(why)
@@ -517,6 +549,39 @@ class PBFT(byzantine_replication.ReplicatedService):
         primary = newest.name_of(newest.primary(newest.entered))
         return f"{primary} took over. {executed}"
 
+    @state_view("Who has a quorum?", held="voter", final="quorum reached")
+    def quorum_votes(self, view: Scene) -> Tally:
+        """Each replica's current sequence number, in its own view."""
+        rows, notes, asking = {}, {}, []
+        for one in view.each(Replica):
+            number = one.current_number()
+            op = one.accepted.get((one.view, number))
+            rows[one.id] = (Cell(op, op) if op else Cell(state=MISSING), one.matching_votes(number))
+            if one.view == one.entered:
+                notes[one.id] = f"view {one.view}, no. {number}"
+            else:
+                requests = f"{len(one.wanted.get(one.view, ()))} of {self.quorum}"
+                asking.append(f"{one.title} has {requests} requests for view {one.view}.")
+        return Tally(rows, notes=notes, caption=asking[0] if asking else "")
+
+    @state_view("What has each replica executed?", final="executed", held="committed")
+    def executions(self, view: Scene) -> Grid | None:
+        """Appears with the first commit."""
+        rows: dict[int, dict[str, Cell]] = {}
+        for one in view.each(Replica):
+            for number, op in (one.committed | dict(enumerate(one.executed, 1))).items():
+                state = FINAL if number <= len(one.executed) else HELD
+                rows.setdefault(number, {})[one.id] = Cell(op, op, state, derived=True)
+        moments = {
+            (number, op): Cell(op, op, FINAL, f"first to commit {op} as number {number}")
+            for one in view.correct(Replica)
+            for number, op in one.committed.items()
+        }
+        columns = {one.id: one.title for one in view.each(Replica)}
+        titles = {number: f"No. {number}" for number in rows}
+        grid = Grid(dict(sorted(rows.items())), columns, titles=titles, moments=moments)
+        return grid if rows else None
+
     @safety(
         "No two honest replicas commit different operations for one sequence number",
         title="Agreement",
@@ -526,9 +591,12 @@ class PBFT(byzantine_replication.ReplicatedService):
             for number, op in one.committed.items():
                 if (other := two.committed.get(number, op)) != op:
                     said = f"{one.title} has committed operation {op} for sequence number {number}"
-                    return Violation(
-                        f"{said}, but {two.title} has committed operation {other}.", one.id, two.id
-                    )
+                    said = f"{said}, but {two.title} has committed operation {other}."
+                    cells = {
+                        (number, r.id): f"{r.title} committed {r.committed[number]}"
+                        for r in (one, two)
+                    }
+                    return Violation(said, one.id, two.id, cells=cells)
         return None
 
     same_order = byzantine_replication.same_order

@@ -114,13 +114,19 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import lru_cache
 from itertools import combinations
 from typing import ClassVar, Final
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Message,
     Mutation,
@@ -129,8 +135,11 @@ from protocols.kernel import (
     Preset,
     Protocol,
     Reason,
+    Scene,
     Seat,
+    Sending,
     Status,
+    Tally,
     Timing,
     View,
     Violation,
@@ -148,6 +157,7 @@ from protocols.kernel import (
     request,
     safety,
     started,
+    state_view,
     timeout,
     upon,
     witness,
@@ -160,6 +170,7 @@ from protocols.services.replicated_log import (
     has_entry,
     last_term,
     term_at,
+    term_of,
     with_entries,
 )
 from protocols.services.shared_accidents import accidents_of
@@ -253,9 +264,9 @@ LONG_OLD_LOG: Final = (
 
 class RequestVote(
     Message,
-    label="RequestVote {term}",
+    label="RequestVote for term {term}",
     tint="term",
-    says="Do you vote for me in term {term}?",
+    says="Will you vote for me in term {term}?",
 ):
     """A candidate asks another server for its vote, and says with which entry its log ends."""
 
@@ -264,7 +275,7 @@ class RequestVote(
     last_term: int
 
 
-class VoteReply(Message, label="{granted}", tint="granted"):
+class VoteReply(Message, tint="term"):
     """A server tells a candidate whether it votes for the candidate."""
 
     term: int
@@ -276,8 +287,12 @@ class VoteReply(Message, label="{granted}", tint="granted"):
             return f"I vote for you in term {self.term}"
         return f"I do not vote for you; my current term is {self.term}"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        label = "vote granted" if self.granted else "vote refused"
+        return Arrow(label, f"term {self.term}", reply=True)
 
-class AppendEntries(Message, label="AppendEntries {entries}", tint="term"):
+
+class AppendEntries(Message, tint="term"):
     """The leader sends log entries to a follower; without entries, the message is a heartbeat."""
 
     term: int
@@ -300,8 +315,17 @@ class AppendEntries(Message, label="AppendEntries {entries}", tint="term"):
             f"If your entry at index {at} is from term {self.prev_term}, append {entries} after it"
         )
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        count, first, term = len(self.entries), self.prev_index + 1, f"term {self.term}"
+        if not count:
+            return Arrow("heartbeat", term, quiet=True)
+        entries = ", ".join(self.entries) if count <= 2 else f"{count} entries"
+        return Arrow(
+            f"AppendEntries: {entries} {'from' if count > 1 else 'at'} index {first}", term
+        )
 
-class AppendReply(Message, label="{success} {at}", tint="success"):
+
+class AppendReply(Message, tint="term"):
     """A follower tells the leader up to which index the logs match, or rejects the entries."""
 
     term: int
@@ -316,6 +340,17 @@ class AppendReply(Message, label="{success} {at}", tint="success"):
             return f"I {what}; my current term is {self.term}"
         matching = f"My log matches your log up to index {self.at}"
         return matching if self.at else f"I accept you as the leader of term {self.term}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        asked, term = sending.cause, f"term {self.term}"
+        assert isinstance(asked, AppendEntries)
+        if asked.term < self.term:
+            return Arrow(f"rejected: now {term}", term, reply=True)
+        if not self.success:
+            return Arrow(f"rejected: no match at index {self.at}", term, reply=True)
+        if not asked.entries and self.at == asked.prev_index:
+            return Arrow("heartbeat", term, quiet=True)
+        return Arrow(f"stored up to index {self.at}", term, reply=True)
 
 
 class Replica(Node["Raft"]):
@@ -446,9 +481,9 @@ class Voter(Replica):
         term = f"term {self.term}"
         if self.role == CANDIDATE:
             votes = f"has {len(self.votes)} of {self.protocol.majority} required votes"
-            return Status(CANDIDATE, term, Lasting.WAITING, votes)
+            return Status(CANDIDATE, term, Lasting.WAITING, votes, term)
         if self.role == LEADER:
-            return Status(LEADER, term, Lasting.HOLDING, f"elected for {term}")
+            return Status(LEADER, term, Lasting.HOLDING, f"elected for {term}", term)
         return Status(FOLLOWER, term)
 
     def lead(self) -> None:
@@ -723,6 +758,17 @@ def _newest_leader(servers: Sequence[Server]) -> Server | None:
     return max((s for s in servers if s.role == LEADER), key=lambda s: s.term, default=None)
 
 
+def _log_cells(server: Server) -> dict[int, Cell]:
+    """Reads `applied` instead of `commit`, which a crash resets."""
+    applied = server.applied
+    return {at: _entry_cell(entry, applied.get(at, "")) for at, entry in enumerate(server.log, 1)}
+
+
+@lru_cache(1024)
+def _entry_cell(entry: str, applied: str) -> Cell:
+    return Cell(entry, term_of(entry), FINAL if applied.startswith(f"{entry}@") else HELD)
+
+
 class Raft(Protocol):
     """Leader election and log replication, without membership changes and without snapshots."""
 
@@ -892,6 +938,35 @@ class Raft(Protocol):
             return ""
         terms = listed_or_counted([str(one) for one in range(first, term)], "term")
         return f"{terms.capitalize()} had no leader."
+
+    @state_view(
+        "What is in each log?", columns="index", colour="term {}", final="committed",
+        held="not committed here",
+    )  # fmt: skip
+    def log_entries(self, view: Scene) -> Grid:
+        """The diagram marks an entry where it is first committed."""
+        logs, commits = view.by_node(Server, _log_cells), {}
+        for server in view.each(Server):
+            if server.role == LEADER and (cell := logs[server.id].get(server.commit)):
+                note = f"commits {cell.text} at index {server.commit}"
+                commits[note] = Cell(cell.text, cell.colour, FINAL, note)
+        example = next((s.log[0] for s in view.each(Server) if s.log), "")
+        caption = example and f"{example} is command {example[-1]} from term {term_of(example)}."
+        return Grid(logs, caption=caption or "All logs are empty.", moments=commits)
+
+    @state_view("Who has a majority?", colour="term {}", final="majority")
+    def majorities(self, view: Scene) -> Tally | None:
+        """The votes of each candidate and leader, or the copies of a leader's newest entry."""
+        rows = {}
+        for server in view.up(Server):
+            if server.role == LEADER and last_term(server.log) == server.term:
+                copies = [one for one, at in server.match_index.items() if at >= len(server.log)]
+                counted = {"Copies": ([server.id, *copies], self.majority)}
+                rows[server.id] = (Cell(server.log[-1], server.term), counted)
+            elif server.role != FOLLOWER:
+                counted = {"Votes": (server.votes, self.majority)}
+                rows[server.id] = (Cell(f"term {server.term}", server.term), counted)
+        return Tally(rows) if rows else None
 
     @formula(
         "messages sent", "8(n−1)", source=PAPER,
@@ -1161,7 +1236,9 @@ def _elected_twice(replicas: Replicas) -> str | None:
     for one, other in combinations(replicas, 2):
         if both := sorted({*one.led} & {*other.led}):
             said = f"{one.title} and {other.title} were both elected leader of term {both[0]}."
-            return Violation(said, f"{one.id}.led", f"{other.id}.led")
+            still = (s for s in (one, other) if s.term == both[0])
+            cells = {(s.id, "Votes"): f"elected for term {both[0]}" for s in still}
+            return Violation(said, f"{one.id}.led", f"{other.id}.led", cells=cells)
     return None
 
 
@@ -1184,7 +1261,8 @@ def _logs_that_differ(replicas: Replicas) -> str | None:
         if at := first_mismatch(one.log, other.log):
             theirs = f"{one.log[at - 1]} on {one.title}, but {other.log[at - 1]} on {other.title}"
             said = f"The entry at log index {at} is {theirs}."
-            return Violation(said, f"{one.id}.log", f"{other.id}.log")
+            cells = {(s.id, at): f"has {s.log[at - 1]} at index {at}" for s in (one, other)}
+            return Violation(said, f"{one.id}.log", f"{other.id}.log", cells=cells)
     return None
 
 
@@ -1200,7 +1278,11 @@ def _leader_without_entry(replicas: list[Replica], leaders: dict[str, int]) -> s
             if since < leaders[one.id] and one.log[at - 1 : at] != [entry]:
                 said = f"Entry {entry} at log index {at} was committed in term {since}, but "
                 said += f"{one.title}, the leader of term {leaders[one.id]}, does not have it."
-                return Violation(said, f"{who}.commit", f"{one.id}.led")
+                cells = {
+                    (who, at): f"committed {entry} in term {since}",
+                    (one.id, at): f"leads term {leaders[one.id]} without {entry}",
+                }
+                return Violation(said, f"{who}.applied", f"{one.id}.led", cells=cells)
     return None
 
 
@@ -1216,7 +1298,12 @@ def _different_entries_applied(replicas: list[Replica]) -> str | None:
     said = f"{titles[one]} and {titles[other]} have applied different entries at log index {at}."
     if one == other:
         said = f"{titles[one]} has applied two different entries at log index {at}."
-    return Violation(said, f"{one}.commit", f"{other}.commit")
+    cells = {
+        (who, at): f"applied {entry} at index {at}"
+        for who, index, entry in (*past, *now)
+        if index == at and who in (one, other)
+    }
+    return Violation(said, f"{one}.applied", f"{other}.applied", cells=cells)
 
 
 def _applied(replicas: Replicas) -> Iterable[Applied]:

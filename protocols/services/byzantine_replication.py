@@ -14,6 +14,7 @@ from protocols.kernel import (
     Seat,
     Status,
     View,
+    Violation,
     Waits,
     among,
     formula,
@@ -47,7 +48,7 @@ class Request(Message, label="Request {op}", tint="op", says="Please execute ope
 
 
 class Reply(
-    Message, label="Reply {op}: {result}", tint="op",
+    Message, label="Reply {op}: result {result}", tint="op", reply=True,
     says="I have executed operation {op}, and the result is {result}",
 ):  # fmt: skip
     """A replica tells the client the result: the operation's position in the execution order."""
@@ -198,7 +199,12 @@ def same_order(_: Any, view: View) -> str | None:
         for place, (mine, other) in enumerate(zip(one.executed, first.executed, strict=False), 1):
             if mine != other:
                 said = f"At position {place}, {one.title} has executed {one.unit} {mine}"
-                return f"{said}, but {first.title} has executed {first.unit} {other}."
+                said = f"{said}, but {first.title} has executed {first.unit} {other}."
+                cells = {
+                    (place, one.id): f"{one.title} executed {mine}",
+                    (place, first.id): f"{first.title} executed {other}",
+                }
+                return Violation(said, cells=cells)
     return None
 
 

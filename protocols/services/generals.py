@@ -22,6 +22,7 @@ from protocols.services.shortened_lists import all_or_named, nodes_with_verb
 ATTACK: Final = "attack"
 RETREAT: Final = "retreat"
 COMMANDER: Final = "0"  # the commander's node id; the lieutenants are "1", "2", …
+DECISION: Final = "Decision"  # a violation marks the cells (DECISION, lieutenant) of a view
 
 
 class GeneralsProtocol(Protocol):
@@ -50,7 +51,7 @@ class GeneralsProtocol(Protocol):
 
 def status_of(decision: str | None, until_then: str) -> Status:
     """“attacks” or “retreats” once a general has decided."""
-    return Status(f"{decision}s" if decision else until_then)
+    return Status(f"{decision}s", colour=decision, filled=True) if decision else Status(until_then)
 
 
 def _loyal(view: View) -> list[Any]:
@@ -73,7 +74,8 @@ def ic1(_: Any, view: View) -> str | None:
         nodes_with_verb([x for x in decided if x.decision == order], f"{order}s", order)
         for order in (decided[0].decision, odd.decision)
     )
-    return Violation(f"{one}, but {two}.", decided[0].id, odd.id)
+    cells = {(DECISION, x.id): f"{x.title} {x.decision}s" for x in (decided[0], odd)}
+    return Violation(f"{one}, but {two}.", decided[0].id, odd.id, cells=cells)
 
 
 @safety(
@@ -89,7 +91,8 @@ def ic2(protocol: GeneralsProtocol, view: View) -> str | None:
         return None
     ordered = f"The loyal commander orders {protocol.order}"
     said = f"{ordered}, but {odd.title} decides to {odd.decision}."
-    return Violation(said, COMMANDER, odd.id)
+    cells = {(COMMANDER, odd.id): "", (DECISION, odd.id): f"{odd.title} {odd.decision}s"}
+    return Violation(said, COMMANDER, odd.id, cells=cells)
 
 
 @liveness("Every loyal general makes a decision", title="Termination")

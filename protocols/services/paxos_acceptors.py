@@ -10,10 +10,12 @@ from collections.abc import Callable, Sequence
 from typing import ClassVar, Final, TypeVar
 
 from protocols.kernel import (
+    Arrow,
     Message,
     Node,
     Protocol,
     Reason,
+    Sending,
     Status,
     durable,
     ghost,
@@ -37,16 +39,15 @@ REFUSAL: Final = f"{PAPER}, §2.2: an acceptor should tell a proposer that its b
 
 class Prepare(
     Message,
-    label="Prepare {ballot}",
-    tint="ballot",
-    says="Do you promise to ignore all ballots below {ballot}?",
+    label="Prepare ballot {ballot}",
+    says="Will you promise to ignore all ballots below {ballot}?",
 ):
     """Phase 1a: a proposer starts a ballot and asks the acceptors for promises."""
 
     ballot: int
 
 
-class Promise(Message, label="Promise {ballot}: {accepted}", tint="ballot"):
+class Promise(Message, label="Promise for ballot {ballot}"):
     """Phase 1b: an acceptor promises to ignore lower ballots, and reports its accepted value."""
 
     ballot: int
@@ -57,12 +58,19 @@ class Promise(Message, label="Promise {ballot}: {accepted}", tint="ballot"):
         accepted = f"I have accepted {vote_in_words(self.accepted)}"
         return f"I promise to ignore all ballots below {self.ballot}; {accepted}"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        """Has the colour of the value that it reports."""
+        if self.accepted is None:
+            return Arrow(f"Promise for ballot {self.ballot}", reply=True)
+        ballot, value = self.accepted
+        return Arrow(f"Promise, reports {value} from ballot {ballot}", value, reply=True)
+
 
 class Accept(
     Message,
-    label="Accept {ballot}: {value}",
-    tint="ballot",
-    says="Do you accept value {value} in ballot {ballot}?",
+    label="Accept {value} in ballot {ballot}",
+    tint="value",
+    says="Will you accept value {value} in ballot {ballot}?",
 ):
     """Phase 2a: a proposer asks the acceptors to accept a value."""
 
@@ -72,8 +80,9 @@ class Accept(
 
 class Accepted(
     Message,
-    label="Accepted {ballot}: {value}",
-    tint="ballot",
+    label="Accepted {value}",
+    tint="value",
+    reply=True,
     says="I have accepted value {value} in ballot {ballot}",
 ):
     """Phase 2b: an acceptor reports that it has accepted a value."""
@@ -84,8 +93,8 @@ class Accepted(
 
 class Nack(
     Message,
-    label="Nack {ballot}: {promised}",
-    tint="ballot",
+    label="refused: promised ballot {promised}",
+    reply=True,
     says="I refuse ballot {ballot}, because I have already promised ballot {promised}",
 ):
     """An acceptor refuses a ballot, because it has already promised a higher ballot."""
