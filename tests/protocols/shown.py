@@ -29,3 +29,19 @@ def head_texts(run: Run, node: str) -> list[str]:
 def headline(run: Run) -> str:
     """The sentence about the run's result."""
     return run.report()["result"]["text"]
+
+
+def cells_at(run: Run, tick: int | None = None, view: str = "") -> dict[object, list[str]]:
+    """The rows of a view (by default the first) after a tick (by default the last).
+
+    A cell reads `2b`, with its state unless that is held, and its marks: `2b final broken`.
+    """
+    number = max(n for n, event in enumerate(run.events) if tick is None or event.at <= tick)
+    views = run.views_at(number)
+    rows = views[view or next(iter(views))].rows
+    return {key: [_in_words(cell) for cell in row.cells.values()] for key, row in rows.items()}
+
+
+def _in_words(cell) -> str:
+    state = "" if cell.state == "held" else cell.state
+    return " ".join(filter(None, (cell.text, state, "lie" * cell.lie, "broken" * cell.broken)))
