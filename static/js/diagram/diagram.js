@@ -18,6 +18,7 @@
  * @property {(from: number) => void} [onFold] a stretch is to be folded or unfolded
  * @property {(selection: Selection|null) => void} [onSelect]
  * @property {(selection: Selection, anchor: DOMRect) => void} [onOpen]
+ * @property {(message: string|null) => void} [onHover]
  * @property {(count: number, y: number) => void} [onScrub]
  * @property {(left: string, right: string, at: number, anchor: DOMRect) => void} [onGap]
  * @property {(seq: number, anchor: DOMRect) => void} [onBand] a partition, by its first event
@@ -59,7 +60,6 @@ export function createDiagram(root, callbacks = {}) {
   const measure = textMeasure(FONT);
   const view = blankView();
   let marks = layout(view.trace, view.story, { ...view, width: 0, measure });
-  let hovered = /** @type {string|null} */ (null);
   /** What the diagram is moving the focus to. */
   let focusing = /** @type {Selection|null} */ (null);
   const ended = new AbortController();
@@ -80,12 +80,12 @@ export function createDiagram(root, callbacks = {}) {
     if (marks.settings.printed) return drawForPrint(at);
     const range = eye.range();
     drawView(frame, marks, view, range, {
-      pinned: messageOf(view.selection), cause: messageOf(view.cause), hovered, now: at,
+      pinned: messageOf(view.selection), cause: messageOf(view.cause), hovered: view.hovered, now: at,
       focused: messageOf(focusing) ?? focused(), current: marks.events[currentEvent(view)]?.message ?? null,
       jumping: eye.isJumping(),
     });
     if (callbacks.onAim) drawHandles(frame, marks, view, range);
-    drawCausality(frame, marks, view, hovered, range);
+    drawCausality(frame, marks, view, view.hovered, range);
     move(at);
   }
 
@@ -162,9 +162,9 @@ export function createDiagram(root, callbacks = {}) {
 
   /** @param {string|null} name */
   function hover(name) {
-    if (name === hovered) return;
-    hovered = name;
-    draw();
+    if (name === view.hovered) return;
+    update({ hovered: name });
+    callbacks.onHover?.(name);
   }
 
   const drag = createDragging(frame, dragCallbacks(callbacks, view, () => marks), ended.signal);
@@ -187,6 +187,7 @@ export function createDiagram(root, callbacks = {}) {
     move: advance,
     times: () => marks.scale.times,
     focus, anchor,
+    showEvent: (/** @type {number} */ seq) => eye.show(marks.scale.y[seq]),
     destroy() {
       ended.abort();
       eye.close();

@@ -61,7 +61,7 @@ export function createDiagramAndMap(callbacks) {
   toggle.addEventListener("click", turn);
   return {
     update, move, turn,
-    times: diagram.times,
+    times: diagram.times, showEvent: diagram.showEvent,
     focus: (/** @type {Selection} */ selection) => (front && map ? map : diagram).focus(selection),
     anchor: (/** @type {Selection} */ selection) => (front && map ? map : diagram).anchor(selection),
   };

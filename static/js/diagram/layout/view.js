@@ -17,6 +17,7 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {number} rate places per millisecond while playing
  * @property {Selection|null} selection
  * @property {Selection|null} cause the message or event that explains the selection
+ * @property {string|null} hovered the message under the pointer, or the one that wrote the cell under it
  * @property {"ticks"|"events"} rows what has a line of its own
  * @property {boolean} spoilers whether the future shows, ghosted
  * @property {number|null} [curtain] a room sends only so many events, so labels do not wait for more
@@ -37,6 +38,6 @@ export function blankView() {
   return {
     trace, story: readStory(trace), description: null, count: 0, fraction: 0, rate: 0,
     selection: null, spoilers: true, unfolded: new Set(), previousRun: null, causality: false,
-    clocks: "none", steps: false, ruler: null, spot: null, cause: null, rows: "ticks",
+    clocks: "none", steps: false, ruler: null, spot: null, cause: null, hovered: null, rows: "ticks",
   };
 }
