@@ -83,7 +83,9 @@ class _Reader:
         self._delivery: Event | None = None
         self._arrows: dict[tuple[Message, str, str, Message | None], Shown] = {}
         # Where colour has no other meaning, it tells the kinds of message apart.
-        self._by_kind = not (protocol.state_views or any(kind.tint for kind in protocol.messages))
+        self._by_kind = all(
+            not k.tint and k.drawn_as is Message.drawn_as for k in protocol.messages
+        )
         self.views = [
             ViewChanges(ViewTracker(view, node, self._past))
             for view in views_of(type(protocol))

@@ -37,6 +37,8 @@ def rows_of(content: Content, before: Rows, event: Event, titles: Mapping[str, s
     """The rows after an event. Raises TypeError or ValueError if the content is malformed."""
     match content:
         case Grid():
+            if not all(isinstance(cells, dict) for cells in content.rows.values()):
+                raise TypeError("a row of a Grid is a dict: write `{column: Cell(…)}`")
             return {key: Row(cells) for key, cells in content.rows.items()}
         case Tally():
             return {key: _votes(*row, titles) for key, row in content.rows.items()}

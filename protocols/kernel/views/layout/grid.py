@@ -57,7 +57,8 @@ def lay_out(state: ViewState, grid: Grid, whole: bool) -> Body:
     keys, order = parts.visible_rows(state, whole), _column_order(state, grid)
     if not order and grid.caption:
         return Body({}, 0, 0)
-    if len(order) == 1 and len(keys) > parts.ROWS_MAX and _is_fixed(state, grid, order):
+    many_nodes = len(keys) > parts.ROWS_MAX and state.rows.keys() <= state.nodes.keys()
+    if many_nodes and len(order) == 1 and _is_fixed(state, grid, order):
         return _tiles(state, order[0])
     pitch, corner = parts.row_pitch(len(keys), whole), state.declared.columns
     left = max(parts.titles_width(state, keys, pitch), round(widest(two_lines(corner))) + 6)

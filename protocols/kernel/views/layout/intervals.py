@@ -24,6 +24,7 @@ from protocols.kernel.views.view_state import Instant, ShownCell, ShownRow, View
 NOW: Final[Instant] = (ticks_max + 1, 0)
 STEP_MIN_PX: Final = 5
 BAR_MAX_PX: Final = 110
+BARS_MAX: Final = 16  # of one row; more do not fit with their texts
 TOP_PX: Final = 22
 TEXT_PX: Final = 10
 
@@ -39,20 +40,23 @@ class Bar(NamedTuple):
 
 
 def lay_out(state: ViewState, whole: bool) -> Body:
-    """The body of the view."""
+    """The body of the view. To keep a marked interval, past ones lose their text or fold away."""
     keys = parts.visible_rows(state, whole)
     pitch = parts.row_pitch(len(keys), whole)
     left = max(parts.titles_width(state, keys, pitch), 40)
-    newest = None if whole else RIGHT_PX // STEP_MIN_PX
-    bars = [
-        Bar(row, column, row.cells[column], start, end or NOW)
-        for row in (state.rows[key] for key in keys if key is not FOLD)
-        for column, (start, end) in islice(reversed(row.detail.items()), newest)
-    ]
-    xs = _axis(bars, left, whole, tall=pitch > 2 * parts.LINE_PX)
+    rows = [state.rows[key] for key in keys if key is not FOLD]
+    newest = None if whole else BARS_MAX
+    places = [(row.key, column) for row in rows for column in islice(reversed(row.detail), newest)]
+    marked = [at for at in state.marks if at[0] in keys]
+    bars = [_bar(state.rows[key], column) for key, column in dict.fromkeys([*places, *marked])]
+    tall = pitch > 2 * parts.LINE_PX
+    xs = _axis(bars, left, whole, tall=tall)
+    if any(bar.cell.broken and bar.end not in xs for bar in bars):
+        bars = [bar for bar in bars if bar.cell.broken or bar.end == NOW]
+        xs = _axis(bars, left, whole, tall=tall)
     tops = {key: TOP_PX + place * pitch for place, key in enumerate(keys)}
     bottom, height = TOP_PX + len(keys) * pitch, pitch - max(1, pitch // 7)
-    cut = any(bar.start not in xs for bar in bars)
+    cut = sum(bar.start in xs for bar in bars) < sum(len(row.detail) for row in rows)
     groups = {"axis": _axis_group(xs, bottom, left + 12 if cut else 0)}
     if cut:
         groups["fold"] = parts.fold_group(left - 8, 0)
@@ -69,6 +73,11 @@ def lay_out(state: ViewState, whole: bool) -> Body:
             box = (x + 1, tops[row.key], max(2, xs[end] - x - 2), height)
             groups[parts.cell_id((row.key, column))] = parts.cell_group(cell, name, box, 11)
     return Body(groups, xs[NOW], bottom)
+
+
+def _bar(row: ShownRow, column: Any) -> Bar:
+    start, end = row.detail[column]
+    return Bar(row, column, row.cells[column], start, end or NOW)
 
 
 def _axis(bars: list[Bar], left: int, whole: bool, *, tall: bool) -> dict[Instant, int]:

@@ -1,0 +1,107 @@
+"""What holds for the state views of every protocol, in presets and in random runs."""
+
+from itertools import combinations
+from random import Random
+
+import msgspec
+import pytest
+
+import protocols
+from playground.wire.view_shapes import ViewChange
+from protocols import Run
+from protocols.kernel.graphics.shapes import Text
+from protocols.kernel.graphics.text_width import text_width
+from protocols.kernel.reporting import annotations
+from protocols.kernel.reporting.annotations import Annotations
+from protocols.kernel.views.layout.view_layout import lay_out
+from protocols.kernel.views.past import Past
+from protocols.kernel.views.tracker import ViewTracker
+from tests.kernel.campaign import scenarios
+
+pytestmark = pytest.mark.parametrize("slug", protocols.catalogue())
+EVENTS_MAX = 400
+
+
+def begun(scenario):
+    run = Run(scenario)
+    run.extend(EVENTS_MAX)
+    return run
+
+
+def annotations_of(run):
+    return [run.beside(number) for number in range(len(run.events))]
+
+
+def changes_of(run):
+    return [change for one in annotations_of(run) for change in one.get("views", {}).values()]
+
+
+def text_boxes(layout):
+    """Left, top, right and bottom of each text but the small badges on cells."""
+    for group in layout.groups.values():
+        for one in group.shapes:
+            if isinstance(one, Text) and one.text not in ("", "!", "lie"):
+                width = text_width(one.text, one.size, one.bold)
+                x = group.x + one.x - width * {"start": 0, "middle": 0.5, "end": 1}[one.anchor]
+                y = group.y + one.y
+                yield x, y - one.size * 0.4, x + width, y + one.size * 0.4, one.text
+
+
+def assert_readable(run, number):
+    views = run.views_at(number).values()
+    assert 1 <= len({view.declared for view in views}) <= 2, run.scenario.text
+    for layout in map(lay_out, views):
+        boxes = list(text_boxes(layout))
+        outside = [b[4] for b in boxes if b[0] < -1 or b[2] > 291 or b[3] > layout.height]
+        overlapping = [
+            (a[4], b[4])
+            for a, b in combinations(boxes, 2)
+            if a[0] < b[2] - 1 and b[0] < a[2] - 1 and a[1] < b[3] and b[1] < a[3]
+        ]
+        assert (outside, overlapping) == ([], []), f"{run.scenario.text}#e={number + 1}"
+
+
+def test_the_presets_have_readable_views(slug):
+    assert protocols.get(slug).state_views
+    for preset in protocols.get(slug).presets:
+        run = begun(protocols.preset(slug, preset.name))
+        changes = msgspec.convert(changes_of(run), list[ViewChange])
+        assert [one["stopped"] for one in changes if "stopped" in one] == []
+        assert_readable(run, len(run.events) - 1)
+
+
+def test_a_view_is_the_same_whether_or_not_later_events_are_known(slug, scale):
+    for scenario in scenarios(slug, count=4 * scale):
+        run = begun(scenario)
+        assert not [one["stopped"] for one in changes_of(run) if "stopped" in one], scenario.text
+        count = Random(scenario.text).randint(1, len(run.events))
+        truncated = Annotations(run.machine, run.events[:count])
+        assert [truncated.beside(n) for n in range(count)] == annotations_of(run)[:count]
+        assert_readable(run, count - 1)
+
+
+def test_a_view_that_skips_events_shows_what_a_new_call_returns(slug, scale):
+    for scenario in scenarios(slug, count=2 * scale):
+        run = begun(scenario)
+        past = Past(run.machine)
+        trackers = [ViewTracker(v, None, past) for v in scenario.protocol.state_views if not v.per]
+        for number, event in enumerate(run.events):
+            past.read(event)
+            for tracker in trackers:
+                tracker.read(number, event)
+                if event.state:
+                    new = ViewTracker(tracker.declared, None, past)
+                    new.read(0, event)
+                    shown, expected = (one.state and one.state.content for one in (tracker, new))
+                    assert shown == expected, f"{scenario.text}#e={number + 1}"
+
+
+def test_a_branch_has_the_views_of_a_new_run(slug, scale, monkeypatch):
+    monkeypatch.setattr(annotations, "CHECKPOINT_EVENTS", 16)
+    monkeypatch.setattr("protocols.kernel.run.SNAPSHOT_EVERY", 5)
+    for scenario in scenarios(slug, count=2 * scale):
+        run = begun(scenario)
+        annotations_of(run)
+        shorter = scenario._replace(until=max(1, run.events[-1].at * 2 // 3))
+        branch, _ = run.branch(shorter)
+        assert annotations_of(branch.finish()) == annotations_of(Run(shorter).finish())
