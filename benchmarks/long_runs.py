@@ -98,7 +98,7 @@ def measured(browser: Browser, site: Site) -> list[Row]:
 def _run(browser: Browser, site: Site, messages: int, run: str) -> list[Row]:
     size = f"{messages:,}"
     with visit(browser) as page:
-        came = _opened(page, site.url + run)
+        came = opened(page, site.url + run)
         shown = page.evaluate("document.querySelectorAll('*').length")
         page.evaluate("document.documentElement.focus()")
         page.keyboard.press("Home")
@@ -109,7 +109,7 @@ def _run(browser: Browser, site: Site, messages: int, run: str) -> list[Row]:
         most = page.evaluate("document.querySelectorAll('*').length")
         page.keyboard.press("Space")
         with frames(page) as scrubbing:
-            _scrub(page)
+            scrub(page)
         drawing = page.evaluate(DRAWING, [came, APPENDED])
     most = max(shown, most)
     worst = sorted(drawing["appends"])[int(APPENDED * 0.95)]
@@ -128,7 +128,7 @@ def _run(browser: Browser, site: Site, messages: int, run: str) -> list[Row]:
 def _five(browser: Browser, site: Site) -> list[Row]:
     """Five nodes and a run of 10,000 messages, played at the usual speed and then paused."""
     with visit(browser) as page:
-        _opened(page, site.url + FIVE)
+        opened(page, site.url + FIVE)
         page.keyboard.press("Home")
         page.keyboard.press("Space")
         page.wait_for_timeout(500)
@@ -146,7 +146,7 @@ def _beside_mermaid(browser: Browser, site: Site) -> list[Row]:
     """The same messages, as `sequenceDiagram` text: sends in order, no time between them."""
     run = "heartbeats/?n=50&until=70"
     with visit(browser) as page:
-        came = _opened(page, site.url + run)
+        came = opened(page, site.url + run)
         events = [event for frame in came for event in frame["events"]]
         ours = page.evaluate(DRAWING, [came, 1])["drawing"]
     sent = [event for event in events if event.get("kind") == "message-sent"][:MERMAID_MESSAGES]
@@ -165,7 +165,7 @@ def _beside_mermaid(browser: Browser, site: Site) -> list[Row]:
     ]
 
 
-def _opened(page: Page, url: str) -> list[dict[str, Any]]:
+def opened(page: Page, url: str) -> list[dict[str, Any]]:
     """Goes there; all frames of the run, once it is whole."""
     came: list[dict[str, Any]] = []
 
@@ -184,7 +184,7 @@ def _opened(page: Page, url: str) -> list[dict[str, Any]]:
     return came
 
 
-def _scrub(page: Page) -> None:
+def scrub(page: Page) -> None:
     """From one end of the run to the other and back, by the scrubber."""
     box = page.locator("#scrubber").bounding_box()
     assert box
