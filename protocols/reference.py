@@ -26,7 +26,7 @@ INTERNAL: Final = {
     "Node": ("fields", "field_numbers", "handlers", "desk", "frozen"),
     "Preset": ("changed_query",),
     "Protocol": (
-        *("parameters", "properties", "formulas", "slug"),
+        *("parameters", "properties", "formulas", "state_views", "slug"),
         *("essay", "strategies", "budget", "places"),
     ),
 }

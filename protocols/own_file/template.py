@@ -11,8 +11,8 @@ PROTOCOL: Final = Template('''\
 """Each client asks a server to add 1 to a counter, and repeats its request until it is answered."""
 
 from protocols.kernel import (
-    Budget, Fault, Message, Node, Preset, Protocol, Seat, View,
-    faults, liveness, param, safety, started, timeout, upon,
+    FINAL, MISSING, Budget, Cell, Fault, Grid, Message, Node, Preset, Protocol, Scene, Seat, View,
+    faults, liveness, param, safety, started, state_view, timeout, upon,
 )  # fmt: skip
 
 
@@ -91,6 +91,20 @@ class Counter(Protocol):
         """Safety must hold after every step, liveness at the end of the run."""
         waiting = [client.title for client in view.correct(Client) if not client.done]
         return f"{waiting[0]} has no answer." if waiting else None
+
+    @state_view("Which clients are counted?")
+    def progress(self, view: Scene) -> Grid:
+        """The picture beside the diagram: `{row: {column: Cell}}`."""
+        server = view.get("server", Server)
+        yes, no = Cell("yes", state=FINAL), Cell("no", state=MISSING)
+        rows = {
+            client.id: {
+                "counted": yes if client.id in server.counted else no,
+                "answered": yes if client.done else no,
+            }
+            for client in view.each(Client)
+        }
+        return Grid(rows, caption=f"The counter is {server.total}.")
 
     presets = (
         Preset(
