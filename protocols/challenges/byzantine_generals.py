@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "of-three",
-        "One liar of three",
+        "One traitor among three generals",
         "n=3&m=1",
         "ic2",
         {Fault.TRAITOR: 1},
@@ -15,7 +15,7 @@ CHALLENGES = (
     ),
     Challenge(
         "of-four",
-        "One liar of four",
+        "One traitor among four generals",
         "n=4&m=1",
         "ic1",
         {Fault.TRAITOR: 1},
@@ -26,7 +26,7 @@ CHALLENGES = (
     ),
     Challenge(
         "liar-and-loss",
-        "One liar and one lost message",
+        "One traitor and one lost message",
         "n=4&m=1",
         "ic2",
         {Fault.TRAITOR: 1, Fault.DROP: 1},
@@ -36,7 +36,7 @@ CHALLENGES = (
     ),
     Challenge(
         "two-of-four",
-        "Two liars of four",
+        "Two traitors among four generals",
         "n=4&m=1",
         "ic1",
         {Fault.TRAITOR: 2},

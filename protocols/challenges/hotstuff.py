@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Level
 CHALLENGES = (
     Challenge(
         "nothing-done",
-        "Four who get nothing done",
+        "Stop all commits without a crash or a loss",
         "",
         "progress",
         {},

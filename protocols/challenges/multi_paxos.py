@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Level
 CHALLENGES = (
     Challenge(
         "hole",
-        "Executed in two orders",
+        "Make replicas execute in different orders",
         "mutation=skips-holes&do=request:r1:submit:command=a@0&do=request:r1:submit:command=b@6",
         "same_order",
         {},

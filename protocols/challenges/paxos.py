@@ -7,7 +7,7 @@ TWO = "&do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@8"
 CHALLENGES = (
     Challenge(
         "broken-promise",
-        "A broken promise",
+        "Choose two values with a broken promise",
         f"mutation=skips-promise{TWO}",
         "agreement",
         {},
@@ -17,7 +17,7 @@ CHALLENGES = (
     ),
     Challenge(
         "two-halves",
-        "Two halves, two values",
+        "Split brain: let each half choose a value",
         f"acceptors=4&mutation=half-is-enough&seed=12{TWO}",
         "agreement",
         {},

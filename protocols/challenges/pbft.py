@@ -15,7 +15,7 @@ CHALLENGES = (
     ),
     Challenge(
         "small-quorum",
-        "Two of four are no quorum",
+        "Break agreement with a quorum of two",
         "f=1&mutation=small-quorum&seed=2",
         "agreement",
         {Fault.TRAITOR: 1},

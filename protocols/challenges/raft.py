@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "split-vote",
-        "Split the votes",
+        "Cause a split vote",
         "n=3",
         "split_vote",
         {},
@@ -15,7 +15,7 @@ CHALLENGES = (
     ),
     Challenge(
         "two-leaders",
-        "Two leaders at once",
+        "Get two leaders at the same time",
         "n=3",
         "two_leaders",
         {},
@@ -25,7 +25,7 @@ CHALLENGES = (
     ),
     Challenge(
         "one-term",
-        "Two leaders in one term",
+        "Elect two leaders in one term",
         "n=3&mutation=forgets-vote&seed=6",
         "election_safety",
         {Fault.CRASH: 1, Fault.RECOVER: 1},

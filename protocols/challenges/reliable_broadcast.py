@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "left-out",
-        "One node is left out",
+        "Keep one honest node from delivering",
         "n=4",
         "totality",
         {Fault.TRAITOR: 1, Fault.DROP: 1},
@@ -15,7 +15,7 @@ CHALLENGES = (
     ),
     Challenge(
         "two-values",
-        "Two honest nodes, two values",
+        "Make honest nodes deliver different values",
         "n=4",
         "consistency",
         {Fault.TRAITOR: 2},

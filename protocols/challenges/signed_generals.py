@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "of-three",
-        "Three are enough now",
+        "One traitor among three, with signatures",
         "n=3&m=1",
         "ic1",
         {Fault.TRAITOR: 1},
@@ -16,7 +16,7 @@ CHALLENGES = (
     ),
     Challenge(
         "hidden-order",
-        "An order that one lieutenant does not see",
+        "Hide a signed order from one lieutenant",
         "n=3&m=1",
         "ic1",
         {Fault.TRAITOR: 1, Fault.DROP: 1},
@@ -26,7 +26,7 @@ CHALLENGES = (
     ),
     Challenge(
         "conspiracy",
-        "Two who conspire",
+        "Divide the lieutenants with two traitors",
         "n=4&m=1",
         "ic1",
         {Fault.TRAITOR: 2},

@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "alone",
-        "One attacks alone",
+        "Make one general attack alone",
         "r=3",
         "agreement",
         {Fault.DROP: 1},
@@ -15,7 +15,7 @@ CHALLENGES = (
     ),
     Challenge(
         "nobody",
-        "Both stay at home",
+        "Keep both generals from attacking",
         "r=3",
         "called_off",
         {Fault.DROP: 1},
@@ -24,7 +24,7 @@ CHALLENGES = (
     ),
     Challenge(
         "seven",
-        "Surely seven are enough",
+        "Break a chain of seven messages",
         "r=7",
         "agreement",
         {Fault.DROP: 1},

@@ -282,7 +282,7 @@ class Lieutenant(Node["ByzantineGenerals"]):
         self.decision = _majority(votes)
         why = f"{ATTACK} has {votes.count(ATTACK)} of {len(votes)} votes"
         if self.decision == RETREAT:
-            why += ", which is no majority"
+            why += ", which is not a majority"
         self.because("; ".join(filter(None, (why, self._about_missing(missing)))), DECIDE)
         self.narrate(f"{self.title} decides to {self.decision}, because {why}.")
 
@@ -482,7 +482,7 @@ class ByzantineGenerals(GeneralsProtocol):
 
     presets = (
         Preset(
-            "one-liar", "A lieutenant lies", "n=4&m=1&do=traitor:3:always_retreat",
+            "one-liar", "A lying lieutenant is outvoted", "n=4&m=1&do=traitor:3:always_retreat",
             "The commander orders an attack, but Lieutenant 3 reports “retreat”. Lieutenants 1 and "
             "2 outvote the lie, 2 votes to 1, and attack.",
             "Drop the report from Lieutenant 2 to Lieutenant 1: a missing report counts as "
@@ -491,7 +491,8 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("1.decision=retreat",)),
         ),
         Preset(
-            "three-generals", "Three are too few", "n=3&m=1&do=traitor:2:always_retreat",
+            "three-generals", "Three generals cannot tolerate one traitor",
+            "n=3&m=1&do=traitor:2:always_retreat",
             "Lieutenant 1 hears “attack” from the commander and “retreat” from Lieutenant 2. The "
             "votes are tied, so Lieutenant 1 retreats and disobeys a loyal commander.",
             "Set “Generals” to 4: a second loyal lieutenant then also reports “attack”, and "
@@ -500,7 +501,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("ic2", "1.decision=attack")),
         ),
         Preset(
-            "three-traitor-commander", "Who is the traitor?",
+            "three-traitor-commander", "Three generals: the liar cannot be identified",
             "n=3&m=1&do=traitor:0:person&do=say:0~2.Order:value=retreat",
             "The commander orders Lieutenant 1 to attack and Lieutenant 2 to retreat. Lieutenant 1 "
             "hears both orders, and cannot find out whether the commander or Lieutenant 2 lies.",
@@ -511,7 +512,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("ic1", "1.decision=attack")),
         ),
         Preset(
-            "all-loyal", "Everybody is loyal", "n=4&m=1",
+            "all-loyal", "No traitor: all generals attack", "n=4&m=1",
             "The commander orders an attack. The lieutenants report the order to each other, and "
             "all generals attack after 9 messages.",
             "Make Lieutenant 2 lie with the strategy “always retreat”: Lieutenants 1 and 3 still "
@@ -520,7 +521,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("1.heard~retreat", "1.decision=attack", "3.decision=attack")),
         ),
         Preset(
-            "lies-to-one", "A lie to one general only",
+            "lies-to-one", "A lie to only one lieutenant is outvoted",
             "n=4&m=1&do=traitor:2:person&do=say:2~1.Order:value=retreat",
             "Lieutenant 2 reports “retreat” to Lieutenant 1 and “attack” to Lieutenant 3. "
             "Lieutenant 1 counts 2 votes for attack and 1 for retreat, and attacks.",
@@ -530,7 +531,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("3.heard~retreat", "1.decision=attack", "3.decision=attack")),
         ),
         Preset(
-            "commander-lies", "The commander lies",
+            "commander-lies", "The commander lies, but the lieutenants agree",
             "n=4&m=1&do=traitor:0:person&do=say:0~2.Order:value=retreat",
             "The commander tells Lieutenant 2 to retreat and the others to attack. The lieutenants "
             "report truthfully, count the same three votes, and all attack.",
@@ -540,7 +541,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("ic1", "1.decision=retreat")),
         ),
         Preset(
-            "commander-two-faced", "Attack, attack, retreat",
+            "commander-two-faced", "Conflicting orders: all lieutenants attack",
             "n=4&m=1&do=traitor:0:person&do=say:0~3.Order:value=retreat",
             "The commander tells Lieutenants 1 and 2 to attack and Lieutenant 3 to retreat. All "
             "three lieutenants count 2 votes for attack, and attack.",
@@ -550,7 +551,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("ic1", "1.decision=retreat")),
         ),
         Preset(
-            "commander-two-faced-retreat", "Retreat, retreat, attack",
+            "commander-two-faced-retreat", "Conflicting orders: all lieutenants retreat",
             "n=4&m=1&do=traitor:0:person&do=say:0~1.Order:value=retreat"
             "&do=say:0~2.Order:value=retreat",
             "The commander tells Lieutenants 1 and 2 to retreat and Lieutenant 3 to attack. All "
@@ -562,7 +563,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("ic1", "1.decision=attack")),
         ),
         Preset(
-            "two-traitors", "Two traitors among four",
+            "two-traitors", "Four generals cannot tolerate two traitors",
             "n=4&m=1&do=traitor:0:split_odd&do=traitor:3:split_odd",
             "The commander and Lieutenant 3 both tell Lieutenant 1 “attack” and Lieutenant 2 "
             "“retreat”. Lieutenant 1 attacks, but Lieutenant 2 retreats.",
@@ -572,7 +573,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("ic1", "2.decision=attack")),
         ),
         Preset(
-            "mere-drop", "One lie and one lost message",
+            "mere-drop", "A lie and a lost message mislead a lieutenant",
             "n=4&m=1&do=traitor:3:always_retreat&do=drop:2~1.Order",
             "Lieutenant 3 lies and reports “retreat”. The report from Lieutenant 2 is lost, and "
             "Lieutenant 1 counts the missing report as a second vote for retreat. Lieutenant 1 "
@@ -583,7 +584,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("ic2", "1.decision=attack")),
         ),
         Preset(
-            "six-generals", "Six are too few for two",
+            "six-generals", "OM(2): six generals cannot tolerate two traitors",
             "n=6&m=2&do=traitor:4:always_retreat&do=traitor:5:always_retreat",
             "Two of six generals are traitors and always report “retreat”. The reports about each "
             "loyal lieutenant are tied, and a tie counts as retreat. All three loyal lieutenants "
@@ -595,7 +596,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("ic2", "1.decision=attack")),
         ),
         Preset(
-            "seven-generals", "Seven are enough for two",
+            "seven-generals", "OM(2): seven generals tolerate two traitors",
             "n=7&m=2&do=traitor:5:always_retreat&do=traitor:6:always_retreat",
             "Two of seven generals are traitors and always report “retreat”. The four loyal "
             "lieutenants obey the commander and attack, after 156 messages.",
@@ -605,7 +606,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("ic2", "1.decision=attack", "sent=151")),
         ),
         Preset(
-            "too-few-rounds", "Enough generals, too few rounds",
+            "too-few-rounds", "OM(1) has too few rounds for two traitors",
             "n=7&m=1&do=traitor:0:split_odd&do=traitor:6:split_odd",
             "The commander and Lieutenant 6 say “attack” to Lieutenants 1, 3 and 5 and “retreat” "
             "to Lieutenants 2 and 4. After one round of relaying, the loyal lieutenants disagree.",
@@ -615,7 +616,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("ic1", "2.decision=attack")),
         ),
         Preset(
-            "enough-rounds", "One more round",
+            "enough-rounds", "OM(2) has enough rounds for two traitors",
             "n=7&m=2&do=traitor:0:split_odd&do=traitor:6:split_odd",
             "The commander and Lieutenant 6 tell different lieutenants different orders. After two "
             "rounds of relaying, the five loyal lieutenants still agree, and attack.",
@@ -626,7 +627,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("1.decision=attack", "2.decision=retreat", "4.decision=retreat")),
         ),
         Preset(
-            "scripted-split", "Chosen lies divide seven generals",
+            "scripted-split", "OM(1): targeted lies divide seven generals",
             f"n=7&m=1&{CHOSEN_LIES}",
             "The commander and Lieutenant 6 lie to some of the lieutenants. Lieutenants 1 and 2 "
             "attack, but Lieutenants 3, 4 and 5 retreat.",
@@ -635,7 +636,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("ic1", "1.decision=retreat")),
         ),
         Preset(
-            "scripted-harmless", "A second round of relaying helps",
+            "scripted-harmless", "OM(2): seven generals withstand targeted lies",
             f"n=7&m=2&{CHOSEN_LIES}",
             "The commander and Lieutenant 6 lie to some of the lieutenants. With two rounds of "
             "relaying, the five loyal lieutenants agree and retreat.",
@@ -645,7 +646,7 @@ class ByzantineGenerals(GeneralsProtocol):
                 ("1.decision=attack", "3.decision=retreat")),
         ),
         Preset(
-            "both-flip", "Two traitors say the opposite",
+            "both-flip", "Two traitors invert every order, in vain",
             "n=7&m=2&do=traitor:0:flip&do=traitor:3:flip",
             "The commander and Lieutenant 3 say the opposite of what they should say. The five "
             "loyal lieutenants still agree, and all retreat after 156 messages.",

@@ -147,11 +147,11 @@ class Proposal(Message, label="Block {view}{command} on {parent}", tint="command
 
     def in_words(self, name_of: Callable[[str], str]) -> str:
         if self.command not in COMMANDS:  # sealed, while a class plays the run
-            return f"Do you vote for my block of view {self.view}?"
+            return f"Will you vote for my block of view {self.view}?"
         under = below(self)
         on = f"extends block {under[-1]}" if under else "starts a new chain"
         on = f"extends a block of view {self.parent}" if under is None else on
-        return f"Do you vote for block {self.view}{self.command}, which {on}?"
+        return f"Will you vote for block {self.view}{self.command}, which {on}?"
 
 
 class Vote(
@@ -496,7 +496,7 @@ class HotStuff(Protocol):
 
     @safety(
         "No honest replica collects quorum certificates for two blocks of one view",
-        title="Unique certificate",
+        title="Certificate uniqueness",
     )
     def one_certificate(self, view: View) -> str | None:
         """Two quorums share an honest replica, which votes once in a view."""
@@ -547,27 +547,28 @@ class HotStuff(Protocol):
     }  # fmt: skip
 
     presets = (
-        Preset("dead-leader", "One is dead, and nothing is done", "views=7&do=crash:0@0",
+        Preset("dead-leader", "One crash among four replicas stops all commits",
+            "views=7&do=crash:0@0",
             "Replica 0 has crashed. A block is executed only after four working leaders in a row, "
             "but every fourth leader is Replica 0. No block is executed.",
             "Set “Replicas” to 5: four leaders in a row then work, and block 1a is executed.",
             action=Action("Add a fifth replica", "&n=5", ("progress", "1.executed~1a"))),
-        Preset("steady", "All replicas are honest", "",
+        Preset("steady", "Three-chain rule: three certificates commit a block", "",
             "Each leader proposes a block on top of the previous block. The replicas execute block "
             "1a in view 4, when block 1a and the next two blocks have quorum certificates.",
             "Set “Commit rule” to “strict”: a block then needs four successful views in a row. No "
             "view fails here, so the replicas execute the same blocks.",
             action=Action("Use the strict commit rule", "rule=strict",
                 ('0.executed=["1a", "2b", "3c"]',))),
-        Preset("same-leader", "Each leader counts the votes for its "
-            "block", "views=9&votes=same&do=crash:0@0",
+        Preset("same-leader", "Leaders that collect their own votes make progress",
+            "views=9&votes=same&do=crash:0@0",
             "Replica 0 has crashed. Each leader collects the votes for its own block, so no votes "
             "go to Replica 0, and the replicas execute four blocks.",
             "Set “Commit rule” to “strict”: a block then needs four successful views in a row, and "
             "no block is executed.",
             action=Action("Use the strict commit rule", "&rule=strict",
                 ("not progress", "1.executed=[]"))),
-        Preset("five", "Five replicas, and one is dead", "n=5&views=9&do=crash:0@0",
+        Preset("five", "Five replicas commit despite one crash", "n=5&views=9&do=crash:0@0",
             "Replica 0 has crashed, but four leaders in a row work, and blocks are executed. The "
             "votes for block 4d go to Replica 0 and are lost, so the leader of view 6 proposes "
             "command d again.",
@@ -575,14 +576,15 @@ class HotStuff(Protocol):
             "executed only in view 8.",
             action=Action("Crash Replica 4 instead", "n=5&views=9&do=crash:4@0",
                 ("progress", "0.executed~5c"))),
-        Preset("seven", "Seven replicas, and one is dead", "n=7&views=11&do=crash:0@0",
+        Preset("seven", "Seven replicas: one crash delays commits", "n=7&views=11&do=crash:0@0",
             "Replica 0 of seven replicas has crashed. The other replicas execute one block in each "
             "of the views 4, 5 and 6, and three more blocks in view 11.",
             "Crash Replica 3 as well: there are never four working leaders in a row, and no block "
             "is executed.",
             action=Action("Crash Replica 3 too", "&do=crash:3@0",
                 ("not progress", "1.executed=[]"))),
-        Preset("two-blocks", "The leader proposes two blocks", "views=7&do=traitor:2:person"
+        Preset("two-blocks", "The leader equivocates: neither block is certified",
+            "views=7&do=traitor:2:person"
             "&do=say:2~0.Proposal:command=a&do=say:2~1.Proposal:command=a",
             "Replica 2 leads view 2 and lies: Replicas 0 and 1 receive block 2a, but Replica 3 "
             "receives block 2b. Each block gets two votes and needs three.",
@@ -590,28 +592,30 @@ class HotStuff(Protocol):
             "certificate.",
             action=Action("Let Replica 2 vote for block 2a", "&do=say:2~3.Vote:command=a",
                 ("3.high~2a",))),
-        Preset("two-chain", "Two are not enough", "views=7&mutation=two-chain&" + HIDDEN,
+        Preset("two-chain", "A two-chain rule commits conflicting blocks",
+            "views=7&mutation=two-chain&" + HIDDEN,
             "Replica 3 executes block 1a after two quorum certificates instead of three. The other "
             "replicas may still vote for a conflicting block, and a lying leader makes them "
             "execute block 4a.",
             "Fix the bug: Replica 3 then waits for a third quorum certificate, and does not "
             "execute block 1a.",
             action=Action("Fix the bug", f"views=7&{HIDDEN}", ("same_order", '3.executed=["4a"]'))),
-        Preset("ignores-gaps", "Three with a gap", "views=8&mutation=ignores-gaps" + GAP,
+        Preset("ignores-gaps", "A commit across skipped views is unsafe",
+            "views=8&mutation=ignores-gaps" + GAP,
             "The replicas execute block 1a after quorum certificates for the blocks 1a, 5b and 6c, "
             "which do not come from three views in a row. The conflicting block 3a has a quorum "
             "certificate too.",
             "Fix the bug: the replicas then wait for three successful views in a row, and execute "
             "block 1a only in view 8.",
             action=Action("Fix the bug", f"views=8{GAP}", ("kept", "1.executed~1a"))),
-        Preset("wants-both", "Locked for ever",
+        Preset("wants-both", "A lock that is never released stops all commits",
             "views=8&mutation=wants-both&do=crash:0@10&" + HIDDEN,
             "Replica 3 has locked block 1a, and never gives up the lock. The other replicas have "
             "abandoned block 1a, but Replica 3 refuses to vote for their new blocks, and no block "
             "is executed.",
             "Fix the bug: a newer quorum certificate lets Replica 3 vote again.",
             action=Action("Fix the bug", f"views=8&do=crash:0@10&{HIDDEN}", ("3.voted=7",))),
-        Preset("votes-twice", "Asked twice, voted twice",
+        Preset("votes-twice", "Double voting certifies two blocks in one view",
             "views=4&mutation=votes-twice&do=crash:2@3&do=recover:2@4",
             "Replica 2 crashes, restarts and proposes a second block for view 2. The other "
             "replicas vote again, and both blocks get a quorum certificate.",

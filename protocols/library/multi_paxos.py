@@ -155,7 +155,7 @@ class Prepare(
     Message,
     label="Prepare {ballot} from {first}",
     tint="ballot",
-    says="Do you promise to ignore all ballots below {ballot}?",
+    says="Will you promise to ignore all ballots below {ballot}?",
 ):
     """Phase 1: a replica starts a ballot for this slot and all later slots."""
 
@@ -180,7 +180,7 @@ class Accept(
     Message,
     label="Accept {ballot}, {slot}: {value}",
     tint="ballot",
-    says="Do you accept command {value} in slot {slot}?",
+    says="Will you accept command {value} in slot {slot}?",
 ):
     """Phase 2: the leader proposes a command for a slot, and says which slots are chosen."""
 
@@ -592,7 +592,7 @@ class MultiPaxos(Protocol):
         return _replaced_choice(list(view.each(Replica)), self.majority)
 
     @safety(
-        "At most one command is proposed for each slot in one ballot", title="One value per ballot"
+        "At most one command is proposed for each slot in one ballot", title="Ballot uniqueness"
     )
     def one_value_a_ballot(self, view: View) -> str | None:
         """The leader of a ballot uses each slot for one command only."""
@@ -620,7 +620,7 @@ class MultiPaxos(Protocol):
 
     presets = (
         Preset(
-            "hole", "A hole in the log",
+            "hole", "A new leader fills a hole in the log",
             "n=3&do=request:r1:submit:command=a@0&do=request:r1:submit:command=b@6"
             "&do=drop:r1~r2.Accept.2&do=drop:r1~r3.Accept.2&do=request:r1:submit:command=c@8"
             "&do=drop:r1~r3.Accept.3&do=crash:r1@9&do=request:r2:take_over@12"
@@ -634,7 +634,7 @@ class MultiPaxos(Protocol):
                 ('r2.executed=["a", "d"]',)),
         ),
         Preset(
-            "three-commands", "Three commands, one phase 1", "commits=0" + A_FIRST
+            "three-commands", "A stable leader runs phase 1 only once", "commits=0" + A_FIRST
             + "&do=request:r1:submit:command=b@6&do=request:r1:submit:command=c@10",
             "R1 becomes the leader and gets three commands chosen with 16 messages: eight for the "
             "first command and four for each later command.",
@@ -646,7 +646,7 @@ class MultiPaxos(Protocol):
                 ("sent=22", "r2.executed~c", "r3.executed~c")),
         ),
         Preset(
-            "untold", "Chosen, but nobody knows",
+            "untold", "A new leader recovers a chosen command",
             "n=3&do=request:r1:submit:command=a@0&do=crash:r1@r1~r2.Accept"
             "&do=request:r3:take_over@6",
             "R1 crashes after sending command a to R2 only. Two of three replicas have accepted "
@@ -658,7 +658,7 @@ class MultiPaxos(Protocol):
                 ("r3.phase=leading", "r3.executed=[]")),
         ),
         Preset(
-            "deposed", "A leader without followers",
+            "deposed", "A partitioned leader is replaced",
             "n=3&do=request:r1:submit:command=a@0&do=cut:r1/r2,r3@6"
             "&do=request:r1:submit:command=b@7&do=request:r2:take_over@9"
             "&do=request:r2:submit:command=c@12&do=heal@16&do=request:r2:submit:command=d@23",
@@ -671,7 +671,7 @@ class MultiPaxos(Protocol):
                 ('r1.asked~"e"', 'r1.executed=["a", "c", "d"]')),
         ),
         Preset(
-            "comes-back", "Missed a slot",
+            "comes-back", "A restarted replica catches up",
             "n=3&do=request:r1:submit:command=a@0&do=request:r1:submit:command=b@6"
             "&do=crash:r3@7&do=recover:r3@12&do=request:r1:submit:command=c@14",
             "R3 is down while command b is chosen in slot 2. After its restart, R3 tells the "
@@ -680,7 +680,7 @@ class MultiPaxos(Protocol):
             action=Action("Crash R2", "&do=crash:r2@14", ("r3.executed~c", "r2.executed=[]")),
         ),
         Preset(
-            "out-of-order", "Chosen out of order", "n=3" + LATE,
+            "out-of-order", "Chosen out of order, executed in order", "n=3" + LATE,
             "The Accept messages for command a in slot 1 are dropped, so command b in slot 2 is "
             "chosen first. Every replica still executes command a before command b.",
             "Crash R1 at tick 6 and let R2 take over: R2 has never received command a, so command"
@@ -689,7 +689,7 @@ class MultiPaxos(Protocol):
                 "&do=crash:r1@6&do=request:r2:take_over@7", ('r2.executed=["no-op", "b"]',)),
         ),
         Preset(
-            "ignores-accepted", "A leader that does not listen",
+            "ignores-accepted", "A new leader overwrites a chosen command",
             f"n=3&mutation=ignores-accepted&{UNANNOUNCED}",
             "Here, a new leader ignores the commands that other replicas report. Command a is "
             "already chosen in slot 1, but R2 proposes command b in slot 1, and b is chosen too.",
@@ -698,7 +698,8 @@ class MultiPaxos(Protocol):
                 ("agreement", 'r2.executed=["a", "b"]')),
         ),
         Preset(
-            "skips-promise", "A promise that does not bind", "mutation=skips-promise" + SLOW,
+            "skips-promise", "Broken promises: two commands in one slot",
+            "mutation=skips-promise" + SLOW,
             "Here, replicas break their promises. R2 and R3 have promised to ignore ballot 1, but"
             " still accept command b from ballot 1 in slot 2, where command c is already chosen.",
             "Fix the bug: R2 and R3 then keep their promises and refuse command b.",
@@ -708,7 +709,7 @@ class MultiPaxos(Protocol):
                 "&do=request:r2:submit:command=c@10", ("agreement", 'r3.executed=["a", "c"]')),
         ),
         Preset(
-            "forgets-promise", "A forgotten promise",
+            "forgets-promise", "A replica forgets its promise in a crash",
             "mutation=forgets-promise" + SLOW + "&do=crash:r3@13&do=recover:r3@13",
             "R3 has promised to ignore ballot 1, but forgets its promise in a crash. R3 then "
             "accepts command b from ballot 1 in slot 2, where command c is already chosen.",
@@ -720,7 +721,8 @@ class MultiPaxos(Protocol):
                 ("agreement", "r3.promised=2")),
         ),
         Preset(
-            "skips-holes", "Executed too early", "n=3&mutation=skips-holes" + LATE
+            "skips-holes", "Replicas skip a hole and execute out of order",
+            "n=3&mutation=skips-holes" + LATE
             + "&do=drop:r1~r3.Commit",
             "Here, replicas do not wait for earlier slots. R1 and R2 execute command b of slot 2 "
             "before command a of slot 1, but R3 executes command a first.",

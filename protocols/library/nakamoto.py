@@ -573,7 +573,7 @@ class Nakamoto(Protocol):
         lost = (1 - min(1, q / p) ** (z - k) for k in range(z + 1))
         return 1 - sum(comb(k + z - 1, k) * p**z * q**k * one for k, one in enumerate(lost))
 
-    @safety("A shop that has delivered the goods keeps the payment", title="No double spend")
+    @safety("A shop that has delivered the goods keeps the payment", title="Payment finality")
     def paid(self, view: View) -> str | None:
         """Not guaranteed: an attacker may always be lucky."""
         shop = view.get(SHOP, Shop)
@@ -600,7 +600,7 @@ class Nakamoto(Protocol):
 
     @safety(
         "The shop delivers only after the required number of confirmations",
-        title="Required confirmations",
+        title="Confirmation rule",
     )
     def confirmed(self, view: View) -> str | None:
         """A payment that is in no block has no confirmation."""
@@ -650,7 +650,7 @@ class Nakamoto(Protocol):
     }  # fmt: skip
 
     presets = (
-        Preset("twice-spent", "The goods are gone, and so is the money",
+        Preset("twice-spent", "Double spend: a secret chain undoes a payment",
             "attack=double-spend&seed=11",
             "The shop delivers at tick 105, after two confirmations. At tick 137, the attacker "
             "publishes a longer secret chain, which does not contain the payment.",
@@ -658,14 +658,14 @@ class Nakamoto(Protocol):
             "run.",
             action=Action("Wait for three confirmations", "&z=3",
                 ("paid", "shop.goods=delivered"))),
-        Preset("two-at-once", "Two miners find a block at once", "net=1-3&seed=1",
+        Preset("two-at-once", "Fork: two miners find a block at the same time", "net=1-3&seed=1",
             "Miners a and b find a block at tick 34, and the chain forks. Miner b finds the next "
             "block, so Miner a discards its own block.",
             "Trigger the mining timer of Miner a at tick 40: Miner a then finds the next block, "
             "and Miner b discards its own block.",
             action=Action("Let Miner a find the next block", "&do=fire:a.block.4@40",
                 ("a.gave_up=0", "b.gave_up=1"))),
-        Preset("parted", "The network is divided",
+        Preset("parted", "A network partition forks the chain",
             "n=5&seed=25&do=cut:shop,a,b,c/d,e@1&do=heal@120",
             "A network partition separates Miners d and e from the other nodes, and both sides "
             "extend their own chain. After the partition heals, Miners d and e discard two blocks.",
@@ -673,7 +673,8 @@ class Nakamoto(Protocol):
             "and one side discards more.",
             action=Action("Heal the partition later",
                 "n=5&seed=25&do=cut:shop,a,b,c/d,e@1&do=heal@300", ("one_chain", "d.gave_up=6"))),
-        Preset("falls-behind", "An attacker with ten percent", "attack=double-spend&q=0.1&seed=1",
+        Preset("falls-behind", "A double spend with 10 % of the power fails",
+            "attack=double-spend&q=0.1&seed=1",
             "The attacker has 10 % of the computing power and finds no block in time. The attacker "
             "gives up when the public chain is four blocks ahead.",
             "Set “Attacker's power” to 0.6: the secret chain then overtakes the public chain, and "
@@ -688,7 +689,8 @@ class Nakamoto(Protocol):
             "keeps the payment in this run.",
             action=Action("Halve the attacker's power", "attack=double-spend&q=0.3&z=6&seed=10",
                 ("paid", "shop.goods=delivered"))),
-        Preset("selfish", "Hidden, and then published", "attack=selfish&q=0.4&blocks=4&seed=8",
+        Preset("selfish", "Selfish mining: withheld blocks win",
+            "attack=selfish&q=0.4&blocks=4&seed=8",
             "The attacker publishes its blocks only after another miner has found a block. With "
             "40 % of the computing power, the attacker gets all four blocks of the chain.",
             "Set “Attacker's power” to 0.2 and “Chain length” to 20: the attacker gets less than "
@@ -696,7 +698,7 @@ class Nakamoto(Protocol):
             action=Action("Halve the power and mine 20 blocks",
                 "attack=selfish&q=0.2&blocks=20&seed=8",
                 ("one_chain", "shop.confirmations=21", "shop.chain~a1"))),
-        Preset("equal-will-do", "Equal work is enough",
+        Preset("equal-will-do", "A chain with equal work undoes a payment",
             "attack=double-spend&seed=7&mutation=equal-will-do",
             "The attacker publishes two secret blocks, and the public chain has two blocks as "
             "well. The nodes accept a chain with only equal work, and the shop loses the payment.",
@@ -712,7 +714,7 @@ class Nakamoto(Protocol):
             "shop keeps the payment.",
             action=Action("Fix the bug", "attack=double-spend&easy=1&seed=7",
                 ("more_work", "paid"))),
-        Preset("counts-from-0", "Two confirmations counted as three",
+        Preset("counts-from-0", "The shop delivers one confirmation too early",
             "attack=double-spend&z=3&seed=4&mutation=counts-from-0",
             "The shop should wait for three confirmations, but delivers after two. The attacker "
             "publishes a longer secret chain, and the shop loses the payment.",

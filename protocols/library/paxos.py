@@ -505,7 +505,7 @@ class Paxos(AcceptorProtocol):
             return Violation(said, f"{who}.value", cells=_cells_of(view, [(ballot, value)]))
         return None
 
-    @safety("At most one value is proposed in each ballot", title="One value per ballot")
+    @safety("At most one value is proposed in each ballot", title="Ballot uniqueness")
     def one_value_a_ballot(self, view: View) -> str | None:
         """Each ballot number belongs to one proposer, which uses the number once."""
         if found := paxos_ballots.ballot_with_two_values(_asked(view)):
@@ -543,7 +543,7 @@ class Paxos(AcceptorProtocol):
 
     presets = (
         Preset(
-            "duel", "A duel that nobody wins",
+            "duel", "Duelling proposers: no value is chosen",
             "think=3&backoff=1&until=37&do=request:p1:propose:value=x@0"
             "&do=request:p2:propose:value=y@4",
             "Each time P1 or P2 starts a new ballot, the acceptors begin to ignore the ballot of "
@@ -556,7 +556,7 @@ class Paxos(AcceptorProtocol):
                 "&do=request:p2:propose:value=y@4", ("p2.decision=y",)),
         ),
         Preset(
-            "one-proposer", "No rival",
+            "one-proposer", "One proposer gets its value chosen",
             "proposers=1&do=request:p1:propose:value=x@0",
             "P1 is the only proposer. Value x is chosen at tick 3, and P1 learns the result at "
             "tick 4, after 12 messages in all.",
@@ -564,7 +564,7 @@ class Paxos(AcceptorProtocol):
             action=Action("Crash A3", "&do=crash:a3@0", ("p1.decision=x", "a3.accepted=null")),
         ),
         Preset(
-            "late", "Too late for value y",
+            "late", "A late proposer adopts the chosen value",
             "do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@8",
             "Value x has already been chosen when P2 wants to propose value y. The acceptors "
             "report value x to P2, so P2 has to propose value x.",
@@ -575,7 +575,7 @@ class Paxos(AcceptorProtocol):
                 ("p1.decision=y", "p2.decision=y")),
         ),
         Preset(
-            "duel-ends", "Random waits end a duel",
+            "duel-ends", "Random backoff ends a duel of proposers",
             "think=3&seed=5&do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@4",
             "P1 and P2 interrupt each other, but each refused proposer waits for a random time. "
             "P2 waits long enough for P1 to get value x chosen in ballot 3.",
@@ -585,7 +585,7 @@ class Paxos(AcceptorProtocol):
                 ("p2.decision=y",)),
         ),
         Preset(
-            "must-adopt", "Accepted once, and reported",
+            "must-adopt", "A proposer must adopt a reported value",
             f"{ACCEPTED_ONCE}&do=drop:p2~a3.Prepare",
             "P1 crashes after only A1 has accepted value x. P2 wants to propose value y, but A1 "
             "reports value x to P2, so P2 has to propose value x.",
@@ -595,7 +595,7 @@ class Paxos(AcceptorProtocol):
                 f"{ACCEPTED_ONCE}&do=drop:p2~a1.Prepare", ("p2.decision=y",)),
         ),
         Preset(
-            "may-choose", "Accepted once, and not reported",
+            "may-choose", "An accepted value goes unreported and is lost",
             f"{ACCEPTED_ONCE}&do=drop:p2~a1.Prepare&do=drop:p2~a1.Accept",
             "Only A1 has accepted value x, but P2 gets its promises from A2 and A3. Both report "
             "no accepted value, so P2 may propose value y, and y is chosen.",
@@ -607,7 +607,7 @@ class Paxos(AcceptorProtocol):
                 ("p1.wish=z", "p1.decision=y")),
         ),
         Preset(
-            "three-ballots", "The highest ballot counts",
+            "three-ballots", "A proposer adopts the highest ballot's value",
             f"proposers=3&{ACCEPTED_ONCE}&do=drop:p2~a1.Prepare&do=drop:p2~a1.Accept"
             "&do=drop:p2~a3.Accept&do=request:p3:propose:value=z@12&do=drop:p3~a3.Prepare",
             "A1 has accepted value x in ballot 1, and A2 has accepted value y in ballot 2. P3 "
@@ -616,7 +616,7 @@ class Paxos(AcceptorProtocol):
             action=Action("Crash A2", "&do=crash:a2@13", ("p3.decision=x",)),
         ),
         Preset(
-            "not-chosen", "A majority stores x, and y is chosen",
+            "not-chosen", "A majority stores x, but y is chosen",
             "proposers=3&do=request:p1:propose:value=x@0&do=drop:p1~a2.Accept"
             "&do=drop:p1~a3.Accept&do=request:p2:propose:value=y@6&do=drop:p2~a1.Prepare"
             "&do=drop:p2~a1.Accept&do=drop:p2~a2.Accept&do=request:p3:propose:value=z@12"
@@ -629,7 +629,7 @@ class Paxos(AcceptorProtocol):
             action=Action("Crash A3", "&do=crash:a3@15", ("p1.decision=x",)),
         ),
         Preset(
-            "ignores-accepted", "Its own value at any price",
+            "ignores-accepted", "A proposer ignores the chosen value",
             "mutation=ignores-accepted&do=request:p1:propose:value=x@0"
             "&do=request:p2:propose:value=y@8",
             "Here, proposers ignore the values that acceptors report. Value x is already chosen, "
@@ -641,7 +641,7 @@ class Paxos(AcceptorProtocol):
                 ("agreement", "p2.decision=x")),
         ),
         Preset(
-            "adopts-lowest", "The lowest instead of the highest",
+            "adopts-lowest", "Adopting the lowest ballot chooses two values",
             f"proposers=3&mutation=adopts-lowest&{TWO_REPORTED_VALUES}",
             "Here, proposers adopt the reported value of the lowest ballot. Value y is chosen in "
             "ballot 2, but P3 adopts value x from ballot 1, so a second value is chosen.",
@@ -650,7 +650,7 @@ class Paxos(AcceptorProtocol):
                 ("agreement", "p3.decision=y")),
         ),
         Preset(
-            "skips-promise", "A promise that does not bind",
+            "skips-promise", "Broken promises: two values are chosen",
             "mutation=skips-promise&do=request:p1:propose:value=x@0"
             "&do=request:p2:propose:value=y@1",
             "Here, acceptors break their promises. All acceptors have promised to ignore ballot "
@@ -661,7 +661,7 @@ class Paxos(AcceptorProtocol):
                 ("agreement", "p1.decision=y")),
         ),
         Preset(
-            "forgets-promise", "A forgotten promise",
+            "forgets-promise", "An acceptor forgets its promise in a crash",
             f"mutation=forgets-promise&{ACCEPTOR_RESTARTS}",
             "A1 promises to ignore ballot 1, but does not save its promise to disk and crashes. "
             "A1 then accepts value x in ballot 1, so both x and y are chosen.",
@@ -670,7 +670,7 @@ class Paxos(AcceptorProtocol):
             action=Action("Fix the bug", ACCEPTOR_RESTARTS, ("agreement", "p1.decision=y")),
         ),
         Preset(
-            "half-is-enough", "Two halves, two values",
+            "half-is-enough", "Split brain: each half chooses a value",
             f"acceptors=4&mutation=half-is-enough&{TWO_HALVES}",
             "A network partition leaves two acceptors on each side. Here, two of four acceptors "
             "count as a majority, so value x is chosen on one side and value y on the other.",
@@ -679,7 +679,7 @@ class Paxos(AcceptorProtocol):
                 ("agreement", "p1.decision=null", "p2.decision=null")),
         ),
         Preset(
-            "reuses-ballots", "One ballot, two values",
+            "reuses-ballots", "A reused ballot number carries two values",
             f"proposers=1&mutation=reuses-ballots&{PROPOSER_RESTARTS}",
             "P1 proposes value x in ballot 1, crashes and forgets its ballot number. After its "
             "restart, P1 uses ballot 1 again and proposes value y.",

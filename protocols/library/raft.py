@@ -1065,7 +1065,7 @@ class Raft(Protocol):
 
     presets = (
         Preset(
-            "only-copy", "One copy outlives its leader",
+            "only-copy", "The leader crashes, but its entry survives",
             f"n=3&{ONE_COPY}&do=fire:s3.election.3@20&do=request:s2:submit:command=b@34",
             "S1 appends command a and crashes; only S2 has received a copy. S3, whose log is "
             "empty, now asks S2 for its vote. Will command a survive?",
@@ -1077,7 +1077,7 @@ class Raft(Protocol):
                 ("s2.led=[2]", 's2.log=["2b"]')),
         ),
         Preset(
-            "elected", "An election and a command",
+            "elected", "Leader election and log replication",
             "n=3&do=fire:s1.election@2&do=request:s1:submit:command=a@6",
             "S1 wins the election for term 1 and appends command a. S1 commits the command at tick "
             "8; S2 and S3 learn of the commit at tick 12.",
@@ -1087,7 +1087,7 @@ class Raft(Protocol):
                 ("s3.role=leader", "s3.term=2", "s3.log~1a")),
         ),
         Preset(
-            "two-leaders", "Two leaders at once",
+            "two-leaders", "Network partition: an old and a new leader",
             "n=5&do=fire:s1.election@2&do=cut:s1,s2/s3,s4,s5@6&do=request:s1:submit:command=a@7"
             "&do=request:s3:submit:command=b@25&do=heal@33",
             "A network partition separates S1 and S2 from the majority. S1 still leads term 1 but "
@@ -1097,7 +1097,7 @@ class Raft(Protocol):
             action=Action("Crash S4", "&do=crash:s4@12", ("s3.led=[]", "s5.led=[]")),
         ),
         Preset(
-            "split-vote", "A split vote",
+            "split-vote", "Split vote: a term without a leader",
             "n=3&do=crash:s1@0&do=fire:s2.election@14&do=fire:s3.election@14",
             "The election timeouts of S2 and S3 fire in the same tick, and each server votes for "
             "itself. Neither has 2 of 3 votes, so term 1 has no leader.",
@@ -1107,7 +1107,7 @@ class Raft(Protocol):
                 "&do=fire:s2.election.2@26&do=fire:s3.election.2@26", ("settled", "s2.term=3")),
         ),
         Preset(
-            "leader-returns", "The old leader returns",
+            "leader-returns", "The old leader restarts as a follower",
             f"n=3&{REPLACED_LEADER}&do=recover:s1@34",
             "S1 commits command a and crashes. S3 wins term 2 and appends command b. S1 restarts "
             "as a follower and receives command b from S3.",
@@ -1116,7 +1116,7 @@ class Raft(Protocol):
                 ("s1.voted_for=s3", "s1.term=2")),
         ),
         Preset(
-            "figure-7", "Seven different logs",
+            "figure-7", "Figure 7: the leader repairs conflicting logs",
             "n=7&t=60&h=20&logs=figure-7&do=fire:s1.election@2&do=request:s1:submit:command=a@22",
             "S1 becomes the leader, but all seven servers have different logs. When a follower "
             "rejects the entries of S1, S1 sends one earlier entry too, until the logs agree.",
@@ -1127,7 +1127,7 @@ class Raft(Protocol):
                 "&do=request:s1:submit:command=a@22", ("s7.led=[]", "s4.role=leader")),
         ),
         Preset(
-            "figure-8", "Stored on a majority, and still lost", FIGURE_8 + LOST,
+            "figure-8", "Figure 8: an entry on a majority is overwritten", FIGURE_8 + LOST,
             "Three of five servers store command b from term 2. S1, the leader of term 4, may not"
             " yet commit a command from an earlier term, and S5 later overwrites command b.",
             "Set “Deliberate bug” to “A leader counts copies of entries from earlier terms”: S1 "
@@ -1136,7 +1136,7 @@ class Raft(Protocol):
                 ("not leader_completeness", "s1.applied~2b")),
         ),
         Preset(
-            "figure-8-broken", "Committed, and still lost",
+            "figure-8-broken", "Figure 8: a committed entry is overwritten",
             "mutation=commits-old-terms&" + FIGURE_8 + LOST + "&do=request:s5:submit:command=d@62",
             "Here, leaders also commit entries from earlier terms. S1, the leader of term 4, "
             "commits command b from term 2. S5 then wins term 5 and overwrites command b.",
@@ -1145,7 +1145,7 @@ class Raft(Protocol):
                 ("leader_completeness", "state_machine_safety", "s2.log~3c")),
         ),
         Preset(
-            "figure-8-kept", "Saved by a newer entry",
+            "figure-8-kept", "Figure 8: a new entry commits the old one",
             f"{FIGURE_8_KEPT}&do=fire:s2.election.12@62",
             "S1, the leader of term 4, copies the old command b and the new command d to S2 and "
             "S3, and commits both. S2 and S3 then refuse to vote for S5, whose log is older.",
@@ -1155,7 +1155,7 @@ class Raft(Protocol):
                 f"{FIGURE_8_KEPT}&do=drop:s1~s3.AppendEntries.4", ("s5.led~5", "s3.log~3c")),
         ),
         Preset(
-            "cut-log", "A late message shortens the log",
+            "cut-log", "A late message deletes a committed entry",
             f"n=3&mutation=truncates-always&{LATE_COPY}",
             "Here, a follower deletes all entries that an AppendEntries message does not contain."
             " A late copy of an old message makes S2 delete command b, which S1 has already "
@@ -1165,7 +1165,7 @@ class Raft(Protocol):
             action=Action("Fix the bug", f"n=3&{LATE_COPY}", ("leader_completeness", "s2.log~1b")),
         ),
         Preset(
-            "own-length", "Confirmed by mistake",
+            "own-length", "A follower confirms an entry that it lacks",
             f"n=5&logs=left-over&mutation=answers-its-length&{LEFT_OVER_ENTRY}",
             "Here, a follower confirms even entries that differ from the leader's log. Follower S1 "
             "stores command x instead of command b, but the leader S3 believes that S1 stores b, "
@@ -1176,7 +1176,7 @@ class Raft(Protocol):
                 ("leader_completeness", "state_machine_safety")),
         ),
         Preset(
-            "forgotten-vote", "A forgotten vote",
+            "forgotten-vote", "A forgotten vote elects two leaders",
             f"n=3&mutation=forgets-vote&{VOTER_RESTARTS}",
             "S2 votes for S1, crashes and forgets its vote. After its restart, S2 also votes for "
             "S3, and term 1 has two leaders.",
@@ -1185,16 +1185,16 @@ class Raft(Protocol):
                 ("election_safety", "s2.voted_for=s1")),
         ),
         Preset(
-            "copied-vote", "One voter, two votes",
+            "copied-vote", "A duplicated vote elects two leaders",
             f"n=5&mutation=counts-copies&{COPIED_VOTE}",
-            "The network delivers the vote of S2 to S1 twice, and S1 counts the vote twice. S1 "
+            "The network delivers S2's vote to S1 twice, and S1 counts the vote twice. S1 "
             "therefore becomes a leader of term 1, although S3 wins the same term.",
-            "Fix the bug: S1 counts the vote of S2 once, and S3 is the only leader of term 1.",
+            "Fix the bug: S1 counts S2's vote once, and S3 is the only leader of term 1.",
             action=Action("Fix the bug", f"n=5&{COPIED_VOTE}",
                 ("election_safety", "s1.led=[]", "s3.led=[1]")),
         ),
         Preset(
-            "old-vote", "A vote from the previous term",
+            "old-vote", "A vote from an old term elects two leaders",
             f"n=3&mutation=counts-old-votes&{LATE_VOTE}",
             "S2 votes for S1 in term 1, but S1 is already a candidate in term 2 and counts the "
             "late vote there. S2 also votes for S3 in term 2, so term 2 has two leaders.",
@@ -1203,7 +1203,7 @@ class Raft(Protocol):
                 ("election_safety", "s1.led=[]", "s3.led=[2]")),
         ),
         Preset(
-            "two-halves", "Two halves, two leaders",
+            "two-halves", "Split brain: each half elects a leader",
             f"n=4&mutation=half-is-enough&{TWO_HALVES}",
             "A network partition leaves two of four servers on each side. Here, half of the "
             "servers count as a majority, so each side elects a leader for term 1.",
@@ -1212,7 +1212,7 @@ class Raft(Protocol):
             action=Action("Fix the bug", f"n=4&{TWO_HALVES}", ("election_safety", "split_vote")),
         ),
         Preset(
-            "longest-log", "The longest log wins",
+            "longest-log", "The longest log wins, and a commit is lost",
             f"n=3&t=40&h=10&mutation=longest-log&{LONG_OLD_LOG}",
             "Here, servers vote for the longest log. S2 and S3 have committed one entry. S1 has "
             "three uncommitted entries, but wins the vote of S3 and overwrites the committed "

@@ -415,7 +415,7 @@ class ReliableBroadcast(Protocol):
 
     presets = (
         Preset(
-            "two-values", "The sender sends two different values",
+            "two-values", "The sender equivocates, but all deliver one value",
             "do=traitor:0:never_ready&do=say:0~3.Init:value=b",
             "The traitor sends value a to Nodes 1 and 2 but value b to Node 3, and echoes value a. "
             "Three of four nodes have then echoed value a, so Nodes 1, 2 and 3 all deliver value "
@@ -426,7 +426,7 @@ class ReliableBroadcast(Protocol):
                 "do=traitor:0:starts_only&do=say:0~3.Init:value=b", ("totality", "1.delivered=")),
         ),
         Preset(
-            "honest", "The sender is honest", "",
+            "honest", "An honest sender: Init, Echo, Ready", "",
             "The sender sends value a to all nodes. The nodes exchange Echo and Ready messages, "
             "and all four deliver value a at tick 3, after 27 messages.",
             "Make Node 3 lie with the strategy “silent”: the three honest nodes still deliver "
@@ -435,7 +435,7 @@ class ReliableBroadcast(Protocol):
                 ("validity", "1.delivered=a", "sent=21")),
         ),
         Preset(
-            "falls-silent", "Two values, then silence",
+            "falls-silent", "The sender equivocates, and no node delivers",
             "do=traitor:0:starts_only&do=say:0~3.Init:value=b",
             "The traitor sends value a to Nodes 1 and 2, value b to Node 3, and then nothing more. "
             "Two nodes echo value a, but three are needed, so no node delivers a value.",
@@ -445,7 +445,7 @@ class ReliableBroadcast(Protocol):
                 ("totality", "3.delivered=a")),
         ),
         Preset(
-            "one-left-out", "One node is left out",
+            "one-left-out", "The sender skips a node, and no node delivers",
             "do=traitor:0:starts_only&do=say:0~3.Init:nothing",
             "The traitor sends value a to Nodes 1 and 2, and nothing to Node 3. Two nodes echo "
             "value a, but three are needed, so no node delivers a value.",
@@ -455,7 +455,7 @@ class ReliableBroadcast(Protocol):
                 "do=traitor:0:never_ready&do=say:0~3.Init:nothing", ("totality", "3.delivered=a")),
         ),
         Preset(
-            "told-all", "One message to each node, then silence", "do=traitor:0:starts_only",
+            "told-all", "The sender stops after Init, and all deliver", "do=traitor:0:starts_only",
             "The sender sends value a to Nodes 1, 2 and 3, and then nothing more. The Echo and "
             "Ready messages of these three nodes are enough: all three deliver value a.",
             "Let the sender send nothing to Node 3: only two nodes then echo value a, and no node "
@@ -464,7 +464,7 @@ class ReliableBroadcast(Protocol):
                 ("totality", "1.delivered=")),
         ),
         Preset(
-            "pulled-over", "Two ready nodes convince a third",
+            "pulled-over", "Amplification: two ready nodes convince a third",
             TWO_READY,
             "The traitor sends value b to Node 3, but value a to Nodes 1 and 2. Nodes 1 and 2 "
             "become ready to deliver value a. Node 3 learns that two nodes are ready, and delivers "
@@ -475,7 +475,8 @@ class ReliableBroadcast(Protocol):
                 ("1.delivered=a", "2.delivered=", "3.delivered=")),
         ),
         Preset(
-            "seven", "Seven nodes, two traitors", "n=7&f=2&do=traitor:0:split&do=traitor:6:flip",
+            "seven", "Seven nodes tolerate two traitors",
+            "n=7&f=2&do=traitor:0:split&do=traitor:6:flip",
             "Nodes 0 and 6 are traitors. Node 0 sends value a to some nodes and value b to others, "
             "and Node 6 swaps a and b in its messages. The five honest nodes still all deliver "
             "value b.",
@@ -485,7 +486,7 @@ class ReliableBroadcast(Protocol):
                 "n=7&f=2&do=traitor:0:split&do=traitor:6:random", ("totality", "1.delivered=")),
         ),
         Preset(
-            "best-effort", "The sender crashes too early",
+            "best-effort", "Best-effort broadcast: only one node delivers",
             "mutation=best-effort&do=crash:0@0~1.Init",
             "The sender crashes after its first message. Node 1 receives value a and delivers it "
             "immediately, but Nodes 2 and 3 never deliver a value.",
@@ -493,7 +494,7 @@ class ReliableBroadcast(Protocol):
             action=Action("Fix the bug", "do=crash:0@0~1.Init", ("totality", "1.delivered=")),
         ),
         Preset(
-            "no-amplification", "One delivers, and nobody else",
+            "no-amplification", "Without amplification, only one node delivers",
             f"mutation=no-amplification&{TWO_READY}",
             "Node 3 learns that Nodes 1 and 2 are ready to deliver value a, but does not become "
             "ready. Only Node 1 delivers value a, with the help of a traitor.",
@@ -501,7 +502,7 @@ class ReliableBroadcast(Protocol):
             action=Action("Fix the bug", TWO_READY, ("totality", "3.delivered=a")),
         ),
         Preset(
-            "delivers-early", "Sure too soon",
+            "delivers-early", "A node delivers after too few Ready messages",
             f"mutation=delivers-early&{ONE_READY}",
             "Node 1 knows only two ready nodes, itself and a traitor, and delivers value a. Nodes "
             "2 and 3 never become ready and never deliver a value.",
@@ -509,7 +510,8 @@ class ReliableBroadcast(Protocol):
             action=Action("Fix the bug", ONE_READY, ("totality", "1.delivered=")),
         ),
         Preset(
-            "small-quorum", "Room for two quorums", "n=7&mutation=small-quorum&do=traitor:0:split",
+            "small-quorum", "A small quorum lets nodes deliver two values",
+            "n=7&mutation=small-quorum&do=traitor:0:split",
             "Three of seven nodes count as enough, and both value a and value b get three Echo "
             "messages. Nodes 1, 3 and 5 deliver value b, but Nodes 2, 4 and 6 deliver value a.",
             "Fix the bug: a node then needs five Echo messages, and no node delivers a value.",

@@ -357,7 +357,7 @@ class SignedGenerals(GeneralsProtocol):
 
     @safety(
         "No loyal lieutenant ever holds a proof that a loyal commander is a traitor",
-        title="No false proof",
+        title="Unforgeability",
     )
     def proof(self, view: View) -> str | None:
         """Nobody can forge a second order with the signature of a loyal commander."""
@@ -369,7 +369,7 @@ class SignedGenerals(GeneralsProtocol):
 
     presets = (
         Preset(
-            "two-orders", "Three are enough",
+            "two-orders", "Three generals expose a lying commander",
             "n=3&m=1&do=traitor:0:person&do=say:0~2.Signed:value=retreat",
             "The commander signs an order to attack for Lieutenant 1 and an order to retreat for "
             "Lieutenant 2. The lieutenants compare the two orders, and both retreat.",
@@ -379,7 +379,7 @@ class SignedGenerals(GeneralsProtocol):
                 ("1.decision=attack", "2.decision=retreat")),
         ),
         Preset(
-            "no-forging", "A traitor who cannot lie", "n=3&m=1&do=traitor:2:flip",
+            "no-forging", "A traitor cannot forge a signed order", "n=3&m=1&do=traitor:2:flip",
             "Lieutenant 2 wants to report “retreat”, but cannot change an order that the "
             "commander has signed. Lieutenant 1 obeys the loyal commander and attacks.",
             "Give Lieutenant 2 the strategy “silent”: Lieutenant 1 still attacks.",
@@ -387,7 +387,7 @@ class SignedGenerals(GeneralsProtocol):
                 ("1.decision=attack", "sent=3")),
         ),
         Preset(
-            "silent", "A traitor can only keep silent", "n=3&m=1&do=traitor:2:silent",
+            "silent", "A silent lieutenant does no harm", "n=3&m=1&do=traitor:2:silent",
             "Lieutenant 2 is a traitor and sends nothing. Lieutenant 1 has received an order with "
             "the commander's signature, and attacks.",
             "Make the commander lie with the strategy “silent”: Lieutenant 1 then has no order, "
@@ -396,7 +396,7 @@ class SignedGenerals(GeneralsProtocol):
                 ("1.decision=retreat",)),
         ),
         Preset(
-            "odd-order", "Attack, retreat, retreat",
+            "odd-order", "Conflicting orders: all lieutenants retreat",
             "n=4&m=1&do=traitor:0:person&do=say:0~2.Signed:value=retreat"
             "&do=say:0~3.Signed:value=retreat",
             "The commander signs one order to attack and two orders to retreat. Every lieutenant "
@@ -408,7 +408,7 @@ class SignedGenerals(GeneralsProtocol):
                 ("ic1", "2.decision=retreat", '2.orders~"attack": ["0"]')),
         ),
         Preset(
-            "all-loyal", "Everybody is loyal", "n=4&m=1",
+            "all-loyal", "No traitor: all generals attack", "n=4&m=1",
             "The commander signs an order to attack. Each lieutenant adds a signature and shows "
             "the order to the other two. All generals attack after 9 messages.",
             "Set “Rounds of relaying” to 2: nobody relays an order twice, so the generals still "
@@ -416,7 +416,7 @@ class SignedGenerals(GeneralsProtocol):
             action=Action("Add a round of relaying", "n=4&m=2", ("sent=9", "1.round=4")),
         ),
         Preset(
-            "two-traitors", "One traitor too many",
+            "two-traitors", "SM(1) cannot tolerate two traitors",
             f"n=4&m=1&{SHOWN_TO_ONE}",
             "Traitor Lieutenant 3 shows a signed order to retreat only to Lieutenant 1, in the "
             "last round. Lieutenant 1 retreats, but Lieutenant 2 attacks.",
@@ -426,7 +426,7 @@ class SignedGenerals(GeneralsProtocol):
                 ("ic1", "2.decision=retreat")),
         ),
         Preset(
-            "one-more-round", "One round more",
+            "one-more-round", "SM(2) tolerates two traitors",
             f"n=4&m=2&{SHOWN_TO_ONE}&do=say:3~2.Signed.2:nothing",
             "Lieutenant 3 shows a signed order to retreat only to Lieutenant 1. In round 3, "
             "Lieutenant 1 shows this order to Lieutenant 2, and both retreat.",
@@ -436,7 +436,7 @@ class SignedGenerals(GeneralsProtocol):
                 ("not ic1", "2.decision=attack")),
         ),
         Preset(
-            "late-release", "Kept back and shown too late",
+            "late-release", "A late order lacks a signature and is refused",
             "n=4&m=2&do=traitor:0:person&do=traitor:3:person&do=say:0~3.Signed:value=retreat"
             "&do=say:3~1.Signed:nothing&do=say:3~2.Signed:nothing&do=request:3:show_again@10",
             "Lieutenant 3 hides an order to retreat until round 3. In round 3, an order needs 3 "
@@ -447,7 +447,7 @@ class SignedGenerals(GeneralsProtocol):
                 ("ic1", "1.decision=retreat")),
         ),
         Preset(
-            "late-release-split", "Late, and accepted",
+            "late-release-split", "Accepting a late order divides the lieutenants",
             f"n=4&m=2&check_length=0&{SHOWN_LATE}",
             "The lieutenants do not count signatures. Lieutenant 1 accepts a late order in the "
             "last round and retreats. Lieutenant 2 never sees the late order, and attacks.",
@@ -456,7 +456,7 @@ class SignedGenerals(GeneralsProtocol):
                 ("ic1", "1.decision=attack")),
         ),
         Preset(
-            "passed-along", "Three traitors delay an order",
+            "passed-along", "SM(2) cannot tolerate three traitors",
             f"n=5&m=2&{PASSED_ALONG}",
             "Three traitors show Lieutenant 1 an order to retreat only in the last round. "
             "Lieutenant 1 retreats, but has no time left to show Lieutenant 2 the order, so "
@@ -467,7 +467,8 @@ class SignedGenerals(GeneralsProtocol):
                 ("ic1", "2.decision=retreat")),
         ),
         Preset(
-            "silent-commander", "No order at all", "n=4&m=1&do=traitor:0:silent",
+            "silent-commander", "A silent commander: all lieutenants retreat",
+            "n=4&m=1&do=traitor:0:silent",
             "The commander sends no order. A lieutenant who holds no signed order retreats, so "
             "all three lieutenants retreat.",
             "Give the commander the strategy “confide”: only Lieutenant 1 gets the order, but "
@@ -476,7 +477,7 @@ class SignedGenerals(GeneralsProtocol):
                 ("ic1", "3.decision=attack")),
         ),
         Preset(
-            "half-traitors", "Four traitors among eight",
+            "half-traitors", "Eight generals tolerate four traitors",
             "n=8&m=4&do=traitor:0:split&do=traitor:5:confide&do=traitor:6:silent"
             "&do=traitor:7:random",
             "Four of eight generals are traitors, and the four loyal lieutenants still agree. "
@@ -487,7 +488,7 @@ class SignedGenerals(GeneralsProtocol):
                 "&do=traitor:7:random", ("ic1", "decided", "sent=66")),
         ),
         Preset(
-            "mostly-traitors", "All the others are traitors",
+            "mostly-traitors", "A majority of traitors cannot change the order",
             "n=5&m=3&do=traitor:2:silent&do=traitor:3:flip&do=traitor:4:random",
             "Three of five generals are traitors. Lieutenant 1 still obeys the loyal commander, "
             "because nobody can forge the commander's signature.",

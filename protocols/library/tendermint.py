@@ -577,7 +577,7 @@ class Tendermint(Protocol):
 
     presets = (
         Preset(
-            "one-locked", "Locked on value a, but decides value b", ONE,
+            "one-locked", "A validator locks value a, but decides value b", ONE,
             "Only Validator 0 gets enough prevotes for value a, and is locked on value a. In round "
             "1, the other three validators prevote value b, and all four decide value b.",
             "Let the dropped Prevote from Validator 2 to Validator 1 arrive: Validator 1 then also "
@@ -587,14 +587,14 @@ class Tendermint(Protocol):
                 ("agreement", "decided", "1.decision=a")),
         ),
         Preset(
-            "honest", "All are honest", "",
+            "honest", "Normal case: propose, prevote, precommit", "",
             "Validator 0 proposes value a. All four validators prevote, precommit and decide value "
             "a, after 27 messages.",
             "Set “Validators” to 7: the validators then send 90 messages.",
             action=Action("Use seven validators", "n=7", ("sent=90",)),
         ),
         Preset(
-            "dead-proposer", "The proposer is dead", "do=crash:0@0",
+            "dead-proposer", "The proposer crashes, and the next round decides", "do=crash:0@0",
             "Validator 0 has crashed and proposes nothing. In round 0, the other three validators "
             "vote for no value (nil). In round 1, they decide the value that Validator 1 proposes.",
             "Crash Validator 1 too: four validators tolerate only one fault, and no value is "
@@ -603,7 +603,7 @@ class Tendermint(Protocol):
                 ("2.decision=null", "3.decision=null")),
         ),
         Preset(
-            "hidden-decision", "Decided, and nobody knows", HIDDEN,
+            "hidden-decision", "Locks protect a decision that others have missed", HIDDEN,
             "Validator 0 decides value a, but no other validator learns of the decision. "
             "Validators 2 and 3 are locked on value a, refuse value b in round 1, and decide value "
             "a in round 2.",
@@ -613,7 +613,7 @@ class Tendermint(Protocol):
                 ("not agreement", "2.decision=b")),
         ),
         Preset(
-            "two-faced", "The two-faced proposer", "do=traitor:0:split",
+            "two-faced", "The proposer equivocates, but validators agree", "do=traitor:0:split",
             "Validator 0 proposes value b to Validators 1 and 3, but value a to Validator 2. "
             "Validators 1 and 3 decide value b, and later send Validator 2 the votes that prove "
             "the decision.",
@@ -623,7 +623,7 @@ class Tendermint(Protocol):
                 ("decided", "1.decision=b", "1.round=1")),
         ),
         Preset(
-            "slow", "Too impatient", "net=4",
+            "slow", "The timeout grows until a round succeeds", "net=4",
             "Every message takes 4 ticks, but the timeout in round 0 is 3 ticks, so no value is "
             "decided. In round 1, the timeout is 5 ticks, and all validators decide value b.",
             "Set “Delay in ticks” to 9: the timeout is then long enough only in round 3, and the "
@@ -631,7 +631,8 @@ class Tendermint(Protocol):
             action=Action("Delay every message by 9 ticks", "net=9", ("decided", "0.round=3")),
         ),
         Preset(
-            "ignores-lock", "The next round undoes it", "mutation=ignores-lock&" + HIDDEN,
+            "ignores-lock", "Ignored locks lead to two decisions",
+            "mutation=ignores-lock&" + HIDDEN,
             "Validator 0 decides value a in round 0. Validators 2 and 3 ignore their locks on "
             "value a, prevote value b in round 1, and decide value b.",
             "Fix the bug: Validators 2 and 3 then refuse value b, and all validators decide value "
@@ -639,7 +640,8 @@ class Tendermint(Protocol):
             action=Action("Fix the bug", HIDDEN, ("agreement", "decided", "2.decision=a")),
         ),
         Preset(
-            "unlocks-on-nil", "Freed by silence", "mutation=unlocks-on-nil&" + SILENCE,
+            "unlocks-on-nil", "Unlocking on nil leads to two decisions",
+            "mutation=unlocks-on-nil&" + SILENCE,
             "Validator 0 decides value a. No value is decided in round 1, so Validators 1 and 3 "
             "drop their locks on value a. Both decide value c in round 2.",
             "Fix the bug: the locks on value a then remain, and Validators 1, 2 and 3 decide value "
@@ -647,7 +649,7 @@ class Tendermint(Protocol):
             action=Action("Fix the bug", SILENCE, ("agreement", "1.decision=a", "1.round=3")),
         ),
         Preset(
-            "forgets-valid", "Nobody proposes the locked value",
+            "forgets-valid", "No validator proposes the locked value again",
             "last=2&mutation=forgets-valid&" + ALONE,
             "Validator 1 is locked on value a, but proposes value b and must vote against its own "
             "proposal. Validator 3 has crashed, so no value gets enough votes.",
@@ -656,7 +658,7 @@ class Tendermint(Protocol):
             action=Action("Fix the bug", f"last=2&{ALONE}", ("decided", "1.decision=a")),
         ),
         Preset(
-            "this-round-only", "Too late to decide",
+            "this-round-only", "A validator ignores an earlier round's decision",
             "last=1&mutation=this-round-only&do=traitor:0:split",
             "Validators 1 and 3 decide value b in round 0, and send the proof to Validator 2. "
             "Validator 2 is already in round 1, and ignores the proof.",
@@ -664,7 +666,7 @@ class Tendermint(Protocol):
             action=Action("Fix the bug", "last=1&do=traitor:0:split", ("decided", "2.decision=b")),
         ),
         Preset(
-            "counts-copies", "Two votes and a copy",
+            "counts-copies", "Duplicated votes lead to two decisions",
             "mutation=counts-copies&do=traitor:0:split"
             "&do=copy:0~2.Prevote:1&do=copy:0~2.Precommit:1",
             "The network duplicates the votes of a traitor for value a. Validator 2 counts the "
