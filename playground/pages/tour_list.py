@@ -17,6 +17,8 @@ TOURS: Final = (
     "byzantine-generals",
     "atomic-commit",
     "paxos",
+    "raft-log",
+    "pbft",
     "clocks-and-snapshots",
     "payments",
     "durable-execution",

@@ -13,6 +13,7 @@ import protocols
 from protocols.lessons.reader import read_lesson
 from protocols.lessons.spans import plain_text
 from protocols.lessons.tasks import solution_steps
+from tests.protocols.shown import cells_at
 
 FOLDER = Path(protocols.__file__).parent / "lessons" / "tours"
 SOURCES = {path.stem: path.read_text("utf-8") for path in sorted(FOLDER.glob("*.md"))}
@@ -145,7 +146,58 @@ def end_of_duel(step, run):
     return "No value is chosen"
 
 
+def first_to_apply(_step, run):
+    assert cells_at(run, 8) == {"s1": ["1a final"], "s2": ["1a"], "s3": ["1a"]}
+    one_answer = run_of(f"{run.scenario}&do=drop:s2~s1.AppendReply.2")
+    assert cells_at(one_answer, 8) == cells_at(run, 8)
+    return "S1, after one answer"
+
+
+def log_of_old_leader(_step, run):
+    [entry] = state(run, "s1")["log"]
+    return f"Only {entry}"
+
+
+def entry_on_a_majority(_step, run):
+    assert [cells_at(run, 45)[server][1] for server in ("s1", "s2", "s3")] == ["2b"] * 3
+    assert state(run, "s2")["log"] == state(run, "s3")["log"] == ["1a", "3c"]
+    return "S5 overwrites it with 3c"
+
+
+def voters_in_term_five(_step, run):
+    [voter] = [one["from"] for one in sends(run) if one["body"] == {"term": 5, "granted": True}]
+    assert state(run, "s5")["log"] == ["1a", "2b", "4d"]
+    return f"Only {voter.upper()}"
+
+
+def replies_needed(_step, run):
+    two = run_of(f"{run.scenario}&do=cut:client/2,3@3")
+    one = run_of(f"{run.scenario}&do=cut:client/1,2,3@3")
+    assert state(two, "client")["results"]
+    assert not state(one, "client")["results"]
+    return "At least one of them is honest"
+
+
+def backups_that_execute(_step, run):
+    replies = [one for one in sends(run) if one["to"] == "client" and one["from"] != "0"]
+    assert {one["body"]["view"] for one in replies} == {1}
+    return "None"
+
+
+def proposal_of_new_primary(step, run):
+    [operation] = next_send(step, run, "1")["body"]["proposed"]
+    assert "agreement" in violated(detours(step)[0])
+    return f"Only {operation}"
+
+
 MARKED = {
+    ("raft-log", "One command, three logs"): first_to_apply,
+    ("raft-log", "Two entries for one index"): log_of_old_leader,
+    ("raft-log", "Three copies of five"): entry_on_a_majority,
+    ("raft-log", "S5 tries again"): voters_in_term_five,
+    ("pbft", "Whom can the client believe?"): replies_needed,
+    ("pbft", "The primary lies"): backups_that_execute,
+    ("pbft", "A new primary"): proposal_of_new_primary,
     ("two-generals", "What General A knows"): what_a_knows,
     ("two-generals", "Ten messages"): fatal_losses,
     ("raft-election", "Three candidates"): winner_of_term_one,
