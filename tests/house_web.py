@@ -19,6 +19,7 @@ FOLDERS: dict[str, tuple[str, ...]] = {
     "ui": (),
     "connection": ("ui",),
     "glossary": ("ui",),
+    "state-view": ("ui", "connection", "text"),
     "interventions": ("ui", *READING),
     "player": ("ui", "connection", "interventions", "diagram/layout", *READING),
     "diagram/draw": ("ui", "diagram/layout", *READING),
@@ -34,7 +35,7 @@ FOLDERS: dict[str, tuple[str, ...]] = {
         *READING,
     ),
     "compare": (
-        *("ui", "connection", "interventions", "player", "panels", "diagram"),
+        *("ui", "connection", "interventions", "player", "panels", "diagram", "state-view"),
         *(*DIAGRAM, *READING),
     ),
     "challenges": ("ui", "connection", *READING),
@@ -52,6 +53,7 @@ FOLDERS: dict[str, tuple[str, ...]] = {
     "stage": (
         *("ui", "connection", "glossary", "interventions", "player", "diagram", "panels"),
         *("branches", "challenges", "lab", "share", "import", "lesson-editor", "room", *READING),
+        "state-view",
     ),
     "watched-file": ("ui", "connection"),
     "sandbox": ("connection", "run"),

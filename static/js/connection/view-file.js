@@ -1,0 +1,11 @@
+// Loads a whole state view from the server.
+
+/** @param {string} scenario @param {{event: number, view: string, theme: string}} options
+ * @returns {Promise<string>} the text of an SVG file */
+export async function fetchView(scenario, { event, view, theme }) {
+  const [path, query] = scenario.split("?");
+  const options = new URLSearchParams({ event: String(event), view, theme });
+  const response = await fetch(`/${path.split("/")[0]}/view.svg?${query ? `${query}&` : ""}${options}`);
+  if (!response.ok) throw new Error(`The server answered with status ${response.status}.`);
+  return response.text();
+}

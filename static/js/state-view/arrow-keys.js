@@ -1,0 +1,22 @@
+// Where an arrow key leads from a cell of a state view.
+
+/** @typedef {import("../wire.js").ViewGroup} ViewGroup */
+
+/** @type {Record<string, [x: number, y: number] | undefined>} */
+export const DIRECTIONS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+/** Left and right stay in the row while it has cells, and up and down skip no row. */
+const VERTICAL_WEIGHT = 100;
+
+/** @param {ViewGroup} group */
+const centre = ({ at, size = [0, 0] }) => [at[0] + size[0] / 2, at[1] + size[1] / 2];
+
+/** The key of the nearest cell or fold in a direction.
+ * @param {Map<string, ViewGroup>} groups @param {ViewGroup} from @param {[number, number]} direction */
+export function neighbour(groups, from, [right, down]) {
+  const [fromX, fromY] = centre(from);
+  return [...groups].flatMap(([key, group]) => {
+    const [x, y] = centre(group);
+    const ahead = group.name && (x - fromX) * right + (y - fromY) * down > 1;
+    return ahead ? [{ key, distance: Math.abs(x - fromX) + VERTICAL_WEIGHT * Math.abs(y - fromY) }] : [];
+  }).sort((a, b) => a.distance - b.distance).at(0)?.key;
+}

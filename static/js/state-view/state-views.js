@@ -1,0 +1,177 @@
+// Shows the state views of a run at the playhead, and connects their cells with the events that wrote them.
+import { DIRECTIONS, neighbour } from "./arrow-keys.js";
+import { chooseViews } from "./choose-views.js";
+import { differingCells, emptyPlaces, viewsAtSameTick } from "./differences.js";
+import { drawGroups } from "./draw-groups.js";
+import { viewsAt } from "./views-at.js";
+import { fetchView } from "../connection/view-file.js";
+import { plural } from "../text/format.js";
+import { el, set, show } from "../ui/dom.js";
+import { elementByKey, reconcile, svg, write } from "../ui/svg.js";
+
+/** @typedef {import("./views-at.js").StateView} StateView */
+/** @typedef {import("../types.js").Selection} Selection */
+/**
+ * @typedef {object} ViewOptions
+ * @property {(selection: Selection, seq: number) => void} [onSelect] a cell has led to the event `seq`
+ * @property {(message: string | null) => void} [onHover] the message that wrote the cell under the pointer
+ * @property {() => {events: import("../types.js").WireEvent[], name: string} | null} [other] the run
+ *   whose differences are marked, with a name such as “the original run”
+ * @property {() => boolean} [crowded] whether a second view should give way
+ * @property {typeof fetchView} [loadWhole]
+ */
+
+/** @param {HTMLElement} container has the class `state-views`; it is hidden while there is no view
+ * @param {{get: () => Pick<import("../store.js").State, "description" | "trace" | "count" | "selection">,
+ *   watch: (keys: import("../store.js").Key[], draw: () => void) => void}} store
+ * @param {ViewOptions} [options] */
+export function createStateViews(container, store, options = {}) {
+  /** @type {StateView[]} */
+  let shown = [];
+  /** The cell that led to the selection. @type {{id: string, key: string, selection: Selection} | null} */
+  let picked = null;
+  /** @type {string | null} */
+  let hoveredMessage = null;
+  /** The cell that last had the focus, by view. @type {Map<string, string>} */
+  const tabStops = new Map();
+
+  function draw() {
+    const { description, trace, count, selection } = store.get();
+    if (picked?.selection !== selection) picked = null;
+    const hadFocus = container.contains(container.ownerDocument.activeElement);
+    shown = chooseViews(viewsAt(trace.events, shownCount(count)), description.views, {
+      node: selection?.type === "node" ? selection.id : undefined, inUse: picked?.id, crowded: options.crowded?.(),
+    });
+    show(container, shown.length > 0);
+    reconcile(container, shown, ({ id }) => id, createSection, drawSection);
+    if (hadFocus && !container.contains(container.ownerDocument.activeElement)) focus(container.querySelector("[tabindex='0']"));
+  }
+
+  /** @param {Element} section @param {StateView} view */
+  function drawSection(section, view) {
+    const { trace: { events }, count, selection } = store.get();
+    const [heading, picture, legend, links, problem] = section.children;
+    const other = options.other?.();
+    const versions = other ? viewsAtSameTick(events, shownCount(count), other.events).map((views) => views.get(view.id)) : [];
+    const differing = other ? differingCells(view, versions) : new Set();
+    const absent = [...differing].filter((key) => !view.groups.has(key));
+    const places = versions[0] ? emptyPlaces(view, versions[0], absent) : [];
+    const stop = [tabStops.get(view.id) ?? "", ...view.groups.keys()].find((key) => view.groups.get(key)?.name);
+    const message = hoveredMessage ?? (selection?.type === "message" ? selection.name : null);
+    const tick = events[count - 1]?.at;
+    const items = [...view.groups, ...places].map(([key, group]) => {
+      const seqs = eventsOf(group).filter((seq) => seq !== null);
+      const differs = differing.has(key);
+      const there = differs ? `. In ${other?.name}: ${versions[0]?.groups.get(key)?.name ?? "nothing"}` : "";
+      return {
+        key, group, differs, label: `${group.name ?? "Nothing"}${there}`, tabStop: key === stop,
+        recent: tick > 0 && count < events.length && seqs.some((seq) => events[seq].at === tick),
+        linked: seqs.some((seq) => (message ? events[seq].message === message : selection?.type === "event" && selection.seq === seq)),
+      };
+    });
+    write(heading, view.question);
+    set(picture, { viewBox: `0 0 ${view.size.join(" ")}`, "aria-label": view.question, hidden: Boolean(view.stopped) });
+    /** @type {HTMLElement} */ (section).style.setProperty("--height", `${view.size[1]}px`);
+    drawGroups(picture, items);
+    const more = absent.length > places.length ? `, which has ${plural(absent.length, "other cell", "other cells")}` : "";
+    write(legend.children[0], items.some(({ recent }) => recent) ? "just changed" : "");
+    write(legend.children[1], differing.size > 0 ? `differs from ${other?.name}${more}` : "");
+    const [wrote, final] = eventsOf(picked?.id === view.id ? view.groups.get(picked.key) : undefined);
+    const offered = wrote !== null && final !== null && wrote !== final ? [wrote, final] : [];
+    reconcile(links, offered, String, (seq) => el("button", { type: "button", class: "button button-small", "data-seq": seq }),
+      (link, seq) => write(link, `${seq === wrote ? "Written" : "Final"} at tick ${events[seq].at}`));
+    write(problem, view.stopped ? stopText(view.stopped) : "");
+  }
+
+  /** The events that wrote a cell and made it final. A visitor's code may send any number.
+   * @param {import("../wire.js").ViewGroup} [group] */
+  function eventsOf(group) {
+    const [, wrote = null, final = null] = group?.cell ?? [];
+    return [wrote, final].map((seq) => (seq !== null && store.get().trace.events[seq] ? seq : null));
+  }
+
+  /** @param {EventTarget | null} target */
+  function cellAt(target) {
+    const element = /** @type {Element} */ (target).closest("[data-group][role]");
+    const view = shown.find(({ id }) => elementByKey(container, id)?.contains(element));
+    const key = element?.getAttribute("data-group") ?? "";
+    const group = view?.groups.get(key);
+    return element && view && group ? { element, view, key, group } : null;
+  }
+
+  /** @param {Event} event */
+  function activate({ target }) {
+    const link = /** @type {Element} */ (target).getAttribute("data-seq");
+    if (picked && link !== null) return select(picked.id, picked.key, Number(link));
+    const cell = cellAt(target);
+    if (!cell) return;
+    if (!cell.group.cell) return openWhole(cell.view);
+    const [wrote] = eventsOf(cell.group);
+    if (wrote !== null) select(cell.view.id, cell.key, wrote);
+  }
+
+  /** @param {string} id @param {string} key @param {number} seq */
+  function select(id, key, seq) {
+    const { message } = store.get().trace.events[seq];
+    picked = { id, key, selection: message ? { type: "message", name: message } : { type: "event", seq } };
+    options.onSelect?.(picked.selection, seq);
+  }
+
+  /** @param {StateView} view */
+  async function openWhole({ id, question }) {
+    const { trace, count } = store.get();
+    const { loadWhole = fetchView } = options;
+    const { openWholeView } = await import("./whole-view.js");
+    openWholeView(question, (theme) => loadWhole(trace.header?.text ?? "", { event: shownCount(count) - 1, view: id, theme }));
+  }
+
+  /** @param {Event} event */
+  function hover({ target }) {
+    const [wrote] = eventsOf(cellAt(target)?.group);
+    options.onHover?.(store.get().trace.events[wrote ?? -1]?.message ?? null);
+  }
+
+  /** @param {KeyboardEvent} event */
+  function onKey(event) {
+    const cell = cellAt(event.target);
+    const direction = DIRECTIONS[event.key];
+    if (!cell || event.altKey || event.ctrlKey || event.metaKey || !(direction || ["Enter", " "].includes(event.key))) return;
+    event.preventDefault();
+    if (!direction) return activate(event);
+    const next = neighbour(cell.view.groups, cell.group, direction) ?? cell.key;
+    tabStops.set(cell.view.id, next);
+    focus(elementByKey(/** @type {Element} */ (cell.element.parentNode), next));
+    draw();
+  }
+
+  container.addEventListener("click", activate);
+  container.addEventListener("keydown", onKey);
+  // After a click on a cell, Space and the arrow keys still move the playhead.
+  container.addEventListener("mousedown", (event) => cellAt(event.target) && event.preventDefault());
+  for (const type of ["pointerover", "focusin"]) container.addEventListener(type, hover);
+  for (const type of ["pointerleave", "focusout"]) container.addEventListener(type, () => options.onHover?.(null));
+  store.watch(["description", "trace", "count", "selection", "whatif", "spoilers"], draw);
+  return {
+    draw,
+    /** Highlights the cells that a message wrote. @param {string | null} message */
+    highlight(message) {
+      if (message === hoveredMessage) return;
+      hoveredMessage = message;
+      draw();
+    },
+  };
+}
+
+/** The first event brings the views, so they are also shown before it. @param {number} count */
+const shownCount = (count) => Math.max(count, 1);
+
+/** @param {Element | null} [element] */
+const focus = (element) => /** @type {SVGElement | null} */ (element)?.focus();
+
+/** @param {import("../wire.js").ViewStop} stop */
+const stopText = ({ sentence, file, line }) => (file ? `${file.split("/").at(-1)}, line ${line}: ${sentence}` : sentence);
+
+/** @param {StateView} view */
+const createSection = ({ id }) => el("section", { class: "state-view", "data-view": id },
+  el("h2"), svg("svg", { role: "group", preserveAspectRatio: "xMinYMin" }),
+  el("p", { class: "sv-legend" }, el("span"), el("span")), el("p", { class: "sv-links" }), el("p", { class: "sv-stopped" }));

@@ -1,0 +1,47 @@
+/**
+ * Adds up the changes that the events make to the state views. Checkpoints keep scrubbing fast.
+ *
+ * @typedef {import("../types.js").WireEvent} WireEvent
+ * @typedef {import("../wire.js").ViewGroup} ViewGroup
+ * @typedef {object} StateView
+ * @property {string} id
+ * @property {string} question
+ * @property {[width: number, height: number]} size 0 while the view is hidden
+ * @property {Map<string, ViewGroup>} groups
+ * @property {import("../wire.js").ViewStop} [stopped]
+ * @typedef {ReadonlyMap<string, StateView>} Views by their ids
+ */
+
+const CHECKPOINT_EVENTS = 128;
+
+/** A streamed run grows in place, and a changed run is a new list. @type {WeakMap<WireEvent[], Views[]>} */
+const checkpoints = new WeakMap();
+
+/** The views after the first `count` events. @param {WireEvent[]} events @param {number} count */
+export function viewsAt(events, count) {
+  /** @type {Views[]} */
+  const known = checkpoints.get(events) ?? [new Map()];
+  checkpoints.set(events, known);
+  const last = Math.floor(Math.min(count, events.length) / CHECKPOINT_EVENTS);
+  for (let at = known.length; at <= last; at += 1) {
+    known.push(after(known[at - 1], events.slice((at - 1) * CHECKPOINT_EVENTS, at * CHECKPOINT_EVENTS)));
+  }
+  return after(known[last], events.slice(last * CHECKPOINT_EVENTS, count));
+}
+
+/** Copies only the views that change. @param {Views} before @param {WireEvent[]} events @returns {Views} */
+function after(before, events) {
+  const views = new Map(before);
+  for (const event of events) {
+    for (const [id, change] of Object.entries(event.views ?? {})) {
+      const old = views.get(id);
+      const groups = old && old !== before.get(id) ? old.groups : new Map(old?.groups);
+      for (const [key, group] of Object.entries(change.groups ?? {})) {
+        if (group === null) groups.delete(key);
+        else groups.set(key, group.shapes ? group : { ...groups.get(key), at: group.at });
+      }
+      views.set(id, { question: "", size: [0, 0], ...old, ...change, id, groups });
+    }
+  }
+  return views;
+}
