@@ -66,10 +66,22 @@ def picture_view(read_job: Callable[..., Job]) -> Callable[..., HttpResponse]:
 @picture_view
 def run_file(request: HttpRequest, slug: str, suffix: str) -> Job:
     """`/SLUG/run.SUFFIX?SCENARIO&theme=dark&ticks=A-B&events=N`"""
-    _check_protocol(slug)
     _check_suffix(suffix, *CONTENT_TYPES)
-    query = request.META["QUERY_STRING"]
-    return Job(f"run.{suffix}", *read_picture_query(slug, query, public_origin(request)))
+    return _job(request, slug, f"run.{suffix}", ("theme", "ticks", "events"))
+
+
+@picture_view
+def state_view(request: HttpRequest, slug: str) -> Job:
+    """`/SLUG/view.svg?SCENARIO&theme=dark&view=ID&event=N`"""
+    return _job(request, slug, "view.svg", ("theme", "view", "event"))
+
+
+@picture_view
+def storyboard(request: HttpRequest, slug: str, suffix: str) -> Job:
+    """`/SLUG/storyboard.SUFFIX?SCENARIO&view=ID&panels=A,B,C`, and the options of `run_file`"""
+    _check_suffix(suffix, "svg", "png")
+    names = ("theme", "ticks", "events", "view", "panels")
+    return _job(request, slug, f"storyboard.{suffix}", names)
 
 
 @picture_view
@@ -94,6 +106,12 @@ def qr(request: HttpRequest, suffix: str) -> Job:
     """`/qr.SUFFIX?path=PATH`: the QR code of a run or a short link on this server."""
     _check_suffix(suffix, "svg", "png")
     return Job(f"qr.{suffix}", public_origin(request) + read_qr_path(request.GET.get("path", "")))
+
+
+def _job(request: HttpRequest, slug: str, kind: str, options: tuple[str, ...]) -> Job:
+    _check_protocol(slug)
+    query = request.META["QUERY_STRING"]
+    return Job(kind, *read_picture_query(slug, query, public_origin(request), options))
 
 
 def _check_protocol(slug: str) -> None:

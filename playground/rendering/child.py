@@ -33,6 +33,9 @@ FROM_RUN: Final[dict[str, Callable[[Run, pictures.PictureOptions], str | bytes]]
     "run.mmd": pictures.mermaid,
     "run.txt": pictures.text,
     "run.json": lambda run, options: json.dumps(pictures.run_json(run, options)),
+    "view.svg": pictures.view_svg,
+    "storyboard.svg": pictures.storyboard_svg,
+    "storyboard.png": pictures.storyboard_png,
     "preview.png": lambda run, _: pictures.preview_png(run),
     "result.txt": lambda run, _: run.report()["result"]["text"],
 }

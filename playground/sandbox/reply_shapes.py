@@ -154,7 +154,7 @@ REPLIES: Final[dict[str, Any]] = {
     "check line": CheckResult,
     "check result": None,
     "example result": ExampleRun,
-    **{f"{name} result": File for name in ("svg", "mermaid", "text", "json")},
+    **{f"{name} result": File for name in ("svg", "mermaid", "text", "json", "view", "storyboard")},
 }
 """by the reply's key; before `line` and `result` stands the name of the function that was called"""
 
@@ -171,6 +171,7 @@ BOUNDS: Final[dict[tuple[str, str], dict[str, Any]]] = {
     ("Header", "nodes"): {"maxItems": limits.nodes_max},
     ("WireEvent", "kind"): {"enum": KINDS},
     ("WireEvent", "at"): {"minimum": 0, "maximum": limits.ticks_max},
+    ("Report", "storyboard"): {"maxItems": 6},
     ("ExampleRun", "light"): {"maxLength": FILE_MAX_CHARS},
     ("ExampleRun", "dark"): {"maxLength": FILE_MAX_CHARS},
     ("Worksheet", "before"): {"maxLength": FILE_MAX_CHARS},

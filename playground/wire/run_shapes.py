@@ -212,7 +212,7 @@ class Result(TypedDict):
 
 
 class Report(TypedDict):
-    """What is known of a run once it has ended."""
+    """What is known of a run once it has ended. `storyboard` has the ticks of its panels."""
 
     counts: Counts
     properties: list[PropertyLine]
@@ -221,3 +221,4 @@ class Report(TypedDict):
     ineffective: list[Ineffective]
     end: End
     result: Result
+    storyboard: NotRequired[list[int]]

@@ -20,6 +20,17 @@ def _export(
     return write(Run(parse(scenario)).finish(), chosen)
 
 
+def view(scenario: str, event: int, **options: Any) -> str:
+    """A whole state view after the event with that number."""
+    return _export(pictures.view_svg, scenario, events=event + 1, **options)
+
+
+def storyboard(scenario: str, panels: str = "", **options: Any) -> str:
+    """`panels` are ticks as the user has typed them."""
+    ticks = pictures.parse_panels(panels)
+    return _export(pictures.storyboard_svg, scenario, panels=ticks, **options)
+
+
 svg = partial(_export, pictures.svg)
 mermaid = partial(_export, pictures.mermaid)
 text = partial(_export, pictures.text)

@@ -29,6 +29,8 @@ FUNCTIONS: Final = {
     "mermaid": "protocols.browser.exports:mermaid",
     "text": "protocols.browser.exports:text",
     "json": "protocols.browser.exports:run_json",
+    "view": "protocols.browser.exports:view",
+    "storyboard": "protocols.browser.exports:storyboard",
 }
 """What the page may call, with `args` as keyword arguments. A generator yields lines and returns
 the result. Modules are imported on first use, because the browser compiles them slowly.

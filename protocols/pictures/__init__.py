@@ -11,10 +11,12 @@ from protocols.kernel.run import Run
 from protocols.pictures import raster
 from protocols.pictures.json_export import run_json
 from protocols.pictures.mermaid_diagram import mermaid
-from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, parse_panels
 from protocols.pictures.preview_card import neutral_preview_svg, preview_headline, preview_svg
+from protocols.pictures.storyboard import storyboard_svg
 from protocols.pictures.svg_picture import animation_frames, svg
 from protocols.pictures.text_diagram import text
+from protocols.pictures.view_picture import view_svg
 
 __all__ = [
     "PictureOptions",
@@ -23,12 +25,16 @@ __all__ = [
     "gif",
     "mermaid",
     "neutral_preview_png",
+    "parse_panels",
     "png",
     "preview_headline",
     "preview_png",
     "run_json",
+    "storyboard_png",
+    "storyboard_svg",
     "svg",
     "text",
+    "view_svg",
 ]
 
 
@@ -41,6 +47,12 @@ def gif(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> bytes:
     """The run as a looping animation. Raises LimitReached if it is too large to be readable."""
     frames = animation_frames(run, options, raster.GIF_FRAMES_MAX)
     return raster.animated_gif(frames, options.link(run.scenario))
+
+
+def storyboard_png(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> bytes:
+    """The picture of `storyboard_svg` as a PNG of 2560×1440 pixels."""
+    picture = raster.sharp_png(storyboard_svg(run, options))
+    return raster.with_link(picture, options.link(run.scenario))
 
 
 def preview_png(run: Run) -> bytes:

@@ -7,10 +7,12 @@ from dataclasses import dataclass
 from typing import Final
 
 from protocols.kernel.common.errors import Malformed
+from protocols.kernel.reporting.storyboard_ticks import PANELS_MAX
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.pictures.themes import THEMES
 
 ORIGIN: Final = re.compile(r"https?://[\w.:\[\]-]{1,260}", re.ASCII)
+VIEW_ID: Final = re.compile(r"[\w:-]{0,120}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,12 +21,15 @@ class PictureOptions:
 
     `ticks` is the first and the last tick to draw. `events=N` draws the first N events and reveals
     nothing later. `origin`, such as "https://parley.example", is for the footer and the link.
+    `view` is the id of a state view, and `panels` are the ticks that a storyboard shows.
     """
 
     theme: str = "light"
     ticks: tuple[int, int] | None = None
     events: int | None = None
     origin: str = ""
+    view: str = ""
+    panels: tuple[int, ...] = ()
 
     def __post_init__(self) -> None:
         if self.theme not in tuple(THEMES):
@@ -35,11 +40,28 @@ class PictureOptions:
             raise _refusal("events", "a whole number from 0", self.events)
         if self.origin != "" and not ORIGIN.fullmatch(str(self.origin)):
             raise _refusal("origin", "an address such as https://parley.example", self.origin)
+        if not VIEW_ID.fullmatch(str(self.view)):
+            raise _refusal("view", "the name of a state view", self.view)
+        if not _are_counts(self.panels) or len(self.panels) > PANELS_MAX:
+            raise _refusal("panels", f"a tuple of at most {PANELS_MAX} ticks", self.panels)
 
     def link(self, scenario: Scenario) -> str:
         """The link that opens the run at the same event."""
         playhead = "" if self.events is None else f"#e={self.events}"
         return f"{self.origin}/{scenario.text}{playhead}"
+
+
+def parse_panels(text: str) -> tuple[int, ...]:
+    """The ticks in a text such as “8,17,26”; none if it is empty. Raises Malformed."""
+    ticks = text.replace(",", " ").split()
+    if len(ticks) > PANELS_MAX or not all(re.fullmatch("[0-9]{1,9}", one) for one in ticks):
+        allowed = f"at most {PANELS_MAX} ticks, such as 8,17,26"
+        raise Malformed(f"The panels of a storyboard must be {allowed}, not “{text[:60]}”.")
+    return tuple(map(int, ticks))
+
+
+def _are_counts(value: object) -> bool:
+    return isinstance(value, tuple) and all(map(_is_count, value))
 
 
 def _is_count(value: object) -> bool:

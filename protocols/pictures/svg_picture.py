@@ -7,12 +7,11 @@ from math import ceil
 from typing import Final
 
 from protocols.kernel.common.errors import Malformed
-from protocols.kernel.graphics.shapes import Shape, above, element, xml_text
-from protocols.kernel.graphics.text_width import FONT_FAMILY
+from protocols.kernel.graphics.shapes import Shape, above
 from protocols.kernel.run import Run
 from protocols.pictures.drawing import Drawing, draw
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
-from protocols.pictures.themes import THEMES
+from protocols.pictures.svg_document import svg_document
 
 FRAME_STEP_MIN_PX: Final = 10
 
@@ -45,17 +44,5 @@ def animation_frames(run: Run, options: PictureOptions, frames_max: int) -> Iter
 
 
 def _document(run: Run, options: PictureOptions, drawing: Drawing, shapes: list[Shape]) -> str:
-    width, height = drawing.layout.lanes.width, drawing.height
-    size = f'width="{width}" height="{height}"'
-    root = f'{size} viewBox="0 0 {width} {height}" role="img" font-family="{FONT_FAMILY}"'
-    lines = [
-        # Without geometricPrecision, browsers round the width of each character.
-        f'<svg xmlns="http://www.w3.org/2000/svg" {root} text-rendering="geometricPrecision">',
-        f"<title>{xml_text(drawing.title)}</title>",
-        f"<desc>{xml_text(drawing.description)}</desc>",
-        f'<metadata id="parley-link">{xml_text(options.link(run.scenario))}</metadata>',
-        f'<rect {size} fill="{THEMES[options.theme].panel}"/>',
-        *map(element, [*drawing.fixed, *shapes]),
-        "</svg>\n",
-    ]
-    return "\n".join(lines)
+    size, everything = (drawing.layout.lanes.width, drawing.height), [*drawing.fixed, *shapes]
+    return svg_document(run, options, size, drawing.title, drawing.description, everything)

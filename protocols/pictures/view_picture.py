@@ -2,23 +2,73 @@
 
 from __future__ import annotations
 
+from typing import Final
+
+from protocols.kernel.common.errors import LimitReached, Malformed
 from protocols.kernel.graphics.shapes import Box, Line, Shape, Text
-from protocols.kernel.views.layout.parts import Groups
-from protocols.pictures.themes import Theme
+from protocols.kernel.graphics.text_width import wrap
+from protocols.kernel.run import Run
+from protocols.kernel.views.layout.parts import Groups, stacked
+from protocols.kernel.views.layout.view_layout import lay_out
+from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+from protocols.pictures.selection import selected_events
+from protocols.pictures.svg_document import svg_document
+from protocols.pictures.themes import THEMES, Theme
+
+CELLS_MAX: Final = 8_000
+MARGIN_PX: Final = 14
+QUESTION_PX: Final = 14
+QUESTION_LINE_PX: Final = 19
 
 
-def painted(groups: Groups, theme: Theme, x: float = 0, y: float = 0) -> list[Shape]:
+def view_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
+    """`options.view`, or the first view, after the last selected event and with nothing folded.
+
+    Raises Malformed if the view is not shown there, and LimitReached if it has too many cells.
+    """
+    number = max(selected_events(run, options).stop - 1, 0)
+    views, tick = run.views_at(number), run.events[number].at
+    state = views.get(options.view or next(iter(views), ""))
+    if state is None:
+        which = f"The view “{options.view}” is not" if options.view else "No view is"
+        raise Malformed(f"{which} shown at tick {tick}.", f"Shown: {', '.join(views) or 'none'}.")
+    cells = sum(len(row.cells) or 1 for row in state.rows.values())
+    if cells > CELLS_MAX:
+        sentence = f"This view has {cells:,} cells; a picture holds at most {CELLS_MAX:,}."
+        raise LimitReached(sentence, "Choose an earlier event.")
+    layout, theme = lay_out(state, whole=True), THEMES[options.theme]
+    lines = wrap(state.question, layout.width, QUESTION_PX, bold=True)
+    like = Text(MARGIN_PX, MARGIN_PX + 8, "", theme.text, True, "start", QUESTION_PX)
+    top = MARGIN_PX + QUESTION_LINE_PX * len(lines) + 6
+    body = painted(layout.groups, theme, MARGIN_PX, top)
+    shapes = [*stacked(lines, like, QUESTION_LINE_PX), *body]
+    size = (layout.width + 2 * MARGIN_PX, top + layout.height + MARGIN_PX)
+    description = ". ".join(group.name for group in layout.groups.values() if group.cell)
+    return svg_document(run, options, size, state.question, description, shapes)
+
+
+def painted(
+    groups: Groups, theme: Theme, x: float = 0, y: float = 0, scale: float = 1
+) -> list[Shape]:
     """The shapes of a view with its origin at (x, y), in the colours of a theme."""
     shapes: list[Shape] = []
     for group in sorted(groups.values(), key=lambda one: one.cell.broken if one.cell else -1):
-        dx, dy = x + group.x, y + group.y
+        dx, dy = x + scale * group.x, y + scale * group.y
         for shape in group.shapes:
-            match one := shape._replace(x=shape.x + dx, y=shape.y + dy):
+            match one := shape._replace(x=dx + scale * shape.x, y=dy + scale * shape.y):
                 case Line():
-                    one = one._replace(x2=one.x2 + dx, y2=one.y2 + dy, stroke=theme.of(one.stroke))
+                    one = one._replace(x2=dx + scale * one.x2, y2=dy + scale * one.y2)
+                    one = one._replace(stroke=theme.of(one.stroke), width=scale * one.width)
                 case Box():
-                    one = one._replace(fill=theme.of(one.fill), stroke=theme.of(one.stroke))
+                    one = one._replace(
+                        width=scale * one.width,
+                        height=scale * one.height,
+                        radius=scale * one.radius,
+                        stroke_width=scale * one.stroke_width,
+                        fill=theme.of(one.fill),
+                        stroke=theme.of(one.stroke),
+                    )
                 case Text():
-                    one = one._replace(fill=theme.of(one.fill))
+                    one = one._replace(fill=theme.of(one.fill), size=scale * one.size)
             shapes.append(one)
     return shapes

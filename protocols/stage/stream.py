@@ -10,6 +10,7 @@ from hashlib import sha256
 from typing import Any, Final, NamedTuple
 
 from protocols.kernel.reporting.protocol_json import header
+from protocols.kernel.reporting.storyboard_ticks import storyboard_ticks, view_histories
 from protocols.kernel.run import Run
 from protocols.stage.diff import Claim, Entry, Held, RunDiff
 from protocols.stage.digests import continued_digest
@@ -41,6 +42,13 @@ class Frame(NamedTuple):
     done: bool
     header: dict[str, Any] | None
     report: dict[str, Any] | None
+
+
+def final_report(run: Run) -> dict[str, Any]:
+    """The report with the ticks of the storyboard, for which the state views must be computed."""
+    annotations = map(run.beside, range(len(run.events)))
+    views = view_histories(run.scenario.protocol, run.events, annotations)
+    return run.report() | {"storyboard": storyboard_ticks(run.events, views[0])}
 
 
 class RunStream:
@@ -143,7 +151,7 @@ class RunStream:
             digest=self._digest.hexdigest(),
             done=self.done,
             header=header(run.scenario) if first else None,
-            report=run.report() if self.done else None,
+            report=final_report(run) if self.done else None,
         )
 
     def _hash(self, run: Run, upto: int) -> None:

@@ -423,7 +423,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * What is known of a run once it has ended.
+ * What is known of a run once it has ended. `storyboard` has the ticks of its panels.
  *
  * @typedef {object} Report
  * @property {Counts} counts
@@ -433,6 +433,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Ineffective[]} ineffective
  * @property {End} end
  * @property {Result} result
+ * @property {number[]} [storyboard]
  */
 
 /**

@@ -11,6 +11,7 @@ import pytest
 from playwright.sync_api import Browser, Page
 
 from protocols import catalogue, describe
+from protocols.stage.stream import final_report
 from tests.browser.conftest import Watch, new_profile
 from tests.browser.labels import can_judge, judged
 from tests.browser.stage import Stage, promised
@@ -146,7 +147,7 @@ def shows_what_the_kernel_says_of_every_preset(stage: Stage, presets: list[Any])
     for one in presets:
         run, last = promised(one["query"]), heard[one["query"]]
         assert last["digest"] == run.digest(), one["query"]
-        assert last["report"] == json.loads(json.dumps(run.report())), one["query"]
+        assert last["report"] == json.loads(json.dumps(final_report(run))), one["query"]
 
 
 def loses_a_message(stage: Stage) -> None:

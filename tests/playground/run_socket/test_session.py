@@ -13,7 +13,7 @@ from playground import socket_limits
 from playground.pages.protocol_list import first_scenario
 from protocols import catalogue, parse
 from protocols.stage import RunStream
-from protocols.stage.stream import FIRST_EVENTS
+from protocols.stage.stream import FIRST_EVENTS, final_report
 from tests.playground.reference_client import Conversation, whole, wire_events
 
 ORDERS = "byzantine-generals/?n=4&m=1&seed=7"
@@ -33,7 +33,7 @@ def test_a_run_arrives_whole(slug: str) -> None:
     run = whole(first_scenario(slug))
     assert talk.page.events == wire_events(run)
     assert talk.page.digest == run.digest()
-    assert talk.page.report == json.loads(json.dumps(run.report()))
+    assert talk.page.report == json.loads(json.dumps(final_report(run)))
     assert talk.page.header["text"] == first_scenario(slug)
 
 

@@ -1,0 +1,208 @@
+"""A run as one slide: a state view at up to six ticks, each with a caption. Lengths are in px."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from math import ceil
+from typing import Final, NamedTuple
+
+from protocols.kernel.authoring.state_view import FINAL, HELD
+from protocols.kernel.graphics.shapes import Box, Line, Shape, Text
+from protocols.kernel.graphics.text_width import shorten, text_width, wrap
+from protocols.kernel.run import Run
+from protocols.kernel.scenario.link_parser import parse_scenario
+from protocols.kernel.views.layout.parts import Body, Group, Groups, Look, cell_shapes, stacked
+from protocols.kernel.views.layout.view_layout import lay_out_body, legend_items
+from protocols.kernel.views.palette import HUES
+from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+from protocols.pictures.selection import headline
+from protocols.pictures.storyboard_panels import Caption, Panel, Topic, read_panels
+from protocols.pictures.svg_document import svg_document
+from protocols.pictures.themes import PRINT, THEMES, Theme
+from protocols.pictures.view_picture import painted
+
+WIDTH, HEIGHT = 1280, 720
+MARGIN: Final = 36
+ROOM: Final = WIDTH - 2 * MARGIN
+PANELS_TOP, PANELS_BOTTOM = 100, 666
+GAP: Final = 22
+HEADING_HEIGHT: Final = 32
+SPACE: Final = 8  # above and below a caption
+SCALE_MAX: Final = 1.8
+CAPTION_SHARE_MAX: Final = 0.4  # of the height of a row
+LINE_HEIGHT_EM: Final = 1.3
+LEGEND_SIZE: Final = 13
+CHANGED: Final = Box(0, 0, 7, 7, "text", "panel", radius=3.5)
+LegendEntry = tuple[str, tuple[Box | Line | Text, ...]]
+
+
+class Arrangement(NamedTuple):
+    """`rows` has the numbers of the panels; `width` is that of one. All views have one `scale`."""
+
+    rows: list[range]
+    width: float
+    scale: float
+    captions: list[Group]
+
+
+def storyboard_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
+    """A 16:9 picture of `options.view` at the ticks `options.panels`; both have defaults.
+
+    Raises Malformed for an unknown view, or a tick outside the selected part of the run.
+    """
+    theme = THEMES[options.theme]
+    panels, remark = _without_common_remark(read_panels(run, options))
+    bodies = list(_bodies(panels))
+    candidates = (_arrange(panels, bodies, n) for n in (len(panels), ceil(len(panels) / 2)))
+    arrangement = max(candidates, key=lambda one: one.scale)
+    title, subtitle = _titles(run, options, panels)
+    shapes = [
+        *_head(title, subtitle, options.origin.partition("://")[2] or "Parley", theme),
+        *_draw_panels(panels, bodies, arrangement, theme),
+        *_legend(_legend_entries(panels, bodies, theme), remark, theme),
+    ]
+    description = " ".join(f"Tick {one.tick}: {' '.join(one.caption)}" for one in panels)
+    return svg_document(run, options, (WIDTH, HEIGHT), title, description, shapes)
+
+
+def _without_common_remark(panels: list[Panel]) -> tuple[list[Panel], str]:
+    """A short sentence that the view has in every panel stands once, after the legend."""
+    first, *others = (str(one.state.content.caption) if one.state else "" for one in panels)
+    if set(others) != {first} or text_width(first, LEGEND_SIZE) > ROOM / 2:
+        return panels, ""
+    return [
+        one._replace(caption={text: topic for text, topic in one.caption.items() if text != first})
+        for one in panels
+    ], first
+
+
+def _bodies(panels: list[Panel]) -> Iterator[Body]:
+    """The views, with a dot on each cell that was written since the panel before."""
+    for before, panel in zip([panels[0], *panels], panels, strict=False):
+        body = lay_out_body(panel.state) if panel.state else Body({}, 0, 0)
+        groups = dict(body.groups)
+        for key, group in body.groups.items():
+            cell = group.cell
+            if cell is None or cell.broken or min(group.size) < 2 * CHANGED.width:
+                continue
+            if (cell.final or cell.wrote or 0) > before.event:
+                dot = CHANGED._replace(x=group.size[0] - 1, y=1)
+                groups[f"changed {key}"] = group._replace(shapes=(dot,))
+        yield Body(groups, max([body.width + 6, *_text_ends(groups)]), max(body.height, 1))
+
+
+def _text_ends(groups: Groups) -> Iterator[float]:
+    """Headings and notes may be wider than the cells."""
+    for group in groups.values():
+        for one in group.shapes:
+            if isinstance(one, Text):
+                share = {"start": 1, "middle": 0.5, "end": 0}[one.anchor]
+                yield group.x + one.x + share * text_width(one.text, one.size, one.bold)
+
+
+def _arrange(panels: list[Panel], bodies: list[Body], columns: int) -> Arrangement:
+    numbers = range(len(panels))
+    rows = [numbers[start : start + columns] for start in numbers[::columns]]
+    width, height = (ROOM + GAP) / columns - GAP, PANELS_BOTTOM - PANELS_TOP
+    size = 13 if len(rows) > 1 else 14 if width < ROOM / 4 else 17
+    limit = CAPTION_SHARE_MAX * height / len(rows)
+    captions = [_caption(one.caption, width, limit, size) for one in panels]
+    texts = sum(HEADING_HEIGHT + 2 * SPACE + max(captions[n].size[1] for n in row) for row in rows)
+    views = sum(max(bodies[n].height for n in row) for row in rows)
+    scale = min(SCALE_MAX, width / max(one.width for one in bodies), (height - texts) / views)
+    return Arrangement(rows, width, scale, captions)
+
+
+def _caption(caption: Caption, width: float, height: float, size: int) -> Group:
+    """The most important sentences that fit the height, in their order."""
+    pitch = size * LINE_HEIGHT_EM
+    free, kept = int(height / pitch), {}
+    for text, topic in sorted(caption.items(), key=lambda one: one[1]):
+        lines_max = free if topic <= Topic.REASON or not kept else free + 1
+        lines = wrap(text, width, size, topic is Topic.VIOLATION, lines_max)
+        if len(lines) <= free:
+            kept[text], free = lines, free - len(lines)
+    texts: list[Text] = []
+    y = 0.0
+    for text in filter(kept.get, caption):
+        ink = {Topic.VIOLATION: "bad", Topic.VIEW: "muted"}.get(caption[text], "text")
+        like = Text(0, y + pitch / 2, "", ink, ink == "bad", "start", size)
+        texts += stacked(kept[text], like, pitch)
+        y += pitch * len(kept[text]) + 3
+    return Group(0, 0, tuple(texts), size=(width, y))
+
+
+def _draw_panels(
+    panels: list[Panel], bodies: list[Body], arrangement: Arrangement, theme: Theme
+) -> Iterator[Shape]:
+    rows, width, scale, captions = arrangement
+    y: float = PANELS_TOP
+    for row in rows:
+        below = y + HEADING_HEIGHT + scale * max(bodies[n].height for n in row) + SPACE
+        for column, n in enumerate(row):
+            x = MARGIN + column * (width + GAP)
+            ink = theme.bad if Topic.VIOLATION in panels[n].caption.values() else theme.text
+            yield Text(x, y + 11, f"{n + 1}.", ink, True, "start", 16)
+            yield Text(x + 26, y + 11, f"Tick {panels[n].tick}", theme.muted, False, "start", 15)
+            yield Line(x, y + 25, x + width, y + 25, ink)
+            yield from painted(bodies[n].groups, theme, x, y + HEADING_HEIGHT, scale)
+            yield from painted({"caption": captions[n]}, theme, x, below)
+        y = below + max(captions[n].size[1] for n in row) + SPACE
+
+
+def _titles(run: Run, options: PictureOptions, panels: list[Panel]) -> tuple[str, str]:
+    """A run that is no preset has its result in place of a title."""
+    protocol = run.scenario.protocol
+    question = next((one.state.question for one in panels if one.state), "")
+    mutation = protocol.mutations.get(protocol.mutation)
+    bug = f"{mutation.plate()}." if mutation else ""
+    for preset in protocol.presets if options.events is None else ():
+        scenario = parse_scenario(f"{protocol.slug()}/?{preset.query}", lambda _: type(protocol))
+        if scenario.text == run.scenario.text:
+            return f"{protocol.title} · {preset.title}", f"{question} {bug}".strip()
+    title = " · ".join(filter(None, (protocol.title, question)))
+    return title, f"{bug} {headline(run, options).text}".strip()
+
+
+def _head(title: str, subtitle: str, site: str, theme: Theme) -> Iterator[Text]:
+    site = shorten(site, ROOM / 4, 14, bold=True)
+    room = ROOM - text_width(site, 14, bold=True) - GAP
+    yield _one_line(Text(MARGIN, 42, title, theme.text, True, "start", 28), room, 18)
+    yield Text(WIDTH - MARGIN, 42, site, theme.muted, True, "end", 14)
+    if subtitle:
+        yield _one_line(Text(MARGIN, 76, subtitle, theme.muted, False, "start", 16), ROOM, 12)
+
+
+def _one_line(text: Text, room: float, size_min: int) -> Text:
+    size = max(size_min, min(text.size, room // text_width(text.text, 1, text.bold)))
+    return text._replace(text=shorten(text.text, room, size, text.bold), size=size)
+
+
+def _legend_entries(panels: list[Panel], bodies: list[Body], theme: Theme) -> list[LegendEntry]:
+    groups = [item for body in bodies for item in body.groups.items()]
+    cells = [group.cell for _, group in groups if group.cell]
+    state = next((one.state for one in panels if one.state), None)
+    looks = {cell.colour: Look("", cell.hue, FINAL) for cell in cells if cell.colour}
+    if len(looks) > len(HUES) or theme is PRINT:
+        looks = {}
+    items = legend_items(state.declared, cells) if state else ()
+    named = [*looks.items(), *((name, look) for name, look in items if look.hue is None)]
+    if any(cell.broken for cell in cells):
+        named.append(("breaks a property", Look("", None, HELD, broken=True)))
+    entries = [(name, cell_shapes(look, 19, 14)) for name, look in named]
+    if any(key.startswith("changed ") for key, _ in groups):
+        plain = cell_shapes(Look("", None, HELD), 19, 14)
+        entries.append(("changed", (*plain, CHANGED._replace(x=18, y=1))))
+    return entries
+
+
+def _legend(entries: list[LegendEntry], remark: str, theme: Theme) -> Iterator[Shape]:
+    """One line, which shrinks if it is too long."""
+    groups: Groups = {}
+    x = 0.0
+    for name, sample in [*entries, (remark, ())] if remark else entries:
+        text = Text(28 if sample else 0, 7, name, "muted", False, "start", LEGEND_SIZE)
+        groups[str(x)] = Group(x, 0, (*sample, text))
+        x += text.x + text_width(name, LEGEND_SIZE) + GAP
+    yield Line(MARGIN, PANELS_BOTTOM, WIDTH - MARGIN, PANELS_BOTTOM, theme.line, 1)
+    yield from painted(groups, theme, MARGIN, PANELS_BOTTOM + 17, ROOM / max(x, ROOM))
