@@ -88,14 +88,14 @@ def test_it_opens_on_a_difference_and_says_where_to_look(
     page.goto("/")
     page.get_by_role("link", name="Raft and Paxos").click()
     expect(page.locator("#look")).to_have_text(look("leader-dies"))
-    expect(page.locator("#place")).to_have_text("tick 23")
+    expect(page.locator("#place")).to_contain_text("Tick 23 of")
     raft = promised(page.locator("#pair").get_attribute("data-left") or "")
     [now] = [raft.tell(seq) for seq, event in enumerate(raft.events) if event.at == 23]
     expect(page.locator("#left-say")).to_have_text(now)
     accessible(page)
     page.locator("#accident").select_option("rivals")
     expect(page.locator("#look")).to_have_text(look("rivals"))
-    expect(page.locator("#place")).to_have_text("tick 9")
+    expect(page.locator("#place")).to_contain_text("Tick 9 of")
     page.locator("#accident").select_option("none")
     expect(page.locator("#look")).to_be_hidden()
 
@@ -125,12 +125,12 @@ def test_hands_on_both_and_on_one(page: Page):
 
 def test_one_playhead_for_both(page: Page):
     opened(page, f"{PAIR}?accident={LOST}")
-    expect(page.locator("#place")).to_have_text("tick 6")
+    expect(page.locator("#place")).to_contain_text("Tick 6 of")
     page.keyboard.press("Home")
-    expect(page.locator("#place")).to_have_text("before the start")
+    expect(page.locator("#step-back")).to_be_disabled()
     for _ in range(3):
         page.keyboard.press("ArrowRight")
-    expect(page.locator("#place")).to_have_text("tick 2")
+    expect(page.locator("#place")).to_contain_text("Tick 2 of")
     expect(page.locator(".dg-pointer")).to_have_text(["2", "2"])
     expect(page).to_have_url(re.compile("#t=2$"))
     page.evaluate("document.querySelector('#left .dg-scroll').scrollTop = 300")
@@ -146,5 +146,5 @@ def test_on_a_phone_one_picture_at_a_time(side: str, person: Callable[..., Page]
     other = "right" if side == "left" else "left"
     expect(page.locator(f"#{side}-picture")).to_be_visible()
     expect(page.locator(f"#{other}-picture")).to_be_hidden()
-    page.locator("#aside-open").tap()
+    page.locator("#sheet-open").tap()
     expect(page.locator("#accident")).to_be_visible()

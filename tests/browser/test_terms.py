@@ -188,7 +188,7 @@ def test_the_compare_page_explains_terms_too(person: Callable[..., Page]):
     page.goto("/compare/two-phase-commit/three-phase-commit/")
     expect(page.locator(".dg-arrow").first).to_be_attached()
     page.mouse.move(600, 300)
-    word = page.locator("#aside .term, #look .term").first
+    word = page.locator("#side-panel .term").first
     word.hover()
     expect(note(page)).to_be_visible()
 

@@ -1,32 +1,18 @@
-// Where the window is too narrow for two diagrams: which of the two runs is in front, and the panel that
-// slides up from the bottom.
+// Chooses which of the two runs is shown where the window is too narrow for both.
 import { byId, set } from "../ui/dom.js";
 
-/** @returns {() => void} brings the other picture to the front */
+/** @returns {() => void} shows the other run */
 export function createRunSwitch() {
-  const root = byId("transport");
+  const root = byId("run-switch");
   const { body } = root.ownerDocument;
-  const sheet = byId("aside-open");
+  const buttons = root.querySelectorAll("button");
 
-  /** @param {boolean} shown */
-  function showSheet(shown) {
-    set(body, { "data-sheet": shown ? "aside" : null });
-    set(sheet, { "aria-expanded": String(shown) });
-  }
-
-  /** @param {string} side */
+  /** @param {string | undefined} side */
   function show(side) {
-    showSheet(false);
-    set(body, { "data-front": side });
-    for (const button of root.querySelectorAll("[data-show]")) {
-      set(button, { "aria-pressed": String(button.getAttribute("data-show") === side) });
-    }
+    body.dataset.front = side;
+    for (const button of buttons) set(button, { "aria-pressed": String(button.dataset.show === side) });
   }
 
-  root.addEventListener("click", ({ target }) => {
-    const hit = /** @type {Element} */ (target).closest(".sheet-button");
-    if (hit === sheet) showSheet(sheet.getAttribute("aria-expanded") !== "true");
-    else if (hit) show(hit.getAttribute("data-show") ?? "left");
-  });
+  for (const button of buttons) button.addEventListener("click", () => show(button.dataset.show));
   return () => show(body.dataset.front === "right" ? "left" : "right");
 }

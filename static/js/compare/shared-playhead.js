@@ -110,6 +110,8 @@ export function createSharedPlayhead({ move, playing }) {
       auto = false;
       playback.toggle();
     },
+    get playing() { return playback.playing; },
+    get lastTick() { return tickAfter(ruler, Infinity); },
     get auto() { return auto; },
     speed: playback.setSpeed,
     get count() { return passed(); },

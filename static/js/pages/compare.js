@@ -4,23 +4,25 @@ import {
   compareAddress, descriptionAddress, readTick, SIDES, withChange, withFault,
 } from "../compare/link.js";
 import { createPane, lockScrolling } from "../compare/pane.js";
-import {
-  createSharedControls, drawPlace, drawPlaying, sharedShortcuts,
-} from "../compare/playback-controls.js";
 import { createRunSwitch } from "../compare/run-in-front.js";
 import { createShare } from "../compare/share-button.js";
 import { listenForImports } from "../import/drop-and-paste.js";
 import { bestTick, createSharedPlayhead } from "../compare/shared-playhead.js";
 import { sharedRuler } from "../compare/shared-time-scale.js";
+import { sharedShortcuts } from "../compare/shortcuts.js";
 import { createConnectionBanner } from "../connection/status.js";
 import { printWhole } from "../diagram/before-and-after-print.js";
 import { loadGlossary } from "../glossary/lazy-loading.js";
 import { createMenu } from "../interventions/menu.js";
 import { createHelp } from "../panels/help.js";
+import { drawPlay, drawPosition, listenToControls } from "../panels/playback-controls.js";
 import { listenToKeys } from "../panels/shortcuts.js";
+import { createSidePanel } from "../panels/side-panel.js";
+import { listenToUndoButtons } from "../panels/undo-buttons.js";
 import { createHistory } from "../player/undo-history.js";
 import { fragmentOf } from "../text/link-text.js";
 import { byId, set, setText } from "../ui/dom.js";
+import { createDropDowns } from "../ui/drop-down.js";
 import { createToasts } from "../ui/toast.js";
 
 /** @typedef {import("../interventions/intervention.js").Change} Change */
@@ -63,7 +65,7 @@ const joint = createSharedPlayhead({
     if (rate === 0 || joint.count !== Number(byId("place").dataset.count)) moved(joint.count);
   },
   playing: (playing) => {
-    drawPlaying(playing);
+    drawPlay(playing, joint.count >= joint.length);
     byId("joint-say").setAttribute("aria-live", playing ? "off" : "polite");
   },
 });
@@ -74,14 +76,18 @@ const menu = createMenu(byId("menu"), view, {
   back: (held) => (held.type === "node" || held.type === "message")
     && paneOf().diagram.focus(held),
 });
+const sidePanel = createSidePanel({ drawn: () => {}, closed: menu.close });
 const table = sharedShortcuts(joint, {
-  undo: browser.undo, redo: browser.redo, help: () => help.open(), release: menu.close,
-  faster: createSharedControls(joint), flip: createRunSwitch(),
+  undo: browser.undo, redo: browser.redo, help: () => help.open(), release: sidePanel.close,
+  flip: createRunSwitch(),
 });
 const help = createHelp(table, ["help"]);
 listenToKeys(document, table, {
   single: help.single, busy: () => document.querySelector("dialog[open]") !== null,
 });
+listenToControls(joint);
+createDropDowns(document.body);
+listenToUndoButtons(browser);
 createShare(link, toast, SEEN);
 listenForImports(document);
 printWhole(window, draw, link, SIDES.map((side) => byId(`${side}-picture`)));
@@ -104,8 +110,10 @@ function moved(count) {
   const states = panes.map((pane) => pane.get());
   const said = SIDES.map((side, n) => `${states[n]?.name}: ${byId(`${side}-say`).textContent}`);
   set(byId("place"), { "data-count": count });
-  drawPlace(joint, said.join(" "));
-  setText(byId("joint-say"), `Tick ${joint.tick}. ${said.join(" ")}`);
+  const spoken = `Tick ${joint.tick}. ${said.join(" ")}`;
+  drawPosition(joint, `Tick ${joint.tick} of ${joint.lastTick}`, spoken);
+  drawPlay(joint.playing, count >= joint.length);
+  setText(byId("joint-say"), spoken);
   drawDifferences(states);
   clearTimeout(writing);
   writing = setTimeout(write, WRITE_MS);
@@ -186,16 +194,14 @@ byId("notices").addEventListener("click", ({ target }) => {
   const close = /** @type {Element} */ (target).closest("[data-dismiss]");
   close?.closest(".notice")?.remove();
 });
-byId("aside").addEventListener("change", ({ target }) => {
+byId("side-panel").addEventListener("change", ({ target }) => {
   const { id, value } = /** @type {HTMLSelectElement} */ (target);
   if (id === "accident") ask(withFault(told().pair ?? "", value));
 });
-byId("aside").addEventListener("click", (event) => {
-  const hit = /** @type {Element} */ (event.target).closest("[data-to], #undo, #redo");
+byId("side-panel").addEventListener("click", (event) => {
+  const hit = /** @type {Element} */ (event.target).closest("[data-to]");
   if (!hit || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
-  if (hit.id === "undo") return browser.undo();
-  if (hit.id === "redo") return browser.redo();
   byId("changes-title").focus();
   ask(/** @type {HTMLElement} */ (hit).dataset.to ?? "");
 });

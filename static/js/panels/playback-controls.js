@@ -17,6 +17,15 @@ import { svg } from "../ui/svg.js";
 
 /** @param {Store} store @param {Player} player */
 export function createPlaybackControls(store, player) {
+  listenToControls(player);
+  store.watch(["trace"], drawMarks);
+  store.watch(["trace", "count"], drawPlace);
+  store.watch(["playing", "trace", "count"], (state) => drawPlay(state.playing, isAtEnd(state)));
+  store.watch(["speed"], (state) => void (inputById("speed").value = String(state.speed)));
+}
+
+/** @param {Player} player */
+export function listenToControls(player) {
   const scrubber = inputById("scrubber");
   click("to-start", () => player.seek(0));
   click("to-end", () => player.seek(Infinity));
@@ -26,10 +35,6 @@ export function createPlaybackControls(store, player) {
   scrubber.addEventListener("input", () => player.seek(Number(scrubber.value)));
   const speed = inputById("speed");
   speed.addEventListener("change", () => player.speed(Number(speed.value)));
-  store.watch(["trace"], drawMarks);
-  store.watch(["trace", "count"], drawPlace);
-  store.watch(["playing", "trace", "count"], drawPlay);
-  store.watch(["speed"], (state) => void (speed.value = String(state.speed)));
 }
 
 /** @param {string} id @param {() => void} act */
@@ -45,24 +50,30 @@ function drawMarks({ trace }) {
 
 /** @param {State} state */
 function drawPlace({ trace, count }) {
+  const last = trace.events.at(-1)?.at ?? 0;
+  const text = `Tick ${trace.events[count - 1]?.at ?? 0}${trace.done ? ` of ${last}` : ""}`;
+  drawPosition({ count, length: trace.events.length }, text, positionText(trace, count));
+}
+
+/** @param {{count: number, length: number}} steps before the playhead, and in all
+ * @param {string} text beside the slider @param {string} spoken the slider's value */
+export function drawPosition({ count, length }, text, spoken) {
   const scrubber = inputById("scrubber");
-  const length = trace.events.length;
   set(scrubber, { max: length });
   scrubber.value = String(count);
   scrubber.parentElement?.style.setProperty("--done", String(length ? count / length : 0));
-  scrubber.setAttribute("aria-valuetext", positionText(trace, count));
-  const last = trace.events.at(-1)?.at ?? 0;
-  setText(byId("place"), `Tick ${trace.events[count - 1]?.at ?? 0}${trace.done ? ` of ${last}` : ""}`);
+  scrubber.setAttribute("aria-valuetext", spoken);
+  setText(byId("place"), text);
   byId("step-back").toggleAttribute("disabled", count === 0);
   byId("to-start").toggleAttribute("disabled", count === 0);
   byId("step-on").toggleAttribute("disabled", count >= length);
   byId("to-end").toggleAttribute("disabled", count >= length);
 }
 
-/** @param {State} state */
-function drawPlay({ playing, trace, count }) {
+/** @param {boolean} playing @param {boolean} atEnd */
+export function drawPlay(playing, atEnd) {
   const play = byId("play");
-  const word = playing ? "Pause" : isAtEnd({ trace, count }) ? "Replay" : "Play";
+  const word = playing ? "Pause" : atEnd ? "Replay" : "Play";
   setText(/** @type {Element} */ (play.querySelector("span")), word);
   set(play, { "aria-label": word, title: `${word} (Space)` });
   set(/** @type {Element} */ (play.querySelector("use")), { href: playing ? "#i-pause" : "#i-play" });

@@ -28,7 +28,7 @@ import { keyName } from "../ui/keyboard-layouts.js";
 
 /** @param {string} keys @param {string} shown @param {string} words
  * @param {(event: {key: string}) => void} run @returns {Binding} */
-const bind = (keys, shown, words, run) =>
+export const bind = (keys, shown, words, run) =>
   ({ keys: keys.split(" ").map((key) => (key === "Space" ? " " : key)), shown, words, run });
 
 /** @param {Store} store @param {Reach} reach @returns {Binding[]} */

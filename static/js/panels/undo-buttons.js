@@ -2,12 +2,17 @@
 import { byId } from "../ui/dom.js";
 
 /** @param {import("../store.js").Store} store @param {{undo: () => void, redo: () => void}} hands */
-export function createUndoButtons(store, { undo, redo }) {
-  byId("undo").addEventListener("click", undo);
-  byId("redo").addEventListener("click", redo);
-  byId("more-menu").querySelector('[data-act="redo"]')?.addEventListener("click", redo);
+export function createUndoButtons(store, hands) {
+  listenToUndoButtons(hands);
   store.watch(["canUndo", "canRedo"], ({ canUndo, canRedo }) => {
     byId("undo").toggleAttribute("disabled", !canUndo);
     byId("redo").toggleAttribute("disabled", !canRedo);
   });
+}
+
+/** @param {{undo: () => void, redo: () => void}} history */
+export function listenToUndoButtons({ undo, redo }) {
+  byId("undo").addEventListener("click", undo);
+  byId("redo").addEventListener("click", redo);
+  byId("more-menu").querySelector('[data-act="redo"]')?.addEventListener("click", redo);
 }
