@@ -75,16 +75,24 @@ from itertools import combinations
 from math import comb
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
     Action,
+    Arrow,
     Budget,
+    Cell,
+    CellState,
     Fault,
+    Grid,
     Lie,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     View,
     Violation,
@@ -99,6 +107,7 @@ from protocols.kernel import (
     quantity,
     safety,
     started,
+    state_view,
     strategy,
     upon,
 )
@@ -131,7 +140,7 @@ TOSS = "Ben-Or 1983, step 3c: a node that can adopt no value chooses 0 or 1 by a
 
 class Report(
     Message,
-    label="Report {value}",
+    label="Report value {value}, phase {phase}",
     tint="value",
     says="My estimate in phase {phase} is value {value}",
 ):
@@ -141,7 +150,7 @@ class Report(
     value: str = among(ZERO, ONE)
 
 
-class Proposal(Message, label="Proposal {value}", tint="value"):
+class Proposal(Message, label="Proposal: {value}", tint="value"):
     """The second message in a phase: a node proposes the value of a majority, or is unsure."""
 
     phase: int
@@ -153,9 +162,15 @@ class Proposal(Message, label="Proposal {value}", tint="value"):
             return f"I am unsure in phase {self.phase}"
         return f"My proposal in phase {self.phase} is {self.value}"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return Arrow(f"Proposal: {_colour(self.value)}", _colour(self.value))
+
 
 class Decided(
-    Message, label="Decided {value}", tint="value", says="My decision in phase {phase} is {value}"
+    Message,
+    label="Decided value {value}",
+    tint="value",
+    says="My decision in phase {phase} is {value}",
 ):
     """A node tells all nodes its decision, which also counts as its messages in the next phase."""
 
@@ -213,10 +228,13 @@ class Peer(Node["BenOr"]):
     def shown_as(self) -> Status:
         """The estimate or the decision, with its phase; a restarted node takes no further part."""
         if self.decision is not None:
-            return Status(f"decided {self.decision}", f"phase {self.decided_in}")
+            phase, colour = f"phase {self.decided_in}", _colour(self.decision)
+            return Status(f"decided {self.decision}", phase, colour=colour, filled=True)
         if not self.awaits:
             return Status("undecided")
-        return Status(f"estimate {self.estimate}", f"phase {self.phase}")
+        return Status(
+            f"estimate {self.estimate}", f"phase {self.phase}", colour=_colour(self.estimate)
+        )
 
     def waits_for(self) -> Waits | None:
         """Messages from n - f nodes, its own included."""
@@ -301,6 +319,21 @@ class Peer(Node["BenOr"]):
 
 def _named(value: str) -> str:
     return f"“{UNSURE}”" if value == UNSURE else f"value {value}"
+
+
+def _colour(value: str) -> str:
+    return value if value == UNSURE else f"value {value}"
+
+
+def _estimate_cell(value: str, state: CellState = HELD) -> Cell:
+    return Cell(value, _colour(value), state, derived=True)
+
+
+def _decision_cells(*peers: Peer) -> dict[tuple[str, int], str]:
+    return {
+        (one.id, one.decided_in): f"decided {one.decision} in phase {one.decided_in}"
+        for one in peers
+    }
 
 
 def _tally(count: Counter[str], kind: str) -> str:
@@ -418,6 +451,25 @@ class BenOr(Protocol):
         phases = [str(number) for number in sorted({one.decided_in for one in decided})]
         return f"{who} value {decided[0].decision} in {listed_or_counted(phases, 'phase')}."
 
+    @state_view(
+        "Do the estimates converge?", columns="after phase", keep=True, held="estimate",
+        final="decision",
+    )  # fmt: skip
+    def estimates(self, view: Scene) -> Grid:
+        """The view keeps the estimates of earlier phases, which the nodes forget."""
+        rows = {}
+        for one in view.each(Peer):
+            if one.decision is None:
+                rows[one.id] = {max(0, one.phase - 1): _estimate_cell(one.estimate)}
+            else:
+                rows[one.id] = {one.decided_in: _estimate_cell(one.decision, FINAL)}
+            # A node that passes several phases in one step shows them only in its Reports.
+            for *_, message in view.sent(one.id)[-1:]:
+                if isinstance(message, Report) and one.id not in view.traitors:
+                    rows[one.id][message.phase - 1] = _estimate_cell(message.value)
+        caption = "Column 0 shows the initial values. The last cell of a row is the newest."
+        return Grid(rows, caption=caption)
+
     @safety("No two honest nodes decide different values")
     def agreement(self, view: View) -> str | None:
         """Holds also for a node that crashes after its decision."""
@@ -428,7 +480,9 @@ class BenOr(Protocol):
                     f"{node.title} decides {_named(node.decision or '')}" for node in (one, two)
                 )
                 subjects = (f"{node.id}.decision" for node in (one, two))
-                return Violation(f"{', but '.join(said)}.", *subjects)
+                return Violation(
+                    f"{', but '.join(said)}.", *subjects, cells=_decision_cells(one, two)
+                )
         return None
 
     @safety("If an honest node decides a value, at least one honest node started with this value")
@@ -440,7 +494,7 @@ class BenOr(Protocol):
             return None
         value = _named(odd.decision or "")
         said = f"{odd.title} decides {value}, but no honest node began with {value}."
-        return Violation(said, f"{odd.id}.decision")
+        return Violation(said, f"{odd.id}.decision", cells=_decision_cells(odd))
 
     @safety(
         "No honest node decides more than one phase after the first decision",
@@ -453,7 +507,8 @@ class BenOr(Protocol):
         if last <= first + 1:
             return None
         said = (f"{phases[phase].title} decides in phase {phase}" for phase in (first, last))
-        return f"{', but '.join(said)}."
+        cells = _decision_cells(phases[first], phases[last])
+        return Violation(f"{', but '.join(said)}.", cells=cells)
 
     @liveness("Every honest node that does not crash decides a value", title="Termination")
     def decided(self, view: View) -> str | None:

@@ -73,22 +73,31 @@ the third quorum certificate must also belong to the view directly after the thr
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from itertools import combinations, pairwise, product
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Lie,
     Message,
     Mutation,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     Timing,
+    Tree,
     View,
     Violation,
     Waits,
@@ -104,6 +113,7 @@ from protocols.kernel import (
     safety,
     signed,
     started,
+    state_view,
     strategy,
     timeout,
     upon,
@@ -137,7 +147,7 @@ GAP = "".join(f"&do=drop:{way}.Proposal" for way in ("2~0", "2~1", "2~3", "0~1",
 Chain = tuple[str, ...]  # blocks from the first on, each its view and its command: 1a, 2b, 5c
 
 
-class Proposal(Message, label="Block {view}{command} on {parent}", tint="command"):
+class Proposal(Message, label="Block {view}{command}, after view {parent}", tint="command"):
     """The leader asks all replicas to vote for its block, which extends a certified block."""
 
     view: int
@@ -153,9 +163,18 @@ class Proposal(Message, label="Block {view}{command} on {parent}", tint="command
         on = f"extends a block of view {self.parent}" if under is None else on
         return f"Will you vote for block {self.view}{self.command}, which {on}?"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        under = below(self)
+        parent = f"view {self.parent}" if under is None else _last_block(under)
+        return Arrow(f"Block {self.view}{self.command}, after {parent}", self.command)
+
 
 class Vote(
-    Message, label="Vote {view}{command}", tint="command", says="I vote for block {view}{command}"
+    Message,
+    label="Vote for {view}{command}",
+    tint="command",
+    reply=True,
+    says="I vote for block {view}{command}",
 ):
     """A replica sends its only vote of a view to the leader that collects the votes."""
 
@@ -165,7 +184,7 @@ class Vote(
     certified: Chain = signed()
 
 
-class NewView(Message, label="NewView {view}"):
+class NewView(Message, label="NewView: view {view}"):
     """A replica tells the leader of a view the newest quorum certificate that it knows."""
 
     view: int
@@ -414,6 +433,24 @@ def below(message: Proposal | Vote) -> Chain | None:
     return next((one for one in known if view_of(one) == message.parent), None)
 
 
+def _last_block(chain: Chain) -> str:
+    return chain[-1] if chain else "genesis"
+
+
+def _with_ancestors(chains: Iterable[Chain]) -> set[Chain]:
+    return {chain[:length] for chain in set(chains) for length in range(1, len(chain) + 1)}
+
+
+def _newest_blocks(one: Replica) -> dict[str, Cell]:
+    chains = {"certified": one.high, "locked": one.lock, "executed": tuple(one.executed)}
+    return {
+        name: Cell(chain[-1], chain[-1][-1], FINAL if name == "executed" else HELD, derived=True)
+        if chain
+        else Cell("none", state=MISSING)
+        for name, chain in chains.items()
+    }
+
+
 @strategy
 def starts_anew(lie: Lie) -> Message | None:
     """A lying leader starts a new chain and ignores all certified blocks."""
@@ -492,6 +529,40 @@ class HotStuff(Protocol):
         handed_on = self.views - 1 if self.votes == SAME else 0
         return 2 * (self.n - 1) * self.views + handed_on
 
+    @state_view(
+        "Which blocks are committed?", final="committed", held="certified", missing="proposed"
+    )
+    def block_tree(self, view: Scene) -> Tree:
+        """A block's key is its chain, because a traitor can give one name to two blocks."""
+        replicas = list(view.each(Replica))
+        sent = {one.message for node in view.nodes for one in view.sent(node)}
+        proposals = [one for one in sent if isinstance(one, Proposal)]
+        known = [chain for one in replicas for chain in (one.high, *self._certified(one))]
+        certified = _with_ancestors([*known, *(one.certified for one in proposals)])
+        proposed = {
+            (*under, f"{one.view}{one.command}")
+            for one in proposals
+            if (under := below(one)) is not None
+        }
+        executed = [set(one.executed) for one in replicas if one.id not in view.traitors]
+        rows: dict[Chain, tuple[Chain | None, Cell, tuple[()]]] = {
+            (): (None, Cell(_last_block(()), state=FINAL), ())
+        }
+        for chain in sorted(certified | proposed, key=lambda one: (view_of(one), one)):
+            state = HELD if chain in certified else MISSING
+            if state == HELD and any(blocks.issuperset(chain) for blocks in executed):
+                state = FINAL
+            rows[chain] = (chain[:-1], Cell(chain[-1], chain[-1][-1], state), ())
+        caption = (
+            "Committed: executed by an honest replica. Block 1a is from view 1, with command a."
+        )
+        return Tree(rows, caption=caption)
+
+    @state_view("How far is each replica?", columns="newest block")
+    def newest_blocks(self, view: Scene) -> Grid:
+        """The paper's highQC, locked block and last executed block."""
+        return Grid(view.by_node(Replica, _newest_blocks))
+
     same_order = byzantine_replication.same_order
 
     @safety(
@@ -504,7 +575,9 @@ class HotStuff(Protocol):
             for a, b in combinations(self._certified(one), 2):
                 if view_of(a) == view_of(b):
                     both = f"block {a[-1]} and for block {b[-1]}"
-                    return f"{one.title} has at least {self.quorum} votes for {both}."
+                    said = f"{one.title} has at least {self.quorum} votes for {both}."
+                    cells = dict.fromkeys((a, b), f"certified in view {view_of(a)}")
+                    return Violation(said, cells=cells)
         return None
 
     @safety(
@@ -520,7 +593,8 @@ class HotStuff(Protocol):
                 if view_of(block) > view_of(done) and block[: len(done)] != done:
                     said = f"{one.title} has executed block {done[-1]}, but the certified block"
                     said = f"{said} {block[-1]} does not extend block {done[-1]}."
-                    return Violation(said, f"{one.id}.executed", f"{two.id}.votes")
+                    cells = {done: f"executed by {one.title}", block: f"does not extend {done[-1]}"}
+                    return Violation(said, f"{one.id}.executed", f"{two.id}.votes", cells=cells)
         return None
 
     @liveness("Every honest replica executes at least one block", title="Progress")

@@ -75,20 +75,29 @@ again.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
+from itertools import chain
 from typing import ClassVar, Final
 
 from protocols.kernel import (
+    FINAL,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     Timing,
     View,
@@ -104,6 +113,7 @@ from protocols.kernel import (
     recovered,
     request,
     safety,
+    state_view,
     switch,
     timeout,
     upon,
@@ -135,6 +145,7 @@ FINISH = f"{RULE}: a new leader proposes the accepted commands again"
 FILL = f"{RULE}: a new leader fills empty slots with no-op commands"
 IN_ORDER: Final = "Lamport 2001, §3: a replica executes the commands in the order of their slots"
 NO_OP = "no-op"
+CHOSEN_ROW = "Chosen"  # in the view, under the rows of the replicas
 IDLE, ASKING, LEADING = "idle", "asking", "leading"
 # The beginnings of several presets.
 A_FIRST = "&do=request:r1:submit:command=a@0"
@@ -153,7 +164,7 @@ UNANNOUNCED = (
 
 class Prepare(
     Message,
-    label="Prepare {ballot} from {first}",
+    label="Prepare ballot {ballot} from slot {first}",
     tint="ballot",
     says="Will you promise to ignore all ballots below {ballot}?",
 ):
@@ -163,7 +174,7 @@ class Prepare(
     first: int
 
 
-class Promise(Message, label="Promise {ballot}: {votes}", tint="ballot"):
+class Promise(Message, label="Promise for ballot {ballot}", tint="ballot", reply=True):
     """A replica promises to ignore lower ballots, and reports its accepted values by slot."""
 
     ballot: int
@@ -175,10 +186,16 @@ class Promise(Message, label="Promise {ballot}: {votes}", tint="ballot"):
         votes = f"accepted {listed(found)}" if found else "no accepted command to report"
         return f"I promise to ignore all ballots below {self.ballot}; I have {votes}"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        arrow = super().drawn_as(sending)
+        found = [f"{value} in slot {slot}" for slot, (_, value) in dict(self.votes).items()]
+        reported = found[0] if len(found) == 1 else f"{len(found)} commands"
+        return arrow._replace(label=f"Promise, reports {reported}") if found else arrow
+
 
 class Accept(
     Message,
-    label="Accept {ballot}, {slot}: {value}",
+    label="Accept {value} in slot {slot}",
     tint="ballot",
     says="Will you accept command {value} in slot {slot}?",
 ):
@@ -190,7 +207,7 @@ class Accept(
     upto: int  # all slots up to this one are chosen
 
 
-class Accepted(Message, label="Accepted {slot}", tint="ballot"):
+class Accepted(Message, label="Accepted slot {slot}", tint="ballot", reply=True):
     """A replica has accepted the command for a slot; it also asks for a command that it missed."""
 
     ballot: int
@@ -202,9 +219,14 @@ class Accepted(Message, label="Accepted {slot}", tint="ballot"):
         lacks = f"; I do not know the command of slot {self.lacks}" if self.lacks else ""
         return f"I have accepted your command for slot {self.slot}{lacks}"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        arrow = super().drawn_as(sending)
+        lacks = f", lacks slot {self.lacks}" if self.lacks else ""
+        return arrow._replace(label=arrow.label + lacks)
+
 
 class Commit(
-    Message, label="Commit {slot}: {value}", says="Command {value} is chosen in slot {slot}"
+    Message, label="Commit {value} in slot {slot}", says="Command {value} is chosen in slot {slot}"
 ):
     """The leader announces which command is chosen in a slot."""
 
@@ -316,7 +338,7 @@ class Replica(SlotReplica):
 
     @upon(Promise)
     def gather(self, sender: str, promise: Promise) -> None:
-        """{self} receives the promise of {sender} for ballot {ballot}."""
+        """{self} receives a promise from {sender} for ballot {ballot}."""
         if promise.ballot != self.ballot or self.phase != ASKING:
             self.because(f"{self.title} needs no more promises for ballot {promise.ballot}")
             return
@@ -348,7 +370,7 @@ class Replica(SlotReplica):
 
     @upon(Accepted)
     def count(self, sender: str, accepted: Accepted) -> None:
-        """{self} receives the vote of {sender} for slot {slot}."""
+        """{self} receives a vote from {sender} for slot {slot}."""
         slot = accepted.slot
         if accepted.ballot != self.ballot or self.phase != LEADING:
             self.because(f"{self.title} no longer leads ballot {accepted.ballot}")
@@ -381,7 +403,7 @@ class Replica(SlotReplica):
         """{self} gives up its ballot, because {sender} has promised ballot {promised}."""
         self.promised = max(self.promised, nack.promised)
         if nack.ballot != self.ballot or self.phase == IDLE:
-            late = f"the late refusal of {self.name_of(sender)} in ballot {nack.ballot}"
+            late = f"a late refusal from {self.name_of(sender)} in ballot {nack.ballot}"
             self.narrate(f"{self.title} ignores {late}.")
             return
         rival = self.name_of(sender)
@@ -405,10 +427,10 @@ class Replica(SlotReplica):
         """The role with its ballot; a follower with a hole in its log cannot execute."""
         own = f"ballot {self.ballot}"
         if self.phase == LEADING:
-            return Status("leader", own, Lasting.HOLDING, f"elected with {own}")
+            return Status("leader", own, Lasting.HOLDING, f"elected with {own}", own)
         if self.phase == ASKING:
             promises = f"has {len(self.promises)} of {self.protocol.majority} required promises"
-            return Status("candidate", own, Lasting.WAITING, promises)
+            return Status("candidate", own, Lasting.WAITING, promises, own)
         promised = f"ballot {self.promised}" if self.promised else ""
         if len(self.executed) < len(self.chosen):
             return Status(
@@ -505,6 +527,21 @@ def _newest_leader(replicas: list[Replica]) -> Replica | None:
     return max(leading, key=lambda one: one.ballot, default=None)
 
 
+def _slot_cells(one: Replica) -> dict[int, Cell]:
+    """A command that the replica has learned without accepting it has no ballot."""
+    last = max((*one.accepted, *one.chosen), default=0)
+    cells = dict.fromkeys(range(1, last + 1), Cell(state=MISSING))
+    cells |= {slot: Cell(value, ballot) for slot, (ballot, value) in one.accepted.items()}
+    for slot, value in one.chosen.items():
+        ballots = (ballot for ballot, voted in one.votes.get(slot, ()) if voted == value)
+        cells[slot] = Cell(value, max(ballots, default=None), FINAL)
+    return cells
+
+
+def _all_votes(one: Replica) -> list[tuple[int, Vote]]:
+    return [(slot, vote) for slot, votes in one.votes.items() for vote in votes]
+
+
 class MultiPaxos(Protocol):
     """Each replica is proposer, acceptor and learner; a replica sends no messages to itself."""
 
@@ -574,6 +611,26 @@ class MultiPaxos(Protocol):
             return f"{leads} No live replica has executed a command."
         who = all_or_named([one for one in up if one.executed == most], self.n, "replica")
         return f"{leads} {who} executed {listed_or_counted(most, 'command')}."
+
+    @state_view(
+        "Which slots are chosen?", columns="slot", colour="ballot {}", final="chosen",
+        held="accepted, outcome not known here", missing="hole",
+    )  # fmt: skip
+    def slots(self, view: Scene) -> Grid:
+        """The last row shows each command in the first ballot that has chosen it."""
+        counts = Counter(chain(*view.by_node(Replica, _all_votes).values()))
+        chosen = {slot: Cell(state=MISSING) for slot, _ in counts}
+        moments = {}
+        for (slot, (ballot, value)), count in sorted(counts.items()):
+            if count >= self.majority and (slot, value) not in moments:
+                note = f"{value} is chosen in slot {slot}"
+                moments[slot, value] = Cell(value, ballot, FINAL, note)
+                earlier = chosen[slot].text
+                chosen[slot] = Cell(f"{earlier} and {value}" if earlier else value, ballot, FINAL)
+        rows = view.by_node(Replica, _slot_cells) | {CHOSEN_ROW: chosen}
+        rule = f"Chosen: accepted by {self.majority} of {self.n} replicas in one ballot."
+        caption = rule if chosen else "No replica has accepted a command yet."
+        return Grid(rows, result=CHOSEN_ROW, caption=caption, moments=moments)
 
     @safety(
         "At most one command is chosen in each slot, and no replica learns another command",
@@ -748,7 +805,8 @@ def _two_values(keepers: Replicas, majority: int) -> str | None:
                 found.setdefault(one.learnt[slot], f"was learned by {one.title}")
         if len(found) > 1:
             said = " and ".join(f"command {value} {how}" for value, how in sorted(found.items()))
-            return f"In slot {slot}, {said}."
+            cells = {(CHOSEN_ROW, slot): f"Two commands in slot {slot}"}
+            return Violation(f"In slot {slot}, {said}.", cells=cells)
     return None
 
 
@@ -762,7 +820,8 @@ def _replaced_choice(keepers: Replicas, majority: int) -> str | None:
             rival = next(one.title for one in keepers if one.id == who)
             said = f"In slot {slot}, command {value} was chosen in ballot {ballot}, "
             said += f"but {rival} proposes command {other} in ballot {later}."
-            return Violation(said, f"{who}.accepted")
+            cells = {(CHOSEN_ROW, slot): "", (who, slot): f"proposed {other}, not {value}"}
+            return Violation(said, f"{who}.accepted", cells=cells)
     return None
 
 
@@ -783,7 +842,12 @@ def _out_of_order(keepers: Replicas) -> str | None:
         if one.executed != longest.executed[: len(one.executed)]:
             mine, theirs = (commands_in_words(each.executed) for each in (one, longest))
             said = f"{one.title} has executed {mine}, but {longest.title} has executed {theirs}."
-            return Violation(said, f"{one.id}.executed", f"{longest.id}.executed")
+            at = next(i for i, value in enumerate(one.executed) if value != longest.executed[i])
+            cells = {
+                (each.id, at + 1): f"executed {each.executed[at]} for slot {at + 1}"
+                for each in (one, longest)
+            }
+            return Violation(said, f"{one.id}.executed", f"{longest.id}.executed", cells=cells)
     return None
 
 

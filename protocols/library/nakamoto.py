@@ -258,7 +258,9 @@ class Miner(Follower):
         """The block that this miner tries to extend."""
         if not self.protocol.odds(self.id):
             return Status("idle")
-        return Status("mining", f"on {self.chain[-1] if self.chain else GENESIS}")
+        if not self.chain:
+            return Status("mining", f"on {GENESIS}")
+        return Status("mining", f"on {self.chain[-1]}", colour=_side(self.chain[-1]))
 
     def next_block(self) -> str:
         """The name of the block that this miner has just found."""
@@ -327,11 +329,10 @@ class Attacker(Miner):
     def shown_as(self) -> Status:
         """How many blocks are secret. During an attack, the attacker extends its own chain."""
         if hidden := len(self.own) - self.shown:
-            return Status(
-                "hiding", quantity(hidden, "block"), Lasting.HOLDING, "keeps a secret chain"
-            )
+            blocks, colour = quantity(hidden, "block"), _side(self.own[-1])
+            return Status("hiding", blocks, Lasting.HOLDING, "keeps a secret chain", colour)
         if self.own and not self.over and self.protocol.odds(self.id):
-            return Status("mining", f"on {self.own[-1]}")
+            return Status("mining", f"on {self.own[-1]}", colour=_side(self.own[-1]))
         return super().shown_as()
 
     def _why_secret(self) -> str:
@@ -681,8 +682,8 @@ class Nakamoto(Protocol):
             "the shop loses the payment.",
             action=Action("Give the attacker 60 % of the power",
                 "attack=double-spend&q=0.6&seed=1", ("not paid",))),
-        Preset("majority", "An attacker with more than "
-            "half", "attack=double-spend&q=0.6&z=6&seed=10",
+        Preset("majority", "51 % attack: six confirmations are undone",
+            "attack=double-spend&q=0.6&z=6&seed=10",
             "The attacker has 60 % of the computing power, and the secret chain replaces all six "
             "blocks that confirm the payment. No number of confirmations stops such an attacker.",
             "Set “Attacker's power” to 0.3: the attacker then finds fewer blocks, and the shop "

@@ -509,7 +509,8 @@ class Paxos(AcceptorProtocol):
     def one_value_a_ballot(self, view: View) -> str | None:
         """Each ballot number belongs to one proposer, which uses the number once."""
         if found := paxos_ballots.ballot_with_two_values(_asked(view)):
-            return "In ballot {}, both value {} and value {} were proposed.".format(*found)
+            said = "In ballot {}, both value {} and value {} were proposed.".format(*found)
+            return Violation(said, cells=_cells_of(view, [(found[0], v) for v in found[1:]]))
         return None
 
     @safety("Only a value that a proposer has proposed can be chosen", title="Validity")

@@ -65,8 +65,12 @@ from __future__ import annotations
 from itertools import combinations
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
     Action,
     Budget,
+    Cell,
     Fault,
     Lasting,
     Lie,
@@ -75,8 +79,10 @@ from protocols.kernel import (
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
     Status,
+    Tally,
     View,
     Violation,
     Waits,
@@ -89,6 +95,7 @@ from protocols.kernel import (
     quantity,
     safety,
     started,
+    state_view,
     strategy,
     upon,
 )
@@ -173,15 +180,15 @@ class Peer(Node["ReliableBroadcast"]):
     def shown_as(self) -> Status:
         """The last step that this node has taken, and the messages that the next step needs."""
         if self.delivered:
-            return Status(f"delivered {self.delivered}")
+            return Status(f"delivered {self.delivered}", colour=self.delivered, filled=True)
         if self.ready:
             count = len(self.readies.get(self.ready, []))
             reason = f"has {count} of {self.protocol.deliver} Ready messages"
-            return Status(f"ready for {self.ready}", lasts=Lasting.WAITING, reason=reason)
+            return Status(f"ready for {self.ready}", "", Lasting.WAITING, reason, self.ready)
         if self.echoed:
             value, voters = most_votes(self.echoes)
             reason = f"has {len(voters)} of {self.protocol.quorum} Echoes for {value}"
-            return Status(f"echoed {self.echoed}", lasts=Lasting.WAITING, reason=reason)
+            return Status(f"echoed {self.echoed}", "", Lasting.WAITING, reason, self.echoed)
         return Status("no value")
 
     def waits_for(self) -> Waits | None:
@@ -199,6 +206,11 @@ class Peer(Node["ReliableBroadcast"]):
         return Waits(
             f"{need - len(voters)} more of {need} {kind} messages for value {value}", silent
         )
+
+    def leading_value(self) -> str:
+        """The value that the node has delivered or is ready for, or else has heard most often."""
+        heard = most_votes(self.echoes or self.readies)[0]
+        return self.delivered or self.ready or heard
 
     def _echo(self, value: str, why: str) -> None:
         """Sends the node's only Echo, which the node counts as well."""
@@ -361,6 +373,24 @@ class ReliableBroadcast(Protocol):
         """One Init to every other node; then each node sends an Echo and a Ready to every other."""
         return (self.n - 1) * (2 * self.n + 1)
 
+    @state_view("Who may deliver?", held="counted", final="enough", missing="missing")
+    def vote_counts(self, view: Scene) -> Tally:
+        """The Echo and Ready messages that each node has counted, its own included."""
+        rows, notes = {}, {}
+        for one in view.each(Peer):
+            value = one.leading_value()
+            state = FINAL if one.delivered else HELD if value else MISSING
+            counted = {
+                Echo.kind: (one.echoes.get(value, []), self.quorum),
+                Ready.kind: (one.readies.get(value, []), self.deliver),
+            }
+            rows[one.id] = (Cell(value, value or None, state, derived=True), counted)
+            notes[one.id] = one.shown_as().name
+        caption = f"A node may deliver after {quantity(self.deliver, 'Ready message')}."
+        if any(len(one.echoes | one.readies) > 1 for one in view.each(Peer)):
+            caption += " Each row leaves out the messages for the other value."
+        return Tally(rows, notes=notes, caption=caption)
+
     @safety("No two honest nodes deliver different values")
     def consistency(self, view: View) -> str | None:
         """Holds even if the sender sent different values."""
@@ -368,7 +398,8 @@ class ReliableBroadcast(Protocol):
         for one, two in combinations(delivered, 2):
             if one.delivered != two.delivered:
                 said = (f"{node.title} delivers value {node.delivered}" for node in (one, two))
-                return Violation(f"{', but '.join(said)}.", one.id, two.id)
+                cells = {node.id: f"delivered {node.delivered}" for node in (one, two)}
+                return Violation(f"{', but '.join(said)}.", one.id, two.id, cells=cells)
         return None
 
     @safety(
@@ -383,7 +414,8 @@ class ReliableBroadcast(Protocol):
         one = next(odd, None)
         if one is None:
             return None
-        return f"The honest sender sent {self.value}, but {one.title} delivers {one.delivered}."
+        said = f"The honest sender sent {self.value}, but {one.title} delivers {one.delivered}."
+        return Violation(said, cells={one.id: f"delivered {one.delivered}, not {self.value}"})
 
     @liveness("If one honest node delivers a value, every honest node delivers a value")
     def totality(self, view: View) -> str | None:
@@ -457,7 +489,7 @@ class ReliableBroadcast(Protocol):
         Preset(
             "told-all", "The sender stops after Init, and all deliver", "do=traitor:0:starts_only",
             "The sender sends value a to Nodes 1, 2 and 3, and then nothing more. The Echo and "
-            "Ready messages of these three nodes are enough: all three deliver value a.",
+            "Ready messages from these three nodes are enough: all three deliver value a.",
             "Let the sender send nothing to Node 3: only two nodes then echo value a, and no node "
             "delivers a value.",
             action=Action("Send nothing to Node 3", "&do=say:0~3.Init:nothing",

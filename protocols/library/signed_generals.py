@@ -65,14 +65,21 @@ from collections.abc import Callable
 from typing import ClassVar
 
 from protocols.kernel import (
+    FINAL,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lie,
     Message,
     Network,
     Node,
     Preset,
+    Scene,
+    Sending,
     Status,
     Timing,
     View,
@@ -86,12 +93,13 @@ from protocols.kernel import (
     param,
     request,
     safety,
+    state_view,
     strategy,
     switch,
     upon,
 )
 from protocols.services import generals
-from protocols.services.generals import ATTACK, COMMANDER, RETREAT, GeneralsProtocol
+from protocols.services.generals import ATTACK, COMMANDER, DECISION, RETREAT, GeneralsProtocol
 from protocols.services.shared_accidents import accidents_of
 
 PAPER = "Lamport, Shostak & Pease 1982, algorithm SM(m)"
@@ -119,10 +127,10 @@ PASSED_ALONG = (
 )
 
 
-class Signed(Message, label="{value}: {chain}", tint="value"):
+class Signed(Message, label="{value}, signed", tint="value"):
     """A general shows an order with the signatures of all generals who have passed it on.
 
-    The label “attack: 0.2” means: general 0 and then general 2 signed an order to attack.
+    The label “attack, signed by C, L2” means: the commander signed first, then Lieutenant 2.
     """
 
     # A traitor can change `value` only while nobody else has signed the order, and can never change
@@ -133,6 +141,13 @@ class Signed(Message, label="{value}: {chain}", tint="value"):
     def in_words(self, name_of: Callable[[str], str]) -> str:
         """Such as “This order to attack is signed by the commander and Lieutenant 2”."""
         return f"This order to {self.value} is signed by {_signers(self.chain, name_of)}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return Arrow(f"{self.value}, signed by {_initials(self.chain)}", self.value)
+
+
+def _initials(chain: Chain) -> str:
+    return ", ".join(("C", *(f"L{one}" for one in chain[1:])))
 
 
 def _signers(chain: Chain, name_of: Callable[[str], str]) -> str:
@@ -275,6 +290,14 @@ class Lieutenant(Node["SignedGenerals"]):
         return Waits("a possible second order", others)
 
 
+def _order_cells(one: Lieutenant) -> dict[str, Cell]:
+    cells = dict.fromkeys((ATTACK, RETREAT, DECISION), Cell(state=MISSING))
+    cells |= {value: Cell(_initials(chain), value) for value, chain in one.orders.items()}
+    if one.decision:
+        cells[DECISION] = Cell(one.decision, one.decision, FINAL)
+    return cells
+
+
 @strategy
 def confide(lie: Lie) -> Message | None:
     """The traitor shows each order only to the first general who has not signed it."""
@@ -350,6 +373,13 @@ class SignedGenerals(GeneralsProtocol):
     def messages_sent(self) -> float:
         """The commander and each lieutenant send the order once; with m = 0 only the commander."""
         return (self.n - 1) ** (2 if self.m else 1)
+
+    @state_view("Who holds which signed order?", held="held, with its signers", missing="none")
+    def signed_orders(self, view: Scene) -> Grid:
+        """Each order with the signatures that it carried when the lieutenant accepted it."""
+        columns = {ATTACK: "order to attack", RETREAT: "order to retreat", DECISION: "decision"}
+        caption = "C: Commander, L1: Lieutenant 1. Both orders, or none, lead to a retreat."
+        return Grid(view.by_node(Lieutenant, _order_cells), columns, caption=caption)
 
     ic1 = generals.ic1
     ic2 = generals.ic2

@@ -62,9 +62,15 @@ from collections.abc import Callable
 from itertools import combinations
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
     Action,
     Budget,
+    Cell,
+    CellState,
     Fault,
+    Grid,
     Lasting,
     Lie,
     Message,
@@ -72,8 +78,10 @@ from protocols.kernel import (
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
     Status,
+    Tally,
     Timing,
     View,
     Violation,
@@ -89,6 +97,7 @@ from protocols.kernel import (
     safety,
     signed,
     started,
+    state_view,
     strategy,
     timeout,
     upon,
@@ -132,6 +141,7 @@ SILENCE = "do=cut:0~2@0&do=cut:0~1,3@3&do=drop:1~2.Proposal&do=drop:1~3.Proposal
 ALONE = "do=drop:0~2.Proposal&do=drop:3~0.Prevote&do=crash:3@3~1.Prevote"
 ROUND = "round"  # the timeout that ends a round in which too many messages were lost
 ROUND_TIMES = 8  # how many times as long as the other timeouts it is
+DECIDED = "Decided"  # the row of the view that shows the decisions
 Vote = tuple[int, str]
 """A round and a value."""
 Proof = tuple[int, str, tuple[str, ...]]
@@ -147,7 +157,7 @@ def _line(number: int) -> str:
     return f"{PAPER}, Algorithm 1, line {number}: {LINES[number]}" if number else ""
 
 
-class Proposal(Message, label="Proposal {value}", tint="value"):
+class Proposal(Message, label="Proposal {value} in round {round}", tint="value"):
     """The proposer of a round sends a value to all validators.
 
     If the value is not new, the proposer adds the prevotes that the value got in an earlier round.
@@ -183,8 +193,9 @@ class Precommit(Message, label="Precommit {value}", tint="value"):
 
 class Commit(
     Message,
-    label="Commit {value}",
+    label="Commit {value} from round {round}",
     tint="value",
+    reply=True,
     says="The validators have decided value {value} in round {round}",
 ):
     """A validator that has decided sends the deciding votes to a validator that has not decided."""
@@ -270,13 +281,13 @@ class Validator(Node["Tendermint"]):
     def shown_as(self) -> Status:
         """The decision; before it, the lock or else the role in the current round."""
         if self.decision is not None:
-            return Status(f"decided {self.decision}")
+            return Status(f"decided {self.decision}", colour=self.decision, filled=True)
         now = f"round {self.round}"
         if self.step == OVER:
             return Status("gave up", f"after {now}")
         if self.lock is not None:
             reason = f"precommitted {self.lock} in round {self.lock_round}"
-            return Status(f"locked on {self.lock}", now, Lasting.HOLDING, reason)
+            return Status(f"locked on {self.lock}", now, Lasting.HOLDING, reason, self.lock)
         proposes = self.protocol.proposer(self.round) == self.id
         return Status("proposer" if proposes else "undecided", now)
 
@@ -298,6 +309,17 @@ class Validator(Node["Tendermint"]):
         )
         return Waits(what, tuple(one for one in self.others if one not in heard))
 
+    def leading_vote(self) -> Vote:
+        """The deciding round and value; else this round's value with a quorum or most votes."""
+        if decided := self._decided():
+            return decided[:2]
+        first, second = self.prevotes.get(self.round, {}), self.precommits.get(self.round, {})
+        for value, voters in map(most_votes, (second, first)):
+            if len(voters) >= self.protocol.quorum:
+                return self.round, value
+        both = {value: first.get(value, []) + second.get(value, []) for value in first | second}
+        return self.round, most_votes(both)[0]
+
     def _hear(self, votes: dict[int, Votes], sender: str, vote: Prevote | Precommit) -> None:
         kind, voter = vote.kind.lower(), self.name_of(sender)
         self.narrate(f"{self.title} receives a {kind} for {_named(vote.value)} from {voter}.")
@@ -312,7 +334,7 @@ class Validator(Node["Tendermint"]):
         place = f"in round {vote.round}"
         votes_now = f"{quantity(count, kind)} {place}"
         now = f"{_named(vote.value)} now has {votes_now}, and needs {need}"
-        again = f"only the first {kind} of {voter} {place} counts"
+        again = f"only the first {kind} from {voter} {place} counts"
         self.because(now if first else again)
         self._go_on()
 
@@ -456,6 +478,10 @@ class Validator(Node["Tendermint"]):
                 self._set_timeout(step, why)
 
 
+def _value_cell(value: str | None, state: CellState = HELD, note: str = "") -> Cell:
+    return Cell(value, value, state, note, derived=True) if value else Cell(state=MISSING)
+
+
 @strategy
 def amnesia(lie: Lie) -> Message | None:
     """The traitor votes for every proposed value, and ignores its lock."""
@@ -535,6 +561,28 @@ class Tendermint(Protocol):
     failover = formula("messages sent", "(n−1)(4n−3)", source=PAPER, given="do=crash:0@0",
         about="The first proposer is down")(lambda one: (one.n - 1) * (4 * one.n - 3))  # fmt: skip
 
+    @state_view("Who is locked on what?", missing="none")
+    def locks(self, view: Scene) -> Grid:
+        """Under each lock stands the round in which it was taken."""
+        locks, decisions = {}, {}
+        for one in view.each(Validator):
+            locks[one.id] = _value_cell(one.lock, note=f"round {one.lock_round}")
+            decisions[one.id] = _value_cell(one.decision, FINAL)
+        return Grid({"Locked on": locks, DECIDED: decisions}, result=DECIDED)
+
+    @state_view("Who has a quorum?", held="voter", final="quorum reached")
+    def quorum_votes(self, view: Scene) -> Tally:
+        """The votes that each validator has counted in its own round."""
+        rows, notes = {}, {}
+        for one in view.each(Validator):
+            number, value = one.leading_vote()
+            counted = {
+                Prevote.kind: (one.prevotes.get(number, {}).get(value, []), self.quorum),
+                Precommit.kind: (one.precommits.get(number, {}).get(value, []), self.quorum),
+            }
+            rows[one.id], notes[one.id] = (_value_cell(value), counted), f"round {number}"
+        return Tally(rows, notes=notes, caption="Each row counts only its leading value.")
+
     @safety("No two honest validators decide different values")
     def agreement(self, view: View) -> str | None:
         """Holds also for decisions in different rounds."""
@@ -542,14 +590,18 @@ class Tendermint(Protocol):
             if None not in (one.decision, two.decision) and one.decision != two.decision:
                 decided = (f"{node.title} decides value {node.decision}" for node in (one, two))
                 said = f"{', but '.join(decided)}."
-                return Violation(said, f"{one.id}.decision", f"{two.id}.decision")
+                cells = {(DECIDED, v.id): f"{v.title} decided {v.decision}" for v in (one, two)}
+                return Violation(said, f"{one.id}.decision", f"{two.id}.decision", cells=cells)
         return None
 
     @safety("No honest validator decides an invalid value")
     def validity(self, view: View) -> str | None:
         """Holds also if a traitor proposes an invalid value."""
         found = next((one for one in view.correct(Validator) if one.decision == BAD), None)
-        return f"{found.title} decides an invalid value." if found else None
+        if found is None:
+            return None
+        cells = {(DECIDED, found.id): "an invalid value"}
+        return Violation(f"{found.title} decides an invalid value.", cells=cells)
 
     @liveness("Every honest validator decides a value", title="Termination")
     def decided(self, view: View) -> str | None:

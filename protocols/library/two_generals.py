@@ -73,18 +73,26 @@ from collections.abc import Callable
 from typing import ClassVar
 
 from protocols.kernel import (
+    FINAL,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Message,
     Network,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     Timing,
     View,
+    Violation,
     Waits,
     choice,
     faults,
@@ -93,6 +101,7 @@ from protocols.kernel import (
     on_round,
     param,
     safety,
+    state_view,
     upon,
     witness,
 )
@@ -102,6 +111,7 @@ ATTACK = "attack"
 HOLD = "hold"
 CHAIN = "chain"
 RANDOM = "random"
+DECISION = "At dawn"  # the row of the view that shows the decisions
 ORDER_RULE = "Chain of acknowledgements: the chain starts with General A's order"
 ANSWER_RULE = "Chain of acknowledgements: a general answers each message that arrives"
 ATTACK_RULE = "Chain of acknowledgements: a general attacks if all messages to that general arrived"
@@ -117,6 +127,9 @@ TWO_ROUNDS_LOST = "do=drop:a~b.Level.3&do=drop:b~a.Level.3&do=drop:a~b.Level.4&d
 class Attack(Message, label="Attack at dawn", says="Attack at dawn"):
     """General A orders General B to attack. The order is message 1 of the chain."""
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return Arrow(self.label, ATTACK)
+
 
 class Ack(Message, label="Ack {depth}"):
     """A general tells the other general which message arrived: Ack 2 confirms Ack 1."""
@@ -125,6 +138,9 @@ class Ack(Message, label="Ack {depth}"):
 
     def in_words(self, name_of: Callable[[str], str]) -> str:
         return f"Ack {self.depth}: I have received {_name(self.depth)}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return Arrow(f"Ack {self.depth}: {_name(self.depth)} arrived", ATTACK, reply=True)
 
 
 class Level(Message, label="Level {level}, key {key}"):
@@ -138,6 +154,10 @@ class Level(Message, label="Level {level}, key {key}"):
         key = "I do not know the key" if self.key is None else f"the key is {self.key}"
         wish = "want to attack" if self.wish == ATTACK else "do not want to attack"
         return f"My information level is {self.level}, I {wish}, and {key}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        key = f"key {self.key or 'unknown'}"
+        return Arrow(f"Level {self.level}, {key}, wants to {self.wish}", self.wish)
 
 
 class General(Node["TwoGenerals"]):
@@ -168,7 +188,8 @@ class General(Node["TwoGenerals"]):
     def shown_as(self) -> Status:
         """The decision; in RandomAttack also the information level, on which it depends."""
         name = {None: "undecided", ATTACK: "attacks", HOLD: "holds back"}[self.decision]
-        return Status(name, f"level {self.level}" if self.protocol.variant == RANDOM else "")
+        level = f"level {self.level}" if self.protocol.variant == RANDOM else ""
+        return Status(name, level, colour=self.decision or "", filled=bool(self.decision))
 
     def waits_for(self) -> Waits | None:
         return None if self.decision else Waits("dawn")
@@ -316,6 +337,22 @@ class RandomGeneral(General):
             self._decide(high, why, KEY_RULE)
 
 
+def _known(text: str | int | None, colour: str | None = None) -> Cell:
+    return Cell("does not know", state=MISSING) if text is None else Cell(text, colour)
+
+
+def _arrival_cell(one: General, number: int) -> Cell:
+    """What a general knows about the arrival of a message of the chain."""
+    if one.level >= number:
+        return Cell("knows it did")
+    return Cell("not received", state=MISSING) if number % 2 == one.index else _known(None)
+
+
+def _decision_cell(one: General) -> Cell:
+    name = one.shown_as().name
+    return Cell(name, one.decision, FINAL) if one.decision else Cell(name, state=MISSING)
+
+
 class TwoGenerals(Protocol):
     """The coordinated attack: a chain of acknowledgements, or RandomAttack."""
 
@@ -400,13 +437,38 @@ class TwoGenerals(Protocol):
         q = loss**self.k
         return self.k * (1 - (1 - q) ** self.r) / q if q else self.k * self.r
 
+    @state_view("What does each general know?")
+    def knowledge(self, view: Scene) -> Grid:
+        """A chain is shown up to its first message that has not arrived."""
+        both = list(view.each(General))
+        if self.variant == CHAIN:
+            last = min(self.r, max(one.level for one in both) + 1)
+            rows = {
+                f"Did {_name(number)} arrive?": {one.id: _arrival_cell(one, number) for one in both}
+                for number in range(1, last + 1)
+            }
+            caption = "Only an answer tells the sender that a message has arrived."
+        else:
+            random = list(view.each(RandomGeneral))
+            rows = {
+                "The other wants to": {one.id: _known(one.theirs, one.theirs) for one in random},
+                "Secret key": {one.id: _known(one.key) for one in random},
+                "Own level": {one.id: Cell(one.level) for one in random},
+            }
+            caption = "A general attacks if both want to and its level is at least the key."
+        rows[DECISION] = view.by_node(General, _decision_cell)
+        return Grid(rows, result=DECISION, caption=caption)
+
     @safety("Either both generals attack, or neither general attacks", title="Agreement")
     def agreement(self, view: View) -> str | None:
         """The demand that no deterministic protocol can guarantee together with the others."""
         decided = [one for one in view.each(General) if one.decision]
         bold = [one.title for one in decided if one.decision == ATTACK]
         timid = [one.title for one in decided if one.decision == HOLD]
-        return f"{bold[0]} attacks alone; {timid[0]} does not attack." if bold and timid else None
+        if not (bold and timid):
+            return None
+        cells = {(DECISION, one.id): f"{one.title} {one.shown_as().name}" for one in decided}
+        return Violation(f"{bold[0]} attacks alone; {timid[0]} does not attack.", cells=cells)
 
     @safety("No general attacks unless both generals want to attack", title="Validity")
     def validity(self, view: View) -> str | None:

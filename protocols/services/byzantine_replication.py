@@ -200,9 +200,11 @@ def same_order(_: Any, view: View) -> str | None:
             if mine != other:
                 said = f"At position {place}, {one.title} has executed {one.unit} {mine}"
                 said = f"{said}, but {first.title} has executed {first.unit} {other}."
+                # A grid names the cell by position and replica, and a tree of blocks by its chain.
                 cells = {
-                    (place, one.id): f"{one.title} executed {mine}",
-                    (place, first.id): f"{first.title} executed {other}",
+                    key: f"{each.title} executed {each.executed[place - 1]}"
+                    for each in (one, first)
+                    for key in ((place, each.id), tuple(each.executed[:place]))
                 }
                 return Violation(said, cells=cells)
     return None

@@ -22,7 +22,7 @@ from protocols.services.shortened_lists import all_or_named, nodes_with_verb
 ATTACK: Final = "attack"
 RETREAT: Final = "retreat"
 COMMANDER: Final = "0"  # the commander's node id; the lieutenants are "1", "2", …
-DECISION: Final = "Decision"  # a violation marks the cells (DECISION, lieutenant) of a view
+DECISION: Final = "Decision"  # the key of the row or column with the decisions in a view
 
 
 class GeneralsProtocol(Protocol):
@@ -63,6 +63,10 @@ def _decided_lieutenants(view: View) -> list[Any]:
     return [one for one in _loyal(view) if one.id != COMMANDER and one.decision]
 
 
+def _decision_cells(one: Any) -> dict[tuple[str, str], str]:
+    return dict.fromkeys([(DECISION, one.id), (one.id, DECISION)], f"{one.title} {one.decision}s")
+
+
 @safety("All loyal lieutenants obey the same order", title="Agreement (IC1)")
 def ic1(_: Any, view: View) -> str | None:
     """Condition 1 of interactive consistency."""
@@ -74,7 +78,7 @@ def ic1(_: Any, view: View) -> str | None:
         nodes_with_verb([x for x in decided if x.decision == order], f"{order}s", order)
         for order in (decided[0].decision, odd.decision)
     )
-    cells = {(DECISION, x.id): f"{x.title} {x.decision}s" for x in (decided[0], odd)}
+    cells = _decision_cells(decided[0]) | _decision_cells(odd)
     return Violation(f"{one}, but {two}.", decided[0].id, odd.id, cells=cells)
 
 
@@ -91,7 +95,7 @@ def ic2(protocol: GeneralsProtocol, view: View) -> str | None:
         return None
     ordered = f"The loyal commander orders {protocol.order}"
     said = f"{ordered}, but {odd.title} decides to {odd.decision}."
-    cells = {(COMMANDER, odd.id): "", (DECISION, odd.id): f"{odd.title} {odd.decision}s"}
+    cells = {(COMMANDER, odd.id): "", **_decision_cells(odd)}
     return Violation(said, COMMANDER, odd.id, cells=cells)
 
 

@@ -174,7 +174,7 @@ class Acceptor(Node[S]):
             )
         ballot, value = self.accepted
         detail = f"promised {self.promised}" if self.promised > ballot else f"ballot {ballot}"
-        return Status(f"accepted {value}", detail)
+        return Status(f"accepted {value}", detail, colour=value)
 
     def _refuse(self, sender: str, ballot: int, rule: str) -> None:
         why = why_refuse(self.title, self.promised, ballot)
@@ -206,7 +206,9 @@ class Learner(Node[S]):
 
     def shown_as(self) -> Status:
         """The chosen value, once this learner knows it."""
-        return Status(f"learned {self.decision}" if self.decision else "undecided")
+        if not self.decision:
+            return Status("undecided")
+        return Status(f"learned {self.decision}", colour=self.decision, filled=True)
 
 
 def vote_in_words(vote: Vote | None) -> str:

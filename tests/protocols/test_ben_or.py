@@ -10,7 +10,7 @@ from protocols import preset
 from protocols.analysis.sweep import theory
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sent, since
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "ben-or"
 HALF = Fraction(1, 2)
@@ -117,7 +117,7 @@ def test_what_the_numbers_are_for(against, times):
 def test_with_fewer_nodes_than_are_asked_for_it_says_so():
     with pytest.raises(protocols.errors.BadParameter, match="at least 4 nodes"):
         run("n=3&f=2")
-    with pytest.raises(protocols.errors.BadParameter, match="Of 3 nodes 4"):
+    with pytest.raises(protocols.errors.BadParameter, match="needs at least 4 nodes"):
         run("n=3&ones=4")
 
 
@@ -195,3 +195,8 @@ def test_statuses_and_headline_show_the_estimates_and_the_decision():
     one = opened(SLUG, "three-coins")
     assert statuses(one, "0") == ["estimate 0", "estimate 1", "decided 1"]
     assert headline(one) == "All 3 nodes decide value 1 in phase 2."
+
+
+def test_the_view_keeps_the_estimate_of_each_phase():
+    run = protocols.Run(protocols.preset(SLUG, "bad-luck")).finish()
+    assert cells_at(run)["1"] == ["0", "0", "1", "0", "1", "1 final"]

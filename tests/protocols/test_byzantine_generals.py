@@ -9,7 +9,7 @@ import pytest
 import protocols
 from protocols import Run, errors
 from tests.protocols.opening import opened
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "byzantine-generals"
 LETTER = {"attack": "A", "retreat": "R", None: "-"}
@@ -317,3 +317,9 @@ def test_statuses_and_headline_show_who_attacks():
     one = opened(SLUG, "one-liar")
     assert statuses(one, "1") == ["undecided", "attacks"]
     assert headline(one) == "Lieutenants 1 and 2 attack, as the commander has ordered."
+
+
+def test_the_view_marks_the_lies_that_are_outvoted():
+    run = protocols.Run(protocols.preset(SLUG, "one-liar")).finish()
+    assert cells_at(run)["3"] == ["retreat lie"] * 2
+    assert cells_at(run)["Decision"] == ["attack final"] * 2

@@ -8,7 +8,7 @@ import protocols
 from protocols.services.replicated_log import term_of
 from tests.protocols.opening import opened
 from tests.protocols.reading import inside, sends, sent, state, status
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "hotstuff"
 KINDS = ("Proposal", "Vote", "NewView")
@@ -168,3 +168,15 @@ def test_statuses_and_headline_show_the_leader_and_the_executed_blocks():
     one = opened(SLUG, "steady")
     assert statuses(one, "0") == ["follower", "leader", "follower", "finished"]
     assert headline(one) == "All 4 replicas have executed blocks 1a, 2b and 3c."
+
+
+def test_the_view_commits_a_block_after_three_certificates():
+    run = protocols.Run(protocols.preset(SLUG, "steady")).finish()
+    assert [*cells_at(run, 7).values()][1:] == [["1a final"], ["2b"], ["3c"], ["4d missing"]]
+    assert cells_at(run, 7, "newest_blocks")["2"] == ["3c", "2b", "1a final"]
+
+
+def test_the_view_marks_two_committed_branches():
+    run = protocols.Run(protocols.preset(SLUG, "two-chain")).finish()
+    assert cells_at(run)[("1a",)] == ["1a final broken"]
+    assert cells_at(run)[("4a",)] == ["4a final broken"]

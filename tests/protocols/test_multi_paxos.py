@@ -6,7 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.opening import opened, ran, red
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "multi-paxos"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -188,3 +188,9 @@ def test_statuses_and_headline_show_the_wait_for_a_missing_slot():
     one = opened(SLUG, "out-of-order")
     assert statuses(one, "r2") == ["follower", "blocked", "follower"]
     assert headline(one) == "R1 leads. All 3 replicas have executed commands a and b."
+
+
+def test_the_view_shows_a_hole_and_a_chosen_command_that_no_replica_has_learned():
+    run = protocols.Run(protocols.preset(SLUG, "hole")).finish()
+    assert cells_at(run, 10)["r2"] == ["a final", "missing", "c"]
+    assert cells_at(run, 10)["Chosen"] == ["a final", "missing", "c final"]

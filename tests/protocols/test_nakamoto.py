@@ -9,7 +9,7 @@ import protocols
 from protocols.analysis.sweep import theory
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sends, state
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "nakamoto"
 
@@ -162,3 +162,10 @@ def test_statuses_and_headline_show_a_failed_attack():
     one = opened(SLUG, "falls-behind")
     assert statuses(one, "x") == ["hiding", "mining"]
     assert headline(one) == "The shop has delivered and keeps the payment, with 5 confirmations."
+
+
+def test_the_view_strikes_out_the_payment_after_a_double_spend():
+    run = protocols.Run(protocols.preset(SLUG, "twice-spent")).finish()
+    assert cells_at(run, 110)["b1"] == ["b1 final"]
+    assert cells_at(run)["b1"] == ["b1 gone"]
+    assert cells_at(run)["x1"] == ["x1 final broken"]

@@ -6,7 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.opening import opened, ran, red
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "paxos"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -254,3 +254,9 @@ def test_statuses_and_headline_show_the_chosen_value():
     one = opened(SLUG, "late")
     assert statuses(one, "p2") == ["idle", "proposing", "learned x"]
     assert headline(one) == "Value x is chosen in ballot 1. P1 and P2 have learned it."
+
+
+def test_the_view_fills_only_the_ballot_that_a_majority_has_accepted():
+    run = protocols.Run(protocols.preset(SLUG, "three-ballots")).finish()
+    assert sorted(cells_at(run, 15)[1]) == ["promise missing", "promise missing", "x"]
+    assert cells_at(run, 15)[3] == ["y final"] * 3

@@ -7,7 +7,7 @@ import pytest
 import protocols
 from protocols.library.pbft import proposals
 from tests.protocols.opening import opened
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "pbft"
 KINDS = ("Request", "PrePrepare", "Prepare", "Commit", "Reply", "ViewChange", "NewView")
@@ -230,3 +230,9 @@ def test_statuses_and_headline_show_the_view_change():
     one = opened(SLUG, "equivocate")
     assert statuses(one, "1") == ["backup", "view change", "primary"]
     assert headline(one) == "Replica 1 took over. Replicas 1, 2 and 3 have executed operation a."
+
+
+def test_the_view_shows_that_the_misled_replica_has_only_its_own_vote():
+    run = protocols.Run(protocols.preset(SLUG, "equivocate")).finish()
+    assert cells_at(run, 4)["3"] == ["b lie", "R3"]
+    assert cells_at(run, 4)["1"] == ["a", "R1 final", "R2 final", "R1", "R2"]

@@ -8,7 +8,7 @@ import protocols
 from tests.kernel.campaign import scenarios
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import sends
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "raft"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -387,3 +387,10 @@ def test_the_headline_says_that_no_survivor_has_applied_a_committed_command():
     one = run(f"{FIRST}&do=request:s1:submit:command=a@6&do=crash:s1@9")
     assert rows(one)["settled"]["status"] == "holds"
     assert headline(one).endswith("command a in its log. No live server has applied a command.")
+
+
+def test_the_view_marks_the_committed_entry_that_figure_8_overwrites():
+    run = protocols.Run(protocols.preset(SLUG, "figure-8-broken")).finish()
+    assert cells_at(run, 44)["s1"] == ["1a final", "2b final"]
+    assert cells_at(run)["s1"] == ["1a final", "2b final broken"]
+    assert cells_at(run)["s2"] == ["1a final", "3c final", "5d final"]

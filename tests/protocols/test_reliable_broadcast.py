@@ -6,7 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.opening import opened
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "reliable-broadcast"
 
@@ -153,3 +153,9 @@ def test_statuses_and_headline_show_the_steps_to_the_delivery():
     one = opened(SLUG, "two-values")
     assert statuses(one, "3") == ["no value", "echoed b", "ready for a", "delivered a"]
     assert headline(one) == "Nodes 1, 2 and 3 deliver value a."
+
+
+def test_the_view_shows_who_lacks_a_third_ready_message():
+    run = protocols.Run(protocols.preset(SLUG, "no-amplification")).finish()
+    assert cells_at(run)["1"][0] == "a final"
+    assert [cell for cell in cells_at(run)["2"] if "final" not in cell] == ["a", "N2", "N1"]

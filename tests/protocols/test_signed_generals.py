@@ -8,7 +8,7 @@ import pytest
 import protocols
 from protocols import Run, errors
 from tests.protocols.opening import opened
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "signed-generals"
 LETTER = {"attack": "A", "retreat": "R", None: "-"}
@@ -403,3 +403,9 @@ def test_statuses_and_headline_show_who_retreats():
     one = opened(SLUG, "two-orders")
     assert statuses(one, "1") == ["undecided", "retreats"]
     assert headline(one) == "Both lieutenants retreat."
+
+
+def test_the_view_shows_the_signers_of_an_order_that_one_lieutenant_lacks():
+    run = protocols.Run(protocols.preset(SLUG, "passed-along")).finish()
+    assert cells_at(run)["1"] == ["C", "C, L3, L4", "retreat final broken"]
+    assert cells_at(run)["2"] == ["C", "missing", "attack final broken"]

@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened
 from tests.protocols.reading import inside, sends, sent, state, status
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "tendermint"
 KINDS = ("Proposal", "Prevote", "Precommit", "Commit")
@@ -190,3 +190,9 @@ def test_statuses_and_headline_show_the_locks_and_the_decision():
     one = opened(SLUG, "one-locked")
     assert statuses(one, "0") == ["proposer", "locked on a", "locked on b", "decided b"]
     assert headline(one) == "All 4 validators decide value b in round 1."
+
+
+def test_the_view_shows_the_only_lock_and_its_prevotes():
+    run = protocols.Run(protocols.preset(SLUG, "one-locked")).finish()
+    assert cells_at(run, 3)["Locked on"] == ["a", "missing", "missing", "missing"]
+    assert cells_at(run, 3, "quorum_votes")["0"] == ["a", "V0 final", "V2 final", "V1 final", "V0"]

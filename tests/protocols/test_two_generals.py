@@ -9,7 +9,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened
 from tests.protocols.reading import state, status
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "two-generals"
 BOTH, NONE = ("attack", "attack"), ("hold", "hold")
@@ -440,3 +440,9 @@ def test_statuses_and_headline_show_why_nobody_attacks():
     one = opened(SLUG, "answer-lost")
     assert statuses(one, "b") == ["undecided", "holds back"]
     assert headline(one) == "Neither general attacks: Ack 1 did not arrive in time."
+
+
+def test_the_view_shows_that_the_last_sender_stays_in_doubt():
+    run = protocols.Run(protocols.preset(SLUG, "nothing-lost")).finish()
+    assert cells_at(run)["Did Ack 1 arrive?"] == ["knows it did"] * 2
+    assert cells_at(run)["Did Ack 2 arrive?"] == ["does not know missing", "knows it did"]

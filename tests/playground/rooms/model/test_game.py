@@ -307,7 +307,7 @@ def test_a_sealed_proposal_of_hotstuff_has_a_sentence():
     table = Table("hotstuff/").begin()
     for _ in range(3):
         table.do(HOST, "nudge", "")
-    assert "Do you vote for my block" in "".join(table.picture())
+    assert "Will you vote for my block" in "".join(table.picture())
 
 
 def test_a_game_that_an_earlier_release_began_has_a_vote_and_ends():
