@@ -138,6 +138,21 @@ def test_one_playhead_for_both(page: Page):
     assert page.evaluate("document.querySelector('#right .dg-scroll').scrollTop") == 300
 
 
+def test_both_state_views_follow_the_playhead_and_lead_to_their_arrows(page: Page):
+    opened(page, "/compare/raft/paxos/?accident=leader-dies#t=6")
+    stored = page.locator("#left-views").get_by_role("button", name="S2, index 1, 1a")
+    accepted = page.locator("#right-views").get_by_role("button", name=re.compile("A1.*x"))
+    expect(page.locator("#place")).to_contain_text("Tick 6 of")
+    expect(stored.or_(accepted)).to_have_count(0)
+    page.get_by_role("button", name="One tick forward").click()
+    expect(accepted).to_be_visible()
+    stored.click()
+    expect(arrow(page, "left", "s1~s2.AppendEntries.2")).to_have_attribute("data-chosen", "true")
+    expect(page.locator("#place")).to_contain_text("Tick 7 of")
+    page.get_by_role("button", name="Hide state").first.click()
+    expect(stored.or_(accepted)).to_have_count(0)
+
+
 @pytest.mark.parametrize("side", ["left", "right"])
 def test_on_a_phone_one_picture_at_a_time(side: str, person: Callable[..., Page]):
     page = person(viewport={"width": 390, "height": 844}, has_touch=True)
@@ -146,5 +161,7 @@ def test_on_a_phone_one_picture_at_a_time(side: str, person: Callable[..., Page]
     other = "right" if side == "left" else "left"
     expect(page.locator(f"#{side}-picture")).to_be_visible()
     expect(page.locator(f"#{other}-picture")).to_be_hidden()
+    expect(page.locator(f"#{side}-views")).to_be_visible()
+    expect(page.locator(f"#{other}-say")).to_be_hidden()
     page.locator("#sheet-open").tap()
     expect(page.locator("#accident")).to_be_visible()

@@ -1,5 +1,5 @@
-// One of the two runs on the compare page: its socket, its events and its diagram. It does not know
-// the other run.
+// One of the two runs on the compare page: its socket, its events, its diagram and its state views.
+// It does not know the other run.
 import { playheadAt } from "./shared-playhead.js";
 import { createStageSocket } from "../connection/stage-socket.js";
 import { createDiagram } from "../diagram/diagram.js";
@@ -9,6 +9,7 @@ import { addressOf } from "../player/undo-history.js";
 import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 import { emptyTrace } from "../run/trace.js";
+import { createStateViews } from "../state-view/state-views.js";
 import { byId, set, setText } from "../ui/dom.js";
 
 /** @typedef {import("./link.js").Side} Side */
@@ -38,6 +39,7 @@ function blank(side, scenario, description) {
     side, description, scenario, trace, cost: 0,
     soon: /** @type {ReturnType<typeof setTimeout> | undefined} */ (undefined),
     story: readStory(trace), count: 0, now: stateAt(trace, 0),
+    selection: /** @type {Selection | null} */ (null),
     name: byId(`${side}-title`).textContent ?? side,
   };
 }
@@ -78,12 +80,27 @@ export function createPane(side, scenario, hands) {
   const diagram = createDiagram(picture, {
     led: side === "right",
     narrowest: NARROWEST,
-    onSelect: (selection) => diagram.update({ selection }),
+    onSelect: select,
+    onHover: (message) => views.highlight(message),
     onOpen: hands.take,
     onScrub: (_, y) => hands.scrub(y),
     onGap: (left, _, __, anchor) => hands.take({ type: "gap", side: upTo(left) }, anchor),
   });
   diagram.update({ description });
+  const views = createStateViews(byId(`${side}-views`), { get: () => pane, watch: () => {} }, {
+    onSelect: (selection, seq) => {
+      select(selection);
+      diagram.showEvent(seq);
+    },
+    onHover: (hovered) => diagram.update({ hovered }),
+  });
+
+  /** @param {Selection | null} selection */
+  function select(selection) {
+    pane.selection = selection;
+    diagram.update({ selection });
+    views.draw();
+  }
 
   function read() {
     pane.story = readStory(pane.trace, pane.story);
@@ -106,7 +123,9 @@ export function createPane(side, scenario, hands) {
   function move(spot, rate) {
     const { count, fraction } = playheadAt(diagram.times(), spot);
     diagram.move(count, fraction, rate, spot);
+    const redraw = rate === 0 || count !== pane.count;
     pane.count = count;
+    if (redraw) views.draw();
     pane.now = stateAt(pane.trace, count);
     told(pane, spot.tick);
   }

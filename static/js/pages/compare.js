@@ -92,7 +92,14 @@ createShare(link, toast, SEEN);
 listenForImports(document);
 printWhole(window, draw, link, SIDES.map((side) => byId(`${side}-picture`)));
 lockScrolling(panes.map(({ scroller }) => scroller));
+for (const side of SIDES) byId(`${side}-fold`).addEventListener("click", toggleViews);
 settle();
+
+/** Hides or shows the state views of both runs, so that the diagrams stay aligned. */
+function toggleViews() {
+  const folded = byId("diagram").toggleAttribute("data-folded");
+  for (const side of SIDES) setText(byId(`${side}-fold`), folded ? "Show state" : "Hide state");
+}
 
 /** Both runs have grown or changed: one ruler for them, and the playhead on it. */
 function draw() {
