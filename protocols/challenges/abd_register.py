@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Level
 CHALLENGES = (
     Challenge(
         "no-write-back",
-        "A reader that does not write",
+        "Read a value that no majority has",
         "mutation=no-write-back&do=request:c1:write:value=a@0&do=request:c2:read@4",
         "held",
         {},

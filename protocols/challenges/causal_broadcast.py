@@ -7,7 +7,7 @@ TALK = "&do=request:0:write:text=ill@0&do=request:1:write:text=hooray@4"
 CHALLENGES = (
     Challenge(
         "held-back",
-        "Too early to be read",
+        "Make a node hold back a broadcast",
         f"n=3{TALK}",
         "held_back",
         {},
@@ -16,17 +16,17 @@ CHALLENGES = (
     ),
     Challenge(
         "heartless",
-        "“I am ill.” “Hooray!”",
+        "Break causal order when only FIFO is checked",
         f"n=3&mutation=fifo-only{TALK}",
         "causal_order",
         {},
         Level.EASY,
-        "With a deliberate bug, a node keeps only messages of the same sender in order. Let a node "
-        "deliver “hooray” before “ill”.",
+        "With a deliberate bug, a node keeps only messages from the same sender in order. Let a "
+        "node deliver “hooray” before “ill”.",
     ),
     Challenge(
         "order",
-        "Break the order",
+        "Can delays and a loss break causal order?",
         f"n=3{TALK}",
         "causal_order",
         {Fault.DROP: 1},

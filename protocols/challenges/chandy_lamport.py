@@ -7,7 +7,7 @@ PAYS = "&do=request:0:pay:to=1,amount=10@0&do=request:0:snapshot@1"
 CHALLENGES = (
     Challenge(
         "gone",
-        "Ten coins are missing",
+        "Make a snapshot miss coins without FIFO",
         f"n=2&fifo=0{PAYS}",
         "adds_up",
         {},
@@ -17,7 +17,7 @@ CHALLENGES = (
     ),
     Challenge(
         "in-order",
-        "Channels that keep the order",
+        "Can a snapshot be wrong with FIFO channels?",
         f"n=2{PAYS}",
         "adds_up",
         {},

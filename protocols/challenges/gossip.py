@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "one-call",
-        "One call less",
+        "Drop one message so that a secret is missed",
         "n=4",
         "everybody",
         {Fault.DROP: 1},

@@ -7,7 +7,7 @@ UPDATE = "&do=request:c1:update:value=a@1"
 CHALLENGES = (
     Challenge(
         "answered-first",
-        "Done, and gone",
+        "Lose an update that was confirmed too early",
         f"n=1&mutation=answers-first{UPDATE}",
         "kept",
         {Fault.CRASH: 1},
@@ -17,7 +17,7 @@ CHALLENGES = (
     ),
     Challenge(
         "one-dies",
-        "Either of them",
+        "Can one crash lose a confirmed update?",
         f"n=1{UPDATE}",
         "kept",
         {Fault.CRASH: 1},

@@ -7,7 +7,7 @@ WRITE_READ = "&do=request:c:write:value=a@0&do=request:c:read@4"
 CHALLENGES = (
     Challenge(
         "stale",
-        "Where is what I wrote?",
+        "Cause a stale read with R + W = N",
         f"w=2&r=1{WRITE_READ}",
         "reads_its_writes",
         {},
@@ -17,7 +17,7 @@ CHALLENGES = (
     ),
     Challenge(
         "overlap",
-        "One answer more",
+        "Can a read be stale with R + W > N?",
         f"w=2&r=2{WRITE_READ}",
         "reads_its_writes",
         {},
@@ -28,7 +28,7 @@ CHALLENGES = (
     ),
     Challenge(
         "forgetful",
-        "Copies that forget",
+        "Cause a stale read by restarting a server",
         f"w=2&r=2&mutation=in-memory{WRITE_READ}",
         "reads_its_writes",
         {Fault.CRASH: 1, Fault.RECOVER: 1},

@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "held-for-dead",
-        "Declared dead by mistake",
+        "Get a live member declared dead",
         "",
         "accuracy",
         {Fault.DROP: 2},

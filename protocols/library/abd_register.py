@@ -60,7 +60,7 @@ guarantee consensus in an asynchronous network in which a server may crash.
   sequence number, and the writers' names decide which value is newer.
 - Turn on “Skip needless write-backs”: with n servers, a read with equal answers from a majority
   then takes 2n messages instead of 4n.
-- Open the run “Time runs backwards”: a client without the write-back reads first a new value and
+- Open the run “New-old inversion without the write-back”: a client reads first a new value and
   then an old one.
 
 ## Sources
@@ -73,20 +73,26 @@ guarantee consensus in an asynchronous network in which a server may crash.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from typing import ClassVar
 
 from protocols.kernel import (
+    FINAL,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Intervals,
     Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     Timing,
     View,
@@ -102,6 +108,7 @@ from protocols.kernel import (
     quantity,
     request,
     safety,
+    state_view,
     switch,
     timeout,
     upon,
@@ -128,7 +135,7 @@ class Read(Message, says="Which value do you have?"):
     number: int
 
 
-class Value(Message, label="Value {value}", tint="value"):
+class Value(Message, label="Value {value}", tint="value", reply=True):
     """A server tells the client its value and timestamp."""
 
     number: int  # of the client's question
@@ -156,6 +163,10 @@ class Ack(Message, says="I have stored this value or a newer one"):
     """A server tells the client that the server has stored the value or a newer one."""
 
     number: int
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        assert isinstance(sending.cause, Write)
+        return Arrow(f"Ack for {sending.cause.value}", sending.cause.value, reply=True)
 
 
 class Client(Node["AbdRegister"]):
@@ -256,7 +267,8 @@ class Client(Node["AbdRegister"]):
         else:
             name = ASKING if self.phase == ASKING else f"writing {self.wish}"
         answers = f"{len(self.answers)} of {quantity(self.protocol.quorum, 'answer')}"
-        return Status(name, answers, Lasting.WAITING, "waits for a quorum")
+        colour = self.value if self.phase == STORING else ""
+        return Status(name, answers, Lasting.WAITING, "waits for a quorum", colour)
 
     def request_in_words(self) -> str:
         """What the client is doing, such as “write of value a”."""
@@ -363,13 +375,51 @@ class Server(Node["AbdRegister"]):
         )
 
     def shown_as(self) -> Status:
-        return Status(f"value {self.value}", f"timestamp {self.stamp[0]}")
+        return Status(f"value {self.value}", f"timestamp {self.stamp[0]}", colour=self.value)
 
 
 def _stamp(stamp: Stamp) -> str:
     """A timestamp in a sentence; “c0” is no writer's name."""
     number, writer = stamp
     return f"timestamp {number}" + (f" of {writer.upper()}" if writer != FIRST[1] else "")
+
+
+def _stamped(node: Client | Server) -> str:
+    """The node's value in a cell: “a (1)”, or “a (1, C2)” if there are several writers."""
+    number, writer = node.stamp
+    name = f", {writer.upper()}" if node.protocol.many and writer != FIRST[1] else ""
+    return f"{node.value} ({number}{name})" if number else node.value
+
+
+def _phase_cells(client: Client) -> dict[str, Cell]:
+    """How each kind of phase is shown once its value is known."""
+    return {
+        "ask": Cell("ask"),
+        "write": Cell(f"write {_stamped(client)}", client.value),
+        "read": Cell(f"read {_stamped(client)}", client.value),
+        "write back": Cell("write back", client.value),
+    }
+
+
+def _phase_kinds(client: Client) -> tuple[str, str]:
+    return ("read", "write back") if client.doing == "read" else ("ask", "write")
+
+
+def _running_phase(client: Client) -> tuple[Hashable, Cell] | None:
+    """The key of a phase is its number and its kind."""
+    first, second = _phase_kinds(client)
+    if client.phase == STORING:
+        return (client.number, second), _phase_cells(client)[second]
+    return ((client.number, first), Cell(first)) if client.phase == ASKING else None
+
+
+def _finished_phase(client: Client) -> dict[tuple[int, str], Cell]:
+    """An idle client has forgotten the kind of its last phase, so this lists every kind."""
+    cells = {kind: cell._replace(state=FINAL) for kind, cell in _phase_cells(client).items()}
+    if client.phase == STORING:
+        first, _ = _phase_kinds(client)
+        return {(client.number - 1, first): cells[first]}
+    return {(client.number, kind): cell for kind, cell in cells.items() if client.result}
 
 
 class AbdRegister(Protocol):
@@ -470,6 +520,21 @@ class AbdRegister(Protocol):
         stored = f"Value {value} (timestamp {stamp[0]}) is on {servers}."
         return f"{listed(ends)}. {stored}" if ends else stored
 
+    @state_view("Can a later read return an older value?", final="a quorum has answered")
+    def history(self, view: Scene) -> Intervals:
+        """The phases of each request above the values of the servers."""
+        rows = view.by_node(Client, _running_phase)
+        for one in view.each(Server):
+            rows[one.id] = ((one.stamp, one.value), Cell(_stamped(one), one.value))
+        finished = view.by_node(Client, _finished_phase)
+        results = {(one, key): cell for one in finished for key, cell in finished[one].items()}
+        servers = sorted(view.each(Server), key=lambda one: (one.stamp, one.value))
+        oldest, newest = _stamped(servers[self.quorum - 1]), _stamped(servers[-1])
+        caption = f"Every quorum now includes a server with value {newest}."
+        if oldest != newest:
+            caption = f"A quorum can still miss value {newest} and return {oldest}."
+        return Intervals(rows, results, caption=f"{caption} Timestamps are in brackets.")
+
     @safety("A majority of the servers has the value of every finished request, or a newer one",
         title="Majority storage")  # fmt: skip
     def held(self, view: View) -> str | None:
@@ -482,7 +547,11 @@ class AbdRegister(Protocol):
                 verb = "have" if len(holders) > 1 else "has"
                 said = f"{one.title} has finished a request with value {value}, but only {who} "
                 said += f"{verb} this value or a newer one."
-                return Violation(said, f"{one.id}.result", *(f"{s.id}.value" for s in holders))
+                cells = {s.id: "" for s in view.each(Server) if s not in holders}
+                if one.result == value:
+                    cells[one.id] = f"value {value} ended up on too few servers"
+                stored = (f"{s.id}.value" for s in holders)
+                return Violation(said, f"{one.id}.result", *stored, cells=cells)
         return None
 
     @safety("No request of a client returns an older value than the client's earlier requests",
@@ -494,7 +563,8 @@ class AbdRegister(Protocol):
                 if after[:2] < before[:2]:
                     said = f"{one.title} first finished a request with value {before[2]}, then "
                     said += f"one with the older value {after[2]}."
-                    return Violation(said, f"{one.id}.result")
+                    cells = {one.id: f"got {after[2]} after the newer {before[2]}"}
+                    return Violation(said, f"{one.id}.result", cells=cells if one.result else {})
         return None
 
     @safety("Two different values never have the same timestamp", title="Unique timestamps")
@@ -505,7 +575,10 @@ class AbdRegister(Protocol):
             for stamp, told in one.sent.items():
                 for value in told:
                     if values.setdefault(stamp, value) != value:
-                        return f"The values {values[stamp]} and {value} both have {_stamp(stamp)}."
+                        said = f"The values {values[stamp]} and {value} both have {_stamp(stamp)}."
+                        users = (c for c in view.each(Client) if c.stamp == stamp)
+                        cells = {c.id: f"uses {_stamp(stamp)} for {c.value}" for c in users}
+                        return Violation(said, cells=cells)
         return None
 
     @liveness("Every request of a live client ends", title="Termination")
@@ -520,7 +593,7 @@ class AbdRegister(Protocol):
 
     presets = (
         Preset(
-            "half-written", "An unfinished write",
+            "half-written", "A write-back completes an unfinished write",
             "wait=60&do=request:c1:write:value=a@0&do=drop:c1~s2.Write&do=drop:c1~s3.Write"
             "&do=request:c2:read@4&do=drop:c2~s3.Read&do=request:c2:read@10"
             "&do=drop:c2~s1.Read.2",
@@ -532,7 +605,7 @@ class AbdRegister(Protocol):
                 ("not no_going_back", "c2.result=v0")),
         ),
         Preset(
-            "no-write-back", "Time runs backwards",
+            "no-write-back", "New-old inversion without the write-back",
             "wait=60&mutation=no-write-back&do=request:c1:write:value=a@0&do=drop:c1~s2.Write"
             "&do=drop:c1~s3.Write&do=request:c2:read@4&do=drop:c2~s3.Read"
             "&do=request:c2:read@10&do=drop:c2~s1.Read.2",
@@ -546,7 +619,7 @@ class AbdRegister(Protocol):
                 "&do=drop:c2~s1.Read.2", ("no_going_back", "c2.result=a")),
         ),
         Preset(
-            "write-and-read", "A write and a read",
+            "write-and-read", "Normal operation: a write and a read",
             "do=request:c1:write:value=a@0&do=request:c2:read@4",
             "C1 writes value a with six messages. C2 reads value a with twelve messages, because a "
             "read also writes the value back.",
@@ -556,7 +629,7 @@ class AbdRegister(Protocol):
                 ("sent=12", "c2.result=a")),
         ),
         Preset(
-            "both-at-once", "Read while it is written",
+            "both-at-once", "A read concurrent with a write",
             "do=request:c1:write:value=a@0&do=delay:c1~s1.Write:4&do=delay:c1~s3.Write:4"
             "&do=request:c2:read@1&do=request:c1:read@12",
             "C2 reads while C1 is writing value a. The old value v0 and the new value a would both "
@@ -566,7 +639,7 @@ class AbdRegister(Protocol):
                 ("held", "c2.result=v0")),
         ),
         Preset(
-            "two-writers", "Two writers, one number",
+            "two-writers", "Concurrent writes: the writer's name breaks the tie",
             "many=1&do=request:c1:write:value=a@0&do=request:c2:write:value=b@0"
             "&do=request:c1:read@8",
             "C1 writes value a while C2 writes value b, and both choose sequence number 1. The "
@@ -577,7 +650,7 @@ class AbdRegister(Protocol):
                 "&do=request:c1:read@8", ('s1.stamp=[2, "c2"]',)),
         ),
         Preset(
-            "minority", "A minority is down",
+            "minority", "Reads and writes finish with a minority down",
             "n=5&do=crash:s1@0&do=crash:s3@1&do=request:c1:write:value=a@2"
             "&do=request:c2:read@6",
             "S1 and S3 are down. The other three of five servers are a majority, and the write and "
@@ -587,7 +660,7 @@ class AbdRegister(Protocol):
                 ("not finished", "held", "c1.result=null", "c2.result=null")),
         ),
         Preset(
-            "overwrites", "The last message is not the newest",
+            "overwrites", "A late write overwrites a newer value",
             "wait=60&mutation=overwrites&do=request:c1:write:value=a@0&do=delay:c1~s3.Write:7"
             "&do=request:c1:write:value=b@4&do=drop:c1~s2.Write.2&do=request:c1:read@10"
             "&do=drop:c1~s1.Read",
@@ -601,7 +674,7 @@ class AbdRegister(Protocol):
                 "&do=drop:c1~s1.Read", ("s3.value=b", "c1.result=b")),
         ),
         Preset(
-            "half-is-enough", "Two halves",
+            "half-is-enough", "Stale read: two halves share no server",
             "n=4&mutation=half-is-enough&do=cut:c1,s1,s2/c2,s3,s4@0"
             "&do=request:c1:write:value=a@0&do=request:c2:read@4",
             "Here half of the servers count as a majority. A partition separates S1 and S2 from "
@@ -614,7 +687,7 @@ class AbdRegister(Protocol):
                 "&do=request:c2:read@4", ("held", "c1.result=null", "c2.result=null")),
         ),
         Preset(
-            "forgets-name", "One number, two values",
+            "forgets-name", "Two values get the same timestamp",
             "many=1&mutation=forgets-name&do=request:c1:write:value=a@0"
             "&do=request:c2:write:value=b@0&do=delay:c1~s1.Write:3",
             "Here a timestamp does not contain the writer's name. C1 writes value a and C2 "

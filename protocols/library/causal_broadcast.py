@@ -7,7 +7,7 @@ is called a broadcast. Different broadcasts can take different times to arrive, 
 receive an answer before the question.
 
 Suppose that Node 0 writes “ill” and later “well”, and that Node 1 answers “hooray”. If the message
-“well” is slow, Node 2 reads “hooray” right after “ill”. Keeping the broadcasts of each sender in
+“well” is slow, Node 2 reads “hooray” right after “ill”. Keeping the broadcasts from each sender in
 order does not prevent this mistake, because “well” and “hooray” have different senders.
 
 Causal broadcast guarantees causal order: if a node delivers broadcast a and then sends broadcast b,
@@ -89,16 +89,23 @@ from collections.abc import Callable, Iterable
 from itertools import permutations
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     View,
     Violation,
@@ -110,6 +117,7 @@ from protocols.kernel import (
     quantity,
     request,
     safety,
+    state_view,
     upon,
     witness,
 )
@@ -141,6 +149,10 @@ class Post(Message, label="{text} {stamp}", tint="text"):
 
     def in_words(self, name_of: Callable[[str], str]) -> str:
         return f"{self.text}, vector timestamp {_vector(self.stamp)}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        label = f"“{self.text}”, vector {_vector(self.stamp)}"
+        return Arrow(label, f"from Node {sending.sender}")
 
 
 class Note(Message, says="This note is not a broadcast and has no timestamp"):
@@ -216,7 +228,8 @@ class Peer(Node["CausalBroadcast"]):
         early = any(self._missing(line) for line in self.buffer)
         reason = "needs an earlier broadcast" if early else "has not checked its buffer"
         held = quantity(len(self.buffer), "broadcast")
-        return Status("holding back", held, Lasting.WAITING, reason)
+        colour = f"from Node {_author(next(iter(self.buffer)))}"
+        return Status("holding back", held, Lasting.WAITING, reason, colour)
 
     def waits_for(self) -> Waits | None:
         """For the broadcast that the first delayed broadcast in the buffer depends on."""
@@ -274,6 +287,14 @@ def _vector(counts: Iterable[int]) -> str:
     return f"[{', '.join(map(str, counts))}]"
 
 
+def _broadcast_cells(peer: Peer) -> dict[int, Cell]:
+    count = len(peer.delivered)
+    return {
+        at: Cell(line.partition(": ")[2], _author(line), FINAL if at <= count else HELD)
+        for at, line in enumerate((*peer.delivered, *peer.buffer), 1)
+    }
+
+
 class CausalBroadcast(Protocol):
     """The protocol of Birman, Schiper and Stephenson, for a group with fixed members."""
 
@@ -325,6 +346,17 @@ class CausalBroadcast(Protocol):
         """Holding back a broadcast costs no messages."""
         return (asked["write"] + asked["note"]) * (self.n - 1)
 
+    @state_view(
+        "What is held back?", columns="order", colour="from Node {}", final="delivered",
+        held="held back",
+    )  # fmt: skip
+    def deliveries(self, view: Scene) -> Grid:
+        """What each node has delivered, in order, and then its buffer."""
+        holding = [one for one in view.each(Peer) if one.buffer]
+        reasons = (f"{one.title} needs {w.what}." for one in holding if (w := one.waits_for()))
+        caption = next(reasons, "") if holding else "No broadcast is held back."
+        return Grid(view.by_node(Peer, _broadcast_cells), caption=caption)
+
     @safety(
         "If a node delivers broadcast a and then sends broadcast b, no other node delivers b "
         "before a, unless one of the two nodes crashes",
@@ -339,7 +371,14 @@ class CausalBroadcast(Protocol):
                     missed = [one for one in knew if one not in reader.delivered[:place]]
                     if missed:
                         said = f"{reader.title} delivers {_told(line)} before {_told(missed[0])}."
-                        return Violation(said, f"{reader.id}.delivered", f"{writer.id}.delivered")
+                        effect, cause = _quoted(line), _quoted(missed[0])
+                        cells = {
+                            (writer.id, len(knew) + 1): f"sent {effect} after {cause}",
+                            (reader.id, place + 1): f"delivered {effect} before {cause}",
+                        }
+                        return Violation(
+                            said, f"{reader.id}.delivered", f"{writer.id}.delivered", cells=cells
+                        )
         return None
 
     @safety("No node delivers a broadcast twice", title="No duplication")
@@ -348,7 +387,8 @@ class CausalBroadcast(Protocol):
         for one in view.each(Peer):
             line, count = next(iter(Counter(one.delivered).most_common(1)), ("", 0))
             if count > 1:
-                return f"{one.title} delivers {_told(line)} twice."
+                cells = {(one.id, at): "" for at, it in enumerate(one.delivered, 1) if it == line}
+                return Violation(f"{one.title} delivers {_told(line)} twice.", cells=cells)
         return None
 
     @liveness(
@@ -379,8 +419,8 @@ class CausalBroadcast(Protocol):
 
     mutations = {
         "fifo-only": Mutation(
-            "A node checks only that the broadcasts of one sender are in order",
-            "A node delivers the broadcasts of each sender in order, but can deliver an answer "
+            "A node checks only that the broadcasts from one sender are in order",
+            "A node delivers the broadcasts from each sender in order, but can deliver an answer "
             "before its question.",
             ("causal_order",),
         ),
@@ -400,26 +440,27 @@ class CausalBroadcast(Protocol):
 
     presets = (
         Preset(
-            "ill-hooray", "Ill. Hooray!", f"mutation=fifo-only&{RECOVERY}",
+            "ill-hooray", "FIFO order alone breaks causal order",
+            f"mutation=fifo-only&{RECOVERY}",
             "Node 0 writes “ill” and then “well”, and Node 1 answers “hooray”. Here, nodes do not"
-            " wait for messages of other senders, so Node 2 reads “hooray” right after “ill”.",
+            " wait for messages from other senders, so Node 2 reads “hooray” right after “ill”.",
             "Fix the bug: Node 2 then holds back “hooray” until “well” has arrived.",
             action=Action("Fix the bug", RECOVERY, ("causal_order", "held_back")),
         ),
         Preset(
-            "held-back", "Hooray has to wait", RECOVERY,
-            "Node 1 answers “hooray” after two messages of Node 0. Node 2 has received only one of "
-            "the two messages, so Node 2 holds back “hooray” until “well” arrives.",
+            "held-back", "A reply is held back until its cause arrives", RECOVERY,
+            "Node 1 answers “hooray” after two messages from Node 0. Node 2 has received only one "
+            "of the two messages, so Node 2 holds back “hooray” until “well” arrives.",
             "Remove the delay of “well”: Node 2 then delivers every message immediately.",
             action=Action("Remove the delay of “well”",
                 "do=request:0:write:text=ill@0&do=request:0:write:text=well@2"
                 "&do=request:1:write:text=hooray@4", ("not held_back", "nothing_missed")),
         ),
         Preset(
-            "answer-first", "The answer comes first",
+            "answer-first", "An answer arrives before its question",
             "do=request:0:write:text=question@0&do=request:1:write:text=answer@2"
             "&do=delay:0~2.Post:4",
-            "Node 1 answers a question of Node 0, and the answer reaches Node 2 before the "
+            "Node 1 answers a question from Node 0, and the answer reaches Node 2 before the "
             "question. Node 2 waits for the question and then delivers both in causal order.",
             "Let Node 1 write at tick 0 instead: “answer” no longer depends on “question”, and no "
             "node waits.",
@@ -428,7 +469,7 @@ class CausalBroadcast(Protocol):
                 "&do=delay:0~2.Post:4", ("not held_back",)),
         ),
         Preset(
-            "at-once", "Two nodes write at the same time",
+            "at-once", "Concurrent broadcasts: the delivery orders differ",
             "do=request:0:write:text=question@0&do=request:1:write:text=thanks@0"
             "&do=delay:0~2.Post:2",
             "Nodes 0 and 1 write at the same time. Node 0 delivers “question” first, and Nodes 1 "
@@ -440,7 +481,8 @@ class CausalBroadcast(Protocol):
                 "&do=delay:0~2.Post:2", ('2.delivered=["0: question", "1: thanks"]',)),
         ),
         Preset(
-            "clocks", "Six events and their clocks", "do=request:0:note@0&do=request:2:work@0",
+            "clocks", "Lamport clocks and vector clocks compared",
+            "do=request:0:note@0&do=request:2:work@0",
             "Node 2 works alone at Lamport time 1, and Node 0 sends a note at Lamport time 2. "
             "Neither event causes the other, but only vector clocks show this.",
             "Let Node 2 broadcast “thanks” at tick 3: its vector timestamp is [0, 0, 1], because "
@@ -450,9 +492,9 @@ class CausalBroadcast(Protocol):
                 "&do=request:2:write:text=thanks@3", ("0.vector=[0, 0, 1]",)),
         ),
         Preset(
-            "overtaken", "A sender overtakes itself",
+            "overtaken", "Two broadcasts from one sender arrive out of order",
             "do=request:0:write:text=ill@0&do=request:0:write:text=well@1&do=delay:0~2.Post:4",
-            "The second message of Node 0 reaches Node 2 before the first. The vector timestamp "
+            "The second message from Node 0 reaches Node 2 before the first. The vector timestamp "
             "of the second message shows that the first is missing, so Node 2 waits.",
             "Remove the delay: Node 2 then delivers both messages immediately.",
             action=Action("Remove the delay",
@@ -460,7 +502,8 @@ class CausalBroadcast(Protocol):
                 ("not held_back", "nothing_missed")),
         ),
         Preset(
-            "missed", "One message is lost", f"{RECOVERY}&do=drop:0~2.Post",
+            "missed", "A lost broadcast blocks all that depend on it",
+            f"{RECOVERY}&do=drop:0~2.Post",
             "The message “ill” to Node 2 is dropped. The messages “well” and “hooray” depend on "
             "“ill”, so Node 2 delivers none of the three messages.",
             "Drop “hooray” instead: “ill” and “well” do not depend on “hooray”, so Node 2 "
@@ -469,7 +512,7 @@ class CausalBroadcast(Protocol):
                 ('2.delivered=["0: ill", "0: well"]',)),
         ),
         Preset(
-            "by-hand", "A note outside the protocol",
+            "by-hand", "Hidden channel: a cause outside the protocol",
             "do=request:0:write:text=question@0&do=request:0:note@1&do=request:1:write:text=answer@3"
             "&do=delay:0~1.Post:6&do=delay:0~2.Post:6",
             "Node 1 learns of the question from a note and answers before the question arrives. "
@@ -482,7 +525,7 @@ class CausalBroadcast(Protocol):
                 ('2.delivered=["0: question", "1: answer"]',)),
         ),
         Preset(
-            "counts-receipts", "Waiting for a message that does not exist",
+            "counts-receipts", "A wrong vector timestamp blocks delivery forever",
             "mutation=counts-receipts&do=request:0:write:text=question@0"
             "&do=request:1:write:text=answer@2",
             "Node 1 counts the received question as its own first broadcast, so its answer has "
@@ -493,7 +536,7 @@ class CausalBroadcast(Protocol):
                 ("nothing_missed", "not held_back")),
         ),
         Preset(
-            "no-second-look", "Forgotten in the buffer",
+            "no-second-look", "A held-back broadcast is never delivered",
             "mutation=no-second-look&do=request:0:write:text=question@0"
             "&do=request:1:write:text=answer@2&do=delay:0~2.Post:4",
             "Node 2 receives the answer first and waits for the question. After the question has "

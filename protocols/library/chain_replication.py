@@ -73,8 +73,10 @@ from typing import ClassVar, Final
 
 from protocols.kernel import (
     Action,
+    Arrow,
     Budget,
     Fault,
+    Grid,
     Lasting,
     Message,
     Mutation,
@@ -82,7 +84,9 @@ from protocols.kernel import (
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     Timing,
     View,
@@ -98,14 +102,21 @@ from protocols.kernel import (
     request,
     safety,
     started,
+    state_view,
     timeout,
     upon,
 )
 from protocols.services.client_updates import (
+    CONFIRMED,
     AboutUpdate,
     applied_in_words,
     client_of,
+    colour_of,
+    column_of,
+    lost_update_cells,
+    requested_updates,
     update_in_words,
+    update_rows,
     value_of,
 )
 from protocols.services.shared_accidents import accidents_of
@@ -140,13 +151,16 @@ class Ack(
     label="Ack {entry}",
     tint="entry",
     says="The tail has applied {update} and all updates before it",
+    reply=True,
 ):
     """A server tells its predecessor which updates the tail has applied."""
 
     entry: str
 
 
-class Reply(AboutUpdate, label="Reply {entry}", tint="entry", says="Your update {value} is done"):
+class Reply(
+    AboutUpdate, label="Reply {entry}", tint="entry", says="Your update {value} is done", reply=True
+):
     """The tail tells the client that its update is done."""
 
     entry: str
@@ -170,9 +184,16 @@ class Answer(Message, label="Answer {last}"):
             return "There has been no update yet"
         return f"The last update was {update_in_words(self.last, name_of)}"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        update = colour_of(self.last) if self.last else ""
+        return Arrow(f"Answer: {update or 'no update yet'}", update, reply=True)
+
 
 class Alive(Message, says="I am alive"):
     """A server's heartbeat: the server regularly tells the master that it is alive."""
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return Arrow("heartbeat", quiet=True)
 
 
 class Chain(Message, label="Chain {servers}"):
@@ -184,6 +205,9 @@ class Chain(Message, label="Chain {servers}"):
     def in_words(self, name_of: Callable[[str], str]) -> str:
         """The new chain, from head to tail."""
         return f"The chain is now {chain_in_words(self.servers, name_of)}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return Arrow(f"Chain: {chain_in_words(self.servers, sending.name_of)}")
 
 
 # The master never errs where servers fail by crashing and delays are bounded: a server without a
@@ -338,13 +362,12 @@ class Server(MonitoredServer):
 
     def shown_as(self) -> Status:
         """Its place in the chain that it knows: a removed server still shows its old place."""
-        chain = self.chain or self.protocol.servers
-        ends = [name for name, end in (("head", chain[0]), ("tail", chain[-1])) if end == self.id]
-        place = " and ".join(ends) or "middle"
+        place = _place_in(self.chain or self.protocol.servers, self.id)
         updates = quantity_or_no(len(self.history), "update")
+        colour = colour_of(self.history[-1]) if self.history else ""
         if self.sent:
-            return Status(place, updates, Lasting.WAITING, "waits for an Ack")
-        return Status(place, updates)
+            return Status(place, updates, Lasting.WAITING, "waits for an Ack", colour)
+        return Status(place, updates, colour=colour)
 
     def _after(self) -> str:
         """The successor; the tail itself, for the tail."""
@@ -442,8 +465,8 @@ class Client(Node["ChainReplication"]):
     def shown_as(self) -> Status:
         """Its unanswered request, or the result of the last one."""
         if self.doing:
-            what = QUERY if self.doing == QUERY else f"update {value_of(self.doing)}"
-            return Status("waiting", what, Lasting.WAITING, "waits for a reply")
+            update = "" if self.doing == QUERY else colour_of(self.doing)
+            return Status("waiting", update or QUERY, Lasting.WAITING, "waits for a reply", update)
         if self.result is None:
             return Status("idle")
         if self.result.endswith(IS_DONE):
@@ -572,6 +595,23 @@ class ChainReplication(Protocol):
         removed = (one.title for one in view.each(Server) if one.id not in master.chain)
         return f"{said} The Master has removed {listed(removed)}."
 
+    @state_view(
+        "How far has each update travelled?", columns="request", held="applied",
+        final="client was told", missing="missing",
+    )  # fmt: skip
+    def updates(self, view: Scene) -> Grid:
+        """The servers from head to tail, with their places in the master's latest chain."""
+        updates = requested_updates(view, (one.id for one in view.each(Client)))
+        logs = {one.id: one.history for one in view.each(Server)}
+        confirmed = (entry for one in view.each(Client) for entry in (*one.confirmed, *one.seen))
+        chains = [m.message.servers for m in view.sent(MASTER) if isinstance(m.message, Chain)]
+        return Grid(
+            update_rows(updates, logs, confirmed),
+            result=CONFIRMED,
+            notes={one: _place_in(chains[-1] if chains else self.servers, one) for one in logs},
+            caption="" if updates else "No client has sent an update yet.",
+        )
+
     @safety(
         "The list of updates that a live server has applied is a prefix of its predecessor's list",
         title="Update propagation",
@@ -583,7 +623,8 @@ class ChainReplication(Protocol):
             if other.history != one.history[: len(other.history)]:
                 said = f"{one.title} has applied {_told(one)}, but its successor {other.title} "
                 said += f"has applied {_told(other)}."
-                return Violation(said, f"{one.id}.history", f"{other.id}.history")
+                cells = _first_difference(one, other)
+                return Violation(said, f"{one.id}.history", f"{other.id}.history", cells=cells)
         return None
 
     @safety(
@@ -598,7 +639,12 @@ class ChainReplication(Protocol):
                         named = update_in_words(entry, one.name_of)
                         said = f"{client.title} was told about {named}, but {one.title} has not "
                         said += "applied this update."
-                        return Violation(said, f"{client.id}.result", f"{one.id}.history")
+                        return Violation(
+                            said,
+                            f"{client.id}.result",
+                            f"{one.id}.history",
+                            cells=lost_update_cells(one.id, entry),
+                        )
         return None
 
     @safety(
@@ -614,7 +660,8 @@ class ChainReplication(Protocol):
                 named = update_in_words(lost[0], one.name_of)
                 said = f"{other.title} has not applied {named}, and {one.title} no longer "
                 said += "remembers this update as sent."
-                return Violation(said, f"{other.id}.history", f"{one.id}.sent")
+                cells = {(other.id, column_of(lost[0])): f"lacks update {value_of(lost[0])}"}
+                return Violation(said, f"{other.id}.history", f"{one.id}.sent", cells=cells)
         return None
 
     @safety("No server applies an update twice", title="At-most-once execution")
@@ -624,7 +671,8 @@ class ChainReplication(Protocol):
             twice = next((entry for entry in one.history if one.history.count(entry) > 1), None)
             if twice:
                 said = f"{one.title} has applied {update_in_words(twice, one.name_of)} twice."
-                return Violation(said, f"{one.id}.history")
+                cells = {(one.id, column_of(twice)): "applied it twice"}
+                return Violation(said, f"{one.id}.history", cells=cells)
         return None
 
     @liveness(
@@ -648,7 +696,8 @@ class ChainReplication(Protocol):
 
     presets = (
         Preset(
-            "middle", "A middle server crashes", "do=request:c1:update:value=a@0&do=crash:s2@2",
+            "middle", "A middle server crashes, and the chain is repaired",
+            "do=request:c1:update:value=a@0&do=crash:s2@2",
             "S2 crashes before update a arrives. The Master removes S2 from the chain at tick 14, "
             "and S1 sends the update to S3.",
             "Crash S2 at tick 3 instead: S2 then forwards update a before the crash, and C1 gets "
@@ -658,7 +707,7 @@ class ChainReplication(Protocol):
                 ("done", "s3.history~a@c1", "sent=17")),
         ),
         Preset(
-            "update-and-query", "An update and a query",
+            "update-and-query", "Normal operation: an update and a query",
             "do=request:c1:update:value=a@0&do=request:c1:query@6",
             "C1 gets the reply to its update after four messages, and two Acks travel back to the "
             "head. The query takes only two messages.",
@@ -667,7 +716,8 @@ class ChainReplication(Protocol):
             action=Action("Set “Servers” to 5", "&n=5", ("s5.history~a@c1", "sent=17")),
         ),
         Preset(
-            "head", "The head dies", "do=request:c1:update:value=a@4&do=crash:s1@5",
+            "head", "The head crashes, and the client retries",
+            "do=request:c1:update:value=a@4&do=crash:s1@5",
             "The head S1 crashes before it receives update a. C1 learns that S2 is the new head "
             "and sends update a again.",
             "Crash S1 at tick 6 instead: S1 has then already forwarded update a, so S2 and S3 "
@@ -677,7 +727,7 @@ class ChainReplication(Protocol):
                 ("done", "s3.history~a@c1", "sent=16")),
         ),
         Preset(
-            "tail", "The tail answers and dies",
+            "tail", "The tail crashes, and the client gets two replies",
             "do=request:c1:update:value=a@4&do=crash:s3@s3~c1.Reply",
             "The tail S3 replies to C1 and crashes before it sends an Ack. S2 becomes the new tail "
             "and replies too: C1 gets two replies.",
@@ -688,7 +738,7 @@ class ChainReplication(Protocol):
                 ("done", "s2.history~a@c1", "sent=14")),
         ),
         Preset(
-            "last", "Two of three die",
+            "last", "Two of three servers crash, and no update is lost",
             "do=request:c1:update:value=a@1&do=crash:s1@8&do=crash:s2@8"
             "&do=request:c1:query@30&do=request:c1:update:value=b@34",
             "S1 and S2 crash. S3 still has update a. As the only server left, S3 answers the query "
@@ -700,7 +750,7 @@ class ChainReplication(Protocol):
                 ("done", 'm.chain=["s2"]', "s2.history~b@c1")),
         ),
         Preset(
-            "false-alarm", "A false alarm",
+            "false-alarm", "A late heartbeat: the master removes a live server",
             "clients=2&do=request:c1:update:value=a@0&do=delay:s3~m.Alive.2:8"
             "&do=request:c1:update:value=b@26&do=request:c2:query@26",
             "A heartbeat of S3 is late. The Master removes S3 from the chain although S3 is alive, "
@@ -710,7 +760,7 @@ class ChainReplication(Protocol):
                 ("stable", "m.chain~s3")),
         ),
         Preset(
-            "reads-at-head", "Read too early",
+            "reads-at-head", "Dirty read: the head answers a query",
             "clients=2&mutation=reads-at-head&do=request:c1:update:value=a@4"
             "&do=request:c2:query@5&do=delay:s1~s2.Update:2",
             "Here the head answers queries. The head S1 tells C2 about update a before S2 and S3 "
@@ -722,7 +772,7 @@ class ChainReplication(Protocol):
                 "&do=delay:s1~s2.Update:2", ("stable", "c2.result=nothing yet")),
         ),
         Preset(
-            "head-replies", "Answered too early",
+            "head-replies", "The head replies early, and the update is lost",
             "mutation=head-replies&do=request:c1:update:value=a@4&do=crash:s1@6&do=crash:s2@6",
             "Here the head does not wait for the tail. S1 tells C1 that update a is done. S1 and "
             "S2 crash before S3 has received the update, and update a is lost.",
@@ -732,7 +782,7 @@ class ChainReplication(Protocol):
                 ("stable", "s3.history~a@c1")),
         ),
         Preset(
-            "hands-on-once", "Never sent again",
+            "hands-on-once", "Without resending, the tail misses an update",
             "clients=2&until=60&mutation=hands-on-once&do=request:c1:update:value=a@1"
             "&do=crash:s2@3&do=request:c2:update:value=b@20",
             "Here a server never sends an update again. S2 crashes before it can forward update "
@@ -743,7 +793,7 @@ class ChainReplication(Protocol):
                 "&do=request:c2:update:value=b@20", ("prefix", "s3.history~a@c1")),
         ),
         Preset(
-            "carries-out-twice", "Applied twice by mistake",
+            "carries-out-twice", "A resent update is applied twice",
             "n=4&mutation=carries-out-twice&do=request:c1:update:value=a@4"
             "&do=crash:s2@s2~s3.Update",
             "Here a server does not recognise a repeated update. S2 forwards update a and "
@@ -753,6 +803,21 @@ class ChainReplication(Protocol):
                 "n=4&do=request:c1:update:value=a@4&do=crash:s2@s2~s3.Update", ("once", "done")),
         ),
     )  # fmt: skip
+
+
+def _place_in(chain: Sequence[str], server: str) -> str:
+    ends = [name for name, end in (("head", chain[0]), ("tail", chain[-1])) if end == server]
+    return " and ".join(ends) or ("middle" if server in chain else "removed")
+
+
+def _first_difference(one: Server, successor: Server) -> dict[tuple[str, str], str]:
+    """The cells of the updates at the first position at which the two histories differ."""
+    at = next(i for i, entry in enumerate(successor.history) if one.history[i : i + 1] != [entry])
+    return {
+        (server.id, column_of(entry)): f"has {value_of(entry)} at position {at + 1}"
+        for server in (one, successor)
+        for entry in server.history[at : at + 1]
+    }
 
 
 def _told(server: Server) -> str:

@@ -75,17 +75,25 @@ from collections import Counter
 from itertools import permutations
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
     Lasting,
+    Ledger,
     Message,
     Mutation,
     Network,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     View,
     Violation,
@@ -99,6 +107,7 @@ from protocols.kernel import (
     quantity,
     request,
     safety,
+    state_view,
     timeout,
     upon,
     witness,
@@ -115,6 +124,8 @@ CHANNEL = (
     "channel until the Marker of this channel arrives"
 )
 ALL, RING = "all", "ring"
+COINS, SNAPSHOT = "coins", "snapshot"  # what the two colours stand for
+TOTAL = "Total in the snapshot"
 CARD = "do=request:0:pay:to=1,amount=10@0&do=request:0:snapshot@1&do=request:1:pay:to=2,amount=20@2"
 
 
@@ -124,9 +135,15 @@ class Transfer(Message, label="{amount} coins", says="I send you {amount} coins"
     amount: int
     number: int
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return Arrow(f"{self.amount} coins", COINS)
+
 
 class Marker(Message, says="I have recorded my account"):
     """A bank that has recorded its account sends a Marker before any other message."""
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return Arrow("Marker", SNAPSHOT)
 
 
 class Bank(Node["ChandyLamport"]):
@@ -214,10 +231,12 @@ class Bank(Node["ChandyLamport"]):
             return Status("not recorded", f"has {self.money} coins")
         if self.awaited:
             channels = quantity(len(self.awaited), "channel")
-            return Status("recording", channels, Lasting.WAITING, "needs a Marker on each channel")
+            return Status(
+                "recording", channels, Lasting.WAITING, "needs a Marker on each channel", SNAPSHOT
+            )
         moving = sum(map(sum, self.channels.values()))
         coins = f"{self.recorded}+{moving}" if moving else self.recorded
-        return Status("recorded", f"{coins} coins")
+        return Status("recorded", f"{coins} coins", colour=SNAPSHOT, filled=True)
 
     def waits_for(self) -> Waits | None:
         """For the Markers that end the recording of the incoming channels."""
@@ -285,6 +304,32 @@ class ChandyLamport(Protocol):
         channels = self.n * (self.n - 1) if self.channels == ALL else self.n
         return asked["pay"] + (channels if asked["snapshot"] else 0)
 
+    @state_view("Does the snapshot add up?", final="recorded", held="still recording")
+    def snapshot_total(self, view: Scene) -> Ledger:
+        """Each bank's account, and the sum of its incoming channels."""
+        rows, total = {}, 0
+        for bank in view.each(Bank):
+            moving = sum(map(sum, bank.channels.values()))
+            total += (bank.recorded or 0) + moving
+            account = channels = Cell("not recorded", state=MISSING)
+            if bank.recorded is not None:
+                account = _coins_cell(bank.recorded, final=True)
+                channels = _coins_cell(moving, final=not bank.awaited)
+            elif moving:
+                channels = _coins_cell(moving, final=False)
+            rows[f"account {bank.id}"] = (f"Account of {bank.title}", account)
+            rows[f"channels {bank.id}"] = (f"In transit to {bank.title}", channels)
+        complete = bool(_added(view)[0])
+        cell = _coins_cell(total, final=complete)
+        progress = "complete" if complete else "not complete yet"
+        adds_up = complete and total == MONEY * self.n
+        return Ledger(
+            rows,
+            totals={TOTAL: cell},
+            caption=f"The snapshot is {progress}. It should add up to {MONEY * self.n} coins.",
+            moments={TOTAL: cell._replace(note="the snapshot adds up")} if adds_up else {},
+        )
+
     @safety(
         "A complete snapshot shows exactly as much money as the banks have", title="Conservation"
     )
@@ -295,7 +340,9 @@ class ChandyLamport(Protocol):
             return None
         accounts = (f"{one.id}.recorded" for one in view.each(Bank))
         wrong = f"The snapshot shows {found} coins, but the banks have {MONEY * self.n} coins."
-        return Violation(wrong, *accounts)
+        excess = found - MONEY * self.n
+        cells = {TOTAL: f"{abs(excess)} coins too {'many' if excess > 0 else 'few'}"}
+        return Violation(wrong, *accounts, cells=cells)
 
     @safety(
         "Every payment that is recorded as received is also recorded as sent",
@@ -308,7 +355,13 @@ class ChandyLamport(Protocol):
             if two.cut.get(one.id, 0) > one.cut.get(one.id, 0):
                 said = f"{two.title} recorded a payment from {one.title} as received"
                 sent = f"{one.title} did not record it as sent"
-                return Violation(f"{said}, but {sent}.", f"{one.id}.recorded", f"{two.id}.recorded")
+                cells = {
+                    f"account {one.id}": "before the payment",
+                    f"account {two.id}": "after the payment",
+                }
+                return Violation(
+                    f"{said}, but {sent}.", f"{one.id}.recorded", f"{two.id}.recorded", cells=cells
+                )
         return None
 
     @liveness(
@@ -351,7 +404,8 @@ class ChandyLamport(Protocol):
 
     presets = (
         Preset(
-            "where", "Where are the 20 coins?", f"mutation=accounts-only&{CARD}",
+            "where", "A snapshot without channels misses 20 coins",
+            f"mutation=accounts-only&{CARD}",
             "Three banks have 300 coins. Here, each bank records only its account, so the "
             "snapshot misses 20 coins on their way to Bank 2 and shows 280 coins.",
             "Fix the bug: Bank 2 then also records the 20 coins that were on their way, and the "
@@ -359,7 +413,7 @@ class ChandyLamport(Protocol):
             action=Action("Fix the bug", CARD, ("adds_up", "2.channels~20")),
         ),
         Preset(
-            "all-there", "Here are the 20 coins", CARD,
+            "all-there", "A consistent snapshot records coins in transit", CARD,
             "Bank 2 has already recorded its account when 20 coins from Bank 1 arrive. Bank 2 "
             "records the 20 coins as money on the channel, so the snapshot shows all 300 coins.",
             "Let Bank 2 pay 50 coins to Bank 0 at tick 2: Bank 0 records them on the channel, and "
@@ -368,7 +422,7 @@ class ChandyLamport(Protocol):
                 ("adds_up", "total", "0.channels~50")),
         ),
         Preset(
-            "never-was", "A moment that never was",
+            "never-was", "The snapshot shows a state that never occurred",
             "n=2&do=request:0:snapshot@0&do=request:0:pay:to=1,amount=10@1"
             "&do=request:1:pay:to=0,amount=20@2",
             "The snapshot shows 100 coins at Bank 0 while 20 coins from Bank 1 are on their way. "
@@ -382,7 +436,7 @@ class ChandyLamport(Protocol):
                  "tick 2: 0.money=100", "tick 2: 1.money=80")),
         ),
         Preset(
-            "two-begin", "Two banks start a snapshot",
+            "two-begin", "Two banks start the same snapshot",
             "do=request:0:snapshot@0&do=request:2:snapshot@0&do=request:1:pay:to=0,amount=50@1",
             "Banks 0 and 2 both start a snapshot at tick 0. Their Markers lead to one common "
             "snapshot, which still needs only six Markers.",
@@ -392,7 +446,7 @@ class ChandyLamport(Protocol):
                 ("total", "sent=7", "1.recorded=100")),
         ),
         Preset(
-            "ring", "Once around the ring",
+            "ring", "A snapshot in a ring needs one Marker per bank",
             "n=4&channels=ring&do=request:0:pay:to=1,amount=50@0&do=request:0:snapshot@1"
             "&do=request:3:pay:to=0,amount=20@8",
             "Each bank has a channel only to the next bank, so four Markers are enough. Bank 0 "
@@ -402,7 +456,7 @@ class ChandyLamport(Protocol):
                 ("total", "sent=6", "3.recorded=100")),
         ),
         Preset(
-            "overtaken", "A Marker overtakes money",
+            "overtaken", "Without FIFO, a Marker overtakes a payment",
             "fifo=0&do=request:0:pay:to=1,amount=10@0&do=request:0:snapshot@1"
             "&do=delay:0~1.Transfer:4",
             "Bank 0 sends 10 coins and then a Marker, but the Marker reaches Bank 1 first. The "
@@ -413,7 +467,7 @@ class ChandyLamport(Protocol):
                 ("adds_up", "total")),
         ),
         Preset(
-            "marker-lost", "A Marker is lost",
+            "marker-lost", "A lost Marker leaves the snapshot incomplete",
             "do=request:0:snapshot@0&do=drop:1~2.Marker",
             "The Marker from Bank 1 to Bank 2 is dropped. Bank 2 cannot know whether more money "
             "from Bank 1 is on its way, and waits forever.",
@@ -422,7 +476,8 @@ class ChandyLamport(Protocol):
                 ("completed", "total", "adds_up")),
         ),
         Preset(
-            "too-early", "Counted twice", f"mutation=too-early&{CARD}",
+            "too-early", "Recording a channel too early counts coins twice",
+            f"mutation=too-early&{CARD}",
             "Here, a bank records arriving money before it has recorded its account. Bank 1 counts "
             "10 coins twice: as arriving money and in its account. The snapshot shows 310 instead "
             "of 300 coins.",
@@ -431,7 +486,7 @@ class ChandyLamport(Protocol):
             action=Action("Fix the bug", CARD, ("adds_up", "1.channels={}")),
         ),
         Preset(
-            "late-markers", "In both accounts",
+            "late-markers", "Late Markers cause an inconsistent cut",
             "mutation=late-markers&do=request:0:snapshot@0&do=request:0:pay:to=1,amount=50@1",
             "Here, a bank sends its Markers too late. Bank 0 records 100 coins and pays 50 coins "
             "to Bank 1 before its Markers. Bank 1 records 150 coins, so 50 coins are counted "
@@ -443,6 +498,10 @@ class ChandyLamport(Protocol):
                 ("adds_up", "consistent_cut")),
         ),
     )  # fmt: skip
+
+
+def _coins_cell(amount: int, *, final: bool) -> Cell:
+    return Cell(f"{amount} coins", COINS, FINAL if final else HELD)
 
 
 def _added(view: View) -> tuple[str, int]:

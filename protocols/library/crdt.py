@@ -69,16 +69,25 @@ from itertools import combinations
 from typing import Any, ClassVar
 
 from protocols.kernel import (
+    FINAL,
+    GONE,
+    HELD,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Message,
     Mutation,
     Network,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     Timing,
     View,
@@ -95,6 +104,7 @@ from protocols.kernel import (
     request,
     safety,
     started,
+    state_view,
     timeout,
     upon,
 )
@@ -108,6 +118,7 @@ ITEMS = ("milk", "eggs", "tea", "jam", "rice")  # or added
 IN, OUT = "in", "out"  # a removed tag stays removed: “out” is larger than “in” in a merge
 NOTHING = "nothing"
 NAMED_ITEMS_MAX = 3  # more do not fit into the head of a lifeline
+LABEL_MAX_CHARS = 28  # an arrow only counts the entries of a longer state
 PAPER = "Shapiro et al. 2011"
 GOSSIP = f"{PAPER}, §2: replicas send their whole states, and messages may be lost"
 COUNT = f"{PAPER}, Specification 6: each replica increases its own entry; the value is the sum"
@@ -128,6 +139,13 @@ class State(Message, label="State {entries}"):
     def in_words(self, name_of: Callable[[str], str]) -> str:
         """The entries in words."""
         return f"My state is: {_listed(dict(self.entries))}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        entries = [_entry_label(key, value) for key, value in sorted(dict(self.entries).items())]
+        content = ", ".join(entries) or "empty"
+        if len(content) > LABEL_MAX_CHARS:
+            content = f"{len(entries)} entries"
+        return Arrow(f"State: {content}", sending.name_of(sending.sender))
 
 
 class Replica(Node["Crdt"]):
@@ -195,7 +213,8 @@ class Replica(Node["Crdt"]):
         """Its value; a long list of items is only counted."""
         items = str(self.value).split(", ")
         return Status(
-            f"shows {self.value if len(items) <= NAMED_ITEMS_MAX else f'{len(items)} items'}"
+            f"shows {self.value if len(items) <= NAMED_ITEMS_MAX else f'{len(items)} items'}",
+            colour=self.title,
         )
 
     def _wait(self, part: int = 1, of: int = 1) -> None:
@@ -326,6 +345,25 @@ def _entry(key: str, value: int | str) -> str:
     return f"{item} (tag {tag}) is {'removed' if value == OUT else 'in the set'}"
 
 
+def _entry_label(key: str, value: int | str) -> str:
+    """“A +5”, “milk a1” or “milk a1 removed”."""
+    if isinstance(value, int):
+        return f"{key[0].upper()} {_entry_cell(key, value).text}"
+    return key if value == IN else f"{key} removed"
+
+
+def _entry_cell(key: str, value: int | str) -> Cell:
+    """A count or a tag, in the colour of the replica that made it."""
+    if isinstance(value, int):
+        return Cell(f"{'−' if key.endswith('down') else '+'}{value}", key[0].upper())
+    item, tag = key.split()
+    return Cell(item, tag[0].upper(), HELD if value == IN else GONE)
+
+
+def _entry_cells(replica: Replica) -> dict[str, Cell]:
+    return {key: _entry_cell(key, value) for key, value in replica.entries.items()}
+
+
 ROLES: dict[str, type[Replica]] = {G_COUNTER: GCounter, PN_COUNTER: PNCounter, OR_SET: ORSet}
 
 
@@ -406,6 +444,27 @@ class Crdt(Protocol):
         once = self.start == APART and self.every // self.n > self.network.hi
         return self.n * (self.n - 1) if once else None
 
+    @state_view(
+        "Have the replicas converged?", colour="Replica {}", final="converged",
+        missing="missing here", gone="removed",
+    )  # fmt: skip
+    def replica_states(self, view: Scene) -> Grid:
+        """Each replica's counts or tags, and the value that results from them."""
+        entries = view.by_node(Replica, _entry_cells)
+        keys = sorted({key for row in entries.values() for key in row})
+        equal = all(row == entries["a"] for row in entries.values())
+        blank, state = dict.fromkeys(keys, Cell(state=MISSING)), FINAL if equal else HELD
+        rows = {
+            one.id: blank | entries[one.id] | {"value": Cell(one.value, state=state)}
+            for one in view.each(Replica)
+        }
+        caption = "All replicas have the same state." if equal else "The states differ."
+        if self.data == OR_SET:
+            columns = {key: f"tag {_tags([key])}" for key in keys} | {"value": "value"}
+        else:
+            columns = {key: key[0].upper() for key in keys} | {"value": "sum"}
+        return Grid(rows, columns, caption=caption)
+
     @safety("Replicas that have seen the same updates show the same value",
         title="Strong convergence")  # fmt: skip
     def same_value(self, view: View) -> str | None:
@@ -414,7 +473,8 @@ class Crdt(Protocol):
             if one.seen == other.seen and one.value != other.value:
                 said = f"{one.title} and {other.title} have seen the same updates, but "
                 said += f"{one.title} shows {one.value} and {other.title} shows {other.value}."
-                return Violation(said, f"{one.id}.value", f"{other.id}.value")
+                cells = {(r.id, "value"): f"shows {r.value}" for r in (one, other)}
+                return Violation(said, f"{one.id}.value", f"{other.id}.value", cells=cells)
         return None
 
     @safety("Each replica shows the correct result of the updates that it has seen",
@@ -426,7 +486,8 @@ class Crdt(Protocol):
             if one.value != (owed := one.expected_value(made)):
                 said = f"{one.title} shows {one.value}, but the correct value after the updates "
                 said += f"that it has seen is {owed}."
-                return Violation(said, f"{one.id}.value")
+                cells = {(one.id, "value"): f"should show {owed}"}
+                return Violation(said, f"{one.id}.value", cells=cells)
         return None
 
     @liveness("All live replicas eventually see the same updates", title="Eventual delivery",
@@ -461,7 +522,7 @@ class Crdt(Protocol):
     }  # fmt: skip
 
     presets = (
-        Preset("add-wins", "Removed here, added there",
+        Preset("add-wins", "OR-Set: an add wins over a concurrent remove",
             "data=or-set&start=alike&do=request:a:remove:item=milk@3&do=request:b:add:item=milk@5",
             "Replica A removes milk from the list. Replica B has not seen the removal and adds "
             "milk again. After all merges, every replica shows milk.",
@@ -469,7 +530,7 @@ class Crdt(Protocol):
             "disappears.",
             action=Action("Let Replica C remove milk at tick 17",
                 "&do=request:c:remove:item=milk@17", ("converged", "a.value=nothing"))),
-        Preset("unseen-tag", "An add that the remover has not seen",
+        Preset("unseen-tag", "OR-Set: a remove affects only observed tags",
             "data=or-set&start=empty&do=request:a:add:item=milk@2&do=request:b:add:item=milk@4"
             "&do=request:c:remove:item=milk@9",
             "Replicas A and B both add milk, each with its own tag. Replica C has seen only the "
@@ -480,7 +541,8 @@ class Crdt(Protocol):
                 "data=or-set&start=empty&do=request:a:add:item=milk@2"
                 "&do=request:b:add:item=milk@4&do=request:c:remove:item=milk@15",
                 ("converged", "a.value=nothing"))),
-        Preset("three-counters", "5, 3 and 2", "",
+        Preset("three-counters", "G-Counter: three replicas converge",
+            "",
             "The three replicas have counted 5, 3 and 2 on their own. Each replica sends its state "
             "to the others, 6 messages in all, and every replica then shows 10.",
             "Drop one State and duplicate another: every replica still shows 10 in the end.",
@@ -488,7 +550,7 @@ class Crdt(Protocol):
                 "do=drop:a~b.State&do=copy:b~a.State",
                 ("converged", "b.value=10",
                  "tick 7: dropped a~b.State", "tick 14: delivered b~a.State*2"))),
-        Preset("below-zero", "Below zero for a moment",
+        Preset("below-zero", "PN-Counter: a replica briefly goes below zero",
             "data=pn-counter&start=empty&do=request:a:increment:by=2@2"
             "&do=request:c:decrement:by=1@4",
             "Replica C subtracts 1 before it has seen that Replica A added 2, and shows -1. After "
@@ -496,7 +558,7 @@ class Crdt(Protocol):
             "Let Replica B count down by 2 at tick 5: every replica then ends at -1.",
             action=Action("Let Replica B count down by 2", "&do=request:b:decrement:by=2@5",
                 ("converged", "a.value=-1"))),
-        Preset("offline", "One is offline",
+        Preset("offline", "Offline updates merge after a partition",
             "data=or-set&start=alike&do=cut:a,b/c@1&do=request:a:remove:item=milk@3"
             "&do=request:b:add:item=eggs@5&do=request:c:add:item=tea@9&do=heal@17",
             "A partition separates Replica C from the others. All replicas still accept updates. "
@@ -504,7 +566,7 @@ class Crdt(Protocol):
             "Let Replica C add milk at tick 10: the new tag keeps milk in every set.",
             action=Action("Let Replica C add milk at tick 10", "&do=request:c:add:item=milk@10",
                 ("converged", "a.value~milk"))),
-        Preset("all-at-once", "Everything goes wrong",
+        Preset("all-at-once", "Convergence despite loss, duplicates and a crash",
             "do=drop:a~b.State&do=copy:b~a.State:2&do=delay:b~c.State:12&do=crash:c@9"
             "&do=recover:c@11",
             "The network drops one State, duplicates a second and delays a third. Replica C "
@@ -513,13 +575,14 @@ class Crdt(Protocol):
             "replica still shows 10 in the end.",
             action=Action("Isolate Replica A until tick 40", "&do=cut:a/b,c@20&do=heal@40",
                 ("converged", "right_value", "a.value=10", "sent=16"))),
-        Preset("adds-up", "Counted twice", "mutation=adds-up",
+        Preset("adds-up", "A non-idempotent merge counts an update twice",
+            "mutation=adds-up",
             "Replica B sends its state back to Replica A. The state contains the 5 that Replica "
             "A has counted itself, and Replica A adds this 5 to its counter a second time.",
             "Fix the bug: Replica A then sees that it already knows this 5, and does not add it "
             "again.",
             action=Action("Fix the bug", "", ("right_value", "a.value=10"))),
-        Preset("remove-wins", "An add that is lost",
+        Preset("remove-wins", "Remove wins: a concurrent add is lost",
             "mutation=remove-wins&data=or-set&start=alike&do=request:a:remove:item=milk@3"
             "&do=request:b:add:item=milk@5",
             "Replica A removes milk while Replica B adds milk. The removal also deletes the milk "
@@ -529,7 +592,7 @@ class Crdt(Protocol):
             action=Action("Fix the bug",
                 "data=or-set&start=alike&do=request:a:remove:item=milk@3"
                 "&do=request:b:add:item=milk@5", ("right_value", "a.value=milk"))),
-        Preset("reuses-tags", "The same tag again",
+        Preset("reuses-tags", "A reused tag makes a new item disappear",
             "mutation=reuses-tags&data=or-set&start=alike&do=request:b:remove:item=milk@3"
             "&do=crash:a@4&do=recover:a@5&do=request:a:add:item=milk@8",
             "Every added item gets a tag. After a crash, Replica A uses the tag a1 again for new "
@@ -539,7 +602,7 @@ class Crdt(Protocol):
                 "data=or-set&start=alike&do=request:b:remove:item=milk@3&do=crash:a@4"
                 "&do=recover:a@5&do=request:a:add:item=milk@8",
                 ("a.entries~milk a2", "b.value=milk"))),
-        Preset("forgets-tombstones", "Back from the dead",
+        Preset("forgets-tombstones", "Without tombstones, a removed item comes back",
             "mutation=forgets-tombstones&data=or-set&start=alike&do=cut:a,b/c@1"
             "&do=request:a:remove:item=milk@3&do=heal@17",
             "Replicas A and B have removed milk and deleted the record of the removal (the "

@@ -89,15 +89,23 @@ from math import comb
 from typing import Final
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
     Formula,
+    Grid,
     Message,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     Timing,
     View,
@@ -115,6 +123,7 @@ from protocols.kernel import (
     request,
     safety,
     started,
+    state_view,
     timeout,
     upon,
     witness,
@@ -136,6 +145,7 @@ START = "Karp et al. 2000, synchronous rounds: a node passes on what it knew whe
 MERGE = "Demers et al. 1987, anti-entropy: take over every missing version; the newest wins"
 
 LISTED = 8  # more secrets, versions or nodes than these are only counted in a sentence
+SECRETS = "known secrets"  # what the one colour of the telephone problem stands for
 
 
 class Call(Message, label="Call, knows {amount}"):
@@ -147,6 +157,9 @@ class Call(Message, label="Call, knows {amount}"):
     def in_words(self, name_of: Callable[[str], str]) -> str:
         return f"I know {_named(self.secrets)}; what do you know?"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return Arrow(f"Call: {_secrets_label(self.secrets)}", SECRETS)
+
 
 class Reply(Message, label="Reply, knows {amount}"):
     """The called person answers with every secret that the called person knows."""
@@ -157,8 +170,11 @@ class Reply(Message, label="Reply, knows {amount}"):
     def in_words(self, name_of: Callable[[str], str]) -> str:
         return f"I know {_named(self.secrets)}"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return Arrow(f"Reply: {_secrets_label(self.secrets)}", SECRETS, reply=True)
 
-class Connect(Message, label="Connect {to}"):
+
+class Connect(Message, label="Connect to Person {to}"):
     """The operator tells a person whom to call."""
 
     to: str
@@ -174,6 +190,9 @@ class Push(Message):
 
     def in_words(self, name_of: Callable[[str], str]) -> str:
         return f"Here is the news: {_named(self.news)}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return _news_arrow("Push", self.news)
 
 
 class Ask(Message, says="Do you know any news?"):
@@ -192,6 +211,9 @@ class Compare(Message):
             f"I know {_named(self.news) if self.news else 'no version'}; which versions do I lack?"
         )
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return _news_arrow("Compare", self.news)
+
 
 class Tell(Message):
     """A peer answers with the news that the asking peer lacks."""
@@ -200,6 +222,9 @@ class Tell(Message):
 
     def in_words(self, name_of: Callable[[str], str]) -> str:
         return f"Here is what you lack: {_named(self.news)}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return _news_arrow("Tell", self.news, reply=True)
 
 
 class Person(Node["Gossip"]):
@@ -258,8 +283,11 @@ class Person(Node["Gossip"]):
     def shown_as(self) -> Status:
         """How many secrets the person knows."""
         if len(self.known) == self.protocol.n:
-            return Status("knows all")
-        return Status(f"knows {len(self.known)} of {self.protocol.n}")
+            return Status("knows all", colour=SECRETS, filled=True)
+        return Status(
+            f"knows {len(self.known)} of {self.protocol.n}",
+            colour=SECRETS if len(self.known) > 1 else "",
+        )
 
     def _keep_to_schedule(self, slot: int) -> None:
         """Makes the call of this time slot, if there is one, and sets the timer for the next."""
@@ -365,7 +393,12 @@ class Peer(Node["Gossip"]):
         if self.holds is None:
             return Status("uninformed")
         version, writer = _age(self.holds)
-        return Status(f"version {version}", f"by {self.name_of(str(writer))}")
+        return Status(
+            f"version {version}",
+            f"by {self.name_of(str(writer))}",
+            colour=_version_name(self.holds),
+            filled=True,
+        )
 
     def _contact(self, message: Message, doing: str) -> None:
         """`doing` says what the peer does, with a place for the title of the other peer."""
@@ -405,6 +438,28 @@ def _named(items: Iterable[str]) -> str:
     if kind == "version":
         return listed("version {} written by Peer {}".format(*_age(item)) for item in found)
     return f"{kind}{'s' if found[1:] else ''} {listed(found)}"
+
+
+def _version_name(item: str) -> str:
+    return "version {} by Peer {}".format(*_age(item))
+
+
+def _secrets_label(secrets: frozenset[str]) -> str:
+    return _named(secrets) if len(secrets) <= 2 else f"{len(secrets)} secrets"
+
+
+def _news_arrow(kind: str, news: frozenset[str], *, reply: bool = False) -> Arrow:
+    """Names the newest version in a message."""
+    if not news:
+        return Arrow(f"{kind}: no version")
+    newest = max(news, key=_age)
+    older = f" and {len(news) - 1} older" if len(news) > 1 else ""
+    return Arrow(f"{kind}: version {_age(newest)[0]}{older}", _version_name(newest), reply)
+
+
+def _secret_cells(person: Person) -> dict[str, Cell]:
+    known, unknown = Cell("✓", SECRETS, FINAL), Cell(state=MISSING)
+    return {one: known if one in person.known else unknown for one in person.protocol.people}
 
 
 def rounds_of(mode: str) -> Formula:
@@ -532,6 +587,35 @@ class Gossip(Protocol):
 
     pushes, pulls, both = rounds_of(PUSH), rounds_of(PULL), rounds_of(PUSH_PULL)
 
+    @state_view("Who knows whose secret?", columns="secret", missing="not known")
+    def known_secrets(self, view: Scene) -> Grid | None:
+        """For the telephone problem."""
+        if self.mode != TELEPHONE:
+            return None
+        informed = sum(len(one.known) == self.n for one in view.each(Person))
+        caption = f"People who know every secret: {informed} of {self.n}."
+        columns = {one: one for one in self.people}
+        return Grid(view.by_node(Person, _secret_cells), columns, caption=caption)
+
+    @state_view(
+        "Who has the latest news?", final="newest version", held="older version",
+        missing="uninformed",
+    )  # fmt: skip
+    def latest_news(self, view: Scene) -> Grid | None:
+        """For the epidemic protocols: the version that each peer holds."""
+        if self.mode == TELEPHONE:
+            return None
+        holds = {one.id: one.holds or "" for one in view.each(Peer)}
+        versions = set(holds.values()) - {""}
+        newest, cells = max(versions, key=_age), {"": Cell(state=MISSING)}
+        for version in versions:
+            name = _version_name(version)
+            cells[version] = Cell(name, name, FINAL if version == newest else HELD)
+        informed = list(holds.values()).count(newest)
+        caption = f"The newest, {_version_name(newest)}, has reached {informed} of {self.n} peers."
+        rows = {peer: {"holds": cells[version]} for peer, version in holds.items()}
+        return Grid(rows, {"holds": "holds"}, caption=caption)
+
     @safety(
         "No node forgets its own secret, or a version that it has written, while another node "
         "knows it",
@@ -569,7 +653,9 @@ class Gossip(Protocol):
         names = listed([view.nodes[node].title for node in lacking])
         who = names if len(lacking) <= LISTED else f"{len(lacking)} of {len(up)} live nodes"
         said = f"{who} {'does' if len(lacking) == 1 else 'do'} not know everything."
-        return Violation(said, *lacking)
+        marked = lacking if view.quiet and self.n <= LISTED else []
+        cells = {(node, item): "" for node in marked for item in sorted(everything - knows[node])}
+        return Violation(said, *lacking, cells=cells)
 
     @witness(
         "A situation to look for: every person knows every secret "
@@ -595,7 +681,7 @@ class Gossip(Protocol):
     presets = (
         Preset(
             "half-a-call",
-            "Half a call is lost",
+            "A reply is lost, and two people miss a secret",
             "n=4&do=drop:1~0.Reply",
             "Person 0 calls Person 1, but the Reply of Person 1 is dropped. In the end, Persons 0 "
             "and 2 do not know secret 1.",
@@ -604,7 +690,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "four-calls",
-            "Four calls for four people",
+            "Telephone problem: four calls for four people",
             "n=4",
             "Person 0 calls Person 1, and Person 2 calls Person 3. After two more calls, every "
             "person knows all four secrets. Three calls cannot be enough.",
@@ -613,7 +699,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "down-the-line",
-            "Down the line and back",
+            "A chain of calls needs one call more",
             "n=4&schedule=chain",
             "Three calls bring every secret to Person 3. Person 3 then calls Persons 0 and 1. "
             "These five calls are one call more than necessary.",
@@ -622,7 +708,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "call-lost",
-            "The first call is lost",
+            "A call is lost, and everyone misses a secret",
             "n=4&do=drop:0~1.Call",
             "The Call from Person 0 to Person 1 is dropped. The other three calls take place, but "
             "every person learns only three of the four secrets.",
@@ -636,7 +722,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "six",
-            "Eight calls for six people",
+            "Telephone problem: eight calls for six people",
             "n=6",
             "Persons 4 and 5 call Person 0. Persons 0 to 3 then share all secrets among "
             "themselves. Finally, Person 0 calls Persons 4 and 5 back.",
@@ -645,7 +731,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "six-lost",
-            "Six people and a lost call",
+            "One lost call among six people",
             "n=6&do=drop:2~3.Call",
             "The Call from Person 2 to Person 3 is dropped. Persons 1 and 3 never learn secret 2, "
             "and the other four people never learn secret 3.",
@@ -659,7 +745,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "your-turn",
-            "Who calls whom? You decide",
+            "Choose the last two calls yourself",
             "n=4&schedule=by-hand&do=request:0:call:to=1@0&do=request:2:call:to=3@0",
             "Person 0 has called Person 1, and Person 2 has called Person 3. Every person knows "
             "two secrets, and two more calls can be enough.",
@@ -673,7 +759,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "lots",
-            "Random calls",
+            "Random calls spread every secret",
             "n=6&schedule=random&seed=1",
             "An operator picks two people at random for each call. Six people need 16 random calls "
             "on average; in this run, nine calls are enough.",
@@ -683,7 +769,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "push-three",
-            "Push among three",
+            "Push gossip among three peers",
             "n=3&mode=push",
             "Peer 0 tells one peer in round 1. In round 2, the two informed peers tell only each "
             "other. The last peer learns the news in round 3.",
@@ -692,7 +778,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "push",
-            "Push: the last peer waits",
+            "Push gossip reaches the last peer slowly",
             "n=16&mode=push&seed=1",
             "Push reaches 13 of the 16 peers in the first five rounds. The last peer learns the "
             "news only in round 9, because few contacts reach that peer.",
@@ -703,7 +789,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "pull",
-            "Pull: a slow start",
+            "Pull gossip starts slowly and ends fast",
             "n=16&mode=pull&seed=1",
             "After two rounds, only 2 of the 16 peers know the news, because few peers happen to "
             "ask an informed peer. After four more rounds, all 16 peers know the news.",
@@ -714,7 +800,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "push-pull",
-            "Push-pull survives heavy loss",
+            "Push-pull gossip survives heavy message loss",
             "n=16&mode=push-pull&loss=0.5",
             "The network loses half of all messages, but all 16 peers still learn the news. With "
             "this loss, push-pull needs 9.6 rounds on average; without any loss, it needs 4.2 "
@@ -724,7 +810,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "cut-and-healed",
-            "Two versions, until the partition heals",
+            "Anti-entropy: peers converge after a partition",
             "n=10&mode=anti-entropy&do=cut:0,1,2,3,4/5,6,7,8,9@0&do=request:7:write@0"
             "&do=request:2:write@8&do=heal@20",
             "A network partition separates two groups of five peers, and each group agrees on its "
@@ -740,7 +826,7 @@ class Gossip(Protocol):
         ),
         Preset(
             "asleep",
-            "One peer misses the news",
+            "Anti-entropy: a restarted peer catches up",
             "n=6&mode=anti-entropy&do=crash:3@1&do=recover:3@16&do=request:5:write@10",
             "Peer 3 is down while the other peers learn two versions. Peer 3 restarts at tick 16 "
             "and knows both versions at tick 18.",

@@ -69,12 +69,14 @@ from protocols.kernel import (
     Action,
     Budget,
     Fault,
+    Grid,
     Lasting,
     Mutation,
     Network,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
     Status,
     Timing,
@@ -88,15 +90,22 @@ from protocols.kernel import (
     liveness,
     param,
     safety,
+    state_view,
     timeout,
     upon,
 )
 from protocols.kernel import request as asked_for
 from protocols.services.client_updates import (
+    CONFIRMED,
     AboutUpdate,
     applied_in_words,
     client_of,
+    colour_of,
+    column_of,
+    lost_update_cells,
+    requested_updates,
     update_in_words,
+    update_rows,
     value_of,
 )
 from protocols.services.shared_accidents import accidents_of
@@ -120,13 +129,13 @@ class Copy(AboutUpdate, label="Copy {what}", says="I have applied {update}; appl
     what: str
 
 
-class Ack(AboutUpdate, label="Ack {what}", says="I have applied {update} too"):
+class Ack(AboutUpdate, label="Ack {what}", says="I have applied {update} too", reply=True):
     """The backup tells the primary that the backup has applied the update too."""
 
     what: str
 
 
-class Done(AboutUpdate, label="Done {what}", says="Your update {value} is done"):
+class Done(AboutUpdate, label="Done {what}", says="Your update {value} is done", reply=True):
     """A server tells the client that its update is done."""
 
     what: str
@@ -184,9 +193,8 @@ class Client(Node["PrimaryBackup"]):
     def shown_as(self) -> Status:
         """Its unanswered update, or the last one that is done."""
         if self.doing:
-            return Status(
-                "waiting", f"update {value_of(self.doing)}", Lasting.WAITING, "has no reply"
-            )
+            update = colour_of(self.doing)
+            return Status("waiting", update, Lasting.WAITING, "has no reply", update)
         return Status("done", f"update {value_of(self.result)}") if self.result else Status("idle")
 
     def _ask(self, why: str, rule: str) -> None:
@@ -358,6 +366,23 @@ class PrimaryBackup(Protocol):
         """Update, Copy, Ack, Done."""
         return 4 * asked["update"]
 
+    @state_view(
+        "Does the backup have every confirmed update?", columns="request", held="applied",
+        final="client was told", missing="missing",
+    )  # fmt: skip
+    def updates(self, view: Scene) -> Grid:
+        """The logs of both servers above the replies that the clients have received."""
+        updates = requested_updates(view, (one.id for one in view.each(Client)))
+        logs = {one.id: one.log for one in view.each(Server)}
+        confirmed = [what for one in view.each(Client) for what in one.promised]
+        caption = "No update is confirmed yet."
+        if confirmed:
+            count = quantity_or_no(len(confirmed), "confirmed update")
+            caption = f"The Backup has {len({*confirmed} & {*logs['b']})} of {count}."
+        notes = {one.id: "serves" for one in view.each(Server) if one.duty == PRIMARY}
+        rows = update_rows(updates, logs, confirmed)
+        return Grid(rows, result=CONFIRMED, notes=notes, caption=caption)
+
     @safety("A server that serves clients has applied every update that was confirmed to a client",
         title="Durability")  # fmt: skip
     def kept(self, view: View) -> str | None:
@@ -371,7 +396,8 @@ class PrimaryBackup(Protocol):
                         value = what.partition("@")[0]
                         said = f"{client.title} was told that its update {value} is done, but "
                         said += f"{one.title} has not applied update {value}."
-                        return Violation(said, f"{client.id}.result", f"{one.id}.log")
+                        cells = lost_update_cells(one.id, what)
+                        return Violation(said, f"{client.id}.result", f"{one.id}.log", cells=cells)
         return None
 
     @safety("No server applies an update twice", title="At-most-once execution")
@@ -381,7 +407,8 @@ class PrimaryBackup(Protocol):
             twice = next((what for what in one.log if one.log.count(what) > 1), None)
             if twice:
                 said = f"{one.title} has applied {update_in_words(twice, one.name_of)} twice."
-                return Violation(said, f"{one.id}.log")
+                cells = {(one.id, column_of(twice)): "applied it twice"}
+                return Violation(said, f"{one.id}.log", cells=cells)
         return None
 
     @liveness("Every live client gets a reply to each of its updates", title="Termination")
@@ -395,7 +422,7 @@ class PrimaryBackup(Protocol):
         return f"{waiting[0]}." if waiting else None
 
     presets = (
-        Preset("dies", "The primary dies",
+        Preset("dies", "Failover: the backup takes over after a crash",
             "do=request:c1:update:value=a@0&do=request:c1:update:value=b@6&do=crash:p@8",
             "The Primary copies update b to the Backup and crashes at tick 8. C1 gets no reply and "
             "sends update b to the Backup, which does not apply the update twice.",
@@ -404,7 +431,7 @@ class PrimaryBackup(Protocol):
             action=Action("Crash the Primary at tick 7 instead",
                 "do=request:c1:update:value=a@0&do=request:c1:update:value=b@6&do=crash:p@7",
                 ("b.log~b@c1", "sent=7"))),
-        Preset("two-updates", "Two updates",
+        Preset("two-updates", "Normal operation: two updates are replicated",
             "do=request:c1:update:value=a@0&do=request:c1:update:value=b@6",
             "C1 sends two updates. Both servers apply each update before C1 gets its reply. The "
             "two updates take 8 messages in all.",
@@ -412,27 +439,27 @@ class PrimaryBackup(Protocol):
             "it only after a timeout.",
             action=Action("Crash the Backup at tick 5", "&do=crash:b@5",
                 ("p.duty=alone", "answered"))),
-        Preset("backup-dies", "The backup dies",
+        Preset("backup-dies", "The backup crashes, and the primary serves alone",
             "do=request:c1:update:value=a@0&do=crash:b@1&do=request:c1:update:value=b@12",
             "The Backup crashes at tick 1. The Primary gets no Ack, times out at tick 6 and serves "
             "C1 alone from then on.",
             "Crash the Primary too, at tick 8: C1 gets no reply to update b and gives up.",
             action=Action("Crash the Primary too", "&do=crash:p@8", ("not answered",))),
-        Preset("late", "Late is not dead",
+        Preset("late", "Split brain after a late reply",
             "n=2&do=request:c1:update:value=a@0&do=delay:p~c1.Done:9"
             "&do=request:c2:update:value=b@12",
             "The Primary's reply to C1 is late. C1 times out and asks the Backup, which takes "
             "over. C2 still uses the Primary: two servers now serve clients separately.",
             "Set “Client timeout” to 20: C1 then waits for the late reply.",
             action=Action("Set “Client timeout” to 20", "&patience=20", ("kept", "b.duty=backup"))),
-        Preset("answers-first", "Promised and lost",
+        Preset("answers-first", "Asynchronous replication loses a confirmed update",
             "mutation=answers-first&do=request:c1:update:value=a@0&do=crash:p@p~c1.Done",
             "Here the Primary replies before the Backup has the update. The Primary tells C1 "
             "that update a is done and crashes before it copies the update. Update a is lost.",
             "Fix the bug: the Primary then replies only after the Backup has applied update a.",
             action=Action("Fix the bug", "do=request:c1:update:value=a@0&do=crash:p@p~c1.Done",
                 ("kept", "b.log~a@c1"))),
-        Preset("does-it-again", "Done twice",
+        Preset("does-it-again", "A retried update is applied twice",
             "mutation=does-it-again&do=request:c1:update:value=a@0&do=crash:p@2",
             "Here a server does not recognise a repeated update. The Backup has applied update a "
             "when the Primary crashes. C1 sends update a to the Backup, which applies the update "

@@ -63,16 +63,22 @@ from collections import Counter
 from typing import ClassVar
 
 from protocols.kernel import (
+    FINAL,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Intervals,
     Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     View,
     Violation,
@@ -87,6 +93,7 @@ from protocols.kernel import (
     recovered,
     request,
     safety,
+    state_view,
     upon,
 )
 from protocols.services.shared_accidents import accidents_of
@@ -110,10 +117,19 @@ class Put(
     value: str
 
 
-class Stored(Message, says="I have stored version {version} or a newer one"):
+class Stored(
+    Message,
+    label="Stored version {version}",
+    reply=True,
+    says="I have stored version {version} or a newer one",
+):
     """A server tells the client that the server has stored the value or a newer one."""
 
     version: int
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        value = sending.cause.value if isinstance(sending.cause, Put) else ""
+        return super().drawn_as(sending)._replace(colour=value)
 
 
 class Get(Message, says="Which value do you have?"):
@@ -127,6 +143,7 @@ class Held(
     label="{value}, version {version}",
     tint="value",
     says="I have value {value}, version {version}",
+    reply=True,
 ):
     """A server tells the client its value."""
 
@@ -215,7 +232,9 @@ class Client(Node["QuorumStore"]):
             (f"writing {self.wish}", self.protocol.w) if writes else (READING, self.protocol.r)
         )
         answers = f"{len(self.answers)} of {quantity(needed, 'answer')}"
-        return Status(name, answers, Lasting.WAITING, "waits for a quorum")
+        return Status(
+            name, answers, Lasting.WAITING, "waits for a quorum", self.wish if writes else ""
+        )
 
     def _busy(self) -> bool:
         if self.phase != IDLE:
@@ -269,7 +288,12 @@ class Server(Node["QuorumStore"]):
         self.send(sender, Held(get.number, self.version, self.value), why, READ)
 
     def shown_as(self) -> Status:
-        return Status(f"value {self.value}", f"version {self.version}")
+        return Status(f"value {self.value}", f"version {self.version}", colour=self.value)
+
+
+def _versioned(value: str, version: int) -> str:
+    """“a (2)”: the client may write the same value twice."""
+    return f"{value} ({version})" if version else value
 
 
 class QuorumStore(Protocol):
@@ -349,6 +373,25 @@ class QuorumStore(Protocol):
         """The client asks all servers, and all servers answer, whatever W and R are."""
         return 2 * self.n * asked.total()
 
+    @state_view("Did the read see the last write?", final="finished request")
+    def history(self, view: Scene) -> Intervals:
+        """The requests, each under its position in `done`, above the values of the servers."""
+        client = view.get("c", Client)
+        write = Cell(f"write {_versioned(client.wish, client.version)}", client.wish)
+        running = {WRITING: write, READING: Cell("read")}.get(client.phase)
+        rows = {"c": (len(client.done), running) if running else None}
+        for one in view.each(Server):
+            rows[one.id] = (one.version, Cell(_versioned(one.value, one.version), one.value))
+        results = {}
+        if client.done:
+            what, version, value = client.done[-1]
+            text = f"{'read' if what == 'read' else 'write'} {_versioned(value, version)}"
+            results["c", len(client.done) - 1] = Cell(text, value, FINAL)
+        sign, verb = (">", "always") if self.r + self.w > self.n else ("≤", "need not")
+        sizes = f"R + W {sign} N ({self.r} + {self.w} {sign} {self.n})"
+        caption = f"{sizes}: read and write quorums {verb} overlap. Versions are in brackets."
+        return Intervals(rows, results, caption=caption)
+
     @safety(
         "A read never returns an older value than the client has written or read before",
         title="Read your writes",
@@ -356,12 +399,15 @@ class QuorumStore(Protocol):
     def reads_its_writes(self, view: View) -> str | None:
         """Of finished requests: the client makes one request at a time."""
         written = 0, INITIAL
-        for what, version, value in view.get("c", Client).done:
+        done = view.get("c", Client).done
+        for at, (what, version, value) in enumerate(done):
             if what == "read" and version < written[0]:
                 said = (
                     f"The client has written value {written[1]}, but a later read returns {value}."
                 )
-                return Violation(said, "c.result")
+                newer = [one[1:] for one in done].index(written)
+                cells = {("c", newer): "", ("c", at): f"stale read, misses version {written[0]}"}
+                return Violation(said, "c.result", cells=cells)
             written = max(written, (version, value))
         return None
 
@@ -373,7 +419,7 @@ class QuorumStore(Protocol):
         return f"The client has started a {what} that has not ended yet." if busy else None
 
     presets = (
-        Preset("gone", "Saved, and gone",
+        Preset("gone", "Stale read: R + W is not greater than N",
             "r=1&do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"
             "&do=delay:c~s1.Get:2&do=delay:c~s2.Get:2",
             "S1 and S2 store value a, but the message to S3 is late. The next read waits for only "
@@ -382,7 +428,7 @@ class QuorumStore(Protocol):
             action=Action("Set “Read quorum (R)” to 2",
                 "do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"
                 "&do=delay:c~s1.Get:2&do=delay:c~s2.Get:2", ("reads_its_writes", "c.result=a"))),
-        Preset("overlap", "One in common",
+        Preset("overlap", "R + W > N: the read sees the last write",
             "do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"
             "&do=delay:c~s1.Get:2&do=delay:c~s2.Get:2",
             "S3 has not received value a yet and answers the read with the old value v0. The read "
@@ -391,7 +437,7 @@ class QuorumStore(Protocol):
             beside="gone",
             action=Action("Delay the answer from S2 by 9 ticks", "&do=delay:s2~c.Held:9",
                 ("c.result=a", "c.answers~s1"))),
-        Preset("quick-reads", "Read from one, write to all",
+        Preset("quick-reads", "Read one, write all: R = 1 and W = N",
             "w=3&r=1&do=request:c:write:value=a@0&do=request:c:read@4&do=request:c:read@8",
             "The write waits until all three servers have stored value a. Every later read needs "
             "only one answer.",
@@ -399,13 +445,13 @@ class QuorumStore(Protocol):
             "the value.",
             action=Action("Crash S3 at tick 1", "&do=crash:s3@1",
                 ("not finished", "c.phase=writing"))),
-        Preset("one-down", "One may be down",
+        Preset("one-down", "Majority quorums tolerate one crashed server",
             "do=crash:s1@0&do=request:c:write:value=a@1&do=request:c:read@5",
             "S1 is down. The write and the read each need only two servers, and S2 and S3 answer.",
             "Crash S2 at tick 4 too: the read then waits forever for a second answer.",
             action=Action("Crash S2 at tick 4 too", "&do=crash:s2@4",
                 ("not finished", "c.phase=reading"))),
-        Preset("takes-last", "The last is not the newest",
+        Preset("takes-last", "Stale read: the client ignores version numbers",
             "mutation=takes-last&do=request:c:write:value=a@0&do=delay:c~s3.Put:9"
             "&do=request:c:read@4&do=delay:c~s3.Get:1&do=delay:c~s2.Get:2",
             "S1 answers the read with value a, and S3 answers with the old value v0. The read "
@@ -414,7 +460,7 @@ class QuorumStore(Protocol):
             action=Action("Fix the bug",
                 "do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"
                 "&do=delay:c~s3.Get:1&do=delay:c~s2.Get:2", ("reads_its_writes", "c.result=a"))),
-        Preset("in-memory", "Back with no memory",
+        Preset("in-memory", "Stale read: a restarted server has lost its copy",
             "mutation=in-memory&do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=crash:s2@4"
             "&do=recover:s2@5&do=request:c:read@6&do=delay:c~s1.Get:2",
             "S1 and S2 store value a. S2 crashes and restarts without its copy. The read gets the "

@@ -67,9 +67,14 @@ from collections.abc import Callable, Iterator, Mapping
 from typing import Final, NamedTuple
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Message,
     Mutation,
@@ -77,7 +82,9 @@ from protocols.kernel import (
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     Timing,
     View,
@@ -94,6 +101,7 @@ from protocols.kernel import (
     recovered,
     safety,
     started,
+    state_view,
     timeout,
     upon,
     witness,
@@ -106,6 +114,8 @@ VERBS: Final = {
     SUSPECT: "suspects {}",
     DEAD: "declares {} dead",
 }
+SIGNS: Final = {ALIVE: "✓", SUSPECT: "?", DEAD: "×"}
+WORDED_MEMBERS_MAX = 4  # the view of a larger group has room only for signs
 RANDOM, ROUND_ROBIN = "random", "round-robin"
 IDS = "abcdefghijklmnopqrst"
 ONE_PERIOD = "period=12&until=12&do=choose:a.target:f"  # A pings F, the others ping A
@@ -151,6 +161,13 @@ class MemberStatus(NamedTuple):
             f"{'suspected' if self.status == SUSPECT else 'alive'} (incarnation {self.incarnation})"
         )
 
+    def cell(self, *, short: bool) -> Cell:
+        """“alive”, or “alive (1)” from incarnation 1 on; if `short`, “✓” or “✓1”."""
+        text = SIGNS[self.status] if short else self.status
+        if self.incarnation:
+            text += str(self.incarnation) if short else f" ({self.incarnation})"
+        return Cell(text, self.status, HELD if self.status == ALIVE else FINAL)
+
     def body(self) -> str:
         """The form that JSON output shows."""
         return str(self)
@@ -169,6 +186,9 @@ class Ping(Message, label="Ping: {news}"):
     def in_words(self, name_of: Callable[[str], str]) -> str:
         return f"{_updates(self.news, name_of)}Are you alive?"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return _with_updates(Arrow("Ping"), dict(self.news))
+
 
 class PingReq(Message, label="PingReq {target}: {news}"):
     """A member that receives no Ack asks a helper to ping the target."""
@@ -179,6 +199,9 @@ class PingReq(Message, label="PingReq {target}: {news}"):
 
     def in_words(self, name_of: Callable[[str], str]) -> str:
         return f"{_updates(self.news, name_of)}Can you ping {name_of(self.target)} for me?"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return _with_updates(Arrow(f"PingReq for {self.target.upper()}"), dict(self.news))
 
 
 class Ack(Message, label="Ack: {news}"):
@@ -195,6 +218,10 @@ class Ack(Message, label="Ack: {news}"):
         if own and own.status == ALIVE and len(self.news) <= LISTED:
             return updates.rstrip(" .")
         return f"{updates}{name_of(self.member)} is alive"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        label = "Ack" if self.member == sending.sender else f"Ack from {self.member.upper()}"
+        return _with_updates(Arrow(label, ALIVE, reply=True), dict(self.news))
 
 
 class Member(Node["Swim"]):
@@ -298,7 +325,7 @@ class Member(Node["Swim"]):
             return Status("no suspects", detail)
         whom = f"{len(missing)} members" if missing[1:] else missing[0]
         if self.doubts:
-            return Status("suspecting", whom, Lasting.WAITING, "waits for a refutation")
+            return Status("suspecting", whom, Lasting.WAITING, "waits for a refutation", SUSPECT)
         return Status(f"sees {len(missing)} dead", "" if missing[1:] else whom)
 
     def waits_for(self) -> Waits | None:
@@ -422,6 +449,24 @@ def _updates(news: Mapping[str, MemberStatus], name_of: Callable[[str], str]) ->
     return "".join(f"{name_of(one)} is {word.in_words()}. " for one, word in dict(news).items())
 
 
+def _with_updates(arrow: Arrow, news: Updates) -> Arrow:
+    """Adds the updates that a message carries; the worst status gives the colour."""
+    if not news:
+        return arrow
+    member, worst = max(news.items(), key=lambda one: (ALIVE, SUSPECT, DEAD).index(one[1].status))
+    label = f"{arrow.label}: {member.upper()} {worst.status}"
+    if len(news) > 1:
+        label += f", {quantity(len(news) - 1, 'more update')}"
+    elif worst.incarnation:
+        label += f", incarnation {worst.incarnation}"
+    return arrow._replace(label=label, colour=worst.status)
+
+
+def _member_cells(member: Member) -> dict[str, Cell]:
+    short = member.protocol.n > WORDED_MEMBERS_MAX
+    return {other: member.status_of(other).cell(short=short) for other in member.others}
+
+
 class Swim(Protocol):
     """SWIM with suspicion; members ping random members or all members in turn."""
 
@@ -517,13 +562,21 @@ class Swim(Protocol):
         """The mean tick of the first suspicion: the first ping, then one unanswered period."""
         return mean_first_ping(self.starts[1:], self.period) + self.period
 
+    @state_view("Who suspects whom?", columns="about")
+    def membership(self, view: Scene) -> Grid:
+        """A member that is down has no membership list."""
+        rows = view.by_node(Member, _member_cells) | {one: {} for one in view.down}
+        caption = "Each row is what one member believes. A number is an incarnation."
+        return Grid(rows, {one: one.upper() for one in rows}, caption=caption)
+
     @safety("A member that has never crashed is never declared dead", title="Accuracy")
     def accuracy(self, view: View) -> str | None:
         """No failure detector can guarantee this if messages are lost or late."""
         for one, other, standing in _words(view):
             if standing.status == DEAD and other.id not in view.faulty:
                 said = f"{one.title} declares {other.title} dead, but {other.title} never crashed."
-                return Violation(said, f"{one.id}.view", other.id)
+                cells = {(one.id, other.id): f"{other.title} never crashed"}
+                return Violation(said, f"{one.id}.view", other.id, cells=cells)
         return None
 
     @safety("Only a member itself increments its incarnation number", title="Own incarnation")
@@ -534,7 +587,8 @@ class Swim(Protocol):
                 known = f"{one.title} knows incarnation {standing.incarnation} of {other.title}"
                 reached = f"{other.title} has only reached incarnation {other.incarnation}"
                 said = f"{known}, but {reached}."
-                return Violation(said, f"{one.id}.view", f"{other.id}.incarnation")
+                cells = {(one.id, other.id): f"{other.title} never announced this incarnation"}
+                return Violation(said, f"{one.id}.view", f"{other.id}.incarnation", cells=cells)
         return None
 
     @safety(
@@ -547,7 +601,8 @@ class Swim(Protocol):
             if other.id in one.buried and standing.status != DEAD and one.id not in view.down:
                 now = VERBS[standing.status].format(other.title)
                 said = f"{one.title} had declared {other.title} dead, but now {now}."
-                return Violation(said, f"{one.id}.view")
+                cells = {(one.id, other.id): f"had declared {other.title} dead"}
+                return Violation(said, f"{one.id}.view", cells=cells)
         return None
 
     @safety("A member accepts only the Ack to its latest ping", title="Matching Acks")
@@ -557,9 +612,9 @@ class Swim(Protocol):
             if one.answer not in ("", f"{one.target} {one.number}"):
                 target = one.name_of(one.target or "")
                 said = f"{one.title} has sent ping number {one.number} to {target}"
-                return Violation(
-                    f"{said}, but accepts the Ack to another ping.", f"{one.id}.answer"
-                )
+                said += ", but accepts the Ack to another ping."
+                cells = {(one.id, one.target): "accepted the Ack to another ping"}
+                return Violation(said, f"{one.id}.answer", cells=cells)
         return None
 
     @liveness(
@@ -607,7 +662,7 @@ class Swim(Protocol):
         ),
         "any-ack": Mutation(
             "A member accepts any Ack as the answer to its latest ping",
-            "A late Ack of one member hides the crash of another member.",
+            "A late Ack from one member hides the crash of another member.",
             ("answered",),
             small="n=3&k=0",
             faults=(Fault.TIMER,),
@@ -621,7 +676,7 @@ class Swim(Protocol):
 
     presets = (
         Preset(
-            "rumour", "A rumour of one's own death",
+            "rumour", "A suspected member refutes the suspicion",
             "n=3&k=0&seed=6&until=27&do=drop:a~c.Ping",
             "The ping from Member A to Member C is dropped, so Members A and B suspect Member C. "
             "Member C hears of the suspicion and refutes it with incarnation 1.",
@@ -631,7 +686,8 @@ class Swim(Protocol):
                 ("not accuracy", "a.buried~c")),
         ),
         Preset(
-            "helper", "The helper gets through", "n=3&seed=6&until=13&do=drop:a~c.Ping",
+            "helper", "An indirect ping prevents a false suspicion",
+            "n=3&seed=6&until=13&do=drop:a~c.Ping",
             "The ping from Member A to Member C is dropped. Member A asks Member B for help. "
             "Member B reaches Member C, so no member suspects Member C.",
             "Drop the Ping from Member B to Member C too: Member A then suspects Member C.",
@@ -639,7 +695,8 @@ class Swim(Protocol):
                 ("suspicion", "a.doubts~c")),
         ),
         Preset(
-            "crash", "A member crashes", "n=4&patience=1&seed=30&until=27&do=crash:d@0",
+            "crash", "A crashed member is detected and declared dead",
+            "n=4&patience=1&seed=30&until=27&do=crash:d@0",
             "Member D has crashed and answers neither Member A nor a helper. At tick 27, all live "
             "members have declared Member D dead.",
             "Restart Member D at tick 20: the other members then consider Member D alive again.",
@@ -647,7 +704,7 @@ class Swim(Protocol):
                 ("a.view~alive 1", "b.view~alive 1", "c.view~alive 1")),
         ),
         Preset(
-            "partition", "Each side declares the other dead",
+            "partition", "Partition: each side declares the other dead",
             "n=4&k=0&patience=1&seed=11&until=48&do=cut:a,b/c,d@0&do=heal@36",
             "All members are alive, but a network partition makes each side declare the other side "
             "dead. After the partition heals, no member pings a member that was declared dead.",
@@ -657,7 +714,8 @@ class Swim(Protocol):
                 "n=4&k=0&patience=3&seed=11&until=48&do=cut:a,b/c,d@0&do=heal@36", ("accuracy",)),
         ),
         Preset(
-            "pause", "Paused, not dead", "n=3&patience=1&seed=6&until=40&do=pause:c@2-30",
+            "pause", "False positive: a paused member is declared dead",
+            "n=3&patience=1&seed=6&until=40&do=pause:c@2-30",
             "Member C is paused until tick 30, for example by garbage collection. Members A and B "
             "declare Member C dead at ticks 25 and 26.",
             "Set “Suspicion timeout” to 2: Member C then continues early enough to refute the "
@@ -666,7 +724,7 @@ class Swim(Protocol):
                 "n=3&patience=2&seed=6&until=40&do=pause:c@2-30", ("accuracy", "refutation")),
         ),
         Preset(
-            "no-suspicion", "Declared dead too soon",
+            "no-suspicion", "Without suspicion, a live member is declared dead",
             "mutation=no-suspicion&n=3&k=0&seed=6&until=27&do=drop:a~c.Ping",
             "One ping to Member C is dropped. Member A does not wait for a refutation and declares "
             "Member C dead at the end of the period.",
@@ -675,16 +733,16 @@ class Swim(Protocol):
                 ("accuracy", "refutation")),
         ),
         Preset(
-            "others-refute", "A good word for a dead member",
+            "others-refute", "Refuting for another member hides its crash",
             "mutation=others-refute&n=3&k=0&seed=28&until=27&do=drop:a~c.Ping&do=crash:c@8",
-            "Member C answers a ping of Member B and then crashes. Member A suspects Member C, but "
-            "Member B refutes this suspicion, although Member C is dead.",
+            "Member C answers a ping from Member B and then crashes. Member A suspects Member C, "
+            "but Member B refutes this suspicion, although Member C is dead.",
             "Fix the bug: Member B then suspects Member C too.",
             action=Action("Fix the bug", "n=3&k=0&seed=28&until=27&do=drop:a~c.Ping&do=crash:c@8",
                 ("own_incarnation", "b.doubts~c")),
         ),
         Preset(
-            "resurrects", "Dead, alive, dead, alive",
+            "resurrects", "A restarted member flaps between dead and alive",
             "mutation=resurrects&n=3&k=0&patience=1&seed=1&until=42&do=crash:c@2&do=recover:c@28",
             "Members A and B have declared Member C dead. Here a restart makes a dead member "
             "alive again, so Member B considers Member C alive, then dead, then alive again.",
@@ -694,10 +752,10 @@ class Swim(Protocol):
                 ("stays_dead", "a.view~dead", "b.view~dead")),
         ),
         Preset(
-            "any-ack", "The wrong answer",
+            "any-ack", "A late Ack hides another member's crash",
             "mutation=any-ack&n=3&k=0&seed=6&until=26&do=delay:c~a.Ack:12&do=crash:b@8",
-            "Member A pings Member B, which has crashed. A late Ack of Member C arrives, and "
-            "Member A mistakes this Ack for an answer of Member B.",
+            "Member A pings Member B, which has crashed. A late Ack from Member C arrives, and "
+            "Member A mistakes this Ack for an answer from Member B.",
             "Fix the bug: Member A then suspects Member B at tick 25.",
             action=Action("Fix the bug",
                 "n=3&k=0&seed=6&until=26&do=delay:c~a.Ack:12&do=crash:b@8",

@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.kernel.campaign import scenarios
 from tests.protocols.opening import opened, ran, red
-from tests.protocols.shown import headline, status_names
+from tests.protocols.shown import cells_at, headline, status_names
 
 SLUG = "abd-register"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -177,3 +177,14 @@ def test_a_reader_shows_both_phases_and_its_result():
     assert headline(one) == (
         "C1 ends with a and C2 ends with a. Value a (timestamp 1) is on 3 of 5 servers."
     )
+
+
+def test_the_view_shows_a_write_back_during_an_unfinished_write():
+    rows = cells_at(opened("abd-register", "half-written"), 6)
+    assert (rows["c1"], rows["s2"]) == (["write a (1)"], ["v0"])
+    assert rows["c2"] == ["read a (1) final", "write back"]
+
+
+def test_the_view_marks_both_reads_of_a_new_old_inversion():
+    rows = cells_at(opened("abd-register", "no-write-back"))
+    assert rows["c2"] == ["read a (1) final broken", "read v0 final broken"]

@@ -9,7 +9,7 @@ import protocols
 from protocols import happened_before
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sends, state, status
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 SLUG = "causal-broadcast"
 
@@ -139,3 +139,9 @@ def test_the_statuses_of_a_node_and_the_result():
     ]
     assert headline(whole) == "Every node has delivered “ill”, then “well”, then “hooray”."
     assert headline(cut_off) == "Node 2 lacks a broadcast that another node has."
+
+
+def test_the_view_shows_a_broadcast_as_held_back_until_its_cause_arrives():
+    run = opened("causal-broadcast", "held-back")
+    assert cells_at(run, 5)["2"] == ["ill final", "hooray"]
+    assert cells_at(run)["2"] == ["ill final", "well final", "hooray final"]

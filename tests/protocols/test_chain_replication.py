@@ -6,7 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.opening import opened, ran, red
-from tests.protocols.shown import headline, status_names
+from tests.protocols.shown import cells_at, headline, status_names
 
 SLUG = "chain-replication"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -149,3 +149,9 @@ def test_status_and_result_show_the_new_tail():
     one = preset("tail")
     assert status_names(one, "s2") == ["middle", "[middle]", "tail"]
     assert headline(one) == ("S1 and S2 have applied update a. The Master has removed S3.")
+
+
+def test_the_view_shows_an_update_that_has_not_reached_the_tail():
+    run = opened("chain-replication", "update-and-query")
+    assert cells_at(run, 2) == {"s1": ["a"], "s2": ["a"], "s3": ["missing"], "Confirmed": []}
+    assert cells_at(run, 4)["Confirmed"] == ["a final"]

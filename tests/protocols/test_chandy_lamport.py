@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sent, state
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 SLUG = "chandy-lamport"
 
@@ -122,3 +122,9 @@ def test_the_statuses_of_a_node_and_the_result():
     assert headline(cut_off) == (
         "Termination is not reached. The snapshot is complete at 0 of 3 banks."
     )
+
+
+def test_the_view_adds_coins_in_transit_to_the_total():
+    run = opened("chandy-lamport", "all-there")
+    assert cells_at(run, 5)["channels 2"] == ["20 coins"]
+    assert cells_at(run)["Total in the snapshot"] == ["300 coins final"]

@@ -9,7 +9,7 @@ import protocols
 from protocols.library.crdt import IN, OUT, larger
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, state, status
-from tests.protocols.shown import headline, status_names
+from tests.protocols.shown import cells_at, headline, status_names
 from tests.random_scenarios import healing
 
 SLUG = "crdt"
@@ -134,3 +134,9 @@ def test_status_and_result_show_the_value():
     one = preset("add-wins")
     assert status_names(one, "a") == ["shows milk", "shows nothing", "shows milk"]
     assert headline(one) == ("Every replica shows milk.")
+
+
+def test_the_view_fills_the_values_once_the_replicas_have_converged():
+    run = opened("crdt", "three-counters")
+    assert cells_at(run, 0)["b"] == ["missing", "+3", "missing", "3"]
+    assert cells_at(run)["b"] == ["+5", "+3", "+2", "10 final"]

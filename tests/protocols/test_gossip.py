@@ -13,7 +13,7 @@ import protocols
 from protocols import errors
 from tests.protocols.opening import opened
 from tests.protocols.reading import inside, sends, sent, status
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline, statuses
 from tests.random_scenarios import random_scenario
 
 SLUG = "gossip"
@@ -300,3 +300,15 @@ def test_the_statuses_of_a_node_and_the_result():
     assert headline(cut_off) == (
         "Convergence is not reached. 0 of 4 people know every secret after 4 calls."
     )
+
+
+def test_the_view_marks_a_secret_that_a_person_never_learns():
+    rows = cells_at(opened("gossip", "half-a-call"))
+    assert rows["2"] == ["✓ final", "missing broken", "✓ final", "✓ final"]
+
+
+def test_the_view_and_the_map_fill_informed_peers():
+    run = opened("gossip", "push-three")
+    informed = ["version 1 by Peer 0 final"]
+    assert cells_at(run, 2) == {"0": informed, "1": ["missing"], "2": informed}
+    assert statuses(run, "1", "filled") == [False, True]

@@ -6,7 +6,7 @@ import protocols
 from protocols import Fault, explore, parse
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, state
-from tests.protocols.shown import headline, status_names
+from tests.protocols.shown import cells_at, headline, status_names
 
 SLUG = "primary-backup"
 SAFE = ("kept", "once", "answered")
@@ -69,3 +69,11 @@ def test_status_and_result_show_the_takeover():
     one = opened(SLUG, "dies")
     assert status_names(one, "b") == ["backup", "[serves alone]"]
     assert headline(one) == ("Backup has applied updates a and b. Backup serves alone.")
+
+
+def test_the_view_marks_the_confirmed_update_that_the_backup_lacks():
+    assert cells_at(opened("primary-backup", "late")) == {
+        "p": ["a", "b"],
+        "b": ["a", "missing broken"],
+        "Confirmed": ["a final", "b final broken"],
+    }

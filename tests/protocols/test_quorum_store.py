@@ -6,7 +6,7 @@ import protocols
 from protocols import Fault, explore, parse
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sent, state
-from tests.protocols.shown import headline, status_names
+from tests.protocols.shown import cells_at, headline, status_names
 
 SLUG = "quorum-store"
 TWICE = "do=request:c:write:value=a@0&do=request:c:read@4"
@@ -66,3 +66,15 @@ def test_the_client_shows_each_request_and_its_result():
     one = opened(SLUG, "one-down")
     assert status_names(one, "c") == ["idle", "[writing a]", "wrote a", "[reading]", "read a"]
     assert headline(one) == ("The client has read value a. Value a is on 2 of 3 servers.")
+
+
+def test_the_view_marks_a_stale_read_and_the_write_that_it_missed():
+    rows = cells_at(opened("quorum-store", "gone"), 6)
+    assert rows["c"] == ["write a (1) final broken", "read v0 final broken"]
+    assert (rows["s1"], rows["s3"]) == (["v0", "a (1)"], ["v0"])
+
+
+@pytest.mark.parametrize(("preset", "sizes"), [("gone", "R + W ≤ N"), ("overlap", "R + W > N")])
+def test_the_view_says_whether_the_quorums_overlap(preset, sizes):
+    run = opened("quorum-store", preset)
+    assert run.views_at(0)["history"].content.caption.startswith(sizes)

@@ -10,7 +10,7 @@ import protocols
 from protocols.library.swim import ALIVE, DEAD, SUSPECT, MemberStatus, mean_first_ping
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sends, state, status
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 SLUG = "swim"
 run, preset = partial(ran, SLUG), partial(opened, SLUG)
@@ -179,3 +179,8 @@ def test_the_statuses_of_a_node_and_the_result():
     assert head_texts(whole, "a") == ["no suspects", "suspecting, Member C", "no suspects"]
     assert headline(whole) == "Member C refuted a suspicion, and no member is suspected any more."
     assert headline(cut_off) == "Member C is suspected by Members A and B."
+
+
+def test_the_view_shows_who_has_heard_a_refutation():
+    rows = cells_at(opened("swim", "rumour"), 18)
+    assert (rows["a"], rows["b"]) == (["alive", "suspect final"], ["alive", "alive (1)"])
