@@ -21,6 +21,7 @@
  * @property {boolean} playing
  * @property {number} speed
  * @property {Selection | null} selection
+ * @property {string | null} hovered the message whose arrow or cell is under the pointer
  * @property {boolean} spoilers whether what is still to come shows
  * @property {boolean} causality whether past and future of what is looked at are told apart
  * @property {import("./run/clocks.js").ClockKind} clocks shown at the ends of arrows

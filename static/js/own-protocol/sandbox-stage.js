@@ -1,6 +1,7 @@
 // A stage whose protocol runs in this browser. Its page extends templates/sandbox-stage.html.
 import { openConnection } from "../connection/transport.js";
 import { readOther } from "../player/opening-position.js";
+import { RUN_SECONDS } from "../sandbox/limits.js";
 import { createSandbox } from "../sandbox/sandbox.js";
 import { createStage } from "../stage/create-stage.js";
 import { rerun, shownRun } from "../stage/rerun.js";
@@ -19,6 +20,7 @@ import { scenarioAfterEdit } from "./scenario-after-edit.js";
  * @property {boolean} [startsOnServer] shows the library's run until Python is ready
  * @property {boolean} [accumulatesEdits] compares with the run before the first edit, not the last
  * @property {(mistake: Mistake | null) => void} onMistake null: a run of the newest code has ended
+ * @property {(mistake: Mistake) => void} [onViewMistake] that run is complete, but one of its views failed
  * @property {(text: string) => void} [onOutput]
  * @property {(sentence: string) => void} [onProgress]
  */
@@ -26,7 +28,7 @@ import { scenarioAfterEdit } from "./scenario-after-edit.js";
 const NOTHING_POSTPONED = { wanted: "", shown: "" };
 
 /** @param {Options} options */
-export function createSandboxStage({ address, scenario, fragment, startsOnServer, accumulatesEdits, onMistake, onOutput, onProgress }) {
+export function createSandboxStage({ address, scenario, fragment, startsOnServer, accumulatesEdits, onMistake, onViewMistake, onOutput, onProgress }) {
   let loaded = false;
   /** Whether the newest source has failed to load, so that older code is running. */
   let outdated = false;
@@ -48,6 +50,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
   });
   const stage = createStage({
     address, scenario, fragment, idle: !startsOnServer, onFault: keepLastGoodRun,
+    loadWholeView: (text, options) => queue.then(() => sandbox.call("view", { scenario: text, ...options }, { seconds: RUN_SECONDS })),
     connect: (path) => (startsOnServer && !loaded && path === "" ? openConnection(location.origin, "") : sandbox.connect(path)),
   });
   const { store } = stage;
@@ -113,7 +116,10 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
   store.watch(["trace"], ({ trace }) => {
     if (!trace.done || trace.report === lastGood?.trace.report) return;
     lastGood = shownRun(stage);
-    if (loaded && !outdated) report(null);
+    if (!loaded || outdated) return;
+    report(null);
+    const stop = trace.events.flatMap(({ views = {} }) => Object.values(views)).find(({ stopped }) => stopped?.file)?.stopped;
+    if (stop) onViewMistake?.(stop);
   });
   return { stage, sandbox, run };
 }

@@ -65,15 +65,18 @@ function startEditor({ source, originals, isForeign }) {
     scenario: saved.opened ? `${original.slug}/${location.search}` : scenarioAfterEdit(location.search, [], original),
     startsOnServer: inLibrary && !saved.opened, accumulatesEdits: inLibrary,
     onOutput: status.print, onProgress: status.waiting,
-    onMistake: (mistake) => {
-      works = !mistake;
-      editor.showMistake(mistake);
-      if (mistake) status.mistake(mistake);
-      else status.noErrors(stage.store.get());
-    },
+    onMistake: showMistake, onViewMistake: showMistake,
   });
   let loaded = run(source);
   const editor = createSourceEditor(byId("source"), { source, originals, onChange });
+
+  /** @param {import("../sandbox/sandbox.js").Mistake | null} mistake */
+  function showMistake(mistake) {
+    works = !mistake;
+    editor.showMistake(mistake);
+    if (mistake) status.mistake(mistake);
+    else status.noErrors(stage.store.get());
+  }
 
   /** @param {Source} edited */
   function onChange(edited) {

@@ -5,6 +5,7 @@ import { createStatus } from "../connection/status.js";
 import { createDiagram } from "../diagram/diagram.js";
 import { createMenu } from "../interventions/menu.js";
 import { nodesUpTo } from "../interventions/partition-actions.js";
+import { connectViews } from "../stage/connect-views.js";
 import { initialState } from "../stage/initial-state.js";
 import { createNarration } from "../panels/narration.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
@@ -52,12 +53,14 @@ const socket = createStageSocket({
 
 const diagram = createDiagram(byId("diagram"), {
   onSelect: (selection) => store.set({ selection }),
+  onHover: (hovered) => store.set({ hovered }),
   onOpen: openMenu,
   onGap: (left, _, __, anchor) => openMenu({ type: "gap", side: nodesUpTo(store.get().trace, left) }, anchor),
   onScrub: (count) => session.seek(count),
   onFold: (from) => fold(from),
 });
 diagram.update({ description });
+connectViews(store, diagram);
 
 const playback = createPlayback({
   onMove: (count, fraction, rate) => {

@@ -1,18 +1,15 @@
 // The state of one node at the playhead: every field, drawn as its role declares it (a list, a grid, a
 // ledger, a history), with those marked that have just changed.
 import {
-  countFilled, gridOf, hintsOf, historyOf, ledgerOf, listOf, persistedFields, previousValue,
+  columnsOf, countFilled, gridOf, hintsOf, historyOf, ledgerOf, listOf, persistedFields, previousValue,
 } from "../node-state/fields.js";
-import { columnsAt, gridFields, knowledgeOf, named, pathsOf, rowText } from "../node-state/knowledge-grid.js";
 import { waitingAt } from "../node-state/waiting.js";
 import { stateAt } from "../run/messages-and-faults.js";
 import { formatValue, plural } from "../text/format.js";
 import { el } from "../ui/dom.js";
-import { svg } from "../ui/svg.js";
 
 /** @typedef {import("../store.js").State} State */
 /** @typedef {import("../node-state/fields.js").Entry} Entry */
-/** @typedef {import("../node-state/knowledge-grid.js").Knowledge} Knowledge */
 
 /** The fields of a node now and one event ago.
  * @param {{[field: string]: any}} now @param {{[field: string]: any}} before
@@ -38,10 +35,10 @@ export function nodeDetails(state, id) {
   ];
 }
 
-/** What every node knows, where the protocol keeps it as a grid. @param {State} state */
-export function everybodysKnowledge(state) {
-  const before = stateAt(state.trace, Math.max(0, state.count - 1));
-  return gridFields(state).map((field) => drawKnowledge(knowledgeOf(state, before, field)));
+/** The columns of a grid are the same for all nodes that have it. @param {State} state @param {string} field */
+function columnsAt({ description, trace, now }, field) {
+  const ids = (trace.header?.nodes ?? []).filter(({ role }) => hintsOf(description, role).get(field) === "grid").map(({ id }) => id);
+  return columnsOf(ids, ids.map((id) => now.nodes[id]?.state[field]));
 }
 
 /** The fields that have a shape of their own; below them the others, as a table.
@@ -207,53 +204,3 @@ function unfolds(name, label, inside) {
   });
   return fold;
 }
-
-/** Every node and what it has, in one picture. @param {Knowledge} knowledge */
-function drawKnowledge(knowledge) {
-  const { field, columns, rows, filled, fresh } = knowledge;
-  const all = columns.length * rows.length;
-  const news = fresh ? `, ${fresh} just now` : "";
-  const said = `${words(field)}: ${filled} of ${all} cells filled${news}`;
-  return el("section", { class: "shown", "data-knowledge": field },
-    el("h3", {}, el("span", {}, `${words(field)}, all nodes`),
-      el("span", { class: "shown-count" }, `${filled} of ${all}`)),
-    picture(knowledge, said),
-    inWords(knowledge));
-}
-
-const GUTTER = { left: 30, top: 16 };
-
-/** @param {Knowledge} knowledge @param {string} said */
-function picture(knowledge, said) {
-  const { columns, rows, cell } = knowledge;
-  const width = GUTTER.left + columns.length * cell + 2;
-  const height = GUTTER.top + rows.length * cell + 2;
-  const { filled, empty, fresh } = pathsOf(knowledge);
-  const root = svg("svg", { class: "knowledge", width, height, role: "img", "aria-label": said,
-    viewBox: `0 0 ${width} ${height}` });
-  const cells = svg("g", { transform: `translate(${GUTTER.left} ${GUTTER.top})` });
-  cells.append(...[["empty", empty], ["filled", filled], ["fresh", fresh]].map(([name, d]) =>
-    svg("path", { class: `knowledge-${name}`, d })));
-  root.append(cells);
-  for (const at of named(rows.length, cell)) {
-    root.append(word(rows[at].id, GUTTER.left - 5, GUTTER.top + (at + 0.5) * cell, "end"));
-  }
-  for (const at of named(columns.length, Math.min(cell, fits(columns) ? cell : 0))) {
-    root.append(word(columns[at], GUTTER.left + (at + 0.5) * cell, GUTTER.top / 2, "middle"));
-  }
-  return root;
-}
-
-/** Whether the names are short enough to stand side by side. @param {string[]} columns */
-const fits = (columns) => columns.every(({ length }) => length <= 2);
-
-/** @param {string} text @param {number} x @param {number} y @param {string} anchor */
-function word(text, x, y, anchor) {
-  const node = svg("text", { x, y, dy: "0.34em", "text-anchor": anchor });
-  node.append(text.length > 4 ? `${text.slice(0, 3)}…` : text);
-  return node;
-}
-
-/** The same for who does not see it. @param {Knowledge} knowledge */
-const inWords = ({ rows, field }) => unfolds(`words ${field}`, "In words", () =>
-  el("ul", { class: "entries" }, ...rows.map((row) => el("li", {}, rowText(row, words(field))))));

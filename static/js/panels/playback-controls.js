@@ -1,4 +1,4 @@
-// The playback controls: buttons, speed, and the slider with marks at key events.
+// The playback controls: buttons, speed, and the slider with marks at the storyboard's ticks.
 import { isAtEnd } from "../player/session.js";
 import { markPaths } from "../run/key-events.js";
 import { positionText } from "../text/format.js";
@@ -18,7 +18,7 @@ import { svg } from "../ui/svg.js";
 /** @param {Store} store @param {Player} player */
 export function createPlaybackControls(store, player) {
   listenToControls(player);
-  store.watch(["trace"], drawMarks);
+  store.watch(["trace", "spoilers"], drawMarks);
   store.watch(["trace", "count"], drawPlace);
   store.watch(["playing", "trace", "count"], (state) => drawPlay(state.playing, isAtEnd(state)));
   store.watch(["speed"], (state) => void (inputById("speed").value = String(state.speed)));
@@ -43,8 +43,9 @@ function click(id, act) {
 }
 
 /** @param {State} state */
-function drawMarks({ trace }) {
-  const paths = [...markPaths(trace.events)].map(([sort, d]) => svg("path", { d, class: sort }));
+function drawMarks({ trace, spoilers }) {
+  const marks = spoilers ? markPaths(trace.events, trace.report?.storyboard ?? []) : {};
+  const paths = Object.entries(marks).map(([sort, d]) => svg("path", { d, class: sort }));
   fill(byId("marks"), ...paths);
 }
 

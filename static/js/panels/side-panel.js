@@ -29,7 +29,8 @@ export function createSidePanel({ drawn, closed }) {
       show(tab, id !== spare);
       show(byId(tab.getAttribute("aria-controls") ?? ""), id === front);
     }
-    set(body, { "data-sheet": opened || explaining });
+    set(body, { "data-sheet": opened || explaining, "data-selection": explaining });
+    set(root, { "data-front": front });
     drawn(front);
   }
 
@@ -70,7 +71,8 @@ export function createSidePanel({ drawn, closed }) {
     const place = selected.getBoundingClientRect();
     set(root, { "data-left": place.left > body.clientWidth - place.right });
     const sheet = root.getBoundingClientRect();
-    const covered = place.bottom + SPACE - sheet.top;
+    const dockTop = body.dataset.views === "below" ? byId("view-dock").getBoundingClientRect().top : Infinity;
+    const covered = place.bottom + SPACE - Math.min(sheet.top, dockTop);
     if (sheet.width < body.clientWidth || covered <= 0) return;
     selected.closest(".dg-scroll")?.scrollBy({ top: covered, behavior: "instant" });
   }

@@ -1,6 +1,4 @@
-// Finds the key events of a run (faults, violations, decisions, new rounds), and draws their marks
-// above the slider. Each sort has its own height and place, so that colour is not the only
-// difference.
+// Finds the key events of a run (faults, violations, decisions, new rounds), and the marks above the slider.
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 /** @typedef {"fault" | "violation" | "decision"} Sort */
@@ -8,7 +6,6 @@
 const WIDTH = 1000;
 const FAULTS = new Set(["message-dropped", "message-duplicated", "message-withheld", "node-crashed",
   "node-paused", "node-turned", "network-cut", "network-held"]);
-const TOPS = new Map([["fault", 5], ["decision", 9], ["violation", 0]]);
 
 /** @param {WireEvent} event @returns {Sort | null} */
 export function sortOf(event) {
@@ -33,20 +30,15 @@ export function keyEvents(events) {
   return found;
 }
 
-/** One path for each sort, in a box 1000 wide and 12 high, at most one stroke a unit.
- * @param {WireEvent[]} events @returns {Map<Sort, string>} */
-export function markPaths(events) {
-  /** @type {Map<Sort, Set<number>>} */
-  const places = new Map([["fault", new Set()], ["decision", new Set()], ["violation", new Set()]]);
-  const length = Math.max(events.length, 1);
-  events.forEach((event, seq) => {
-    const sort = sortOf(event);
-    if (sort) places.get(sort)?.add(Math.round(((seq + 1) / length) * WIDTH));
-  });
-  return new Map([...places].map(([sort, at]) => [sort, strokes(sort, at)]));
-}
-
-/** @param {Sort} sort @param {Set<number>} places */
-function strokes(sort, places) {
-  return [...places].map((x) => `M${x} ${TOPS.get(sort)}V12`).join("");
+/** Paths in a box 1000 wide and 12 high: a short stroke at the end of each tick of the storyboard,
+ * and a long one at each violation.
+ * @param {WireEvent[]} events @param {number[]} ticks */
+export function markPaths(events, ticks) {
+  const stroke = (/** @type {number} */ seq, /** @type {number} */ top) => `M${Math.round(((seq + 1) / events.length) * WIDTH)} ${top}V12`;
+  const violations = events.flatMap(({ kind }, seq) => (kind === "property-violated" ? [seq] : []));
+  const others = ticks.filter((tick) => !violations.some((seq) => events[seq].at === tick));
+  return {
+    storyboard: others.map((tick) => stroke(events.findLastIndex(({ at }) => at <= tick), 4)).join(""),
+    violation: violations.map((seq) => stroke(seq, 0)).join(""),
+  };
 }

@@ -7,6 +7,7 @@ import { printPages } from "../diagram/print-pages.js";
 import { loadGlossary } from "../glossary/lazy-loading.js";
 import { listenForImports } from "../import/drop-and-paste.js";
 import { dragAction } from "../interventions/drag-actions.js";
+import { connectViews } from "./connect-views.js";
 import { initialState } from "./initial-state.js";
 import { createDiagramAndMap } from "../panels/diagram-or-map.js";
 import { createDrawer } from "../panels/drawer.js";
@@ -51,6 +52,7 @@ const CHANGED = "The protocol has changed since this link was made.";
  * @property {import("../player/undo-history.js").Browser} [history] for Undo, instead of the browser's
  * @property {import("../panels/shortcuts.js").Binding[]} [shortcuts] replace those with the same first key
  * @property {(fault: import("../connection/status.js").Fault) => void} [onFault] a run raised an error
+ * @property {import("../state-view/state-views.js").ViewOptions["loadWhole"]} [loadWholeView]
  */
 /** @typedef {ReturnType<typeof createStage>} Stage */
 
@@ -87,6 +89,7 @@ export function createStage(options = {}) {
 
   const diagram = createDiagramAndMap({
     onSelect: (selection) => hands.select(selection),
+    onHover: (hovered) => store.set({ hovered }),
     onOpen: (held) => hands.take(held),
     onScrub: (count) => session.seek(count),
     onFold: (from) => fold(from),
@@ -97,6 +100,7 @@ export function createStage(options = {}) {
     onDrag: () => playback.pause(),
   });
   diagram.update({ description });
+  connectViews(store, diagram, options.loadWholeView);
 
   const playback = createPlayback({
     onMove: (count, fraction, rate) => {

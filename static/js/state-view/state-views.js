@@ -44,7 +44,7 @@ export function createStateViews(container, store, options = {}) {
     });
     show(container, shown.length > 0);
     reconcile(container, shown, ({ id }) => id, createSection, drawSection);
-    if (hadFocus && !container.contains(container.ownerDocument.activeElement)) focus(container.querySelector("[tabindex='0']"));
+    if (hadFocus && !container.contains(container.ownerDocument.activeElement)) focus(container.querySelector("[tabindex='0']") ?? container);
   }
 
   /** @param {Element} section @param {StateView} view */

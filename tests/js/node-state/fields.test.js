@@ -6,21 +6,10 @@ import {
   columnsOf, countFilled, gridOf, hintsOf, historyOf, ledgerOf, listOf, newEntries, previousValue,
   SHOWN,
 } from "../../../static/js/node-state/fields.js";
-import {
-  gridFields, knowledgeOf, named, nodesWithGrid, pathsOf, rowText,
-} from "../../../static/js/node-state/knowledge-grid.js";
 
 const DESCRIPTION = { roles: [
   { name: "Peer", fields: [{ name: "known", display: "grid" }, { name: "turn", display: "value" }] },
   { name: "Operator", fields: [{ name: "log", display: "history" }] }] };
-
-/** A view of nodes that know these things, and an operator beside them. */
-function viewOf(...known) {
-  const nodes = known.map((_, k) => ({ id: String(k), role: "Peer", title: `Node ${k}` }));
-  const states = known.map((one, k) => [String(k), { state: { known: one }, up: k !== 1 }]);
-  return { description: DESCRIPTION, now: { nodes: Object.fromEntries(states) },
-    trace: { header: { nodes: [...nodes, { id: "op", role: "Operator", title: "Op" }] } } };
-}
 
 test("a role's hints are those that are not plain values", () => {
   assert.deepEqual([...hintsOf(DESCRIPTION, "Peer")], [["known", "grid"]]);
@@ -94,28 +83,4 @@ test("a grid's cells are filled, fresh or lost", () => {
 test("its columns are the nodes, else all that anybody speaks of, in order", () => {
   assert.deepEqual(columnsOf(["0", "1"], [["1"], undefined]), ["0", "1"]);
   assert.deepEqual(columnsOf(["0", "1"], [["v10-0"], ["v2-1"]]), ["v2-1", "v10-0"]);
-});
-
-test("the whole run's grid: every node of the role, nobody else", () => {
-  const view = viewOf(["0"], ["1", "0"], ["2"]);
-  assert.deepEqual(gridFields(view), ["known"]);
-  assert.deepEqual(nodesWithGrid(view, "known").map(({ id }) => id), ["0", "1", "2"]);
-  const grid = knowledgeOf(view, viewOf(["0"], ["1"], ["2"]).now, "known");
-  assert.deepEqual([grid.filled, grid.fresh, grid.rows.length], [4, 1, 3]);
-  assert.equal(rowText(grid.rows[1], "known"),
-    "Node 1 (down): 2 of 3 known (0, 1); just now: 0");
-  const count = (d) => d.split("z").length - 1;
-  const { filled, empty, fresh } = pathsOf(grid);
-  assert.deepEqual([filled, empty, fresh].map(count), [4, 5, 1]);
-  assert.deepEqual(gridFields(viewOf(["0"])), [], "one node alone is no grid");
-});
-
-test("sixty-four by sixty-four still fits a panel", () => {
-  const all = Array.from({ length: 64 }, (_, k) => String(k));
-  const view = viewOf(...all.map(() => all));
-  const grid = knowledgeOf(view, view.now, "known");
-  assert.ok(grid.cell * 64 <= 256);
-  assert.equal(grid.filled, 64 * 64);
-  assert.deepEqual(named(64, grid.cell).slice(0, 3), [0, 8, 16]);
-  assert.equal(named(4, 22).length, 4);
 });

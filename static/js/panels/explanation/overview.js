@@ -1,19 +1,18 @@
-// The side panel while nothing is selected: what is broken and why, what the scenario shows, and
-// folded below it the other properties and the faults.
+// The side panel below the state views while nothing is selected: what is broken and why, and folded
+// below it the scenario's text, the other properties and the faults.
 import { chainOf, reasonOf } from "./reasons.js";
-import { everybodysKnowledge } from "../node-state.js";
 import { isAtEnd } from "../../player/session.js";
 import { conflictingEvents } from "../../run/causal-cone.js";
 import { faultsWord, plural } from "../../text/format.js";
 import { verdictOf } from "../../text/verdict.js";
-import { button, byId, el, fill, icon, setText } from "../../ui/dom.js";
+import { button, byId, el, fill, icon, setText, show } from "../../ui/dom.js";
 
 /** @typedef {import("../../store.js").Store} Store */
 /** @typedef {import("../../store.js").State} State */
 /** @typedef {import("../../types.js").Selection} Selection */
 /** @typedef {import("../../wire.js").PropertyDescription} Property */
 /** @typedef {import("../../text/verdict.js").Verdict} Verdict */
-/** @typedef {{property: Property, verdict: Verdict, reason: string}} Judged */
+/** @typedef {{property: Property, verdict: Verdict}} Judged */
 /**
  * @typedef {object} Hands
  * @property {(selection: Selection) => void} select
@@ -29,7 +28,7 @@ export function createOverview(store, hands) {
   /** Most steps change no verdict, and then nothing is drawn. @param {State} state */
   function drawProperties(state) {
     const judged = judgedProperties(state);
-    const verdicts = JSON.stringify(judged.map(({ verdict, reason }) => [verdict, reason]));
+    const verdicts = JSON.stringify(judged.map(({ property, verdict }) => [property.title, property.sentence, verdict]));
     if (verdicts === drawnVerdicts) return;
     drawnVerdicts = verdicts;
     const broken = judged.filter(({ verdict }) => verdict.sort === "broken");
@@ -50,14 +49,17 @@ export function createOverview(store, hands) {
       visit: hands.visit, redraw: () => drawWhy(store.get()),
       showPast: () => store.set({ causality: true }),
     });
-    fill(byId("why"), ...event ? [el("h3", {}, `Why, at tick ${event.at}`), ...reasonOf(event)] : [], chain);
-    fill(byId("knowledge"), ...everybodysKnowledge(state));
+    const [reason, rule] = event ? reasonOf(event) : [];
+    fill(byId("why-reason"), event && el("h3", {}, `Why, at tick ${event.at}`), reason);
+    fill(byId("why-causes"), rule, chain);
+    show(byId("why-fold"), Boolean(rule || chain));
   }
 
   store.watch(["trace", "count"], drawProperties);
   store.watch(["trace", "count", "selection", "playing"], drawWhy);
   store.watch(["trace", "branches", "aim"], (state) => {
-    fill(byId("scenario-text"), ...scenarioText(state), bugNotice(state, hands));
+    drawScenario(state);
+    fill(byId("bug"), bugNotice(state, hands));
     drawFaults(state, hands);
   });
   openOneAtATime([...byId("overview-foot").querySelectorAll(":scope > details")]);
@@ -77,7 +79,7 @@ function judgedProperties({ description, trace, count, now }) {
   const over = isAtEnd({ trace, count });
   return description.properties.map((property) => {
     const seen = now.properties[property.name];
-    return { property, verdict: verdictOf(property, seen, over), reason: seen?.reason ?? "" };
+    return { property, verdict: verdictOf(property, seen, over) };
   });
 }
 
@@ -93,24 +95,30 @@ function bugNotice({ trace }, { open }) {
 function brokenCards(broken, { select }) {
   if (broken.length === 0) return [];
   const head = broken.length === 1 ? "1 property is broken" : `${broken.length} properties are broken`;
-  return [el("h2", { class: "over" }, head),
-    el("ul", { class: "broken-list" }, ...broken.map(({ property, reason }) => el("li", { class: "broken-card" },
+  return [el("h2", { class: "visually-hidden" }, head),
+    el("ul", { class: "broken-list" }, ...broken.map(({ property }) => el("li", { class: "broken-card" },
       el("h3", {}, icon("broken"), el("span", { class: "property-name" }, property.title),
         button({ class: "button button-small button-icon button-quiet", "data-key": `broken ${property.name}`,
           "aria-label": `Explain: ${property.title}` }, () => select({ type: "property", name: property.name }), icon("next"))),
-      el("p", {}, `${property.sentence}.`),
-      reason && el("p", { class: "reason" }, reason))))];
+      el("p", {}, `${property.sentence}.`))))];
 }
 
 /** What the scenario shows and suggests; after the suggested change, what that change was meant to
  * show. The text describes no other run. @param {State} state */
-function scenarioText({ description, branches: { root, current }, aim }) {
-  const preset = description.presets.find(({ query }) => query === root);
-  if (!preset || aim) return [];
-  if (current === preset.action?.query) return [el("h3", {}, "What you tried"), el("p", {}, preset.hint)];
-  if (current !== root) return [];
-  return [el("h3", {}, preset.title), el("p", {}, preset.text),
-    preset.hint && el("p", { class: "try" }, el("strong", {}, "Try this: "), preset.hint)];
+function drawScenario({ description, branches: { root, current }, aim }) {
+  const preset = aim ? undefined : description.presets.find(({ query }) => query === root);
+  const unchanged = preset !== undefined && current === root;
+  const hint = (unchanged || current === preset?.action?.query) && preset?.hint;
+  show(byId("scenario-fold"), unchanged);
+  fill(byId("scenario-text"), ...unchanged ? [el("h3", {}, preset.title), el("p", {}, preset.text)] : []);
+  fill(byId("scenario-hint"), ...hint ? [el("h3", {}, unchanged ? "Try this" : "What you tried"), el("p", {}, hint)] : []);
+}
+
+/** @param {number} holding @param {number} pending @param {boolean} anyBroken */
+export function propertiesTitle(holding, pending, anyBroken) {
+  const other = anyBroken ? "other " : "";
+  if (holding > 0) return plural(holding, `${other}property holds`, `${other}properties hold`) + (pending > 0 ? `, ${pending} not yet` : "");
+  return pending > 0 ? `${plural(pending, `${other}property does`, `${other}properties do`)} not hold yet` : "Possible situations";
 }
 
 /** @param {Judged[]} others @param {boolean} anyBroken @param {Hands} hands */
@@ -118,9 +126,8 @@ function drawOthers(others, anyBroken, { select }) {
   const situations = others.filter(({ property }) => property.type === "witness");
   const required = others.filter((one) => !situations.includes(one));
   const holding = required.filter(({ verdict }) => verdict.sort === "holds").length;
-  const other = anyBroken ? "other " : "";
-  const pending = required.length > holding ? `, ${required.length - holding} not yet` : "";
-  setText(byId("properties-title"), plural(holding, `${other}property holds`, `${other}properties hold`) + pending);
+  show(byId("properties-fold"), others.length > 0);
+  setText(byId("properties-title"), propertiesTitle(holding, required.length - holding, anyBroken));
   const list = (/** @type {string} */ title, /** @type {Judged[]} */ some) => some.length > 0 && el("section", {},
     el("h3", {}, title), el("ul", {}, ...some.map(({ property, verdict }) => el("li", {},
       button({ class: `property ${verdict.sort}`, "data-key": `property ${property.name}` },

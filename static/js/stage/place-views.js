@@ -1,0 +1,46 @@
+// Puts the state views at the head of the side panel. Where that panel is closed or has another use,
+// they go into a collapsible dock beside or below the diagram; see view-dock.css.
+import { byId, set } from "../ui/dom.js";
+
+/** A lower window begins with the dock below the diagram collapsed. */
+const OPEN_MIN_HEIGHT_PX = 650;
+
+/** @param {HTMLElement} container @param {import("../store.js").Store} store */
+export function placeViews(container, store) {
+  const { body } = document;
+  const [dock, toggle] = [byId("view-dock"), byId("view-toggle")];
+  /** The user's choice. @type {boolean | undefined} */
+  let opened;
+
+  function draw() {
+    const { description, trace } = store.get();
+    const exist = trace.done ? trace.events.some(({ views }) => views) : description.views.length > 0 && body.dataset.game !== "on";
+    const place = exist ? bestPlace() : null;
+    const cramped = !media(`(min-height: ${OPEN_MIN_HEIGHT_PX}px)`) || body.matches(".tour, [data-question]");
+    const open = opened ?? !(place === "below" && cramped);
+    set(body, { "data-views": place, "data-views-collapsed": !open });
+    set(toggle, { "aria-expanded": String(open) });
+    if ((place === "panel") !== dock.contains(container)) return;
+    if (place === "panel") byId("why-panel").before(container);
+    else dock.append(container);
+  }
+
+  toggle.addEventListener("click", () => {
+    opened = body.hasAttribute("data-views-collapsed");
+    draw();
+  });
+  window.addEventListener("resize", draw);
+  new MutationObserver(draw).observe(body, { attributeFilter: ["data-presenting", "data-question", "data-game"] });
+  store.watch(["description", "trace"], draw);
+}
+
+/** @param {string} query */
+const media = (query) => matchMedia(query).matches;
+
+function bestPlace() {
+  const { body } = document;
+  if (body.matches(".in-room-screen")) return "projector";
+  if (body.matches(".tour, .with-source")) return media("(min-width: 75rem)") ? "beside" : "below";
+  if (body.matches(".stage:not([data-presenting])") && media("(min-width: 54.01rem)")) return "panel";
+  return media("(min-width: 40rem) and (orientation: landscape)") ? "beside" : "below";
+}
