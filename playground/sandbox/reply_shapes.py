@@ -172,6 +172,11 @@ BOUNDS: Final[dict[tuple[str, str], dict[str, Any]]] = {
     ("WireEvent", "kind"): {"enum": KINDS},
     ("WireEvent", "at"): {"minimum": 0, "maximum": limits.ticks_max},
     ("Report", "storyboard"): {"maxItems": 6},
+    # One event may remove all groups of a view and add as many.
+    ("ViewChange", "groups"): {"maxItems": 2 * limits.view_groups_max},
+    ("ViewShapes", "lines"): {"maxItems": limits.view_groups_max},
+    ("ViewShapes", "texts"): {"maxItems": limits.view_groups_max},
+    ("ViewStop", "line"): {"minimum": 0},
     ("ExampleRun", "light"): {"maxLength": FILE_MAX_CHARS},
     ("ExampleRun", "dark"): {"maxLength": FILE_MAX_CHARS},
     ("Worksheet", "before"): {"maxLength": FILE_MAX_CHARS},

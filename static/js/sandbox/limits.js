@@ -23,7 +23,13 @@ export const MESSAGES_PER_SECOND = 20;
 export const EVENTS_MAX = 60_000;
 /** Messages of the protocol that are in flight at once. Drawing more would block the page. */
 export const IN_FLIGHT_MAX = 600;
-/** In a description, an event, a node's state or a line of results, nested ones included. */
+/** Shapes of all state views. A grid of 64 by 64 cells has about 12,000. */
+export const SHAPES_AT_ONCE_MAX = 30_000;
+export const SHAPES_PER_FRAME_MAX = 150_000;
+export const SHAPES_PER_RUN_MAX = 1_000_000;
+/** Cells that the views of one run put on the lifelines. */
+export const MARKS_MAX = 10_000;
+/** In a description, an event without its views, a node's state or a line of results, nested ones included. */
 export const VALUES_MAX = 20_000;
 /** Of a list of presets, properties, events of a frame and so on. */
 export const ITEMS_MAX = 500;

@@ -3,6 +3,7 @@
 import { applyTrace } from "../run/trace.js";
 import { EVENTS_MAX, IN_FLIGHT_MAX, VALUES_MAX, stopped, stoppedFor } from "./limits.js";
 import { problemIn } from "./schema.js";
+import { checkViewLimits } from "./view-limits.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
 
@@ -11,6 +12,9 @@ const invalid = (problem) => stopped(`the page cannot show its data: ${problem}`
 
 /** The number of values in JSON, nested ones included. @param {any} value @returns {number} */
 const valuesIn = (value) => (value && typeof value === "object" ? Object.values(value).reduce((sum, one) => sum + valuesIn(one), 1) : 1);
+
+/** Views have limits of their own. @param {object} event */
+const withoutViews = (event) => ({ ...event, views: null });
 
 /** An object with one key; see protocols/browser/requests.py.
  * @param {string} text @param {string} name of the function that was called @param {Record<string, any>} shapes */
@@ -25,7 +29,7 @@ export function readReply(text, name, shapes) {
   if (!shape) throw invalid("the page did not ask for it");
   const problem = problemIn(value, shape, shapes);
   if (problem) throw invalid(problem.startsWith(".") ? problem.slice(1) : key + problem);
-  const parts = name === "turn" && key === "result" && value ? [value.header, ...value.events, ...Object.values(value.report?.nodes ?? {})] : [value];
+  const parts = name === "turn" && key === "result" && value ? [value.header, ...value.events.map(withoutViews), ...Object.values(value.report?.nodes ?? {})] : [value];
   if (parts.some((part) => valuesIn(part) > VALUES_MAX)) throw stoppedFor("size");
   return { [key]: value };
 }
@@ -55,5 +59,6 @@ export function continuedTrace(before, frame, revision) {
     if (kind === "message-delivered" || kind === "message-dropped") inFlight -= 1;
     if (inFlight > IN_FLIGHT_MAX) throw stoppedFor("in flight");
   }
+  checkViewLimits(trace.events, frame.events.flatMap((entry) => (Array.isArray(entry) ? [] : [entry])));
   return trace;
 }

@@ -59,13 +59,14 @@ export function createStateViews(container, store, options = {}) {
     const stop = [tabStops.get(view.id) ?? "", ...view.groups.keys()].find((key) => view.groups.get(key)?.name);
     const message = hoveredMessage ?? (selection?.type === "message" ? selection.name : null);
     const tick = events[count - 1]?.at;
+    const ended = (events[count] ?? events.at(-1))?.kind === "run-ended";
     const items = [...view.groups, ...places].map(([key, group]) => {
       const seqs = eventsOf(group).filter((seq) => seq !== null);
       const differs = differing.has(key);
       const there = differs ? `. In ${other?.name}: ${versions[0]?.groups.get(key)?.name ?? "nothing"}` : "";
       return {
         key, group, differs, label: `${group.name ?? "Nothing"}${there}`, tabStop: key === stop,
-        recent: tick > 0 && count < events.length && seqs.some((seq) => events[seq].at === tick),
+        recent: tick > 0 && !ended && seqs.some((seq) => events[seq].at === tick),
         linked: seqs.some((seq) => (message ? events[seq].message === message : selection?.type === "event" && selection.seq === seq)),
       };
     });

@@ -75,9 +75,13 @@ export function createSelectedPanel(store, hands) {
     root.dataset.type = selection.type;
     setText(byId("selected-kind"), subject.kind);
     setText(byId("selected-title"), subject.title);
-    fill(byId("selected-what"), subject.text && el("p", { class: "muted" }, subject.text),
-      selection.type === "message" && bodyOf(state, selection.name), clockOf(state, subject.seq));
-    fill(byId("selected-why"), ...whyOf(state, subject.seq), cause !== undefined && button(
+    // Below a state view, only a few lines fit above the actions. The rest follows after them.
+    const text = subject.text && el("p", { class: "muted" }, subject.text);
+    const why = whyOf(state, subject.seq);
+    const above = selection.type === "node" ? 0 : 2;
+    fill(byId("selected-what"), selection.type === "message" ? bodyOf(state, selection.name) : text, clockOf(state, subject.seq));
+    fill(byId("selected-why"), ...why.slice(0, above));
+    fill(byId("selected-more"), selection.type === "message" && text, ...why.slice(above), cause !== undefined && button(
       { class: "cause", "data-key": "cause" }, () => hands.visit(cause),
       el("b", {}, "1"), `Tick ${trace.events[cause].at}: ${trace.events[cause].text}`));
     const timed = ["node", "event", "gap"].includes(selection.type);
