@@ -7,7 +7,7 @@ SUSPECTS = "n=3&do=request:2:elect@1"
 CHALLENGES = (
     Challenge(
         "two-leaders",
-        "Two leaders",
+        "Cause two leaders with one dropped message",
         SUSPECTS,
         "one_leader",
         {Fault.DROP: 1},
@@ -17,7 +17,7 @@ CHALLENGES = (
     ),
     Challenge(
         "crashes",
-        "Crashes alone",
+        "Can crashes alone cause two leaders?",
         SUSPECTS,
         "one_leader",
         {Fault.CRASH: 2, Fault.RECOVER: 1},

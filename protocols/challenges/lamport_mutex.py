@@ -7,7 +7,7 @@ BOTH = "&do=request:0:want@0&do=request:1:want@0"
 CHALLENGES = (
     Challenge(
         "overtaking",
-        "Messages that overtake each other",
+        "Let two nodes enter by reordering messages",
         f"n=2&fifo=0{BOTH}",
         "mutual_exclusion",
         {},
@@ -17,7 +17,7 @@ CHALLENGES = (
     ),
     Challenge(
         "one-loss",
-        "One lost message",
+        "Let two nodes enter by dropping one message",
         f"n=2{BOTH}",
         "mutual_exclusion",
         {Fault.DROP: 1},
@@ -27,7 +27,7 @@ CHALLENGES = (
     ),
     Challenge(
         "late",
-        "As late as you like",
+        "Can delays alone let two nodes enter?",
         f"n=2{BOTH}",
         "mutual_exclusion",
         {},

@@ -7,7 +7,7 @@ BOTH = "&do=request:c1:change:value=a@0&do=request:c2:change:value=b@1"
 CHALLENGES = (
     Challenge(
         "two-holders",
-        "Two lock holders",
+        "Make two clients believe they hold the lock",
         f"n=2{BOTH}",
         "two_holders",
         {},
@@ -17,7 +17,7 @@ CHALLENGES = (
     ),
     Challenge(
         "written-over",
-        "Written over",
+        "Overwrite a newer change with an expired lease",
         f"n=2&mutation=no-fencing{BOTH}",
         "in_order",
         {},
@@ -27,7 +27,7 @@ CHALLENGES = (
     ),
     Challenge(
         "numbered",
-        "Leases with numbers",
+        "Can a late write get past fencing tokens?",
         f"n=2{BOTH}",
         "in_order",
         {Fault.CRASH: 1},

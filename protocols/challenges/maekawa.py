@@ -7,7 +7,7 @@ THREE = "&do=request:0:want@0&do=request:1:want@0&do=request:2:want@0"
 CHALLENGES = (
     Challenge(
         "lost-lock",
-        "A lost message",
+        "Block a node with one dropped message",
         THREE[1:],
         "everyone_enters",
         {Fault.DROP: 1},
@@ -17,7 +17,7 @@ CHALLENGES = (
     ),
     Challenge(
         "crossing",
-        "At cross purposes",
+        "Cause a deadlock by delaying messages",
         "mutation=never-inquires&do=request:0:want@0&do=request:1:want@9&do=request:2:want@18",
         "everyone_enters",
         {},
@@ -27,7 +27,7 @@ CHALLENGES = (
     ),
     Challenge(
         "one-lock-twice",
-        "One lock for two",
+        "Can a duplicate let two nodes enter?",
         THREE[1:],
         "mutual_exclusion",
         {Fault.DUPLICATE: 1},

@@ -7,7 +7,7 @@ BOTH = "&do=request:0:want@0&do=request:1:want@0"
 CHALLENGES = (
     Challenge(
         "shut-out",
-        "Shut out",
+        "Block a node with one dropped message",
         f"n=2{BOTH}",
         "everyone_enters",
         {Fault.DROP: 1},
@@ -16,7 +16,7 @@ CHALLENGES = (
     ),
     Challenge(
         "both-inside",
-        "Both inside",
+        "Can dropped messages let two nodes enter?",
         f"n=2{BOTH}",
         "mutual_exclusion",
         {Fault.DROP: 2},
@@ -27,7 +27,7 @@ CHALLENGES = (
     ),
     Challenge(
         "wrong-time",
-        "The wrong time",
+        "Let two nodes enter with a well-timed request",
         f"n=2&mutation=compares-clock{BOTH}",
         "mutual_exclusion",
         {},

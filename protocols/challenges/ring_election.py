@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "nobody",
-        "Nobody is elected",
+        "Stop the election with one dropped message",
         "n=3",
         "known",
         {Fault.DROP: 1},
@@ -15,7 +15,7 @@ CHALLENGES = (
     ),
     Challenge(
         "two",
-        "Two are elected",
+        "Can drops and duplicates elect two leaders?",
         "n=4",
         "one_leader",
         {Fault.DROP: 2, Fault.DUPLICATE: 2},

@@ -7,7 +7,7 @@ BOTH = "n=2&do=request:0:want@0&do=request:1:want@0"
 CHALLENGES = (
     Challenge(
         "no-token",
-        "No token",
+        "Keep the token from a waiting node",
         BOTH,
         "everyone_enters",
         {Fault.DROP: 1},
@@ -16,7 +16,7 @@ CHALLENGES = (
     ),
     Challenge(
         "two-tokens",
-        "Two tokens",
+        "Create a second token with one duplicate",
         BOTH,
         "one_token",
         {Fault.DUPLICATE: 1},

@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "crashes",
-        "Crash whom you like",
+        "Can two crashes break agreement?",
         "n=2",
         "agreement",
         {Fault.CRASH: 2},
@@ -16,7 +16,7 @@ CHALLENGES = (
     ),
     Challenge(
         "timers-alone",
-        "By the clock alone",
+        "Break agreement when sites decide by timeout",
         "n=2&mutation=timers-alone",
         "agreement",
         {Fault.CRASH: 1},
@@ -26,7 +26,7 @@ CHALLENGES = (
     ),
     Challenge(
         "crash-and-loss",
-        "A crash and a lost message",
+        "Break agreement with a crash and a lost message",
         "n=2",
         "agreement",
         {Fault.CRASH: 1, Fault.DROP: 1},

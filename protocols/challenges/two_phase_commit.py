@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "in-doubt",
-        "Leave them in doubt",
+        "Block a participant with one crash",
         "n=2",
         "everybody_learns",
         {Fault.CRASH: 1},
@@ -15,7 +15,7 @@ CHALLENGES = (
     ),
     Challenge(
         "half-committed",
-        "Half of it committed",
+        "Can one crash break agreement?",
         "n=2",
         "agreement",
         {Fault.CRASH: 1},
@@ -26,7 +26,7 @@ CHALLENGES = (
     ),
     Challenge(
         "impatience",
-        "Impatience",
+        "Break agreement when sites in doubt abort",
         "n=2&mutation=doubt-aborts",
         "agreement",
         {},
@@ -36,7 +36,7 @@ CHALLENGES = (
     ),
     Challenge(
         "told-first",
-        "Told first, written later",
+        "Break agreement when the decision is logged late",
         "n=2&mutation=tells-first",
         "agreement",
         {Fault.CRASH: 1, Fault.RECOVER: 1},

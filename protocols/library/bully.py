@@ -84,15 +84,19 @@ from collections.abc import Sequence
 
 from protocols.kernel import (
     Action,
+    Arrow,
     Budget,
     Fault,
+    Intervals,
     Lasting,
     Message,
     Network,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     Timing,
     View,
@@ -107,12 +111,13 @@ from protocols.kernel import (
     request,
     safety,
     started,
+    state_view,
     switch,
     timeout,
     upon,
     witness,
 )
-from protocols.services.election_result import LEADING, election_result
+from protocols.services.election_result import LEADING, election_result, role_intervals
 from protocols.services.shortened_lists import nodes_with_verb
 
 SOURCE = "Garcia-Molina 1982, textbook form"
@@ -132,15 +137,24 @@ AWAITED = {AN_OK: "an Ok", A_COORDINATOR: "a Coordinator message"}
 class Election(Message, says="I am holding an election; are you alive?"):
     """A node that holds an election asks a node with a higher id whether it is alive."""
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=sending.name_of(sending.sender))
 
-class Ok(Message, says="I am alive and will hold the election myself"):
+
+class Ok(Message, says="I am alive and will hold the election myself", reply=True):
     """A node with a higher id answers an Election and takes the election over."""
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=sending.name_of(sending.sender))
 
-class Coordinator(Message, label="Coordinator {leader}", tint="leader", says="I am the leader"):
+
+class Coordinator(Message, says="I am the leader"):
     """A new leader announces itself to a node with a lower id."""
 
     leader: str
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=sending.name_of(sending.sender))
 
 
 class Peer(Node["Bully"]):
@@ -231,11 +245,12 @@ class Peer(Node["Bully"]):
     def shown_as(self) -> Status:
         """Leader, follower, or one of the two steps of an election."""
         if self.leader == self.id:
-            return LEADING
+            return LEADING._replace(colour=self.title)
         if self.leader:
-            return Status(f"follows {self.name_of(self.leader)}")
+            leader = self.name_of(self.leader)
+            return Status(f"follows {leader}", colour=leader)
         if self.electing == AN_OK:
-            return Status("candidate", lasts=Lasting.WAITING, reason="waits for an Ok")
+            return Status("candidate", "", Lasting.WAITING, "waits for an Ok", self.title)
         if self.electing == A_COORDINATOR:
             return Status("waiting", "for a leader", Lasting.WAITING, "a higher node has sent Ok")
         return Status("no leader")
@@ -328,6 +343,11 @@ class Bully(Protocol):
         """Which node leads, and whether the others follow it."""
         return election_result(view, _leaders(view))
 
+    @state_view("Who follows whom?", final="considers itself the leader", missing="knows no leader")
+    def leaders(self, view: Scene) -> Intervals:
+        """A colour stands for the node that leads or tries to."""
+        return role_intervals(view)
+
     def tolerates(self) -> Budget:
         """Any crashes; no loss, no partition, no early timeout and no delay above the bound."""
         free = faults(Fault.RECOVER, Fault.DUPLICATE)
@@ -360,7 +380,9 @@ class Bully(Protocol):
     def one_leader(self, view: View) -> str | None:
         """Two leaders are allowed while the Coordinator message to one of them is on its way."""
         leaders = _leaders(view)
-        return _both(leaders) if view.idle and len(leaders) > 1 else None
+        if not view.idle or len(leaders) < 2:
+            return None
+        return Violation(_both(leaders), cells={one.id: "leads" for one in leaders})
 
     @safety(
         "Once all elections have ended, no live node has a higher id than a leader",
@@ -371,7 +393,8 @@ class Bully(Protocol):
         leaders, up = _leaders(view), view.up(Peer)
         if not view.idle or not leaders or leaders[0].id == up[-1].id:
             return None
-        return f"{leaders[0].title} leads, although {up[-1].title} is alive."
+        said = f"{leaders[0].title} leads, although {up[-1].title} is alive."
+        return Violation(said, cells={leaders[0].id: "leads, but is not the highest"})
 
     @liveness(
         "Every live node eventually follows the live node with the highest id", title="Termination"
@@ -399,7 +422,8 @@ class Bully(Protocol):
 
     presets = (
         Preset(
-            "happy", "Node 5 is down, and Node 2 notices", "n=5&do=crash:5@0&do=request:2:elect@0",
+            "happy", "The leader crashes, and the next highest wins",
+            "n=5&do=crash:5@0&do=request:2:elect@0",
             "Node 2 starts an election, and Nodes 3 and 4 answer Ok. Node 4 receives no Ok and "
             "becomes the leader at tick 4.",
             "Crash Node 4 at tick 3, before it announces itself: Node 3 then becomes the leader.",
@@ -407,7 +431,7 @@ class Bully(Protocol):
                 ("all_follow", "1.leader=3")),
         ),
         Preset(
-            "bully-returns", "The bully returns",
+            "bully-returns", "The highest node restarts and takes over",
             "n=5&do=crash:5@0&do=request:4:elect@0&do=recover:5@8",
             "Node 4 is the leader and works well. At tick 8, Node 5 restarts and immediately takes "
             "over, because Node 5 has the highest id.",
@@ -416,7 +440,7 @@ class Bully(Protocol):
                 ("3.leader=5", "sent=22")),
         ),
         Preset(
-            "winner-dies", "The winner crashes too",
+            "winner-dies", "The winner crashes during the election",
             "n=5&do=crash:5@0&do=request:2:elect@0&do=crash:4@4~3.Ok",
             "Node 4 answers Ok, but crashes before it becomes the leader. Nodes 2 and 3 receive no "
             "Coordinator message and hold new elections. Node 3 wins.",
@@ -424,7 +448,7 @@ class Bully(Protocol):
             action=Action("Restart Node 4", "&do=recover:4@6", ("all_follow", "1.leader=4")),
         ),
         Preset(
-            "oks-lost", "Both Oks are dropped",
+            "oks-lost", "Lost Oks briefly cause two leaders",
             "n=5&do=crash:5@0&do=request:2:elect@0&do=drop:3~2.Ok&do=drop:4~2.Ok",
             "Node 2 receives no Ok and becomes the leader at tick 3. Node 4 becomes the leader at "
             "tick 4, and Node 2 follows Node 4 at tick 5.",
@@ -434,7 +458,7 @@ class Bully(Protocol):
                 ("not two_leaders", "2.leader=4")),
         ),
         Preset(
-            "coordinator-lost", "Node 2 does not hear who won",
+            "coordinator-lost", "A lost announcement causes a second election",
             "n=5&do=crash:5@0&do=request:2:elect@0&do=drop:4~2.Coordinator",
             "The Coordinator message from Node 4 to Node 2 is dropped. Node 2 times out at tick 8 "
             "and holds a new election, which Node 4 wins again.",
@@ -442,7 +466,7 @@ class Bully(Protocol):
             action=Action("Crash Node 4", "&do=crash:4@7", ("all_follow", "2.leader=3")),
         ),
         Preset(
-            "slow", "Slow, not dead",
+            "slow", "A slow leader is mistaken for a crashed one",
             "n=5&do=request:4:elect@0&do=delay:5~4.Ok:9&do=delay:5~1.Coordinator:9"
             "&do=delay:5~2.Coordinator:9&do=delay:5~3.Coordinator:9&do=delay:5~4.Coordinator:9",
             "Node 5 is alive, but its messages take 10 ticks. Node 4 receives no Ok in time, so "
@@ -455,7 +479,7 @@ class Bully(Protocol):
                 ("not two_leaders", "4.leader=5")),
         ),
         Preset(
-            "partition", "Two sides, two leaders",
+            "partition", "Split brain: a partition causes two leaders",
             "n=5&do=cut:1,2,3/4,5@0&do=request:2:elect@0&do=heal@10&do=request:5:elect@12",
             "Nodes 3 and 5 both lead during the partition and after the partition heals. At "
             "tick 12, Node 5 announces itself again, and Nodes 1 to 3 follow Node 5.",
@@ -466,7 +490,8 @@ class Bully(Protocol):
                 ("one_leader", "not two_leaders")),
         ),
         Preset(
-            "next-in-line", "Node 4 notices the crash", "n=5&do=crash:5@0&do=request:4:elect@0",
+            "next-in-line", "Best case: the second-highest node starts",
+            "n=5&do=crash:5@0&do=request:4:elect@0",
             "Only the crashed Node 5 has a higher id than Node 4, so Node 4 asks only Node 5. "
             "Node 4 then announces itself to three nodes. The election costs only 4 messages.",
             "Let Node 1 suspect the leader instead of Node 4: Node 1 asks four nodes, and the "
@@ -475,7 +500,8 @@ class Bully(Protocol):
                 "n=5&do=crash:5@0&do=request:1:elect@0", ("sent=19",)),
         ),
         Preset(
-            "lowest-notices", "Node 1 notices the crash", "n=5&do=crash:5@0&do=request:1:elect@0",
+            "lowest-notices", "Worst case: the lowest node starts",
+            "n=5&do=crash:5@0&do=request:1:elect@0",
             "Node 1 has the lowest id, so its election makes every live node ask all nodes with "
             "higher ids. The election costs 19 messages.",
             "Let Node 2 suspect the leader at tick 0 too: Node 2 holds an election in any case, "
@@ -484,7 +510,7 @@ class Bully(Protocol):
                 ("sent=19", "tick 0: sent 2~3.Election")),
         ),
         Preset(
-            "all-at-once", "All nodes notice the crash",
+            "all-at-once", "Five nodes start an election at once",
             "n=6&do=crash:6@0&do=request:1:elect@0&do=request:2:elect@0&do=request:3:elect@0"
             "&do=request:4:elect@0&do=request:5:elect@0",
             "Five nodes start an election at the same tick. The five elections together cost "
@@ -495,14 +521,16 @@ class Bully(Protocol):
                 "n=6&do=crash:6@0&do=request:1:elect@0", ("sent=29", "tick 1: sent 5~6.Election")),
         ),
         Preset(
-            "highest-returns", "Node 6 restarts", "n=6&do=crash:6@0&do=recover:6@2",
+            "highest-returns", "The leader restarts before any node notices",
+            "n=6&do=crash:6@0&do=recover:6@2",
             "Node 6 restarts before another node suspects a crash. Node 6 has the highest id and "
             "announces itself with 5 messages.",
             "Crash Node 6 again: the other nodes follow Node 6 until one of them suspects a crash.",
             action=Action("Crash Node 6 again", "&do=crash:6@5", ("not all_follow", "1.leader=6")),
         ),
         Preset(
-            "false-alarm", "A false alarm", "n=5&seed=3&do=request:2:elect@0",
+            "false-alarm", "A live leader is suspected and wins again",
+            "n=5&seed=3&do=request:2:elect@0",
             "Node 5 is alive, but Node 2 suspects a crash. Nodes 2, 3 and 4 all ask Node 5, and "
             "Node 5 announces itself three times.",
             "Let Node 4 suspect the leader instead of Node 2: only Node 4 then asks Node 5, and "
@@ -511,7 +539,7 @@ class Bully(Protocol):
                 ("sent=6",)),
         ),
         Preset(
-            "crossing", "Announcements cross",
+            "crossing", "Announcements cross, and the followers disagree",
             "n=5&seed=4&do=crash:5@0&do=request:2:elect@0&do=recover:5@4",
             "Nodes 4 and 5 both announce themselves as the leader at tick 4. Nodes 1 and 2 "
             "receive the announcement of Node 4 last and follow Node 4 instead of Node 5.",

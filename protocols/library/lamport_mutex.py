@@ -66,28 +66,41 @@ same state.
 
 from __future__ import annotations
 
+from typing import Any
+
 from protocols.kernel import (
+    FINAL,
+    HELD,
     Action,
     Budget,
+    Cell,
     Fault,
-    Message,
+    Grid,
     Mutation,
     Network,
     Preset,
+    Scene,
     Status,
     Waits,
     faults,
     listed,
     quantity,
+    state_view,
     switch,
     upon,
 )
 from protocols.services import critical_section
 from protocols.services.critical_section import (
+    INSIDE,
     WAITING,
+    WORDS_MAX_NODES,
+    FromRequester,
     MutualExclusionWithN,
     Requester,
+    ToRequester,
     precedence,
+    request_colour,
+    section_notes,
     section_status,
 )
 
@@ -101,8 +114,8 @@ ENTER = (
 
 
 class Request(
-    Message,
-    label="Request {stamp}",
+    FromRequester,
+    label="Request, time {stamp}",
     says="I request the critical section with timestamp {stamp}",
 ):
     """A node asks all other nodes for the critical section and sends its timestamp."""
@@ -111,9 +124,10 @@ class Request(
 
 
 class Ack(
-    Message,
-    label="Ack {stamp}",
+    ToRequester,
+    label="Ack, time {stamp}",
     says="I have added your request to my queue; my timestamp is {stamp}",
+    reply=True,
 ):
     """A node confirms that it has added a request to its queue."""
 
@@ -121,8 +135,8 @@ class Ack(
 
 
 class Release(
-    Message,
-    label="Release {request}",
+    FromRequester,
+    label="Release, time {stamp}",
     says="I have left the critical section; remove my request with timestamp {request}",
 ):
     """A node that has left the critical section asks all other nodes to remove its request."""
@@ -204,9 +218,22 @@ class Peer(Requester["LamportMutex"]):
         """A waiting node needs the first place in its queue, and then later timestamps."""
         first = bool(self.queue) and self.queue[0][1] == self.id
         awaited = "later timestamps" if first else "first place in its queue"
-        status = section_status(self.section, awaited)
+        status = section_status(self.section, awaited, request_colour(self.title))
         place = self.place()
         return status._replace(detail=f"timestamp {place[0]}") if place else status
+
+    def queue_cells(self) -> dict[int, Cell]:
+        """Its queue by place, from 1."""
+        text = "Node {}, time {}" if self.protocol.n <= WORDS_MAX_NODES else "N{} t{}"
+        cells = {}
+        for place, (stamp, node) in enumerate(self.queue, 1):
+            state = FINAL if node == self.id and self.section == INSIDE else HELD
+            cells[place] = Cell(text.format(node, stamp), request_colour(self.name_of(node)), state)
+        return cells
+
+    def conflict_cell(self, other: Requester[Any]) -> tuple[str, int]:
+        """Its own request."""
+        return self.id, [node for _, node in self.queue].index(self.id) + 1
 
     def waits_for(self) -> Waits | None:
         """For later timestamps, or for the release of the first request in the queue."""
@@ -291,6 +318,17 @@ class LamportMutex(MutualExclusionWithN):
              "message with a later timestamp.",
     )  # fmt: skip
 
+    @state_view("Who is first in each queue?", columns="place", held="request", final="has entered")
+    def queues(self, view: Scene) -> Grid:
+        """The columns are fixed, because the first places must not fold away."""
+        rows = view.by_node(Peer, Peer.queue_cells)
+        longest = max(map(len, rows.values()))
+        places = {place: str(place) for place in range(1, max(longest, self.n) + 1)}
+        caption = "" if longest else "All queues are empty."
+        if longest and self.n > WORDS_MAX_NODES:
+            caption = "N0 t1 means a request of Node 0 with timestamp 1."
+        return Grid(rows, places, notes=section_notes(view, Peer), caption=caption)
+
     def tolerates(self) -> Budget:
         """Any delay, as long as each channel delivers its messages in the order of sending."""
         return Budget(0, free=faults(Fault.DELAY, Fault.PAUSE, Fault.TIMER))
@@ -322,7 +360,7 @@ class LamportMutex(MutualExclusionWithN):
     }
 
     presets = (
-        Preset("overtaken", "An Ack overtakes a request",
+        Preset("overtaken", "Without FIFO, an Ack overtakes a request",
             "n=2&fifo=0&do=request:0:want@0&do=request:1:want@0&do=delay:0~1.Request:9",
             "Node 0 sends Node 1 a request and then an Ack, but the Ack arrives first. Node 1 "
             "does not know the request of Node 0 yet, so both nodes enter.",
@@ -330,20 +368,20 @@ class LamportMutex(MutualExclusionWithN):
             action=Action("Switch on “First in, first out”",
                 "n=2&do=request:0:want@0&do=request:1:want@0&do=delay:0~1.Request:9",
                 ("mutual_exclusion", "everyone_enters"))),
-        Preset("three-at-once", "Three requests at once",
+        Preset("three-at-once", "Three requests at once: the lowest id goes first",
             "do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",
             "All three requests have timestamp 1, so the lower id goes first: Node 0, then Node 1, "
             "then Node 2. The three entries cost 18 messages.",
             "Switch on “Skip needless acknowledgements”: the three entries then need three fewer "
             "messages.",
             action=Action("Skip needless acknowledgements", "&spare=1", ("sent=15",))),
-        Preset("one", "A single request", "do=request:1:want@0",
+        Preset("one", "A single request costs 3(n − 1) messages", "do=request:1:want@0",
             "Node 1 sends two requests, receives two acknowledgements and enters at tick 2. When "
             "Node 1 leaves, it sends two releases.",
             "Let Node 0 request the critical section at tick 1: Node 0 enters after Node 1.",
             action=Action("Let Node 0 request too", "&do=request:0:want@1",
                 ("everyone_enters", "sent=12"))),
-        Preset("slow-request", "First in the queue, and still waiting",
+        Preset("slow-request", "The first in the queue waits for a slow request",
             "do=request:1:want@0&do=request:2:want@0&do=delay:1~2.Request:9",
             "The request of Node 1 reaches Node 2 late. Node 2 is first in its own queue, but "
             "does not enter, because an earlier request from Node 1 may still arrive.",
@@ -351,7 +389,7 @@ class LamportMutex(MutualExclusionWithN):
             "Nodes 1 and 2 enter at the same time.",
             action=Action("Switch off “First in, first out”", "&fifo=0",
                 ("not mutual_exclusion",))),
-        Preset("spared", "Fewer acknowledgements",
+        Preset("spared", "Skipping needless Acks saves six messages",
             "n=4&spare=1&do=request:0:want@0&do=request:1:want@0&do=request:2:want@0"
             "&do=request:3:want@0",
             "Four nodes request at the same time. A node's own request can replace its "
@@ -367,21 +405,21 @@ class LamportMutex(MutualExclusionWithN):
             "forever, although Node 2 does not want to enter.",
             "Restart Node 2 at tick 1: Node 2 then acknowledges the request, and Node 0 enters.",
             action=Action("Restart Node 2", "&do=recover:2@1", ("everyone_enters",))),
-        Preset("no-tie-break", "A tie with two winners",
+        Preset("no-tie-break", "Without a tie-break, two nodes enter",
             "mutation=no-tie-break&do=request:0:want@0&do=request:1:want@0",
             "Here the nodes do not compare ids. Nodes 0 and 1 request with the same timestamp, so "
             "each request counts as the first, and both nodes enter.",
             "Fix the bug: the node with the lower id, Node 0, then enters first.",
             action=Action("Fix the bug", "do=request:0:want@0&do=request:1:want@0",
                 ("mutual_exclusion", "in_order"))),
-        Preset("no-waiting", "First in its own queue",
+        Preset("no-waiting", "Without waiting for Acks, two nodes enter",
             "mutation=no-waiting&do=request:0:want@0&do=request:1:want@0",
             "Here a node does not wait for answers. Nodes 0 and 1 request at the same time. Each "
             "node finds only its own request in its queue, so both nodes enter.",
             "Fix the bug: Node 0 then enters first, and Node 1 waits until Node 0 has left.",
             action=Action("Fix the bug", "do=request:0:want@0&do=request:1:want@0",
                 ("mutual_exclusion", "in_order"))),
-        Preset("deaf-clock", "An acknowledgement that is not later",
+        Preset("deaf-clock", "Without clock updates, a node waits forever",
             "mutation=deaf-clock&do=request:2:want@0",
             "Here the nodes do not update their clocks when a message arrives. Both "
             "acknowledgements have timestamp 1, like the request of Node 2. Node 2 waits forever "

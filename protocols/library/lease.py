@@ -55,9 +55,13 @@ from itertools import pairwise
 from typing import ClassVar
 
 from protocols.kernel import (
+    FINAL,
+    MISSING,
     Action,
     Budget,
+    Cell,
     Fault,
+    Intervals,
     Lasting,
     Message,
     Mutation,
@@ -65,6 +69,7 @@ from protocols.kernel import (
     Preset,
     Protocol,
     Reason,
+    Scene,
     Seat,
     Status,
     View,
@@ -80,6 +85,7 @@ from protocols.kernel import (
     recovered,
     request,
     safety,
+    state_view,
     timeout,
     upon,
     witness,
@@ -104,7 +110,9 @@ class Acquire(Message, says="May I have the lock?"):
 class Granted(
     Message,
     label="Granted, token {token}",
+    tint="token",
     says="You have the lock for a limited time; your fencing token is {token}",
+    reply=True,
 ):
     """The lock service grants a client a lease and sends the fencing token of the lease."""
 
@@ -114,7 +122,7 @@ class Granted(
 class Write(
     Message,
     label="Write {value}, token {token}",
-    tint="value",
+    tint="token",
     says="Please store the value {value}; my fencing token is {token}",
 ):
     """A client writes to the storage and sends the fencing token of its lease."""
@@ -123,7 +131,7 @@ class Write(
     value: str
 
 
-class Written(Message, says="I have stored your change"):
+class Written(Message, tint="token", says="I have stored your change", reply=True):
     """The storage confirms a write."""
 
     token: int
@@ -132,7 +140,9 @@ class Written(Message, says="I have stored your change"):
 class Refused(
     Message,
     label="Refused, saw token {newest}",
+    tint="token",
     says="I reject your write, because I have already seen fencing token {newest}",
+    reply=True,
 ):
     """The storage rejects a write, because it has already seen a higher fencing token."""
 
@@ -140,7 +150,7 @@ class Refused(
     newest: int
 
 
-class Release(Message, says="I have finished my change and release the lock"):
+class Release(Message, tint="token", says="I have finished my change and release the lock"):
     """A client releases the lock before its lease expires."""
 
     token: int
@@ -204,7 +214,8 @@ class Client(Node["Lease"]):
         if self.phase == ASKING:
             return Status("waiting", "for the lock", Lasting.WAITING, "has asked for the lock")
         name = "working" if self.phase == HOLDING else "writing"
-        return Status(name, f"token {self.token}", Lasting.HOLDING, "believes that it has the lock")
+        token = f"token {self.token}"
+        return Status(name, token, Lasting.HOLDING, "believes that it has the lock", token)
 
     def waits_for(self) -> Waits | None:
         """For the lock, or for the answer of the storage."""
@@ -269,7 +280,8 @@ class LockService(Node["Lease"]):
         if self.holder is None:
             return Status("lock is free")
         name = f"leased to {self.name_of(self.holder)}"
-        return Status(name, f"token {self.last}", Lasting.HOLDING, "other clients must wait")
+        token = f"token {self.last}"
+        return Status(name, token, Lasting.HOLDING, "other clients must wait", token)
 
     def _next(self, before: str = "") -> None:
         """Grants a lease to the first client in the queue, if there is one."""
@@ -327,7 +339,8 @@ class Storage(Node["Lease"]):
 
     def shown_as(self) -> Status:
         """The value, and the highest fencing token so far."""
-        return Status(f"value {self.value}", f"saw token {self.newest}" if self.newest else "")
+        token = f"token {self.newest}" if self.newest else ""
+        return Status(f"value {self.value}", token and f"saw {token}", colour=token)
 
 
 class Lease(Protocol):
@@ -392,6 +405,30 @@ class Lease(Protocol):
         busy = [one.title for one in view.up(Client) if one.phase != IDLE]
         return f"{said} {with_verb(busy)} not finished." if busy else said
 
+    @state_view(
+        "Who believes it holds the lock?", colour="token {}", final="believes it holds the lock"
+    )
+    def leases(self, view: Scene) -> Intervals:
+        """The key of a lease or of a stored value is its position in the history, from 1."""
+        lock, storage = view.get(LOCK, LockService), view.get(STORAGE, Storage)
+        rows: dict[str, tuple[int, Cell] | None] = dict.fromkeys(view.nodes)
+        if lock.holder:
+            rows[LOCK] = len(lock.given), Cell(lock.name_of(lock.holder), lock.last)
+        outdated = []
+        for one in view.each(Client):
+            if one.phase == ASKING:
+                rows[one.id] = 0, Cell("waits", state=MISSING)
+            elif one.token is not None:
+                rows[one.id] = one.token, Cell(f"token {one.token}", one.token, FINAL)
+                if (one.id, one.token) != (lock.holder, lock.last):
+                    outdated.append(one.title)
+        token = storage.writes[-1][0] if storage.writes else None
+        rows[STORAGE] = len(storage.writes), Cell(storage.value, token)
+        caption = f"{with_verb(outdated)} lost the lease without noticing." if outdated else ""
+        if all(one.token is None for one in view.each(Client)):
+            caption = "At the moment, no client believes that it holds the lock."
+        return Intervals(rows, notes={LOCK: "leased to", STORAGE: "value"}, caption=caption)
+
     def tolerates(self) -> Budget:
         """Any faults: the writes stay in order, although some clients may never write."""
         everybody = self.n + 2
@@ -404,27 +441,37 @@ class Lease(Protocol):
 
     @safety(
         "No client overwrites a change that was made under a newer lease than its own",
-        title="No lost update",
+        title="Write order",
     )
     def in_order(self, view: View) -> str | None:
         """The storage has accepted writes in the order of their fencing tokens."""
         writes = view.get(STORAGE, Storage).writes
-        for (one, kept), (two, value) in pairwise(writes):
+        for at, ((one, kept), (two, value)) in enumerate(pairwise(writes), 1):
             if two < one:
                 late, lost = f"{value} (fencing token {two})", f"{kept} (fencing token {one})"
                 said = f"The value {late} has overwritten the value {lost}."
-                return Violation(said, "storage.value")
+                cells = {
+                    (STORAGE, at): f"stored {kept} with token {one}",
+                    (STORAGE, at + 1): f"overwrote {kept} with token {two}",
+                }
+                return Violation(said, "storage.value", cells=cells)
         return None
 
     @safety("No two clients receive the same fencing token", title="Token uniqueness")
     def one_holder(self, view: View) -> str | None:
         """Otherwise the storage could not distinguish the leases of two clients."""
         holders: dict[int, str] = {}
-        for token, client in view.get(LOCK, LockService).given:
+        given = view.get(LOCK, LockService).given
+        for token, client in given:
             if holders.setdefault(token, client) != client:
                 both = " and ".join(view.nodes[one].title for one in (holders[token], client))
                 said = f"{both} have both received fencing token {token}."
-                return Violation(said, "lock.holder")
+                cells = {
+                    (LOCK, at): f"gave token {token} to {view.nodes[holder].title}"
+                    for at, (number, holder) in enumerate(given, 1)
+                    if number == token
+                }
+                return Violation(said, "lock.holder", cells=cells)
         return None
 
     @liveness(
@@ -455,7 +502,7 @@ class Lease(Protocol):
         )
 
     presets = (
-        Preset("sleeper", "A paused lock holder",
+        Preset("sleeper", "A lease expires while its holder is paused",
             "do=request:c1:change:value=a@0&do=pause:c1@3-20&do=request:c2:change:value=b@4",
             "C1 has the lock and is paused. The lease expires at tick 11, and C2 writes value b. "
             "C1 continues at tick 20 and still believes that it has the lock. Does C1 overwrite "
@@ -464,7 +511,7 @@ class Lease(Protocol):
             "value b.",
             action=Action("Stop comparing fencing tokens", "&mutation=no-fencing",
                 ("not in_order",))),
-        Preset("no-fencing", "Written over",
+        Preset("no-fencing", "Without fencing tokens, an update is lost",
             "mutation=no-fencing&do=request:c1:change:value=a@0&do=pause:c1@3-20"
             "&do=request:c2:change:value=b@4",
             "C1 is paused until its lease has expired. The storage accepts the late write of C1 "
@@ -474,14 +521,14 @@ class Lease(Protocol):
             action=Action("Fix the bug",
                 "do=request:c1:change:value=a@0&do=pause:c1@3-20&do=request:c2:change:value=b@4",
                 ("in_order", "storage.newest=3"))),
-        Preset("in-turn", "One after the other",
+        Preset("in-turn", "Two clients take the lock in turn",
             "do=request:c1:change:value=a@0&do=request:c2:change:value=b@1",
             "C2 asks for the lock while C1 has it, and C2 waits until C1 releases the lock. Each "
             "client changes the file once, and each change costs five messages.",
             "Set “Length of a lease” to 2: the lease of C1 then expires during its work, and "
             "both clients believe that they have the lock.",
             action=Action("Shorten the lease to 2 ticks", "&lease=2", ("two_holders",))),
-        Preset("slow-write", "A slow write",
+        Preset("slow-write", "A fencing token stops a delayed write",
             "do=request:c1:change:value=a@0&do=delay:c1~storage.Write:14"
             "&do=request:c2:change:value=b@4",
             "The write of C1 is so slow that the lease of C1 expires. C2 writes value b first, and "
@@ -491,14 +538,14 @@ class Lease(Protocol):
             action=Action("Deliver the write of C1 earlier",
                 "do=request:c1:change:value=a@0&do=delay:c1~storage.Write:8"
                 "&do=request:c2:change:value=b@4", ('storage.writes=[[1, "a"], [2, "b"]]',))),
-        Preset("dies", "A lock holder crashes",
+        Preset("dies", "The lock holder crashes, and its lease expires",
             "do=request:c1:change:value=a@0&do=crash:c1@3&do=request:c2:change:value=b@4",
             "C1 crashes and cannot release the lock. The lease of C1 expires at tick 11, and C2 "
             "gets the lock.",
             "Turn on the bug “The lock never expires”: C2 then waits forever.",
             action=Action("Let the lock never expire", "&mutation=no-lease",
                 ("not everyone_writes", "c2.phase=asking"))),
-        Preset("no-lease", "Gone with the lock",
+        Preset("no-lease", "Without expiry, a crashed client keeps the lock",
             "mutation=no-lease&do=request:c1:change:value=a@0&do=crash:c1@3"
             "&do=request:c2:change:value=b@4",
             "Here the lock never expires. C1 crashes while it has the lock, so C2 waits forever.",
@@ -506,7 +553,7 @@ class Lease(Protocol):
             action=Action("Fix the bug",
                 "do=request:c1:change:value=a@0&do=crash:c1@3&do=request:c2:change:value=b@4",
                 ("everyone_writes", "storage.value=b"))),
-        Preset("forgets-token", "The same number twice",
+        Preset("forgets-token", "A restarted lock service reuses a fencing token",
             "mutation=forgets-token&do=request:c1:change:value=a@0&do=pause:c1@3-20"
             "&do=crash:lock@4&do=recover:lock@5&do=request:c2:change:value=b@6",
             "The lock service restarts and gives C2 the same fencing token as C1. The storage "

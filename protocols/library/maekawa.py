@@ -77,14 +77,21 @@ a lock that has not arrived yet.
 
 from __future__ import annotations
 
+from typing import Any
+
 from protocols.kernel import (
+    FINAL,
+    MISSING,
     Action,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Message,
     Mutation,
     Network,
     Preset,
+    Scene,
     Status,
     View,
     Violation,
@@ -95,16 +102,22 @@ from protocols.kernel import (
     param,
     quantity,
     safety,
+    state_view,
     upon,
 )
 from protocols.services import critical_section
 from protocols.services.critical_section import (
     INSIDE,
     WAITING,
+    WORDS_MAX_NODES,
+    FromRequester,
     MutualExclusionProtocol,
     Requester,
+    ToRequester,
     entered_in_turn,
     precedence,
+    request_colour,
+    section_notes,
     section_status,
 )
 
@@ -123,8 +136,8 @@ Wish = tuple[int, str]  # a request: its timestamp and the id of the requesting 
 
 
 class Request(
-    Message,
-    label="Request {stamp}",
+    FromRequester,
+    label="Request, time {stamp}",
     says="My request has timestamp {stamp}; may I have your lock?",
 ):
     """A node asks the other members of its quorum for their locks."""
@@ -132,23 +145,29 @@ class Request(
     stamp: int
 
 
-class Locked(Message, says="I grant you my lock"):
+class Locked(ToRequester, says="I grant you my lock", reply=True):
     """A node grants its lock to a requesting node."""
 
 
-class Fail(Message, says="A request earlier than yours goes first, so you must wait for my lock"):
+class Fail(
+    ToRequester,
+    says="A request earlier than yours goes first, so you must wait for my lock",
+    reply=True,
+):
     """A node refuses its lock for now, because another request is earlier."""
 
 
-class Inquire(Message, says="A request earlier than yours has arrived; can you give my lock back?"):
+class Inquire(
+    ToRequester, says="A request earlier than yours has arrived; can you give my lock back?"
+):
     """A node asks for its lock back, because a request has arrived that is earlier."""
 
 
-class Yield(Message, says="I cannot enter yet, so I give your lock back for now"):
+class Yield(FromRequester, says="I cannot enter yet, so I give your lock back for now", reply=True):
     """A node that cannot enter yet gives a lock back and keeps its place in the queue."""
 
 
-class Release(Message, says="I have left the critical section and give your lock back"):
+class Release(FromRequester, says="I have left the critical section and give your lock back"):
     """A node that has left the critical section gives a lock back."""
 
 
@@ -242,10 +261,18 @@ class Peer(Requester["Maekawa"]):
 
     def shown_as(self) -> Status:
         """How many locks a requesting node has, or which node has the lock of an idle node."""
-        status = section_status(self.section, "all locks of its quorum")
+        status = section_status(self.section, "all locks of its quorum", request_colour(self.title))
         if status.lasts:
             return status._replace(detail=f"{len(self.locks)} of {self._locks()}")
-        return Status("locked", f"for {self.name_of(self.lent[1])}") if self.lent else status
+        if self.lent is None:
+            return status
+        holder = self.name_of(self.lent[1])
+        return Status("locked", f"for {holder}", colour=request_colour(holder))
+
+    def conflict_cell(self, other: Requester[Any]) -> tuple[str, str]:
+        """The lock that both nodes need."""
+        assert isinstance(other, Peer)
+        return self.id, next(one for one in self.quorum if one in other.quorum)
 
     def waits_for(self) -> Waits | None:
         """For the missing locks; if its own lock is missing, for the node that has it."""
@@ -389,6 +416,33 @@ class Maekawa(MutualExclusionProtocol):
         """An idle node with a timestamp has entered."""
         return entered_in_turn([one for one in view.up(Peer) if one.stamp])
 
+    @state_view(
+        "Who holds which lock?", columns="lock of", final="holds the lock", held="queued for it",
+        missing="in its quorum, not held",
+    )  # fmt: skip
+    def held_locks(self, view: Scene) -> Grid:
+        """A row has a cell for each member of the node's quorum."""
+        peers = {one.id: one for one in view.each(Peer)}
+        rows = {
+            node: {lock: self._lock_cell(one, peers[lock]) for lock in one.quorum}
+            for node, one in peers.items()
+        }
+        caption = "A node enters with all locks of its row."
+        if self.n > WORDS_MAX_NODES:
+            caption += " “!” marks a lock that its owner has asked back."
+        columns = {node: one.title for node, one in peers.items()}
+        return Grid(rows, columns, notes=section_notes(view, Peer), caption=caption)
+
+    def _lock_cell(self, requester: Peer, owner: Peer) -> Cell:
+        colour, words = request_colour(requester.title), self.n <= WORDS_MAX_NODES
+        if owner.id in requester.locks:
+            if owner.asked_back and owner.lent == (requester.stamp, requester.id):
+                return Cell("asked back" if words else "!", colour, FINAL)
+            return Cell("holds" if words else "✓", colour, FINAL)
+        if any(node == requester.id for _, node in owner.queue):
+            return Cell("queued" if words else "Q", colour)
+        return Cell(state=MISSING)
+
     def tolerates(self) -> Budget:
         """Any delay, as long as each channel delivers its messages in the order of sending."""
         return Budget(0, free=faults(Fault.DELAY, Fault.PAUSE, Fault.TIMER))
@@ -413,7 +467,8 @@ class Maekawa(MutualExclusionProtocol):
                 if other := holders.get(lock):
                     owner = view.nodes[lock].title
                     said = f"{other.title} and {one.title} both have the lock of {owner}."
-                    return Violation(said, f"{other.id}.locks", f"{one.id}.locks")
+                    cells = {(p.id, lock): f"has the lock of {owner}" for p in (other, one)}
+                    return Violation(said, f"{other.id}.locks", f"{one.id}.locks", cells=cells)
                 holders[lock] = one
         return None
 
@@ -437,7 +492,7 @@ class Maekawa(MutualExclusionProtocol):
     }
 
     presets = (
-        Preset("three-at-once", "The earliest is not the first",
+        Preset("three-at-once", "The earliest request does not enter first",
             "do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",
             "Node 0 has the earliest request, but Node 1 gets both locks of its quorum first and "
             "enters before Node 0. The three entries cost 10 messages.",
@@ -445,12 +500,12 @@ class Maekawa(MutualExclusionProtocol):
             "and waits forever for the other.", at=3,
             action=Action("Let no node ask for a lock back", "&mutation=never-inquires",
                 ("not everyone_enters", '0.locks=["0"]'))),
-        Preset("one-of-seven", "Two others, not six", "k=3&do=request:1:want@0",
+        Preset("one-of-seven", "A quorum of three among seven nodes", "k=3&do=request:1:want@0",
             "There are seven nodes, but Node 1 asks only Nodes 2 and 4, the other members of its "
             "quorum. The entry costs 6 messages.",
             "Set “Quorum size K” to 4: Node 1 then asks three of twelve other nodes.",
             action=Action("Set “Quorum size K” to 4", "k=4&do=request:1:want@0", ("sent=9",))),
-        Preset("given-back", "A lock is given back",
+        Preset("given-back", "Inquire and Yield: a lock is given back",
             "k=3&do=request:1:want@0&do=delay:1~2.Request:1&do=request:2:want@1"
             "&do=request:4:want@1",
             "Node 5 has granted its lock to Node 4 when a request arrives from Node 2 that is "
@@ -459,7 +514,7 @@ class Maekawa(MutualExclusionProtocol):
             "only when it leaves.",
             action=Action("Remove the request of Node 1",
                 "k=3&do=request:2:want@1&do=request:4:want@1", ("everyone_enters", "sent=13"))),
-        Preset("seven-at-once", "All seven at once",
+        Preset("seven-at-once", "Seven requests at once cost 50 messages",
             "k=3&do=request:0:want@0&do=request:1:want@0&do=request:2:want@0&do=request:3:want@0"
             "&do=request:4:want@0&do=request:5:want@0&do=request:6:want@0",
             "All seven nodes request at the same time. The seven entries cost 50 messages; "
@@ -468,14 +523,14 @@ class Maekawa(MutualExclusionProtocol):
             "Node 4 first, and Node 4 has to give it back.",
             action=Action("Delay a request of Node 2", "&do=delay:2~5.Request:1",
                 ("everyone_enters", "sent=52"))),
-        Preset("one-down", "Down for some, not for all",
+        Preset("one-down", "A crash blocks one quorum, but not another",
             "do=crash:2@0&do=request:0:want@1&do=request:1:want@9",
             "Node 2 has crashed. Node 0 does not need the lock of Node 2 and enters, but Node 1 "
             "needs this lock and waits forever.",
             "Restart Node 2 at tick 8, before Node 1 sends its request: Node 1 then enters as "
             "well.",
             action=Action("Restart Node 2", "&do=recover:2@8", ("everyone_enters",))),
-        Preset("overtaken", "Asked for a lock that has not arrived",
+        Preset("overtaken", "Deadlock: an Inquire overtakes the lock",
             "k=3&fifo=0&do=request:1:want@0&do=delay:1~2.Request:1&do=request:2:want@1"
             "&do=request:4:want@1&do=delay:5~4.Locked:1",
             "Node 5 grants its lock to Node 4 and then asks for the lock back, but the question "
@@ -485,7 +540,7 @@ class Maekawa(MutualExclusionProtocol):
             action=Action("Switch on “First in, first out”",
                 "k=3&do=request:1:want@0&do=delay:1~2.Request:1&do=request:2:want@1"
                 "&do=request:4:want@1&do=delay:5~4.Locked:1", ("everyone_enters",))),
-        Preset("never-inquires", "Each node waits for the next",
+        Preset("never-inquires", "Deadlock: no node asks for a lock back",
             "mutation=never-inquires&do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",
             "Here no node asks for a lock back. Each of three nodes has its own lock and needs "
             "the lock of the next node, so all three nodes wait forever.",
@@ -493,7 +548,7 @@ class Maekawa(MutualExclusionProtocol):
             action=Action("Fix the bug",
                 "do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",
                 ("everyone_enters",))),
-        Preset("forgets-the-overtaken", "A node that is never told",
+        Preset("forgets-the-overtaken", "Deadlock: the original paper omits a Fail",
             "k=3&mutation=forgets-the-overtaken&do=request:1:want@0&do=request:2:want@0"
             "&do=request:3:want@0&do=request:4:want@0",
             "Node 4 does not tell Node 3 that a request earlier than that of Node 3 has arrived. "
@@ -502,7 +557,7 @@ class Maekawa(MutualExclusionProtocol):
             action=Action("Fix the bug",
                 "k=3&do=request:1:want@0&do=request:2:want@0&do=request:3:want@0"
                 "&do=request:4:want@0", ("everyone_enters",))),
-        Preset("yields-inside", "Too polite",
+        Preset("yields-inside", "Yielding after entering lets two nodes enter",
             "mutation=yields-inside&do=request:0:want@0&do=request:1:want@0&do=delay:0~1.Request:2",
             "Node 1 is in the critical section when Node 0 asks for the lock of Node 1 with an "
             "earlier request. Node 1 gives the lock to Node 0 but does not leave, so Node 0 enters "

@@ -75,9 +75,15 @@ from __future__ import annotations
 from math import log2
 
 from protocols.kernel import (
+    FINAL,
+    GONE,
+    HELD,
+    MISSING,
     Action,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Message,
     Mutation,
@@ -85,6 +91,7 @@ from protocols.kernel import (
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
     Status,
     View,
@@ -100,6 +107,7 @@ from protocols.kernel import (
     quantity,
     safety,
     started,
+    state_view,
     upon,
 )
 from protocols.services.election_result import LEADING, election_result, without_leader
@@ -123,7 +131,7 @@ class Number(Message, label="Number {number}", tint="number", says="Here is numb
 
 
 class Elected(
-    Message, label="Elected {number}", tint="number", says="The leader has number {number}"
+    Message, label="Elected: no. {number}", tint="number", says="The leader has number {number}"
 ):
     """The announcement of the leader travels once round the ring."""
 
@@ -192,13 +200,15 @@ class Member(Node["PetersonRing"]):
 
     def shown_as(self) -> Status:
         """Active or a relay, until the node learns the leader."""
+        colour = f"number {self.leader or self.adopted}"
         if self.mode == LEADER:
-            return LEADING
+            return LEADING._replace(colour=colour)
         if self.leader is not None:
-            return Status(f"follows {self.name_of(str(self.leader))}")
+            return Status(f"follows {self.name_of(str(self.leader))}", colour=colour)
         if self.mode == RELAY:
             return Status("relay")
-        return Status("active", f"phase {self.phase}", Lasting.WAITING, "waits for the next number")
+        phase = f"phase {self.phase}"
+        return Status("active", phase, Lasting.WAITING, "waits for the next number", colour)
 
     def waits_for(self) -> Waits | None:
         """For numbers while the node is active, then for the announcement."""
@@ -245,6 +255,19 @@ class Member(Node["PetersonRing"]):
         self.send(self.after, Number(number), why, rule)
 
 
+def _phase_cell(view: Scene, member: Member) -> Cell:
+    """The cell of the node's latest phase."""
+    if member.id in view.down:
+        return Cell("down", state=MISSING)
+    relay = member.mode == RELAY
+    if member.mode == LEADER:  # it was a relay if it got both numbers of the phase before its own
+        numbers = [
+            one.message for one in view.received(member.id) if isinstance(one.message, Number)
+        ]
+        relay = Number(member.number) not in numbers[: 2 * member.phase]
+    return Cell(member.adopted, member.adopted, GONE if relay else HELD)
+
+
 class PetersonRing(Protocol):
     """The first version of Peterson's algorithm, with an announcement of the leader."""
 
@@ -279,6 +302,18 @@ class PetersonRing(Protocol):
         phases = max(one.phase for one in view.each(Member)) - 1
         return f"{said} The ring completed {quantity(phases, 'phase')}." if phases else said
 
+    @state_view(
+        "Who survives each phase?", columns="phase", colour="number {}", keep=FINAL,
+        final="survived", held="still active", gone="became a relay",
+    )  # fmt: skip
+    def phases(self, view: Scene) -> Grid:
+        """A node has survived every phase before its latest one."""
+        rows = {one.id: {one.phase: _phase_cell(view, one)} for one in view.each(Member)}
+        caption = "A cell shows the node's adopted number."
+        if leaders := [one.title for one in view.each(Member) if one.mode == LEADER]:
+            caption += f" Elected by receiving its own number: {listed(leaders)}."
+        return Grid(rows, notes={one.id: one.mode for one in view.each(Member)}, caption=caption)
+
     def tolerates(self) -> Budget:
         """Any delay; a lost message or a crashed node can prevent an election."""
         return Budget(0, free=faults(Fault.DELAY, Fault.PAUSE))
@@ -307,16 +342,16 @@ class PetersonRing(Protocol):
         if len(leaders) < 2:
             return None
         names = listed([one.title for one in leaders])
-        return Violation(f"{names} have been elected.", *(one.id for one in leaders))
+        cells = {one.id: "elected" for one in leaders}
+        return Violation(f"{names} have been elected.", *cells, cells=cells)
 
     @safety("Only the node with the highest number is elected", title="Validity")
     def highest(self, view: View) -> Violation | None:
         """The numbers are 1 to n."""
         for one in view.each(Member):
             if one.mode == LEADER and one.number < self.n:
-                return Violation(
-                    f"{one.title} has been elected, but number {self.n} is higher.", one.id
-                )
+                said = f"{one.title} has been elected, but number {self.n} is higher."
+                return Violation(said, one.id, cells={one.id: "elected, but not the highest"})
         return None
 
     @liveness("Every live node eventually learns the leader", title="Termination")
@@ -332,19 +367,20 @@ class PetersonRing(Protocol):
     }  # fmt: skip
 
     presets = (
-        Preset("rising", "One phase is enough", "",
+        Preset("rising", "Best case: one phase is enough", "",
             "The numbers rise in the direction of travel, so only the number of Node 8 is a local "
             "maximum. Node 1 adopts it, and all other nodes become relays in phase 1. The election "
             "and the announcement take 31 messages.",
             "Set “Order of the numbers” to “alternating”: the same nodes then send 54 messages.",
             action=Action("Alternate high and low numbers", "order=alternating", ("sent=54",))),
-        Preset("alternating", "The most expensive order of the nodes", "order=alternating",
+        Preset("alternating", "Worst case: half of the nodes survive each phase",
+            "order=alternating",
             "High and low numbers alternate, so four nodes stay active after phase 1, two after "
             "phase 2 and one after phase 3. The election and the announcement take 54 messages.",
             "Set “Order of the numbers” to “falling”: one phase is then enough, and the nodes send "
             "31 messages.",
             action=Action("Let the numbers fall", "order=falling", ("sent=31",))),
-        Preset("two-nodes", "The smallest ring", "n=2",
+        Preset("two-nodes", "An election in a ring of two nodes", "n=2",
             "Node 1 receives number 2 and sends it back, because 2 is higher than 1. Node 2 thus "
             "receives its own number and is elected.",
             "Set “Nodes” to 3: Node 3 then receives its own number from a relay.",
@@ -363,7 +399,7 @@ class PetersonRing(Protocol):
             "elected.",
             action=Action("Switch on “First in, first out”",
                 "n=4&order=falling&do=delay:2~1.Number:2", ("one_leader", "4.mode=leader"))),
-        Preset("keeps-its-number", "The highest number gets lost",
+        Preset("keeps-its-number", "Without adopting numbers, the lowest node wins",
             "n=3&mutation=keeps-its-number",
             "Node 1 should adopt number 3 after phase 1. Here, Node 1 keeps number 1 and sends it "
             "in phase 2. Number 1 travels round the whole ring, so Node 1 is elected.",

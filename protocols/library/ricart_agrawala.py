@@ -67,18 +67,24 @@ section for a long time.
 from __future__ import annotations
 
 from protocols.kernel import (
+    FINAL,
+    GONE,
+    MISSING,
     Action,
     Budget,
+    Cell,
     Fault,
-    Message,
+    Grid,
     Mutation,
     Preset,
+    Scene,
     Status,
     View,
     Waits,
     faults,
     listed,
     quantity,
+    state_view,
     switch,
     upon,
 )
@@ -87,10 +93,14 @@ from protocols.services.critical_section import (
     INSIDE,
     OUTSIDE,
     WAITING,
+    WORDS_MAX_NODES,
+    FromRequester,
     MutualExclusionWithN,
     Requester,
+    ToRequester,
     entered_in_turn,
     precedence,
+    request_colour,
     section_status,
 )
 
@@ -103,8 +113,8 @@ KEEP = "Carvalho, Roucairol 1983: a permission is valid until the node that gave
 
 
 class Request(
-    Message,
-    label="Request {stamp}",
+    FromRequester,
+    label="Request, time {stamp}",
     says="My request has timestamp {stamp}; may I enter the critical section?",
 ):
     """A node asks every other node for permission to enter the critical section."""
@@ -112,7 +122,9 @@ class Request(
     stamp: int
 
 
-class Reply(Message, says="You have my permission for your request with timestamp {stamp}"):
+class Reply(
+    ToRequester, says="You have my permission for your request with timestamp {stamp}", reply=True
+):
     """A node gives the sender of a request its permission to enter."""
 
     stamp: int
@@ -190,7 +202,7 @@ class Peer(Requester["RicartAgrawala"]):
 
     def shown_as(self) -> Status:
         """With the timestamp of its request, which decides the order of the entries."""
-        status = section_status(self.section, "every node's permission")
+        status = section_status(self.section, "every node's permission", request_colour(self.title))
         return status._replace(detail=f"timestamp {self.stamp}") if status.lasts else status
 
     def waits_for(self) -> Waits | None:
@@ -273,6 +285,33 @@ class RicartAgrawala(MutualExclusionWithN):
         last = max(entered, key=lambda one: (one.stamp, one.index))
         return f"{entered_in_turn(entered)} {last.title} was last."
 
+    @state_view(
+        "Whose permission is missing?", columns="reply from", final="permission received",
+        held="reply postponed", missing="no reply yet", gone="already used",
+    )  # fmt: skip
+    def replies(self, view: Scene) -> Grid:
+        """A row for each node's latest request."""
+        peers = list(view.each(Peer))
+        rows = {
+            one.id: {other.id: cell for other in peers if (cell := self._reply_cell(one, other))}
+            for one in peers
+        }
+        notes = {p.id: f"{p.section}, time {p.stamp}" for p in peers if p.section != OUTSIDE}
+        caption = "A node enters when its row has every permission." if notes else "No node waits."
+        return Grid(rows, {one.id: one.title for one in peers}, notes=notes, caption=caption)
+
+    def _reply_cell(self, requester: Peer, other: Peer) -> Cell | None:
+        colour, words = request_colour(requester.title), self.n <= WORDS_MAX_NODES
+        if other.id in requester.permissions:
+            if requester.section == OUTSIDE and not self.keep:
+                return Cell("used" if words else "", colour, GONE)
+            return Cell("given" if words else "✓", colour, FINAL)
+        if requester.section != WAITING or other is requester:
+            return None
+        if other.deferred.get(requester.id) == requester.stamp:
+            return Cell("later" if words else "–", colour)
+        return Cell("none" if words else "?", state=MISSING)
+
     def tolerates(self) -> Budget:
         """Any delay and any order. A lost message or a crashed node makes others wait forever."""
         slow = faults(Fault.DELAY, Fault.OVERTAKE, Fault.PAUSE, Fault.DUPLICATE)
@@ -306,7 +345,7 @@ class RicartAgrawala(MutualExclusionWithN):
     }
 
     presets = (
-        Preset("three-at-once", "Three requests at once",
+        Preset("three-at-once", "Three requests at once: the lowest id goes first",
             "do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",
             "All three requests have timestamp 1, so the lower id goes first: Node 0, then Node 1, "
             "then Node 2. The three entries cost 12 messages.",
@@ -314,12 +353,12 @@ class RicartAgrawala(MutualExclusionWithN):
             action=Action("Let Nodes 0 and 1 request later",
                 "do=request:0:want@1&do=request:1:want@1&do=request:2:want@0",
                 ("in_order", "2.stamp=1", "0.stamp=2", "1.stamp=2"))),
-        Preset("one", "A single request", "do=request:1:want@0",
+        Preset("one", "A single request costs 2(n − 1) messages", "do=request:1:want@0",
             "Node 1 sends two requests, receives two replies and enters at tick 2.",
             "Let Node 0 request the critical section at tick 1: Node 0 enters after Node 1.",
             action=Action("Let Node 0 request too", "&do=request:0:want@1",
                 ("everyone_enters", "in_order", "0.stamp=2"))),
-        Preset("put-off", "Two postponed replies",
+        Preset("put-off", "A node postpones two replies until it leaves",
             "do=request:0:want@0&do=request:2:want@3&do=request:1:want@4",
             "Node 0 is in the critical section and postpones its replies to Nodes 1 and 2. When "
             "Node 0 leaves, Node 2 enters first, because the request of Node 2 is earlier than "
@@ -337,7 +376,7 @@ class RicartAgrawala(MutualExclusionWithN):
             "other.",
             action=Action("Restart Node 2", "&do=recover:2@1",
                 ("everyone_enters", "mutual_exclusion"))),
-        Preset("kept", "Permissions that stay valid",
+        Preset("kept", "Carvalho-Roucairol: permissions stay valid",
             "keep=1&do=request:0:want@0&do=request:0:want@10&do=request:0:want@20"
             "&do=request:1:want@30",
             "Node 0 asks for permission only once and enters three times. Node 1 enters later and "
@@ -346,21 +385,21 @@ class RicartAgrawala(MutualExclusionWithN):
             action=Action("Switch off “Keep permissions”",
                 "do=request:0:want@0&do=request:0:want@10&do=request:0:want@20"
                 "&do=request:1:want@30", ("sent=16",))),
-        Preset("slow", "A slow reply", "do=request:0:want@0&do=request:1:want@1"
+        Preset("slow", "One slow reply delays two nodes", "do=request:0:want@0&do=request:1:want@1"
             "&do=delay:2~0.Reply:9",
             "The reply of Node 2 to Node 0 is delayed. Node 1 has to wait, because the request "
             "of Node 0 is earlier, although Node 0 has not entered yet.",
             "Remove the delay: Node 0 then enters at tick 2 instead of tick 11.",
             action=Action("Remove the delay", "do=request:0:want@0&do=request:1:want@1",
                 ("everyone_enters", "in_order", "tick 2: 0.section=inside"))),
-        Preset("no-tie-break", "Me first, forever",
+        Preset("no-tie-break", "Without a tie-break, two nodes deadlock",
             "mutation=no-tie-break&do=request:0:want@0&do=request:1:want@0",
             "Nodes 0 and 1 request with the same timestamp, and each node puts its own request "
             "first. Both nodes postpone their replies and wait forever.",
             "Fix the bug: Node 0 then enters first, because its id is lower.",
             action=Action("Fix the bug", "do=request:0:want@0&do=request:1:want@0",
                 ("everyone_enters", "in_order"))),
-        Preset("compares-clock", "The wrong number",
+        Preset("compares-clock", "Comparing the current clock lets two nodes enter",
             "mutation=compares-clock&do=request:0:want@0&do=request:1:want@0&do=request:1:want@20"
             "&do=request:0:want@21&do=delay:2~1.Reply.2:3",
             "Node 1 requests with timestamp 2, and Node 0 with timestamp 3. Node 0 lets Node 1 "
@@ -371,7 +410,7 @@ class RicartAgrawala(MutualExclusionWithN):
             action=Action("Fix the bug",
                 "do=request:0:want@0&do=request:1:want@0&do=request:1:want@20&do=request:0:want@21"
                 "&do=delay:2~1.Reply.2:3", ("mutual_exclusion", "in_order"))),
-        Preset("deaf-clock", "A late request with an early timestamp",
+        Preset("deaf-clock", "Without clock updates, two nodes enter",
             "mutation=deaf-clock&do=request:0:want@0&do=request:0:want@10&do=request:0:want@20"
             "&do=delay:2~0.Reply.3:4&do=request:1:want@22",
             "Here a node ignores received timestamps. Node 1 answers a request with timestamp 3 "

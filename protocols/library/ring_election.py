@@ -94,12 +94,14 @@ from protocols.kernel import (
     Action,
     Budget,
     Fault,
+    Intervals,
     Lasting,
     Message,
     Mutation,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
     Status,
     View,
@@ -113,10 +115,16 @@ from protocols.kernel import (
     request,
     safety,
     started,
+    state_view,
     switch,
     upon,
 )
-from protocols.services.election_result import LEADING, election_result, without_leader
+from protocols.services.election_result import (
+    LEADING,
+    election_result,
+    role_intervals,
+    without_leader,
+)
 from protocols.services.shared_accidents import accidents_of
 from protocols.services.shortened_lists import named_or_counted
 
@@ -134,7 +142,10 @@ STRIDE = 2_654_435_761  # a prime, so that each `deal` gives a different order o
 
 
 class Election(
-    Message, label="Election {number}", tint="number", says="Is your number higher than {number}?"
+    Message,
+    label="Election: no. {number}",
+    tint="number",
+    says="Is your number higher than {number}?",
 ):
     """A node sends its own number, or a higher number that it forwards, to the next node."""
 
@@ -142,7 +153,7 @@ class Election(
 
 
 class Elected(
-    Message, label="Elected {number}", tint="number", says="The leader has number {number}"
+    Message, label="Elected: no. {number}", tint="number", says="The leader has number {number}"
 ):
     """The announcement of the leader travels once round the ring."""
 
@@ -151,7 +162,7 @@ class Elected(
 
 class Probe(
     Message,
-    label="Probe {number}, step {hop}",
+    label="Probe no. {number}, step {hop}",
     tint="number",
     says="Is your number higher than {number}?",
 ):
@@ -162,7 +173,7 @@ class Probe(
     hop: int
 
 
-class Reply(Message, label="Reply {number}", tint="number"):
+class Reply(Message, label="Reply to no. {number}", tint="number", reply=True):
     """The last node that a Probe reaches tells the candidate that no node has a higher number."""
 
     number: str
@@ -301,17 +312,19 @@ class Member(Node["RingElection"]):
 
     def shown_as(self) -> Status:
         """A candidate is defeated as soon as it has seen a higher number."""
+        colour = f"number {self.leader or self.number}"
         if self.leader == self.number:
-            return LEADING
+            return LEADING._replace(colour=colour)
         if self.leader and self.mutated("cloned"):  # the number may belong to two nodes
-            return Status(f"follows number {self.leader}")
+            return Status(f"follows number {self.leader}", colour=colour)
         if self.leader:
-            return Status(f"follows {self.name_of(self.leader)}")
+            return Status(f"follows {self.name_of(self.leader)}", colour=colour)
         if self.beaten or not self.candidate:
             return Status("defeated" if self.beaten else "idle")
         if self.protocol.algorithm == HS:
-            return Status("candidate", f"phase {self.phase}", Lasting.WAITING, "probes both sides")
-        return Status("candidate", lasts=Lasting.WAITING, reason="waits for its own number")
+            phase = f"phase {self.phase}"
+            return Status("candidate", phase, Lasting.WAITING, "probes both sides", colour)
+        return Status("candidate", "", Lasting.WAITING, "waits for its own number", colour)
 
     def waits_for(self) -> Waits | None:
         """For its own number or replies as a candidate, else for the announcement."""
@@ -429,6 +442,11 @@ class RingElection(Protocol):
         """Which node leads, and whether the others follow it."""
         return election_result(view, [one for one in view.up(Member) if one.leader == one.number])
 
+    @state_view("Who is still a candidate?", final="elected")
+    def candidates(self, view: Scene) -> Intervals:
+        """A candidate does not learn that another node has discarded its number."""
+        return role_intervals(view)
+
     def tolerates(self) -> Budget:
         """Any delay; a lost message or a crashed node can prevent an election."""
         slow = faults(Fault.DELAY, Fault.OVERTAKE, Fault.PAUSE, Fault.DUPLICATE)
@@ -477,7 +495,8 @@ class RingElection(Protocol):
         if len(leaders) < 2:
             return None
         said = f"{named_or_counted(leaders)} have {'' if leaders[2:] else 'both '}been elected."
-        return Violation(said, *(one.id for one in leaders))
+        cells = {one.id: "elected" for one in leaders}
+        return Violation(said, *cells, cells=cells)
 
     @safety("Only the node with the highest number is elected", title="Validity")
     def highest(self, view: View) -> str | None:
@@ -487,11 +506,10 @@ class RingElection(Protocol):
         one = next(odd, None)
         if one is None:
             return None
-        if one.leader == one.number:
-            return f"{one.title} has been elected, but number {top} is higher."
-        return (
-            f"{one.title} follows the leader with number {one.leader}, but number {top} is higher."
-        )
+        follows = f"follows the leader with number {one.leader}"
+        what = "has been elected" if one.leader == one.number else follows
+        cells = {one.id: f"number {top} is higher than {one.leader}"}
+        return Violation(f"{one.title} {what}, but number {top} is higher.", cells=cells)
 
     @liveness(
         "Once an election has started, every live node eventually learns the leader",
@@ -521,14 +539,14 @@ class RingElection(Protocol):
     }  # fmt: skip
 
     presets = (
-        Preset("falling", "The most expensive order of the nodes", "order=falling",
+        Preset("falling", "Chang-Roberts, worst case: falling numbers", "order=falling",
             "The numbers fall in the direction of travel, so each number travels far before a "
             "higher node discards it. The election takes 15 messages, and the announcement takes "
             "5 messages.",
             "Set “Order of the numbers” to “rising”: most numbers are then discarded after one "
             "step, which saves messages.",
             action=Action("Let the numbers rise", "order=rising", ("sent=14",))),
-        Preset("rising", "The cheapest order of the nodes", "",
+        Preset("rising", "Chang-Roberts, best case: rising numbers", "",
             "The numbers rise in the direction of travel, so every number except 5 is discarded "
             "after one step. The election takes 9 messages, and the announcement takes 5 "
             "messages.",
@@ -536,14 +554,14 @@ class RingElection(Protocol):
             "it depends only on the order of the nodes.",
             action=Action("Delay the number of Node 5", "do=delay:5~1.Election:4",
                 ("sent=14", "known", "tick 5: delivered 5~1.Election"))),
-        Preset("textbook", "The ring of the textbook", "n=8&order=textbook",
+        Preset("textbook", "The textbook ring of Coulouris et al.", "n=8&order=textbook",
             "The eight nodes have the same order as in a textbook figure. The election takes 22 "
             "messages, and the announcement takes 8 messages.",
             "Switch off “All nodes start” and let only Node 17 start: Node 28 joins the election "
             "later and still wins.",
             action=Action("Let only Node 17 start", "&everybody=0&do=request:17:elect@0",
                 ("17.leader=28", "3.candidate=false"))),
-        Preset("one-starts", "One node starts",
+        Preset("one-starts", "One node starts, and the highest still wins",
             "everybody=0&do=request:1:elect@0",
             "Only Node 1 starts an election. Each following node discards the lower number and "
             "sends its own number, until number 5 travels round the whole ring.",
@@ -551,40 +569,43 @@ class RingElection(Protocol):
             "the election takes fewer messages.",
             action=Action("Let Node 5 start instead", "everybody=0&do=request:5:elect@0",
                 ("sent=10",))),
-        Preset("both-ways", "Both ways, and not far", "n=8&algorithm=hirschberg-sinclair",
+        Preset("both-ways", "Hirschberg-Sinclair: probes in both directions",
+            "n=8&algorithm=hirschberg-sinclair",
             "Each candidate sends its number in both directions: first one step, then two steps, "
             "then four steps. The election and the announcement take 72 messages.",
             "Set “Algorithm” to “chang-roberts”: this small ring then needs only 23 messages.",
             action=Action("Switch to “chang-roberts”", "n=8", ("sent=23",))),
-        Preset("shuffled", "A random order", "n=8&order=shuffled&deal=7",
+        Preset("shuffled", "Chang-Roberts with numbers in random order",
+            "n=8&order=shuffled&deal=7",
             "The eight numbers stand in a random order. The election takes 26 messages, which is "
             "more than the average over all orders.",
             "Set “Shuffle number” to 9: in this order, the election and the announcement take 30 "
             "messages instead of 34.",
             action=Action("Set “Shuffle number” to 9", "n=8&order=shuffled&deal=9", ("sent=30",))),
-        Preset("highest-dies", "The node with the highest number crashes", "do=crash:5@3",
+        Preset("highest-dies", "The highest node crashes, and no node is elected", "do=crash:5@3",
             "Node 5 crashes at tick 3, while its number travels round the ring. Number 5 cannot "
             "return to Node 5, so no leader is elected.",
             "Restart Node 5 at tick 4: Node 5 then receives its number and is elected.",
             action=Action("Restart Node 5", "&do=recover:5@4", ("known", "5.leader=5"))),
-        Preset("forwards-lower", "Everybody wins", "mutation=forwards-lower",
+        Preset("forwards-lower", "Forwarding lower numbers elects every node",
+            "mutation=forwards-lower",
             "Here, nodes forward lower numbers instead of discarding them. All five numbers "
             "return to their nodes, so all five nodes are elected.",
             "Fix the bug: only number 5 then returns to its node, and only Node 5 is elected.",
             action=Action("Fix the bug", "", ("one_leader", "1.leader=5"))),
-        Preset("cloned", "One number, two leaders", "n=3&mutation=cloned",
+        Preset("cloned", "Two nodes with the same number are both elected", "n=3&mutation=cloned",
             "Here, two nodes have the same number, 3. Each of the two nodes receives number 3 "
             "from the other node, mistakes it for its own number and is elected.",
             "Fix the bug: the clone then has number 2, and only Node 3 is elected.",
             action=Action("Fix the bug", "n=3", ("one_leader", "2.leader=3"))),
-        Preset("stays-out", "The highest is not asked",
+        Preset("stays-out", "The highest node stays out, and a lower one wins",
             "mutation=stays-out&everybody=0&do=request:2:elect@0",
             "Here, nodes that have not started an election only forward numbers. Only Node 2 "
             "starts, and Nodes 3, 4 and 5 forward number 2, so Node 2 is elected.",
             "Fix the bug: Nodes 3, 4 and 5 then send their own numbers, and Node 5 is elected.",
             action=Action("Fix the bug", "everybody=0&do=request:2:elect@0",
                 ("highest", "2.leader=5"))),
-        Preset("beaten-is-silent", "The losers forward nothing",
+        Preset("beaten-is-silent", "Defeated nodes stop forwarding, and no node wins",
             "n=8&mutation=beaten-is-silent&algorithm=hirschberg-sinclair",
             "Here, nodes that have lost the election forward nothing. The neighbours of Node 8 "
             "have lost and do not forward number 8, so no leader is elected.",

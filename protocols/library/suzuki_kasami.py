@@ -54,16 +54,24 @@ same time.
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import Any
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
-    Message,
     Mutation,
     Preset,
+    Scene,
     Seat,
+    Sending,
     Status,
     View,
     Violation,
@@ -75,6 +83,7 @@ from protocols.kernel import (
     param,
     recovered,
     safety,
+    state_view,
     upon,
 )
 from protocols.services import critical_section
@@ -82,9 +91,14 @@ from protocols.services.critical_section import (
     INSIDE,
     OUTSIDE,
     WAITING,
+    FromRequester,
     MutualExclusionWithN,
     Requester,
+    ToRequester,
+    request_colour,
+    section_notes,
     section_status,
+    undelivered,
 )
 from protocols.services.shortened_lists import nodes_with_verb
 
@@ -96,11 +110,13 @@ SERVE = (
     f"{PAPER}: on leaving, queue every node with an open request and send the token to the first"
 )
 ASCENDING, CYCLIC = "ascending", "cyclic"
+HAS = "has"
+QUEUE_PLACES = ("1st", "2nd", "3rd", "4th", "5th", "6th", "7th")
 
 
 class Request(
-    Message,
-    label="Request {number}",
+    FromRequester,
+    label="Request no. {number}",
     says="This is my request number {number}; may I have the token?",
 ):
     """A node without the token asks all other nodes for the token."""
@@ -108,7 +124,7 @@ class Request(
     number: int
 
 
-class Token(Message, label="Token {queue}"):
+class Token(ToRequester):
     """A node sends the token, with the list of served requests and the queue, to the next node."""
 
     served: list[int]
@@ -119,6 +135,12 @@ class Token(Message, label="Token {queue}"):
         if not self.queue:
             return "You get the token; its queue is empty"
         return f"You get the token; its queue contains {listed([name_of(i) for i in self.queue])}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        arrow = super().drawn_as(sending)
+        if not self.queue:
+            return arrow
+        return arrow._replace(label=f"Token, next: {sending.name_of(self.queue[0])}")
 
 
 class Peer(Requester["SuzukiKasami"]):
@@ -179,14 +201,7 @@ class Peer(Requester["SuzukiKasami"]):
     def release(self) -> None:
         """Marks its request as served, queues open requests and sends the token to the first."""
         self.served[self.index] = self.requested[self.index]
-        fresh = [
-            one
-            for one in self._others_in_ring_order()
-            if one not in self.queue and self._has_open_request(one)
-        ]
-        if self.mutated("looks-not-back"):
-            fresh = []
-        self.queue += fresh
+        self.queue += self.unqueued_requests()
         if self.queue:
             head = self.queue.pop(0)
             self._send(
@@ -196,11 +211,38 @@ class Peer(Requester["SuzukiKasami"]):
             self.because("no other node waits for the token", SERVE)
             self.narrate(f"{self.title} leaves the critical section and keeps the token.")
 
+    def unqueued_requests(self) -> list[str]:
+        """The nodes that this node adds to the token's queue if it leaves now."""
+        if self.mutated("looks-not-back"):
+            return []
+        others = self._others_in_ring_order()
+        return [one for one in others if one not in self.queue and self._has_open_request(one)]
+
+    def number_cells(self, numbers: list[int]) -> dict[str, Cell]:
+        """A request number for each node; 0 means no request."""
+        return {
+            node: Cell(number, request_colour(self.name_of(node)))
+            if number
+            else Cell(0, None, MISSING)
+            for node, number in zip(self.everyone, numbers, strict=True)
+        }
+
+    def request_cells(self) -> dict[str, Cell]:
+        """The paper's RN."""
+        return self.number_cells(self.requested)
+
+    def conflict_cell(self, other: Requester[Any]) -> tuple[str, str]:
+        """Its token."""
+        return "Token", self.id
+
     def shown_as(self) -> Status:
         """An idle node keeps the token until another node requests it."""
+        colour = request_colour(self.title)
         if self.token and self.section == OUTSIDE:
-            return Status("token holder", "idle", Lasting.HOLDING, "may enter without asking")
-        return section_status(self.section, "the token")
+            return Status(
+                "token holder", "idle", Lasting.HOLDING, "may enter without asking", colour
+            )
+        return section_status(self.section, "the token", colour)
 
     def waits_for(self) -> Waits | None:
         """For the token, which any other node may have."""
@@ -221,6 +263,26 @@ class Peer(Requester["SuzukiKasami"]):
         self.send(to, Token(self.served, self.queue), why, rule)
         self.token = self.mutated("keeps-a-copy")
         self.queue = []
+
+
+def _token_state(view: Scene) -> tuple[list[int], dict[str, str], str]:
+    """The served numbers, a word for each node that has the token or will get it, and a caption."""
+    if holders := [one for one in view.up(Peer) if one.token]:
+        first = holders[0]
+        queue = [*first.queue, *first.unqueued_requests()] if first.section == INSIDE else []
+        places = dict(zip(queue, QUEUE_PLACES, strict=False))
+        places |= {one.id: HAS for one in holders}
+        if holders[1:]:
+            return first.served, places, f"{nodes_with_verb(holders)} a token."
+        plan = f"would pass it to {first.name_of(queue[0])}" if queue else "keeps it for now"
+        return first.served, places, f"{first.title} has the token and {plan}."
+    for node in view.nodes:
+        if sent := undelivered(view, node, Token):
+            receiver, token = sent
+            places = dict(zip([receiver, *token.queue], QUEUE_PLACES, strict=False))
+            title = view.nodes[receiver].title
+            return token.served, places, f"The token was sent to {title} and has not arrived."
+    return max((one.served for one in view.each(Peer)), key=sum), {}, "No node has the token."
 
 
 class SuzukiKasami(MutualExclusionWithN):
@@ -261,6 +323,20 @@ class SuzukiKasami(MutualExclusionWithN):
         has = nodes_with_verb(holders) if holders else "No live node has"
         return f"{has} the token, and no node is left waiting for it."
 
+    @state_view("Who gets the token next?", columns="request no. of", final="has the token")
+    def token_and_requests(self, view: Scene) -> Grid:
+        """Each node's RN, then the token's LN, its place and its queue."""
+        rows = view.by_node(Peer, Peer.request_cells)
+        served, places, caption = _token_state(view)
+        rows["Served"] = view.get("0", Peer).number_cells(served)
+        rows["Token"] = {
+            node: Cell(text, request_colour(view.nodes[node].title), FINAL if text == HAS else HELD)
+            for node, text in places.items()
+        }
+        caption += " A request is open if its number is higher than the served number."
+        notes = section_notes(view, Peer) | {"Token": "and queue"}
+        return Grid(rows, result="Served", notes=notes, caption=caption)
+
     def tolerates(self) -> Budget:
         """Any delay and any order, but neither a lost token nor a duplicated one."""
         slow = faults(Fault.DELAY, Fault.OVERTAKE, Fault.PAUSE, Fault.TIMER)
@@ -284,7 +360,8 @@ class SuzukiKasami(MutualExclusionWithN):
         if len(holders) < 2:
             return None
         said = f"{listed([one.title for one in holders])} have a token at the same time."
-        return Violation(said, *(one.id for one in holders))
+        cells = {("Token", one.id): f"{one.title} has a token" for one in holders}
+        return Violation(said, *(one.id for one in holders), cells=cells)
 
     @safety("Every node in the critical section has the token", title="Token possession")
     def with_token(self, view: View) -> str | None:
@@ -312,7 +389,7 @@ class SuzukiKasami(MutualExclusionWithN):
     }
 
     presets = (
-        Preset("scan-order", "Asked first, served second",
+        Preset("scan-order", "The earlier request is served second",
             "do=request:0:want@0&do=request:2:want@1&do=request:1:want@2",
             "Node 2 requests the token before Node 1. Node 0 leaves and checks the requests in the "
             "order of the ids, so Node 1 gets the token first.",
@@ -320,14 +397,14 @@ class SuzukiKasami(MutualExclusionWithN):
             "Node 0, so Node 0 enters last.",
             action=Action("Let Node 0 request again", "&do=request:0:want@4",
                 ("everyone_enters", "0.token=true"))),
-        Preset("anywhere", "Where is the token?", "n=5&first=3&do=request:0:want@0",
+        Preset("anywhere", "A broadcast finds the token", "n=5&first=3&do=request:0:want@0",
             "Node 0 does not know which node has the token and sends requests to all four other "
             "nodes. Node 3 sends the token. The entry costs 5 messages.",
             "Let Node 3 request the critical section at tick 0: Node 3 has the token and enters "
             "first.",
             action=Action("Let Node 3 request too", "&do=request:3:want@0",
                 ("everyone_enters", "0.token=true", "sent=5", "tick 0: 3.section=inside"))),
-        Preset("for-nothing", "Three entries without a message",
+        Preset("for-nothing", "The token holder enters without a message",
             "do=request:0:want@0&do=request:0:want@5&do=request:0:want@10",
             "Node 0 has the token, and no other node requests it. Node 0 enters three times "
             "without sending a message.",
@@ -335,7 +412,7 @@ class SuzukiKasami(MutualExclusionWithN):
             "and Node 0 has to request it for its third entry.",
             action=Action("Let Node 2 request too", "&do=request:2:want@5",
                 ("0.served=[1, 0, 1]",))),
-        Preset("all", "All at once",
+        Preset("all", "Four requests at once: the token carries a queue",
             "n=4&do=request:0:want@0&do=request:1:want@0&do=request:2:want@0&do=request:3:want@0",
             "Node 0 has the token and enters without a message. Each of the three other nodes "
             "sends three requests and receives the token once: 12 messages in total.",
@@ -343,7 +420,7 @@ class SuzukiKasami(MutualExclusionWithN):
             "request arrives, and Node 1 enters last.",
             action=Action("Delay the request of Node 1", "&do=delay:1~0.Request:3",
                 ("everyone_enters", "1.token=true"))),
-        Preset("old-request", "A request that arrives late",
+        Preset("old-request", "An outdated request is ignored",
             "do=request:1:want@0&do=delay:1~2.Request:15&do=request:2:want@8",
             "A request from Node 1 reaches Node 2 after Node 1 has already entered and left. Node "
             "2 has the token and ignores the request, because the request has already been served.",
@@ -351,28 +428,29 @@ class SuzukiKasami(MutualExclusionWithN):
             "Node 2 sends the token.",
             action=Action("Let Node 1 request again", "&do=request:1:want@18",
                 ("1.token=true", "1.served=[0, 2, 1]"))),
-        Preset("lost-token", "The token is lost", "do=request:1:want@0&do=drop:0~1.Token"
+        Preset("lost-token", "The token is lost, and two nodes wait forever",
+            "do=request:1:want@0&do=drop:0~1.Token"
             "&do=request:2:want@4",
             "The token is dropped on its way to Node 1. No node has the token any more, so Nodes 1 "
             "and 2 wait forever.",
             "Deliver the token: Nodes 1 and 2 then enter one after the other.",
             action=Action("Deliver the token", "do=request:1:want@0&do=request:2:want@4",
                 ("everyone_enters", "2.token=true"))),
-        Preset("keeps-a-copy", "Two tokens",
+        Preset("keeps-a-copy", "A copied token lets two nodes enter",
             "mutation=keeps-a-copy&do=request:1:want@0&do=request:0:want@2",
             "Node 0 sends the token to Node 1 but keeps a copy. Node 0 enters with the copy while "
             "Node 1 is in the critical section.",
             "Fix the bug: Node 0 then requests the token and enters after Node 1.",
             action=Action("Fix the bug", "do=request:1:want@0&do=request:0:want@2",
                 ("one_token", "mutual_exclusion", "0.token=true"))),
-        Preset("looks-not-back", "A forgotten request",
+        Preset("looks-not-back", "A leaving node overlooks a waiting request",
             "mutation=looks-not-back&do=request:0:want@0&do=request:1:want@1",
             "Node 1 requests the token while Node 0 is in the critical section. Node 0 leaves "
             "without looking for requests, so Node 1 waits forever.",
             "Fix the bug: Node 0 then sends the token to Node 1.",
             action=Action("Fix the bug", "do=request:0:want@0&do=request:1:want@1",
                 ("everyone_enters", "1.token=true"))),
-        Preset("same-number", "Mistaken for an old request",
+        Preset("same-number", "A reused request number is never served",
             "mutation=same-number&do=request:1:want@0&do=request:2:want@10&do=request:1:want@20",
             "Here a node gives all its requests the number 1. Node 2 has the token and ignores "
             "the second request of Node 1, because request number 1 has already been served.",

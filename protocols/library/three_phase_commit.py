@@ -78,13 +78,19 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from protocols.kernel import (
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Message,
     Mutation,
     Preset,
+    Scene,
+    Sending,
     Status,
     Timing,
     View,
@@ -93,6 +99,7 @@ from protocols.kernel import (
     recovered,
     request,
     started,
+    state_view,
     switch,
     timeout,
     upon,
@@ -101,6 +108,7 @@ from protocols.kernel import (
 from protocols.services import atomic_commitment
 from protocols.services.atomic_commitment import (
     ABORTED,
+    COLOUR,
     COMMITTED,
     COORDINATOR,
     DONE,
@@ -110,8 +118,10 @@ from protocols.services.atomic_commitment import (
     WORKING,
     YES,
     Commitment,
+    ForCommit,
     Site,
     Vote,
+    vote_and_outcome,
 )
 from protocols.services.verb_agreement import with_verb
 
@@ -135,27 +145,30 @@ SITUATION = {
 }
 
 
-class CanCommit(Message, says="Can you commit the transaction?"):
+class CanCommit(ForCommit, says="Can you commit the transaction?"):
     """The coordinator asks a participant whether it can commit."""
 
 
-class PreCommit(Message, says="All participants have voted yes"):
+class PreCommit(ForCommit, says="All participants have voted yes"):
     """The coordinator tells a participant that all participants have voted yes."""
 
 
-class Ack(Message, says="I know that all participants have voted yes"):
+class Ack(ForCommit, says="I know that all participants have voted yes", reply=True):
     """A participant confirms PreCommit."""
 
 
-class DoCommit(Message, says="Commit the transaction"):
+class DoCommit(ForCommit, says="Commit the transaction"):
     """The coordinator has committed and tells a participant to commit."""
 
 
 class Abort(Message, says="Abort the transaction"):
     """The coordinator has aborted and tells a participant to abort."""
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=COLOUR[ABORTED])
 
-class Done(Message, says="I have committed"):
+
+class Done(ForCommit, says="I have committed", reply=True):
     """A participant confirms DoCommit."""
 
 
@@ -163,7 +176,7 @@ class StateReq(Message, label="State?", says="What is your state?"):
     """A participant that has taken over asks another participant for its state."""
 
 
-class State(Message, label="{what}", tint="what"):
+class State(Message, label="State: {what}"):
     """A participant tells the new coordinator its state; “pre” means that it received PreCommit."""
 
     what: str
@@ -171,6 +184,11 @@ class State(Message, label="{what}", tint="what"):
     def in_words(self, name_of: Callable[[str], str]) -> str:
         """The state as a clause."""
         return f"I have {SITUATION[self.what]}"
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        label = "restarted" if self.what == LOST else SITUATION[self.what]
+        colour = COLOUR.get(COMMITTED if self.what == PRE else self.what, "")
+        return Arrow(label, colour, reply=True)
 
 
 class Inquiry(Message, label="Outcome?", says="Did the transaction commit or abort?"):
@@ -257,7 +275,7 @@ class Leader(Site["ThreePhaseCommit"]):
             return Status("taking over", lasts=Lasting.HOLDING, reason=reason)
         if self.state == PRE:
             reason = "waits for Acks" if self.awaited else "waits for DoCommit"
-            return Status("precommitted", lasts=Lasting.WAITING, reason=reason)
+            return Status("precommitted", "", Lasting.WAITING, reason, COLOUR[COMMITTED])
         return super().shown_as()
 
     def _inform(self, doubtful: list[str], why: str, rule: str) -> None:
@@ -520,6 +538,16 @@ class ThreePhaseCommit(Commitment):
         help="Each participant answers DoCommit with one more message, Done.",
     )  # fmt: skip
 
+    @state_view("How far has each node come?", final="decided", missing="not reached")
+    def progress(self, view: Scene) -> Grid:
+        """A crashed node keeps its row, because its log survives."""
+        rows = vote_and_outcome(view)
+        for one in view.each(Leader):
+            rows[one.id][PRE] = (
+                Cell("✓", COLOUR[COMMITTED]) if PRE in one.log else Cell(state=MISSING)
+            )
+        return Grid(rows, {"vote": "vote", PRE: "PreCommit", "outcome": "outcome"})
+
     def tolerates(self) -> Budget:
         """Crashes of all nodes but one; no loss, no partition, no reply after the timeout."""
         free = faults(Fault.DUPLICATE, Fault.RECOVER, Fault.OVERTAKE)
@@ -554,7 +582,7 @@ class ThreePhaseCommit(Commitment):
     accidents = atomic_commitment.accidents("PreCommit")
 
     presets = (
-        Preset("cut", "A partition that looks like a crash",
+        Preset("cut", "A network partition breaks agreement",
             "do=crash:c@c~p1.PreCommit&do=cut:p1/p2,p3@5",
             "Only Site 1 receives PreCommit, and a partition isolates Site 1. Each side treats the "
             "other side as crashed: Site 1 commits, but Sites 2 and 3 abort.",
@@ -562,20 +590,21 @@ class ThreePhaseCommit(Commitment):
             " participants commit.",
             action=Action("Remove the partition", "do=crash:c@c~p1.PreCommit",
                 ("agreement", "everybody_learns", "p2.state=committed"))),
-        Preset("commit", "All vote yes", "",
+        Preset("commit", "All vote yes, and the transaction commits", "",
             "The Coordinator collects three yes votes, sends PreCommit, waits for the Acks and "
             "commits. The commit takes 15 messages.",
             "Crash the Coordinator at tick 4, before it commits: Site 1 takes over, and all three "
             "participants still commit.",
             action=Action("Crash the Coordinator", "do=crash:c@4",
                 ("taken_over", "everybody_learns", "p1.state=committed"))),
-        Preset("nobody-knows", "The coordinator crashes too soon", "do=crash:c@2",
+        Preset("nobody-knows", "Coordinator crash before PreCommit: sites abort", "do=crash:c@2",
             "All participants vote yes, but no participant receives PreCommit. Site 1 takes over "
             "at tick 16, and all three abort. Two-phase commit would block here.",
             "Crash Site 1 at tick 16: Site 2 then takes over and aborts with Site 3.",
             action=Action("Crash Site 1 too", "&do=crash:p1@16",
                 ("p2.heard~p3", "p2.state=aborted", "p3.state=aborted"))),
-        Preset("one-knows", "One knows the result", "do=crash:c@c~p1.PreCommit",
+        Preset("one-knows", "Coordinator crash after a PreCommit: sites commit",
+            "do=crash:c@c~p1.PreCommit",
             "Only Site 1 receives PreCommit before the Coordinator crashes. Site 1 takes over and "
             "sends PreCommit to Sites 2 and 3. All three participants commit.",
             "Crash Site 1 right after its Ack: Sites 2 and 3 have not received PreCommit and "
@@ -588,13 +617,14 @@ class ThreePhaseCommit(Commitment):
             "and commits together with Site 3.",
             "Crash Site 2 at tick 44 as well: Site 3 then decides alone and aborts.",
             action=Action("Crash Site 2 too", "&do=crash:p2@44", ("p3.state=aborted",))),
-        Preset("returns", "Back, but careful", "do=crash:c@c~p1.PreCommit&do=recover:c@12",
+        Preset("returns", "A restarted coordinator asks for the outcome",
+            "do=crash:c@c~p1.PreCommit&do=recover:c@12",
             "The Coordinator restarts at tick 12. Its own log contains no decision, so the "
             "Coordinator asks the participants and waits for their decision.",
             "Restart the Coordinator at tick 24: the participants then answer immediately.",
             action=Action("Restart the Coordinator later",
                 "do=crash:c@c~p1.PreCommit&do=recover:c@24", ("c.state=committed", "p1.asked=[]"))),
-        Preset("timers-alone", "Timers instead of questions",
+        Preset("timers-alone", "Deciding alone after a timeout breaks agreement",
             "mutation=timers-alone&do=crash:c@c~p1.PreCommit",
             "Here, each participant decides alone after a timeout. Site 1 has received PreCommit "
             "and commits. Sites 2 and 3 have not received PreCommit and abort.",
@@ -602,7 +632,7 @@ class ThreePhaseCommit(Commitment):
             "three participants commit.",
             action=Action("Fix the bug", "do=crash:c@c~p1.PreCommit",
                 ("agreement", "taken_over", "p2.state=committed"))),
-        Preset("no-ack-aborts", "Too careful",
+        Preset("no-ack-aborts", "Aborting on a missing Ack breaks agreement",
             "mutation=no-ack-aborts&do=crash:p1@3&do=crash:c@c~p1.Abort",
             "Here, the Coordinator aborts if an Ack is missing. Site 1 crashes and sends no Ack, "
             "so the Coordinator aborts and crashes. Sites 2 and 3 have received PreCommit and "
@@ -610,7 +640,7 @@ class ThreePhaseCommit(Commitment):
             "Fix the bug: the Coordinator then commits without the Ack of Site 1.",
             action=Action("Fix the bug", "do=crash:p1@3&do=crash:c@c~p1.DoCommit",
                 ("agreement", "c.log~committed"))),
-        Preset("returns-and-decides", "Site 1 trusts its own log",
+        Preset("returns-and-decides", "Deciding alone after a restart breaks agreement",
             "mutation=returns-and-decides&do=crash:c@c~p1.PreCommit&do=crash:p1@p1~c.Ack"
             "&do=recover:p1@50",
             "Here, a restarted node decides alone from its log. Sites 2 and 3 have aborted while "

@@ -65,17 +65,25 @@ from collections.abc import Callable
 from itertools import pairwise
 
 from protocols.kernel import (
+    FINAL,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Intervals,
     Message,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     Timing,
     View,
+    Violation,
     Waits,
     durable,
     faults,
@@ -88,6 +96,7 @@ from protocols.kernel import (
     request,
     safety,
     started,
+    state_view,
     switch,
     timeout,
     upon,
@@ -98,8 +107,10 @@ from protocols.services.critical_section import (
     OUTSIDE,
     WAITING,
     accidents_in_a_ring,
+    section_notes,
     section_status,
     still_waiting,
+    undelivered,
     unfinished_requests,
 )
 from protocols.services.shared_accidents import accidents_of
@@ -123,6 +134,11 @@ def _explained(number: str) -> str:
     return f"{number} (generation {generation}, step {steps} around the ring)"
 
 
+def _colour(number: str) -> str:
+    """A token keeps its colour at every step: “token 1.0”."""
+    return f"token {number.rpartition('.')[0]}"
+
+
 class Token(
     Message,
     label="Token {generation}.{seq}",
@@ -136,18 +152,24 @@ class Token(
     def in_words(self, name_of: Callable[[str], str]) -> str:
         return f"You get token {_explained(f'{self.generation}.{self.seq}')}"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=f"token {self.generation}")
 
-class Ack(Message, says="I have received token {number}"):
+
+class Ack(Message, says="I have received token {number}", reply=True):
     """A node confirms to the sender that the token has arrived."""
 
     number: str
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=_colour(self.number))
 
 
 class Member(Message, says="I am alive; please pass the token to me again"):
     """A node tells all other nodes that it is alive."""
 
 
-class Write(Message, label="Write {number}"):
+class Write(Message, label="Write, token {number}"):
     """A node that leaves the critical section writes to the resource."""
 
     number: str
@@ -155,17 +177,23 @@ class Write(Message, label="Write {number}"):
     def in_words(self, name_of: Callable[[str], str]) -> str:
         return f"Store my result; I have token {_explained(self.number)}"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=_colour(self.number))
+
 
 class Written(
     Message,
-    label="{verdict} {number}",
-    tint="verdict",
+    label="write {verdict}",
     says="Your write with token number {number} is {verdict}",
+    reply=True,
 ):
     """The resource accepts a write, or rejects the write because its token number is too low."""
 
     number: str
     verdict: str
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=_colour(self.number))
 
 
 def number_parts(number: str) -> tuple[int, ...]:
@@ -278,7 +306,8 @@ class Station(Node["TokenRing"]):
 
     def shown_as(self) -> Status:
         """A node keeps the token only while it is in the critical section."""
-        return section_status(self.section, "the token")
+        colour = _colour(self.entries[-1]) if self.section == INSIDE else ""
+        return section_status(self.section, "the token", colour)
 
     def waits_for(self) -> Waits | None:
         before = self.everyone[(self.index or -1) - 1]  # the resource stands last
@@ -402,10 +431,28 @@ class Resource(Node["TokenRing"]):
         """The title of the writer of each accepted write, in the order of arrival."""
         return [self.name_of(writer) for _, writer, verdict in self.ledger if verdict == ACCEPTED]
 
+    def latest_write(self) -> tuple[str, Cell] | None:
+        """The token number and the cell of the latest accepted write."""
+        for number, writer, verdict in reversed(self.ledger):
+            if verdict == ACCEPTED:
+                return number, Cell(self.name_of(writer), _colour(number))
+        return None
+
     def shown_as(self) -> Status:
         """Which node has written last."""
         writers = self.writers()
         return Status("written", f"by {writers[-1]}") if writers else Status("empty")
+
+
+def _token_interval(view: Scene, station: Station) -> tuple[str, Cell] | None:
+    """A node without a request passes the token on at once, so only its message shows the token."""
+    if station.section == INSIDE:
+        number = station.entries[-1]
+        return number, Cell("inside", _colour(number), FINAL)
+    if sent := undelivered(view, station.id, Token):
+        receiver, token = sent
+        return repr(token), Cell(f"→{receiver}", f"token {token.generation}")
+    return (WAITING, Cell("waits", state=MISSING)) if station.section == WAITING else None
 
 
 class TokenRing(Protocol):
@@ -492,6 +539,20 @@ class TokenRing(Protocol):
         rejected = len(resource.ledger) - len(writers)
         return f"{said} It rejected {quantity(rejected, 'write')}." if rejected else said
 
+    @state_view("Who holds a token?", final="holds a token")
+    def tokens(self, view: Scene) -> Intervals:
+        """Under the nodes stands the latest write that the resource has accepted."""
+        rows = {one.id: _token_interval(view, one) for one in view.each(Station)}
+        rows |= view.by_node(Resource, Resource.latest_write)
+        caption = "“→” names the node to which a token was sent, until the token arrives."
+        notes = section_notes(view, Station) | {"resource": "written by"}
+        created = {
+            one.seen: Cell(one.seen, _colour(one.seen), note="creates a new token")
+            for one in view.each(Station)
+            if one.seen.endswith(".0") and not one.seen.startswith("1.")
+        }
+        return Intervals(rows, notes=notes, caption=caption, moments=created)
+
     def tolerates(self) -> Budget:
         """The faults under which both safety properties hold; each timeout in use allows fewer."""
         # Regeneration tolerates one crash if no other node times out during the new token's round.
@@ -519,7 +580,8 @@ class TokenRing(Protocol):
         if len(inside) < 2:
             return None
         names = listed([f"{one.title} (token number {one.entries[-1]})" for one in inside])
-        return f"{names} are in the critical section at the same time."
+        cells = {one.id: f"entered with token {one.entries[-1]}" for one in inside}
+        return Violation(f"{names} are in the critical section at the same time.", cells=cells)
 
     @safety(
         "The resource accepts writes only in the order of their token numbers", title="Write order"
@@ -528,9 +590,15 @@ class TokenRing(Protocol):
         """The purpose of mutual exclusion; fencing preserves it where mutual exclusion fails."""
         ledger = view.get("resource", Resource).ledger
         accepted = [(number, writer) for number, writer, verdict in ledger if verdict == ACCEPTED]
-        late = ((a, b) for a, b in pairwise(accepted) if number_parts(b[0]) < number_parts(a[0]))
-        said = "Node {3} (token {2}) overwrote the newer write of Node {1} (token {0})."
-        return next((said.format(*a, *b) for a, b in late), None)
+        for (newer, first), (older, second) in pairwise(accepted):
+            if number_parts(older) < number_parts(newer):
+                lost = f"the newer write of Node {first} (token {newer})"
+                cells = {
+                    ("resource", newer): f"written with token {newer}",
+                    ("resource", older): f"overwritten with token {older}",
+                }
+                return Violation(f"Node {second} (token {older}) overwrote {lost}.", cells=cells)
+        return None
 
     @liveness(
         "Every live node that requests the critical section enters it", title="Starvation freedom"
@@ -575,7 +643,7 @@ class TokenRing(Protocol):
         return "One node has entered twice while another node was waiting." if twice else None
 
     presets = (
-        Preset("lost-ack", "One lost acknowledgement",
+        Preset("lost-ack", "A lost Ack duplicates the token",
             "ack=1&remember=0&seqs=0&do=request:3:want@3&do=request:4:want@3&do=drop:2~1.Ack",
             "The Ack of Node 2 is dropped, so Node 1 believes that Node 2 has crashed and sends "
             "a second token to Node 3. Nodes 3 and 4 are then in the critical section at the "
@@ -585,7 +653,8 @@ class TokenRing(Protocol):
             action=Action("Switch on “Check for duplicates”",
                 "ack=1&remember=0&do=request:3:want@3&do=request:4:want@3&do=drop:2~1.Ack",
                 ("mutual_exclusion", "3.destroyed=1"))),
-        Preset("happy", "Nothing goes wrong", "do=request:1:want@0&do=request:3:want@0",
+        Preset("happy", "The token circulates, and two nodes enter in turn",
+            "do=request:1:want@0&do=request:3:want@0",
             "The token starts at Node 0 and moves from node to node. Node 1 enters at tick 1, and "
             "Node 3 enters at tick 5.",
             "Let all five nodes request at tick 0: Nodes 1 to 4 then enter in the order of the "
@@ -593,7 +662,7 @@ class TokenRing(Protocol):
             action=Action("Let all five nodes request",
                 "&do=request:0:want@0&do=request:2:want@0&do=request:4:want@0",
                 ("2.entries~1.0.2", "0.entries~1.0.5"))),
-        Preset("not-fifo", "Later request, earlier entry",
+        Preset("not-fifo", "A node just misses the token and waits a round",
             "do=request:0:want@1&do=request:3:want@2",
             "Node 0 requests just after the token has left. Node 3 requests later but enters "
             "first, because the token reaches Node 3 before it returns to Node 0.",
@@ -601,7 +670,7 @@ class TokenRing(Protocol):
             "enters last.",
             action=Action("Let Node 1 request too", "&do=request:1:want@2",
                 ("1.entries~1.0.6", "resource.highest=1.0.6"))),
-        Preset("lost-token", "The token is lost",
+        Preset("lost-token", "The token is lost, and two nodes wait forever",
             "do=request:1:want@0&do=request:3:want@0&do=request:0:want@6&do=drop:2~3.Token",
             "The token is dropped on its way from Node 2 to Node 3. No node creates a new token, "
             "so Nodes 0 and 3 wait forever.",
@@ -609,7 +678,7 @@ class TokenRing(Protocol):
             "enter.",
             action=Action("Switch on “Regenerate the token”", "&regeneration=1",
                 ("everyone_enters", "0.entries~2.0.0"))),
-        Preset("regenerated", "Lost and replaced",
+        Preset("regenerated", "A lost token is regenerated",
             "regeneration=1&do=request:1:want@0&do=request:3:want@0&do=request:0:want@6"
             "&do=drop:2~3.Token",
             "The token is lost. Node 0 waits for longer than a full round and creates a new token "
@@ -619,7 +688,7 @@ class TokenRing(Protocol):
             action=Action("Delay the token instead",
                 "regeneration=1&do=request:1:want@0&do=request:3:want@0&do=request:0:want@6"
                 "&do=delay:2~3.Token:12", ("not mutual_exclusion",))),
-        Preset("holder-crash", "The holder crashes inside",
+        Preset("holder-crash", "The token holder crashes in the critical section",
             "ack=1&remember=0&regeneration=1&do=request:1:want@0&do=request:3:want@0&do=crash:1@2",
             "Node 1 crashes in the critical section, and the token is lost. Node 0 creates a new "
             "token at tick 16 and skips Node 1, so Node 3 can enter.",
@@ -627,7 +696,7 @@ class TokenRing(Protocol):
             action=Action("Switch on “Remember dead nodes”",
                 "ack=1&regeneration=1&do=request:1:want@0&do=request:3:want@0&do=crash:1@2",
                 ("0.dead~1", "everyone_enters"))),
-        Preset("slow-unchecked", "Slow, not lost",
+        Preset("slow-unchecked", "A slow token is replaced, and two nodes enter",
             "regeneration=1&generations=0&do=delay:2~3.Token:19&do=request:3:want@20"
             "&do=request:1:want@21",
             "The token is so slow that Node 0 creates a second token at tick 16. The old token "
@@ -636,7 +705,7 @@ class TokenRing(Protocol):
             action=Action("Switch on “Check generations”",
                 "regeneration=1&do=delay:2~3.Token:19&do=request:3:want@20&do=request:1:want@21",
                 ("mutual_exclusion", "3.destroyed=1"))),
-        Preset("slow", "Slow and out of date",
+        Preset("slow", "The generation check destroys an old token",
             "regeneration=1&do=delay:2~3.Token:19&do=request:3:want@20&do=request:1:want@21",
             "A slow token reaches Node 3 at tick 22, after Node 0 has created a new token. Node 3 "
             "has already seen the new token and destroys the old one.",
@@ -644,7 +713,7 @@ class TokenRing(Protocol):
             "3 enter at the same time.",
             action=Action("Switch off “Check generations”", "&generations=0",
                 ("not mutual_exclusion",))),
-        Preset("paused-holder", "Asleep inside",
+        Preset("paused-holder", "Without fencing, a paused node overwrites data",
             "regeneration=1&fencing=0&do=request:3:want@0&do=request:0:want@1&do=pause:3@4-34",
             "Node 3 is paused in the critical section, and Node 0 enters with a new token at tick "
             "16. Node 3 continues at tick 34 and overwrites the result of Node 0.",
@@ -653,13 +722,13 @@ class TokenRing(Protocol):
             action=Action("Switch on “Fence the resource”",
                 "regeneration=1&do=request:3:want@0&do=request:0:want@1&do=pause:3@4-34",
                 ("in_order", "resource.ledger~rejected", "not mutual_exclusion"))),
-        Preset("broken-ring", "A gap in the ring", "do=crash:2@0&do=request:3:want@0",
+        Preset("broken-ring", "A crashed node breaks the ring", "do=crash:2@0&do=request:3:want@0",
             "Node 2 has crashed. Node 1 sends the token to Node 2 and does not notice that the "
             "token is lost, so Node 3 waits forever.",
             "Switch on “Acknowledge the token”: Node 1 then skips Node 2, and Node 3 enters.",
             action=Action("Switch on “Acknowledge the token”", "&ack=1",
                 ("everyone_enters", "1.dead~2"))),
-        Preset("skipped", "Mind the gap",
+        Preset("skipped", "A crashed node is skipped and rejoins",
             "n=6&ack=1&do=crash:3@0&do=recover:3@16&do=request:5:want@0&do=request:3:want@17",
             "Node 3 is down. Node 2 gets no Ack, skips Node 3 and remembers the failure. Node 3 "
             "restarts at tick 16, announces itself and gets the token again.",
@@ -667,7 +736,7 @@ class TokenRing(Protocol):
             "round.",
             action=Action("Switch off “Remember dead nodes”", "&remember=0",
                 ("everyone_enters", "sent=45"))),
-        Preset("two-makers", "Two new tokens",
+        Preset("two-makers", "Two nodes regenerate the token, and both enter",
             "ack=1&regeneration=1&do=request:1:want@8&do=crash:1@12&do=request:0:want@12"
             "&do=request:2:want@12",
             "Node 1 crashes with the token. Node 0 creates a new token at tick 26, Node 2 creates "
@@ -676,7 +745,7 @@ class TokenRing(Protocol):
             "Node 2 creates another one.",
             action=Action("Set “Extra wait per node” to 31", "&stagger=31",
                 ("mutual_exclusion", "2.entries~2.0.2"))),
-        Preset("partition", "Two sides, two tokens",
+        Preset("partition", "A network partition leads to two tokens",
             "ack=1&remember=0&regeneration=1&do=cut:0,1,2,resource/3,4@7&do=request:1:want@20"
             "&do=request:3:want@20&do=heal@40&do=request:0:want@45",
             "During a network partition, Node 1 enters with the old token and Node 3 with a new "
@@ -687,13 +756,14 @@ class TokenRing(Protocol):
                 "ack=1&regeneration=1&do=cut:0,1,2,resource/3,4@7&do=request:1:want@20"
                 "&do=request:3:want@20&do=heal@40&do=request:0:want@45",
                 ("not destroyed", "2.dead~3", "4.dead~0"))),
-        Preset("one-wants", "Four hops", "n=6&do=request:4:want@0",
+        Preset("one-wants", "A single request waits four hops for the token",
+            "n=6&do=request:4:want@0",
             "The token starts at Node 0 of a ring of six nodes, and only Node 4 wants to enter. "
             "Nodes 1, 2 and 3 pass the token on, and Node 4 enters at tick 4.",
             "Set “Token starts at” to 5: Node 5 first passes the token to Node 0, and Node 4 "
             "enters one tick later.",
             action=Action("Start the token at Node 5", "&first=5", ("4.entries~1.5.5",))),
-        Preset("ring-order", "Asked first, served second",
+        Preset("ring-order", "Nodes enter in ring order, not in request order",
             "n=6&first=5&do=request:4:want@0&do=request:1:want@1",
             "Node 4 requests before Node 1, but the token starts at Node 5 and reaches Node 1 "
             "first. Node 1 enters at tick 2, and Node 4 enters at tick 7.",

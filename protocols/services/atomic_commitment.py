@@ -6,13 +6,20 @@ from collections.abc import Callable
 from typing import Any, ClassVar, Final, TypeVar
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
     Accident,
+    Arrow,
+    Cell,
     Formula,
     Lasting,
     Message,
     Node,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     View,
     Violation,
@@ -35,12 +42,27 @@ COMMITTED: Final = "committed"
 ABORTED: Final = "aborted"
 DONE: Final = (COMMITTED, ABORTED)
 VERB: Final = {COMMITTED: "commit", ABORTED: "abort"}
+# A colour stands for the outcome that a message, a vote or a decision supports.
+COLOUR: Final = {COMMITTED: "for commit", ABORTED: "for abort"}
 
 
-class Vote(Message, label="{vote}", tint="vote", says="I vote {vote}"):
+class ForCommit(Message):
+    """Base class of the messages that are steps towards a commit."""
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        """In the colour of a commit."""
+        return super().drawn_as(sending)._replace(colour=COLOUR[COMMITTED])
+
+
+class Vote(Message, label="vote {vote}", tint="vote", says="I vote {vote}", reply=True):
     """A participant tells the coordinator whether it can commit; a yes vote is a promise."""
 
     vote: str
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        """In the colour of the outcome that the vote supports."""
+        colour = COLOUR[COMMITTED if self.vote == YES else ABORTED]
+        return super().drawn_as(sending)._replace(colour=colour)
 
 
 class Site(Node[P]):
@@ -62,6 +84,8 @@ class Site(Node[P]):
 
     def shown_as(self) -> Status:
         """A participant that has voted yes stays in doubt until it learns the decision."""
+        if self.decided:
+            return Status(self.state, colour=COLOUR[self.state], filled=True)
         if self.state != PREPARED:
             return Status("undecided" if self.state == WORKING else self.state)
         return Status("in doubt", lasts=Lasting.WAITING, reason="waits for the decision")
@@ -71,6 +95,38 @@ class Site(Node[P]):
         if state != self.state:
             self.log.append(state)
             self.state = state
+
+
+def vote_and_outcome(view: Scene) -> dict[str, dict[str, Cell]]:
+    """The rows of a grid with the columns `vote` and `outcome`."""
+    return {
+        one.id: {"vote": _vote_cell(view, one), "outcome": _outcome_cell(one)}
+        for one in view.each(Site)
+    }
+
+
+def _vote_cell(view: Scene, site: Site[Any]) -> Cell:
+    """A participant's own vote, or the votes that have reached the coordinator."""
+    if site.id == COORDINATOR:
+        received = view.received(site.id)
+        if any(one.message == Vote(NO) for one in received):
+            return Cell("got a no", COLOUR[ABORTED])
+        count = len({one.sender for one in received if one.message == Vote(YES)})
+        state = HELD if count == len(site.others) else MISSING
+        return Cell(f"got {count} yes", COLOUR[COMMITTED], state)
+    if PREPARED in site.log:
+        return Cell(YES, COLOUR[COMMITTED])
+    refused = any(one.message == Vote(NO) for one in view.sent(site.id))
+    return Cell(NO, COLOUR[ABORTED]) if refused else Cell(state=MISSING)
+
+
+def _outcome_cell(site: Site[Any]) -> Cell:
+    """Reads the log first, because a crash resets `state`."""
+    if logged := next((record for record in site.log if record in DONE), None):
+        return Cell(logged, COLOUR[logged], FINAL)
+    if site.decided:
+        return Cell(site.state, COLOUR[site.state], note="not logged")
+    return Cell("in doubt" if PREPARED in site.log else "unknown", state=MISSING)
 
 
 @safety(
@@ -83,7 +139,9 @@ def agreement(_: Any, view: View) -> str | None:
     if not all(found):
         return None
     one, two = found[0][0], found[1][0]
-    return Violation(f"{one.title} has committed, but {two.title} has aborted.", one.id, two.id)
+    said = f"{one.title} has committed, but {two.title} has aborted."
+    cells = {(one.id, "outcome"): "has committed", (two.id, "outcome"): "has aborted"}
+    return Violation(said, one.id, two.id, cells=cells)
 
 
 @safety("A node commits only if all participants have voted yes", title="Commit validity")
@@ -95,7 +153,8 @@ def all_yes(_: Any, view: View) -> str | None:
     if committed is None or odd is None:
         return None
     said = f"{committed.title} has committed, but {odd.title} has not voted yes."
-    return Violation(said, committed.id, odd.id)
+    cells = {(committed.id, "outcome"): "has committed", (odd.id, "vote"): "has not voted yes"}
+    return Violation(said, committed.id, odd.id, cells=cells)
 
 
 @liveness("Every live node eventually commits or aborts", title="Termination")
@@ -108,7 +167,8 @@ def everybody_learns(_: Any, view: View) -> str | None:
     if view.idle and all(one.state == PREPARED for one in undecided):
         who = nodes_with_verb(undecided, "voted yes and is", "voted yes and are")
         said = f"{who} blocked. {_why_blocked(view)}"
-    return Violation(said, *(one.id for one in undecided))
+    cells = {(one.id, "outcome"): "" for one in undecided} if view.idle else None
+    return Violation(said, *(one.id for one in undecided), cells=cells)
 
 
 def _why_blocked(view: View) -> str:

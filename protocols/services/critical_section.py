@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Hashable, Sequence
 from itertools import product
 from typing import Any, ClassVar, Final, TypeVar
 
 from protocols.kernel import (
     Accident,
+    Arrow,
     Formula,
     Lasting,
+    Message,
     Node,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     View,
     Violation,
@@ -28,9 +33,50 @@ from protocols.kernel import (
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 P = TypeVar("P", bound="MutualExclusionProtocol")
+M = TypeVar("M", bound=Message)
 OUTSIDE: Final = "outside"
 WAITING: Final = "waits"
 INSIDE: Final = "inside"
+WORDS_MAX_NODES: Final = 4  # a grid with a column for more nodes has room only for symbols
+
+
+def request_colour(title: str) -> str:
+    """The colour of everything that belongs to the requests of one node."""
+    return f"for {title}"
+
+
+class FromRequester(Message):
+    """Base class of the messages that belong to a request of their sender."""
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        """In the colour of the sender."""
+        colour = request_colour(sending.name_of(sending.sender))
+        return super().drawn_as(sending)._replace(colour=colour)
+
+
+class ToRequester(Message):
+    """Base class of the messages that belong to a request of their receiver."""
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        """In the colour of the receiver."""
+        colour = request_colour(sending.name_of(sending.receiver))
+        return super().drawn_as(sending)._replace(colour=colour)
+
+
+def undelivered(view: Scene, node: str, kind: type[M]) -> tuple[str, M] | None:
+    """The receiver and the node's latest message of this kind, if that is on its way or lost."""
+    for sent in reversed(view.sent(node)):
+        if isinstance(sent.message, kind):
+            received = view.received(sent.receiver)
+            since = received[bisect_left(received, sent.at, key=lambda one: one.at) :]
+            arrived = any(one.sender == node and one.message == sent.message for one in since)
+            return None if arrived else (sent.receiver, sent.message)
+    return None
+
+
+def section_notes(view: View, role: type[Node[Any]]) -> dict[str, str]:
+    """The notes of a view's rows, where “in the critical section” would not fit."""
+    return {one.id: "" if one.section == OUTSIDE else one.section for one in view.each(role)}
 
 
 def precedence(first: tuple[int, str], second: tuple[int, str]) -> str:
@@ -45,12 +91,13 @@ def precedence(first: tuple[int, str], second: tuple[int, str]) -> str:
     )
 
 
-def section_status(section: str, awaited: str) -> Status:
+def section_status(section: str, awaited: str, colour: str = "") -> Status:
     """The status of a node; `awaited` is what a waiting node needs, such as “the token”."""
     if section == INSIDE:
-        return Status("in the critical section", "", Lasting.HOLDING, "no other node may enter")
+        reason = "no other node may enter"
+        return Status("in the critical section", "", Lasting.HOLDING, reason, colour)
     if section == WAITING:
-        return Status("waiting", "to enter", Lasting.WAITING, f"needs {awaited}")
+        return Status("waiting", "to enter", Lasting.WAITING, f"needs {awaited}", colour)
     return Status("idle")
 
 
@@ -104,6 +151,10 @@ class Requester(Node[P]):
         """Its request's timestamp and its index, where nodes enter in this order."""
         return None
 
+    def conflict_cell(self, other: Requester[Any]) -> Hashable:
+        """The cell of the state view to mark if this node's request conflicts with the other's."""
+        return self.id, other.id
+
     def enter(self, how: str, why: str, rule: str) -> None:
         """Enters the critical section; `how` completes “Node 0 … and enters the section”."""
         self.section = INSIDE
@@ -122,7 +173,11 @@ def mutual_exclusion(_: Any, view: View) -> str | None:
     if len(inside) < 2:
         return None
     said = f"{named_or_counted(inside)} are in the critical section at the same time."
-    return Violation(said, *(f"{one.id}.section" for one in inside))
+    cells = {
+        one.conflict_cell(inside[at - 1]): f"{one.title} has entered"
+        for at, one in enumerate(inside)
+    }
+    return Violation(said, *(f"{one.id}.section" for one in inside), cells=cells)
 
 
 @safety(
@@ -138,7 +193,11 @@ def in_order(_: Any, view: View) -> str | None:
         if mine and theirs and theirs < mine:
             waits = f"{two.title} waits with timestamp {theirs[0]}"
             enters = f"{one.title} is in the critical section with timestamp {mine[0]}"
-            return Violation(f"{waits}, but {enters}.", two.id, one.id)
+            cells = {
+                two.conflict_cell(one): f"waits with timestamp {theirs[0]}",
+                one.conflict_cell(two): f"entered with timestamp {mine[0]}",
+            }
+            return Violation(f"{waits}, but {enters}.", two.id, one.id, cells=cells)
     return None
 
 

@@ -5,10 +5,37 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
-from protocols.kernel import Lasting, Node, Status, View, Violation
+from protocols.kernel import (
+    FINAL,
+    GONE,
+    HELD,
+    MISSING,
+    Cell,
+    Intervals,
+    Lasting,
+    Node,
+    Scene,
+    Status,
+    View,
+    Violation,
+)
 from protocols.services.shortened_lists import nodes_with_verb
 
 LEADING: Final = Status("leader", lasts=Lasting.HOLDING, reason="considers itself elected")
+
+
+def role_intervals(view: Scene) -> Intervals:
+    """The status of each node over time. A status without a colour is dotted."""
+    down = dict.fromkeys(view.down, ("down", Cell("down", state=GONE)))
+    return Intervals(view.by_node(Node, _role_interval) | down, notes=dict.fromkeys(view.nodes, ""))
+
+
+def _role_interval(node: Node[Any]) -> tuple[str, Cell] | None:
+    status = node.shown_as()
+    if status is None:
+        return None
+    state = FINAL if status.name == LEADING.name else HELD if status.colour else MISSING
+    return status.name, Cell(status.name, status.colour or None, state)
 
 
 def election_result(view: View, leaders: Sequence[Node[Any]]) -> str:

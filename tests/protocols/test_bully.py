@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened
 from tests.protocols.reading import inside, since, status
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 SLUG = "bully"
 SAFETY = ("one_leader", "highest_leads")
@@ -452,3 +452,9 @@ def test_the_statuses_of_a_node_and_the_result():
     ]
     assert headline(whole) == "Node 4 leads, and every other live node follows it."
     assert headline(cut_off) == ("Termination is not reached. No live node leads.")
+
+
+def test_the_view_marks_both_leaders_of_a_partition():
+    run = protocols.Run(protocols.preset(SLUG, "partition")).finish()
+    assert cells_at(run, 9)["3"] == ["follows Node 5", "candidate", "leader final broken"]
+    assert cells_at(run, 9)["5"] == ["leader final broken"]

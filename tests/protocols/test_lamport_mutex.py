@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.entering import asking, entries, everybody, order, red, sends
 from tests.protocols.opening import opened
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 SLUG = "lamport-mutex"
 
@@ -131,3 +131,11 @@ def test_the_statuses_of_a_node_and_the_result():
     ]
     assert headline(whole) == "No two nodes were in the critical section together. No node waits."
     assert headline(cut_off) == "Node 1 is in the critical section."
+
+
+def test_the_view_marks_two_nodes_that_are_first_in_their_own_queues():
+    run = protocols.Run(protocols.preset(SLUG, "overtaken")).finish()
+    assert cells_at(run, 2) == {
+        "0": ["Node 0, time 1 final broken", "Node 1, time 1"],
+        "1": ["Node 1, time 1 final broken"],
+    }

@@ -6,7 +6,7 @@ import protocols
 from protocols import Fault, explore, parse
 from tests.protocols.opening import opened, ran, red
 from tests.protocols.reading import inside, sent, state, status
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 SLUG = "lease"
 BOTH = "do=request:c1:change:value=a@0&do=request:c2:change:value=b@0"
@@ -70,3 +70,9 @@ def test_the_statuses_of_a_node_and_the_result():
     assert headline(cut_off) == (
         "Termination is not reached. The storage accepted value b (token 2). C1 has not finished."
     )
+
+
+def test_the_view_marks_the_overwritten_value_and_the_late_write():
+    run = protocols.Run(protocols.preset(SLUG, "no-fencing")).finish()
+    assert cells_at(run)["lock"] == ["C1", "C2"]
+    assert cells_at(run)["storage"] == ["v0", "b broken", "a broken"]

@@ -9,7 +9,7 @@ import pytest
 import protocols
 from tests.protocols.entering import asking, entries, everybody, order, red, sends
 from tests.protocols.opening import opened
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 SLUG = "maekawa"
 SIZES = [(2, 3), (3, 7), (4, 13)]
@@ -135,3 +135,8 @@ def test_the_statuses_of_a_node_and_the_result():
     assert headline(cut_off) == (
         "Starvation freedom is not reached. Node 1 is still waiting to enter."
     )
+
+
+def test_the_view_shows_each_deadlocked_node_with_one_of_two_locks():
+    run = protocols.Run(protocols.preset(SLUG, "never-inquires")).finish()
+    assert cells_at(run) == {node: ["holds final", "queued"] for node in "012"}

@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened
 from tests.protocols.reading import sent, state, status
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 ORDERS = ("rising", "falling", "alternating")
 
@@ -85,3 +85,9 @@ def test_the_statuses_of_a_node_and_the_result():
     assert headline(cut_off) == (
         "Termination is not reached. No live node leads. The ring completed 1 phase."
     )
+
+
+def test_the_view_keeps_earlier_phases_and_shows_that_the_leader_was_a_relay():
+    run = protocols.Run(protocols.preset("peterson-ring", "alternating")).finish()
+    assert cells_at(run)["4"] == ["4 final", "6 final", "7 final", "8"]
+    assert cells_at(run)["8"] == ["8 gone"]

@@ -8,7 +8,7 @@ import pytest
 import protocols
 from tests.protocols.entering import asking, entries, everybody, order, red, sends
 from tests.protocols.opening import opened
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 SLUG = "ricart-agrawala"
 
@@ -136,3 +136,12 @@ def test_the_statuses_of_a_node_and_the_result():
         "Starvation freedom is not reached. "
         "Node 0 is in the critical section. Nodes 1 and 2 are still waiting to enter."
     )
+
+
+def test_the_view_distinguishes_a_postponed_reply_from_a_missing_one():
+    run = protocols.Run(protocols.preset(SLUG, "one-down")).finish()
+    assert cells_at(run) == {
+        "0": ["given final", "none missing"],
+        "1": ["later", "none missing"],
+        "2": [],
+    }

@@ -8,7 +8,7 @@ import pytest
 
 import protocols
 from tests.protocols.opening import opened
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 SLUG = "ring-election"
 CR, HS = "chang-roberts", "hirschberg-sinclair"
@@ -189,3 +189,9 @@ def test_the_statuses_of_a_node_and_the_result():
     assert headline(cut_off) == (
         "Termination is not reached. Node 5 leads, but Nodes 2, 3 and 4 do not follow it."
     )
+
+
+def test_the_view_shows_a_candidate_that_is_defeated_and_follows():
+    run = protocols.Run(protocols.preset(SLUG, "falling")).finish()
+    assert cells_at(run)["5"] == ["candidate", "leader final"]
+    assert cells_at(run)["4"] == ["candidate", "defeated missing", "follows Node 5"]

@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.entering import asking, entries, everybody, order, red, sends
 from tests.protocols.opening import opened
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 SLUG = "suzuki-kasami"
 
@@ -132,3 +132,9 @@ def test_the_statuses_of_a_node_and_the_result():
         "Starvation freedom is not reached. "
         "Node 0 is in the critical section. Nodes 1 and 2 are still waiting to enter."
     )
+
+
+def test_the_view_shows_the_token_and_the_nodes_that_will_get_it():
+    run = protocols.Run(protocols.preset(SLUG, "all")).finish()
+    assert cells_at(run, 3)["Token"] == ["1st", "2nd", "3rd"]
+    assert cells_at(run, 4)["Token"] == ["has final", "1st", "2nd"]

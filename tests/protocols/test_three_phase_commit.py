@@ -8,7 +8,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened
 from tests.protocols.reading import since, status
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "three-phase-commit"
 KINDS = ("CanCommit", "Vote", "PreCommit", "Ack", "DoCommit", "Abort", "Done")
@@ -230,3 +230,9 @@ def test_statuses_and_headline_show_the_takeover():
         "committed",
     ]
     assert headline(one) == "Sites 1, 2 and 3 commit. Coordinator is down."
+
+
+def test_the_view_marks_the_different_outcomes_of_a_partition():
+    run = protocols.Run(protocols.preset(SLUG, "cut")).finish()
+    assert cells_at(run)["p1"] == ["yes", "committed final broken", "✓"]
+    assert cells_at(run)["p2"] == ["yes", "aborted final broken", "missing"]

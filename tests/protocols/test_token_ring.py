@@ -12,7 +12,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened
 from tests.protocols.reading import inside, since, status
-from tests.protocols.shown import head_texts, headline
+from tests.protocols.shown import cells_at, head_texts, headline
 
 SLUG = "token-ring"
 SAFETY = ("mutual_exclusion", "in_order")
@@ -467,3 +467,10 @@ def test_the_statuses_of_a_node_and_the_result():
         "Starvation freedom is not reached. "
         "Node 1 is in the critical section. Node 3 is still waiting to enter."
     )
+
+
+def test_the_view_shows_where_a_lost_token_was_sent():
+    run = protocols.Run(protocols.preset(SLUG, "lost-token")).finish()
+    assert cells_at(run)["1"] == ["waits missing", "inside final", "→2"]
+    assert cells_at(run)["2"] == ["→3"]
+    assert cells_at(run)["3"] == ["waits missing"]

@@ -7,7 +7,7 @@ import pytest
 import protocols
 from tests.protocols.opening import opened
 from tests.protocols.reading import since, status
-from tests.protocols.shown import headline, statuses
+from tests.protocols.shown import cells_at, headline, statuses
 
 SLUG = "two-phase-commit"
 KINDS = ("Prepare", "Vote", "Decision", "Ack", "DecisionReq")
@@ -242,3 +242,9 @@ def test_statuses_and_headline_show_why_sites_are_blocked():
         "The Coordinator crashed before logging a decision."
     )
     assert headline(opened(SLUG, "both-die")).endswith("Only crashed nodes know the decision.")
+
+
+def test_the_view_shows_the_logged_decision_of_a_crashed_coordinator():
+    run = protocols.Run(protocols.preset(SLUG, "log-decides")).finish()
+    assert cells_at(run, 5)["c"] == ["got 3 yes", "committed final"]
+    assert cells_at(run, 5)["p1"] == ["yes", "in doubt missing"]
