@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "for-nothing",
-        "Paid for nothing",
+        "Paid, but never shipped",
         "",
         "stuck_unseen",
         {Fault.DROP: 1},
@@ -15,7 +15,7 @@ CHALLENGES = (
     ),
     Challenge(
         "paid-twice",
-        "Paid twice",
+        "Redelivery repeats a step",
         "redelivery=1",
         "at_most_once",
         {Fault.DROP: 1},

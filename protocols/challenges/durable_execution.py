@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "twice",
-        "Done twice",
+        "A retry runs an activity twice",
         "keys=0",
         "at_most_once",
         {Fault.DROP: 1},

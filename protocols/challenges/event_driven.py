@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "two-writes",
-        "Between two writes",
+        "Dual write: a crash loses an event",
         "story=user&write=database-first",
         "nothing_lost",
         {Fault.CRASH: 1},
@@ -15,7 +15,7 @@ CHALLENGES = (
     ),
     Challenge(
         "twice",
-        "The same mail twice",
+        "An event is processed twice",
         "story=user&dedup=0",
         "once",
         {Fault.DROP: 1},

@@ -5,7 +5,7 @@ from protocols.kernel import Challenge, Fault, Level
 CHALLENGES = (
     Challenge(
         "charged-twice",
-        "Charged twice",
+        "Charged twice without a lost message",
         "keys=0",
         "charged_once",
         {},
@@ -15,7 +15,7 @@ CHALLENGES = (
     ),
     Challenge(
         "second-provider",
-        "The second provider",
+        "Both providers charge the card",
         "attempts=1&failover=naive",
         "charged_once",
         {Fault.DROP: 1},

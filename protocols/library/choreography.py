@@ -82,14 +82,19 @@ from __future__ import annotations
 
 from protocols.kernel import (
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
     Lasting,
+    Ledger,
     Message,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     View,
     Violation,
@@ -103,6 +108,7 @@ from protocols.kernel import (
     request,
     safety,
     started,
+    state_view,
     switch,
     timeout,
     upon,
@@ -111,6 +117,7 @@ from protocols.kernel import (
 from protocols.services.idempotence_reason import ONCE
 from protocols.services.shared_accidents import accidents_of
 from protocols.services.side_effect_texts import (
+    effect_cell,
     effect_status,
     payment_in_words,
     payment_status,
@@ -135,49 +142,59 @@ LISTENERS = {"OrderCreated": "payment", "PaymentProcessed ok": "inventory",
 COMPENSATORS = LISTENERS | {"PaymentProcessed failed": "order", "PaymentRefunded": "order",
     "InventoryReserved failed": "payment", "OrderShipped failed": "inventory",
     "InventoryReleased": "payment"}  # fmt: skip
+PUBLISHERS = {"OrderCreated": "order", "PaymentProcessed": "payment", "PaymentRefunded": "payment",
+    "InventoryReserved": "inventory", "InventoryReleased": "inventory",
+    "OrderShipped": "shipping"}  # fmt: skip
 
 
 class PlaceOrder(Message, says="I want to place an order"):
     """The customer asks the Order Service to accept a new order."""
 
 
-class OrderCreated(Message):
+class Event(Message):
+    """An event has the colour of the service that publishes it, also after the broker."""
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return Arrow(subject(self), sending.name_of(PUBLISHERS[self.kind]))
+
+
+class OrderCreated(Event):
     """The Order Service publishes that there is a new order."""
 
 
-class PaymentProcessed(Message, label="PaymentProcessed {result}"):
+class PaymentProcessed(Event, label="PaymentProcessed {result}"):
     """The Payment Service publishes whether the customer has paid."""
 
     result: str
 
 
-class InventoryReserved(Message, label="InventoryReserved {result}"):
+class InventoryReserved(Event, label="InventoryReserved {result}"):
     """The Inventory Service publishes whether the goods are reserved."""
 
     result: str
 
 
-class OrderShipped(Message, label="OrderShipped {result}"):
+class OrderShipped(Event, label="OrderShipped {result}"):
     """The Shipping Service publishes whether the parcel is on its way."""
 
     result: str
 
 
-class InventoryReleased(Message):
+class InventoryReleased(Event):
     """The Inventory Service publishes that the reserved goods are back in stock."""
 
 
-class PaymentRefunded(Message):
+class PaymentRefunded(Event):
     """The Payment Service publishes that the customer has received a refund."""
 
 
-class Mail(Message, label="Mail: {news}", says="Your order has been {news}"):
+class Mail(Message, label="Email: {news}", says="Your order has been {news}"):
     """A service tells the customer whether the order was shipped or cancelled."""
 
     news: str
 
 
-class Ack(Message, label="Ack {of}", says="I have received {of}"):
+class Ack(Message, label="Ack {of}", reply=True, says="I have received {of}"):
     """The receiver of a message tells the sender that the message has arrived."""
 
     of: str
@@ -268,7 +285,7 @@ class Broker(Sender):
         """{self} receives an event from {sender}."""
         self._acknowledge(sender, event)
         about = subject(event)
-        listener = (COMPENSATORS if self.protocol.compensation else LISTENERS).get(about)
+        listener = self.protocol.subscriber_of(event)
         if listener is None:
             self.because(f"no service has subscribed to “{about}”", SUBSCRIBED)
             self.narrate(f"{self.title} discards “{about}”, to which no service has subscribed.")
@@ -303,6 +320,13 @@ class Service(Sender):
             duty = "tell the customer" if to == "customer" else "publish the result"
             why = f"{self.title} has finished its step and must {duty}"
             self._emit(to, message, why, REACTS)
+
+    def effects(self) -> Status:
+        """What its step has done so far: “charged”, “shipped twice”."""
+        raise NotImplementedError
+
+    def shown_as(self) -> Status:
+        return self.effects()._replace(colour=self.title if self.done else "")
 
     def _heard_before(self, sender: str, event: Message) -> bool:
         """Acknowledges the message; says whether deduplication makes the service ignore it."""
@@ -355,8 +379,8 @@ class Order(Service):
             why = f"“{subject(event)}” shows that no step is left to compensate"
             self._tell(Mail(CANCELLED), why, UNDO, "customer")
 
-    def shown_as(self) -> Status:
-        return Status(self.status or "no order")
+    def effects(self) -> Status:
+        return Status(self.status or "no order", filled=self.status == "placed")
 
 
 class Payment(Step):
@@ -387,7 +411,7 @@ class Payment(Step):
             why = f"“{subject(event)}” shows that the order cannot be shipped"
             self._tell(PaymentRefunded(), why, UNDO)
 
-    def shown_as(self) -> Status:
+    def effects(self) -> Status:
         return payment_status(self.charged, self.refunded)
 
 
@@ -419,7 +443,7 @@ class Inventory(Step):
             self.stock, self.reserved = self.stock + 1, self.reserved - 1
             self._tell(InventoryReleased(), "the reserved goods cannot be shipped", UNDO)
 
-    def shown_as(self) -> Status:
+    def effects(self) -> Status:
         return effect_status("reserved", self.reserved)
 
 
@@ -442,7 +466,7 @@ class Shipping(Step):
             why = f"the goods are reserved; this is parcel number {self.shipped}"
             self._tell(OrderShipped(OK), why)
 
-    def shown_as(self) -> Status:
+    def effects(self) -> Status:
         return effect_status("shipped", self.shipped)
 
 
@@ -460,8 +484,8 @@ class Notification(Service):
             why = f"the parcel is on its way; this is email number {self.mails}"
             self._tell(Mail(SHIPPED), why, STEPS, "customer")
 
-    def shown_as(self) -> Status:
-        return Status(quantity_or_no(self.mails, "email"))
+    def effects(self) -> Status:
+        return Status(quantity_or_no(self.mails, "email"), filled=self.mails > 0)
 
 
 class Choreography(Protocol):
@@ -495,6 +519,10 @@ class Choreography(Protocol):
     def seats(self) -> list[Seat]:
         return [Seat(role.__name__.lower(), role, _title(role)) for role in self.roles]
 
+    def subscriber_of(self, event: Message) -> str | None:
+        """The id of the service that has subscribed to the event."""
+        return (COMPENSATORS if self.compensation else LISTENERS).get(subject(event))
+
     def tolerates(self) -> Budget:
         """With redelivery and deduplication every fault that ends; otherwise delays."""
         slow = faults(Fault.DELAY, Fault.PAUSE, Fault.TIMER)
@@ -514,6 +542,33 @@ class Choreography(Protocol):
             end = CANCELLED if view.get("order", Order).status == CANCELLED else "unfinished"
         return f"The order is {end}. {payment_in_words(payment.charged, payment.refunded)}"
 
+    @state_view("How far has the order come?", final="in effect", missing="not reached")
+    def steps(self, view: Scene) -> Ledger:
+        """Each service's step. The cursor follows the node whose message has not arrived."""
+        news = view.get("customer", Customer).news
+        cells = {"customer": Cell(f"told “{news}”" if news else "waiting")}
+        cells |= {one.id: _step_cell(one) for one in view.each(Service)}
+        rows, cursor = {}, None
+        for node, cell in cells.items():
+            note = self._undelivered(view, node) or _unsent(view, node)
+            rows[node] = (view.nodes[node].title, cell._replace(note=note or cell.note))
+            cursor = (node, f"Last step: {rows[node][0]}") if note else cursor
+        kept = sorted({sent.kind for one in view.each(Sender) for _, sent in one.outbox})
+        caption = f"Repeated until acknowledged: {', '.join(kept)}." if kept else ""
+        return Ledger(rows, cursor, caption=caption)
+
+    def _undelivered(self, view: Scene, node: str) -> str:
+        """Which message of the node is lost or still on its way, in words."""
+        for to, message in dict.fromkeys((one.receiver, one.message) for one in view.sent(node)):
+            if isinstance(message, Ack):
+                continue
+            for stop in (to, self.subscriber_of(message)) if to == "broker" else (to,):
+                if stop is None:
+                    return f"“{subject(message)}” has no subscriber"
+                if all(one.message != message for one in view.received(stop)):
+                    return f"“{subject(message)}” has not reached {stop.title()}"
+        return ""
+
     @safety(
         "The customer is charged at most once, and at most one parcel is shipped",
         title="At-most-once execution",
@@ -523,7 +578,9 @@ class Choreography(Protocol):
         charged, shipped = view.get("payment", Payment).charged, _books(view)[1]
         if max(charged, shipped) <= 1:
             return None
-        return repeated_effect(charged, shipped, "parcel")
+        cells = {"payment" if charged > 1 else "shipping": "repeated its step"}
+        said = repeated_effect(charged, shipped, "parcel")
+        return Violation(said, "payment.charged", "shipping.shipped", cells=cells)
 
     @liveness(
         "The order is eventually shipped, or cancelled and refunded, and the customer learns the "
@@ -564,7 +621,8 @@ class Choreography(Protocol):
 
     presets = (
         Preset(
-            "lost-event", "One event gets lost", "do=drop:payment~broker.PaymentProcessed",
+            "lost-event", "A lost event: paid, but never shipped",
+            "do=drop:payment~broker.PaymentProcessed",
             "The event PaymentProcessed is dropped. The customer has paid, but the other services "
             "never learn of the payment, and no service reports an error.",
             "Turn on “Redelivery”: the Payment Service sends the event again, and the parcel is "
@@ -573,7 +631,7 @@ class Choreography(Protocol):
                 ("ends_well", "shipping.shipped=1")),
         ),
         Preset(
-            "happy", "All goes well", "",
+            "happy", "No faults: the order is shipped", "",
             "Each service finishes its step and publishes an event for the next service. At tick "
             "15, after 10 messages, the customer learns that the order has been shipped.",
             "Drop the event InventoryReserved: the order stops, and no service reports an error.",
@@ -582,7 +640,7 @@ class Choreography(Protocol):
                 ("stuck_unseen", "shipping.shipped=0")),
         ),
         Preset(
-            "lost-event-redelivered", "Kept until acknowledged",
+            "lost-event-redelivered", "Outbox: a lost event is sent again",
             "redelivery=1&dedup=1&do=drop:payment~broker.PaymentProcessed",
             "The event PaymentProcessed is dropped. The Payment Service has stored the event in "
             "its outbox, receives no acknowledgement, and sends the event again at tick 11.",
@@ -592,7 +650,8 @@ class Choreography(Protocol):
                 ("inventory.reserved=1", "sent=23")),
         ),
         Preset(
-            "ack-lost", "A lost acknowledgement", "redelivery=1&do=drop:payment~broker.Ack",
+            "ack-lost", "A lost Ack: the customer pays twice",
+            "redelivery=1&do=drop:payment~broker.Ack",
             "The Ack from the Payment Service to the Broker is dropped, so the Broker repeats the "
             "event OrderCreated. The customer is charged twice and receives two parcels.",
             "Turn on “Deduplication”: the Payment Service ignores the repeated event.",
@@ -600,7 +659,8 @@ class Choreography(Protocol):
                 ("at_most_once", "payment.charged=1")),
         ),
         Preset(
-            "out-of-stock", "Sold out, and nobody listens", "do=request:inventory:refuse@0",
+            "out-of-stock", "Out of stock without compensation: no refund",
+            "do=request:inventory:refuse@0",
             "The Inventory Service has no goods and publishes a failure. No service has subscribed "
             "to this event, so the customer gets neither a parcel nor a refund.",
             "Turn on “Compensation”: the Payment Service refunds the customer.",
@@ -608,7 +668,7 @@ class Choreography(Protocol):
                 ("ends_well", "payment.refunded=1")),
         ),
         Preset(
-            "out-of-stock-refunded", "Sold out, and refunded",
+            "out-of-stock-refunded", "Out of stock with compensation: refund",
             "compensation=1&do=request:inventory:refuse@0",
             "The Inventory Service has no goods and publishes a failure. The Payment Service then "
             "refunds the customer, and the Order Service cancels the order.",
@@ -619,7 +679,7 @@ class Choreography(Protocol):
                 ("stuck_unseen", "payment.refunded=0")),
         ),
         Preset(
-            "last-step-fails", "The last step fails",
+            "last-step-fails", "Saga: shipping fails, earlier steps are undone",
             "compensation=1&do=request:shipping:refuse@0",
             "The parcel cannot be shipped. The services undo the earlier steps in reverse order: "
             "the Inventory Service releases the goods, then the Payment Service refunds the "
@@ -631,7 +691,8 @@ class Choreography(Protocol):
                 ("order.status=placed", "customer.news=null")),
         ),
         Preset(
-            "duplicate", "OrderCreated arrives twice", "do=copy:broker~payment.OrderCreated",
+            "duplicate", "A duplicate event: the customer pays twice",
+            "do=copy:broker~payment.OrderCreated",
             "The network duplicates the event OrderCreated. The customer is charged twice and "
             "receives two parcels.",
             "Turn on “Deduplication”: the Payment Service ignores the second copy of the event.",
@@ -639,7 +700,8 @@ class Choreography(Protocol):
                 ("at_most_once", "payment.charged=1")),
         ),
         Preset(
-            "dies-silent", "A crash after the charge", "do=crash:payment@5&do=recover:payment@25",
+            "dies-silent", "A crash before publishing: paid, never shipped",
+            "do=crash:payment@5&do=recover:payment@25",
             "The Payment Service charges the customer, but crashes before it publishes the event. "
             "After its restart at tick 25, it does not know that the event is missing.",
             "Turn on “Redelivery”: the restarted service finds the event in its outbox and "
@@ -652,6 +714,24 @@ class Choreography(Protocol):
 
 def _title(role: type[Node[Choreography]]) -> str:
     return f"{role.__name__} Service" if issubclass(role, Service) else role.__name__
+
+
+def _step_cell(service: Service) -> Cell:
+    effect = service.effects()
+    if effect.filled or not service.done:
+        return effect_cell(effect, service.title)
+    if len(service.done) == 1:  # it has reacted to one event, without an effect
+        return Cell("failed", service.title)
+    undone = "released" if isinstance(service, Inventory) else effect.name
+    return Cell(undone, service.title, note=effect.detail)
+
+
+def _unsent(view: Scene, node: str) -> str:
+    """A note for a service that has sent nothing but Acks since its latest new message."""
+    first_at = {one.message: one.at for one in reversed(view.received(node))}
+    steps = [at for message, at in first_at.items() if not isinstance(message, Ack | Mail)]
+    sends = [one.at for one in view.sent(node) if not isinstance(one.message, Ack)]
+    return "has not sent its result" if max(steps, default=0) > max(sends, default=0) else ""
 
 
 def _books(view: View) -> tuple[int, int, int]:

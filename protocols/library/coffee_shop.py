@@ -83,8 +83,10 @@ from protocols.kernel import (
     Action,
     Fault,
     Lasting,
+    Ledger,
     Message,
     Preset,
+    Scene,
     Seat,
     View,
     Violation,
@@ -96,6 +98,7 @@ from protocols.kernel import (
     quantity,
     request,
     safety,
+    state_view,
     switch,
     timeout,
     upon,
@@ -114,6 +117,7 @@ from protocols.services.workflow_history import Activity, HistoryEvent
 from protocols.services.workflow_messages import WorkflowProtocol
 from protocols.services.workflow_nodes import Client, Service, Worker
 from protocols.services.workflow_server import Server
+from protocols.services.workflow_view import history_ledger, wrong_effects
 
 PAY, RESERVE, BREW, SERVE = "TakePayment", "ReserveIngredients", "Brew", "Serve"
 REFUND, RETURN, DISCARD = "Refund", "ReturnIngredients", "DiscardDrink"
@@ -123,6 +127,7 @@ SERVICES = {PAY: "payment", RESERVE: "inventory", BREW: "barista", SERVE: "notif
 SERVED, EXPIRED, CANCELLED, REFUSED = "served", "expired", "cancelled", "refused"
 CANCEL, PICKED_UP = "cancel", "picked_up"
 BEANS = 5
+EFFECTS = {"Payment": "payment", "Ingredients": "inventory", "Coffee": "barista"}
 BOOKS = ("payment.charged", "payment.refunded", "barista.brewed", "inventory.stock")
 SIGNALLED = "Temporal docs, Workflow Message Passing: a signal informs a running workflow"
 QUERIED = "Temporal docs, Workflow Message Passing: a query reads the state of a workflow"
@@ -160,7 +165,7 @@ def coffee(patience: int, refund_late: bool) -> workflow_history.Program:
     return order
 
 
-class Ready(Message, label="Your coffee!", says="Your coffee is ready"):
+class Ready(Message, label="Coffee is ready", says="Your coffee is ready"):
     """The notifier tells the customer that the coffee is ready."""
 
 
@@ -170,7 +175,9 @@ class QueryStatus(Message, label="Status?", says="What is the status of the orde
     history: tuple[HistoryEvent, ...]
 
 
-class Status(Message, label="Status: {status}", says="The status of the order is ‘{status}’"):
+class Status(
+    Message, label="Status: {status}", reply=True, says="The status of the order is ‘{status}’"
+):
     """The worker answers the query, and the server forwards the answer to the customer."""
 
     status: str
@@ -344,7 +351,7 @@ class Notifier(Service):
         self.send("customer", Ready(), why, workflow_messages.COMMANDED)
 
     def effects(self) -> NodeStatus:
-        return NodeStatus(quantity_or_no(self.calls, "call"))
+        return NodeStatus(quantity_or_no(self.calls, "call"), filled=self.calls > 0)
 
 
 class CoffeeShop(WorkflowProtocol):
@@ -422,6 +429,11 @@ class CoffeeShop(WorkflowProtocol):
         discarded = view.get("barista", Barista).discarded
         return f"{said} The coffee is discarded. {paid}" if discarded else f"{said} {paid}"
 
+    @state_view("Was one coffee paid for and served?")
+    def history(self, view: Scene) -> Ledger:
+        """The server's history, above what the services have really done."""
+        return history_ledger(view, EFFECTS)
+
     @safety(
         "The customer is charged at most once, and at most one coffee is brewed",
         title="At-most-once execution",
@@ -432,7 +444,8 @@ class CoffeeShop(WorkflowProtocol):
         if max(charged, brewed) <= 1:
             return None
         said = repeated_effect(charged, brewed, "coffee")
-        return Violation(said, "payment.charged", "barista.brewed")
+        cells = {"Payment" if charged > 1 else "Coffee": "repeated for one order"}
+        return Violation(said, "payment.charged", "barista.brewed", cells=cells)
 
     @safety(
         "No order ends with a payment but no brewed coffee, with a served coffee but no payment, "
@@ -451,7 +464,8 @@ class CoffeeShop(WorkflowProtocol):
         payments, coffees = quantity_or_no(paid, "payment"), quantity_or_no(drinks, "coffee")
         said = f"The result is “{result}”, but there are {payments}, {coffees} and "
         said += f"ingredients used for {quantity_or_no(used, 'coffee')}."
-        return Violation(said, "server.result", *BOOKS)
+        cells = wrong_effects(EFFECTS, (paid, used, drinks), (good[0], barista.brewed, good[1]))
+        return Violation(said, "server.result", *BOOKS, cells=cells)
 
     @liveness(
         "The order eventually ends, with a correct payment and a correct stock",
@@ -478,7 +492,7 @@ class CoffeeShop(WorkflowProtocol):
 
     presets = (
         Preset(
-            "lost-payment-result", "The result of the payment gets lost",
+            "lost-payment-result", "No idempotency keys: the customer pays twice",
             "keys=0&do=drop:payment~server.ActivityCompleted",
             "The result of the payment is dropped, so the server requests the payment again. "
             "Without idempotency keys, the Payment Service charges the customer twice.",
@@ -487,7 +501,7 @@ class CoffeeShop(WorkflowProtocol):
                 "do=drop:payment~server.ActivityCompleted", ("payment.charged=1",)),
         ),
         Preset(
-            "happy", "A coffee, please", "",
+            "happy", "No faults: one coffee is paid for and served", "",
             "The shop takes the payment, reserves the ingredients, brews the coffee and calls the "
             "customer. The customer picks up the coffee, and the history ends with 35 events.",
             "Crash the Worker at tick 10 and restart it at tick 20: the coffee is still served.",
@@ -496,7 +510,7 @@ class CoffeeShop(WorkflowProtocol):
                 ("server.history~TaskTimedOut", "server.result=served")),
         ),
         Preset(
-            "machine-broken", "No coffee today",
+            "machine-broken", "Brewing fails three times: refund",
             "attempts=3&do=request:barista:break_down:times=3@0",
             "Brewing fails three times. The shop refuses the order, puts the ingredients back into "
             "stock and refunds the customer.",
@@ -505,7 +519,8 @@ class CoffeeShop(WorkflowProtocol):
                 "attempts=3&do=request:barista:break_down:times=2@0", ("server.result=served",)),
         ),
         Preset(
-            "broken-twice", "Third time lucky", "do=request:barista:break_down:times=2@0",
+            "broken-twice", "Retries: the third attempt succeeds",
+            "do=request:barista:break_down:times=2@0",
             "Brewing fails twice and succeeds at the third attempt. The history ends with 35 "
             "events, as without a failure: retries add no events.",
             "Set “Maximum attempts” to 2: the shop then refuses the order and refunds the "
@@ -514,17 +529,18 @@ class CoffeeShop(WorkflowProtocol):
                 ("server.result=refused", "payment.refunded=1")),
         ),
         Preset(
-            "worker-dies", "The worker crashes after the payment",
+            "worker-dies", "Replay: the worker crashes after the payment",
             "do=crash:worker@6&do=recover:worker@20",
             "The worker crashes and loses its memory. After the restart, the worker replays the "
             "history, finds the finished payment, and reserves the ingredients next.",
             "Crash the Server at tick 6 instead and restart it at tick 20: the server still has "
             "the history after the restart.",
+            at=27,
             action=Action("Crash the Server instead", "do=crash:server@6&do=recover:server@20",
                 ("server.result=served", "server.history~TakePayment (attempt 2")),
         ),
         Preset(
-            "barista-faints", "The barista faints while brewing",
+            "barista-faints", "Heartbeats: brewing resumes after a crash",
             "pieces=9&do=crash:barista@21&do=recover:barista@25",
             "The barista crashes after 3 of 9 parts of brewing, and the heartbeats stop. The "
             "server starts a second attempt, and the barista continues with part 4.",
@@ -534,7 +550,7 @@ class CoffeeShop(WorkflowProtocol):
                 ("server.result=served", "sent=37")),
         ),
         Preset(
-            "out-of-milk", "Out of milk", "do=request:inventory:refuse@0",
+            "out-of-milk", "Out of milk: the payment is refunded", "do=request:inventory:refuse@0",
             "The Inventory Service refuses to reserve the ingredients. The server does not retry "
             "after a refusal; the shop refunds the customer.",
             "Let the Payment Service refuse all orders too: the customer pays nothing and needs no "
@@ -543,7 +559,7 @@ class CoffeeShop(WorkflowProtocol):
                 ("payment.charged=0", "payment.refunded=0")),
         ),
         Preset(
-            "cancel-early", "Cancelled before brewing", "do=request:customer:cancel@4",
+            "cancel-early", "Cancelled before brewing: refund", "do=request:customer:cancel@4",
             "The customer cancels the order during the payment. The shop finishes the payment, "
             "refunds the customer and does not brew a coffee.",
             "Cancel the order at tick 20 instead: the barista brews the coffee and discards it.",
@@ -551,7 +567,7 @@ class CoffeeShop(WorkflowProtocol):
                 ("barista.discarded=1",)),
         ),
         Preset(
-            "cancel-late", "Cancelled during brewing",
+            "cancel-late", "Cancelled during brewing: no refund",
             "refund_late=0&do=request:customer:cancel@20",
             "The customer cancels the order during brewing. The barista finishes the coffee and "
             "discards it, and the shop keeps the money.",
@@ -560,14 +576,15 @@ class CoffeeShop(WorkflowProtocol):
                 ("payment.refunded=1",)),
         ),
         Preset(
-            "nobody-comes", "Nobody picks it up", "comes=0",
+            "nobody-comes", "Durable timer: an uncollected order expires", "comes=0",
             "The shop calls the customer, but the customer never comes. The pickup timer fires "
             "after 40 ticks, and the order expires.",
             "Set “Customer arrives after” to 4: the customer then picks up the coffee in time.",
             action=Action("Set “Customer arrives after” to 4", "", ("server.result=served",)),
         ),
         Preset(
-            "impatient", "Ordered twice", "do=request:customer:order_again@1",
+            "impatient", "A duplicate order starts no second workflow",
+            "do=request:customer:order_again@1",
             "The customer sends the same order twice. The server recognises the order and starts "
             "only one workflow, so the customer pays once.",
             "Send the order a third time, during brewing: the customer still pays only once.",
@@ -575,7 +592,8 @@ class CoffeeShop(WorkflowProtocol):
                 ("payment.charged=1", "sent=32")),
         ),
         Preset(
-            "how-is-it", "How is it going?", "do=request:customer:ask@16",
+            "how-is-it", "A status query leaves the history unchanged",
+            "do=request:customer:ask@16",
             "The customer asks for the status during brewing. The worker replays the history to "
             "find the status, and the query adds no event to the history.",
             "Crash the Worker at tick 15: no worker then replays the history, and the customer "

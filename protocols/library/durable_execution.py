@@ -103,8 +103,10 @@ from protocols.kernel import (
     Action,
     Fault,
     Lasting,
+    Ledger,
     Message,
     Preset,
+    Scene,
     Seat,
     Status,
     View,
@@ -117,6 +119,7 @@ from protocols.kernel import (
     param,
     request,
     safety,
+    state_view,
     switch,
     upon,
     witness,
@@ -133,6 +136,7 @@ from protocols.services.verb_agreement import quantity_or_no
 from protocols.services.workflow_messages import WorkflowProtocol
 from protocols.services.workflow_nodes import Client, Service, Worker
 from protocols.services.workflow_server import Server
+from protocols.services.workflow_view import history_ledger, wrong_effects
 
 PAY, RESERVE, SHIP, TELL = "ProcessPayment", "ReserveInventory", "ShipOrder", "NotifyCustomer"
 REFUND, RELEASE, RECALL = "RefundPayment", "ReleaseInventory", "RecallParcel"
@@ -142,6 +146,7 @@ UNDONE_BY = {step: undo for undo, step in UNDOES.items()}
 SERVICES = {PAY: "payment", RESERVE: "inventory", SHIP: "shipping", TELL: "notification"}
 SHIPPED, CANCELLED, DONE = "shipped", "cancelled", "done"
 ORIGINAL, SWAPPED = "original", "swapped"
+EFFECTS = {"Payment": "payment", "Goods": "inventory", "Parcel": "shipping"}
 BOOKS = ("payment.charged", "payment.refunded", "inventory.reserved", "shipping.shipped")
 
 
@@ -167,7 +172,7 @@ def order_flow(steps: Sequence[str], pause: int) -> workflow_history.Program:
     return order
 
 
-class Mail(Message, label="Mail: {news}", says="Your order has been {news}"):
+class Mail(Message, label="Email: {news}", says="Your order has been {news}"):
     """The Notification Service tells the customer that the parcel is on its way."""
 
     news: str
@@ -276,7 +281,7 @@ class Notification(Service):
         self.send("customer", Mail(SHIPPED), why, workflow_messages.COMMANDED)
 
     def effects(self) -> Status:
-        return Status(quantity_or_no(self.mails, "email"))
+        return Status(quantity_or_no(self.mails, "email"), filled=self.mails > 0)
 
 
 class DurableExecution(WorkflowProtocol):
@@ -354,6 +359,11 @@ class DurableExecution(WorkflowProtocol):
         paid = payment_in_words(payment.charged, payment.refunded)
         return f"{view.get('server', Server).order_in_words()} {paid}"
 
+    @state_view("What does a replay find?")
+    def history(self, view: Scene) -> Ledger:
+        """The server's history, above what the services have really done."""
+        return history_ledger(view, EFFECTS)
+
     @safety(
         "The customer is charged at most once, and at most one parcel is shipped",
         title="At-most-once execution",
@@ -364,7 +374,8 @@ class DurableExecution(WorkflowProtocol):
         if max(charged, shipped) <= 1:
             return None
         said = repeated_effect(charged, shipped, "parcel")
-        return Violation(said, "payment.charged", "shipping.shipped")
+        cells = {"Payment" if charged > 1 else "Parcel": "repeated for one order"}
+        return Violation(said, "payment.charged", "shipping.shipped", cells=cells)
 
     @formula("messages sent", "4a + 5 for a activities, and 1 email if a = 4", over="steps")
     def messages_sent(self) -> float:
@@ -384,7 +395,7 @@ class DurableExecution(WorkflowProtocol):
         nouns = ("payment", "reservation", "parcel")
         paid, reserved, shipped = map(quantity_or_no, books, nouns)
         said = f"The result is “{result}”, but there are {paid}, {reserved} and {shipped}."
-        return Violation(said, "server.result", *BOOKS)
+        return Violation(said, "server.result", *BOOKS, cells=wrong_effects(EFFECTS, books, good))
 
     @liveness(
         "The workflow eventually ends, and all its activities have taken effect or are compensated",
@@ -418,7 +429,7 @@ class DurableExecution(WorkflowProtocol):
 
     presets = (
         Preset(
-            "worker-dies", "The worker crashes after the payment",
+            "worker-dies", "Replay: the worker crashes after the payment",
             "do=crash:worker@6&do=recover:worker@20",
             "The worker crashes and loses its memory. After the restart, the worker replays the "
             "history, finds the finished payment, and continues with the second activity.",
@@ -429,7 +440,7 @@ class DurableExecution(WorkflowProtocol):
                 ("server.result=shipped", "payment.charged=1", "inventory.reserved=1", "sent=23")),
         ),
         Preset(
-            "lost-result", "The result of the payment gets lost",
+            "lost-result", "Idempotency key: a retry charges only once",
             "do=drop:payment~server.ActivityCompleted",
             "The result of the payment is dropped, so the server requests the payment again. "
             "The Payment Service recognises the idempotency key and charges the customer once.",
@@ -437,7 +448,7 @@ class DurableExecution(WorkflowProtocol):
             action=Action("Turn off “Idempotency keys”", "&keys=0", ("payment.charged=2",)),
         ),
         Preset(
-            "lost-result-no-keys", "A lost result without idempotency keys",
+            "lost-result-no-keys", "No idempotency keys: a retry charges twice",
             "keys=0&do=drop:payment~server.ActivityCompleted",
             "The result of the payment is dropped, so the server requests the payment again. "
             "The customer is charged twice, but the history shows only one payment.",
@@ -446,14 +457,14 @@ class DurableExecution(WorkflowProtocol):
                 "do=drop:payment~server.ActivityCompleted", ("payment.charged=1",)),
         ),
         Preset(
-            "happy", "All goes well", "",
+            "happy", "No faults: the order is shipped", "",
             "The workflow runs four activities: pay, reserve, ship and notify. The history ends "
             "with 29 events: 5 for the workflow and 6 for each activity.",
             "Set “Activities” to 1: the history then has 11 events.",
             action=Action("Set “Activities” to 1", "steps=1", ("server.result=done", "sent=9")),
         ),
         Preset(
-            "three-steps", "Three activities", "steps=3",
+            "three-steps", "Three activities leave 23 history events", "steps=3",
             "The workflow charges the customer, reserves the goods and ships the parcel. The "
             "history of these three activities has 23 events.",
             "Set “Pause before shipping” to 10: the timer adds 5 events to the history.",
@@ -461,7 +472,7 @@ class DurableExecution(WorkflowProtocol):
                 ("server.history~TimerFired",)),
         ),
         Preset(
-            "retries", "Two failures, then success",
+            "retries", "Retries: the third attempt succeeds",
             "steps=3&do=request:inventory:break_down:times=2@0",
             "The Inventory Service fails twice to reserve the goods and succeeds at the third "
             "attempt. The history has 23 events, as without a failure: retries add no events.",
@@ -472,7 +483,8 @@ class DurableExecution(WorkflowProtocol):
                 ("server.history~attempt 10", "server.result=shipped")),
         ),
         Preset(
-            "saga", "The last step fails for good", "steps=3&do=request:shipping:refuse@0",
+            "saga", "Saga: shipping fails, earlier steps are undone",
+            "steps=3&do=request:shipping:refuse@0",
             "The Shipping Service refuses the order. The workflow compensates the earlier "
             "activities in reverse order: first the reservation, then the payment.",
             "Let the Payment Service fail its next 3 attempts at tick 10: the server requests the "
@@ -482,7 +494,8 @@ class DurableExecution(WorkflowProtocol):
                 ("server.history~RefundPayment (attempt 4", "payment.refunded=1")),
         ),
         Preset(
-            "out-of-stock", "Sold out", "do=request:inventory:refuse@0",
+            "out-of-stock", "Out of stock: the payment is refunded",
+            "do=request:inventory:refuse@0",
             "The Inventory Service refuses the order. The server does not retry after a refusal; "
             "the workflow refunds the customer and cancels the order.",
             "Crash the Worker at tick 10 and restart it at tick 20: the customer still gets the "
@@ -492,7 +505,7 @@ class DurableExecution(WorkflowProtocol):
                 ("server.history~TaskTimedOut", "payment.refunded=1")),
         ),
         Preset(
-            "dies-after-charging", "A crash after the charge",
+            "dies-after-charging", "A service crashes after charging: one charge",
             "do=crash:payment@5&do=recover:payment@25",
             "The Payment Service charges the customer and crashes before it reports the result. "
             "The server repeats its request until the restarted service recognises the key.",
@@ -500,7 +513,7 @@ class DurableExecution(WorkflowProtocol):
             action=Action("Turn off “Idempotency keys”", "&keys=0", ("payment.charged=2",)),
         ),
         Preset(
-            "heartbeat", "A crash in the middle of packing",
+            "heartbeat", "Heartbeats: packing resumes after a crash",
             "packing=9&do=crash:shipping@21&do=recover:shipping@25",
             "The Shipping Service crashes after 3 of 9 parts, and its heartbeats stop. The server "
             "starts a second attempt, which continues with part 4.",
@@ -510,7 +523,7 @@ class DurableExecution(WorkflowProtocol):
                 ("server.result=shipped", "sent=32")),
         ),
         Preset(
-            "changed-code", "The code has changed",
+            "changed-code", "Non-determinism: changed code fails the replay",
             "do=crash:worker@5&do=recover:worker@6&do=request:worker:deploy:code=swapped@6",
             "The worker restarts with new code, which reserves the goods before the payment. The "
             "history shows the payment first, so the worker refuses to continue.",
@@ -519,7 +532,7 @@ class DurableExecution(WorkflowProtocol):
                 "&do=request:worker:deploy:code=original@40", ("server.result=shipped",)),
         ),
         Preset(
-            "durable-timer", "A pause survives its worker",
+            "durable-timer", "A durable timer survives a worker crash",
             "pause=50&do=crash:worker@20&do=recover:worker@60",
             "The workflow waits 50 ticks before it ships the parcel. The worker is down for most "
             "of this time, but the server keeps the timer.",

@@ -3,7 +3,7 @@
 ## The idea
 
 A user signs up, and User Service stores a row for the new user. Notes Service must learn of the new
-user before it accepts the user's notes, and Notifier must send a welcome mail. If User Service
+user before it accepts the user's notes, and Notifier must send a welcome email. If User Service
 calls both services directly and waits for their answers, nobody can sign up while one of the two
 services is down. Instead, User Service publishes an event, such as “UserCreated ann”. A message
 broker delivers the event to every subscriber, and User Service does not wait for the subscribers.
@@ -48,7 +48,7 @@ person can look at it.
 
 - With the outbox, a service may crash at any tick, and no committed event is lost.
 - One lost Ack costs one more delivery and one more Ack, but no second effect.
-- Without deduplication, one lost Ack leads to a second welcome mail.
+- Without deduplication, one lost Ack leads to a second welcome email.
 
 ## Sources
 
@@ -64,20 +64,28 @@ person can look at it.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable
 
 from protocols.kernel import (
+    FINAL,
+    GONE,
+    MISSING,
     Action,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Message,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
     Status,
     View,
+    Violation,
     choice,
     durable,
     faults,
@@ -88,13 +96,15 @@ from protocols.kernel import (
     request,
     safety,
     started,
+    state_view,
     switch,
     timeout,
     upon,
 )
 from protocols.services import message_broker, publish_subscribe
 from protocols.services.message_broker import Worker
-from protocols.services.publish_subscribe import CALL, QUEUE
+from protocols.services.publish_subscribe import CALL, QUEUE, SYNC, Publish
+from protocols.services.side_effect_texts import how_often
 from protocols.services.verb_agreement import quantity_or_no
 
 TOMB = "tombstone: a service remembers a deletion and ignores later events about the deleted user"
@@ -128,13 +138,19 @@ def command_for(event: str) -> str:
     return f"{what[4:-1]}{what[:4]} {about}"
 
 
+def event_for(command: str) -> str:
+    """The event that this command leads to: UserCreated for CreateUser."""
+    verb, about = command.split()
+    return f"{verb[6:]}{verb[:6]}d {about}"
+
+
 class Command(Message, label="{wish}", says="Please execute the command {wish}"):
     """The client asks a service to create or delete a user or a note."""
 
     wish: str
 
 
-class Answer(Message, label="{result}"):
+class Answer(Message, label="{result}", reply=True):
     """The service tells the client whether the command is done, rejected or failed."""
 
     wish: str
@@ -217,7 +233,7 @@ class Owner(publish_subscribe.Publisher):
     def serve(self, sender: str, command: Command) -> None:
         """{self} receives the command {wish}."""
         verb, about = command.wish.split()
-        event = f"{verb[6:]}{verb[:6]}d {about}"
+        event = event_for(command.wish)
         row = self.rows.get(about, "unknown")
         wanted = f"{verb[:6].lower()}d"
         if complaint := self._complaint(about, row, wanted):
@@ -273,6 +289,10 @@ class Subscriber(publish_subscribe.Consumer):
         if what.endswith("Deleted") and self.protocol.tombstones:
             self.tombstones.add(about)
 
+    def coloured(self, status: Status) -> Status:
+        """The status in the colour of the event that took effect last."""
+        return status._replace(colour=self.applied[-1], filled=True) if self.applied else status
+
 
 class Users(Owner):
     """User Service stores the users."""
@@ -301,11 +321,11 @@ class Notes(Owner, Subscriber):
 
     def shown_as(self) -> Status:
         users = quantity_or_no(len(self.known), "user")
-        return self.publishing_status() or Status(users, self.rows_in_words("note"))
+        return self.publishing_status() or self.coloured(Status(users, self.rows_in_words("note")))
 
 
 class Notifier(Subscriber):
-    """Notifier sends a mail for every event that it receives."""
+    """Notifier sends an email for every event that it receives."""
 
     chips = ("mails",)
     display = {"mails": "history", "applied": "history"}
@@ -316,7 +336,7 @@ class Notifier(Subscriber):
         self.mails.append(event)
 
     def shown_as(self) -> Status:
-        return Status(quantity_or_no(len(self.mails), "mail"))
+        return self.coloured(Status(quantity_or_no(len(self.mails), "email")))
 
 
 class Reader(Subscriber):
@@ -326,9 +346,8 @@ class Reader(Subscriber):
 
     def shown_as(self) -> Status:
         notes = sum("/" in about for about in self.known)
-        return Status(
-            quantity_or_no(len(self.known) - notes, "user"), quantity_or_no(notes, "note")
-        )
+        users = quantity_or_no(len(self.known) - notes, "user")
+        return self.coloured(Status(users, quantity_or_no(notes, "note")))
 
 
 class Broker(message_broker.Broker):
@@ -340,8 +359,38 @@ class Broker(message_broker.Broker):
     late5, late6, late7 = map(message_broker.overdue, WORKERS)
 
 
+def _outbox_cell(view: Scene, owner: Owner, event: str) -> Cell:
+    if event in owner.pending():
+        return Cell("pending", event)
+    if any(one.message == Publish(event) for one in view.sent(owner.id)):
+        return Cell("sent", event)
+    return Cell("lost", event, GONE) if event in owner.committed else Cell(state=MISSING)
+
+
+def _broker_cell(broker: Broker, event: str) -> Cell:
+    if any(event == dead for _, dead in broker.dead):
+        return Cell("dead letter", event)
+    if any(event == queued for line in broker.queue.values() for _, queued, _ in line):
+        return Cell("queued", event)
+    if event in broker.log:
+        return Cell("dequeued" if broker.protocol.mode == QUEUE else "sent", event)
+    return Cell("not received", state=MISSING)
+
+
+def _subscriber_cell(subscriber: Subscriber, event: str) -> Cell:
+    if times := subscriber.applied.count(event):
+        return Cell(f"applied {how_often(times)}", event, FINAL)
+    if event in subscriber.handled:
+        return Cell("ignored", event, note="tombstone")
+    return Cell("not applied", state=MISSING)
+
+
+def _creation_of(about: str) -> str:
+    return f"{'Note' if '/' in about else 'User'}Created {about}"
+
+
 class EventDriven(Protocol):
-    """Users, notes and mails; each precaution can be switched off."""
+    """Users, notes and emails; each precaution can be switched off."""
 
     title = "Event-driven services"
     family = "Services"
@@ -507,6 +556,27 @@ class EventDriven(Protocol):
             return f"{said} Subscribers have ignored {quantity(ignored, 'duplicate')}."
         return f"{said} All events are processed." if expected else said
 
+    @state_view("Was each event applied once?")
+    def events(self, view: Scene) -> Grid:
+        """A column for each command of the client follows its event down to the subscribers."""
+        rows: dict[str, dict[str, Cell]] = defaultdict(dict)
+        sent = (one.message for one in view.sent("client"))
+        for event in dict.fromkeys(event_for(m.wish) for m in sent if isinstance(m, Command)):
+            owner = view.get("users" if event.startswith("User") else "notes", Owner)
+            stored, missing = Cell("stored", event, FINAL), Cell("not stored", state=MISSING)
+            rows["Database"][event] = stored if event in owner.committed else missing
+            if self.mode != SYNC:
+                place = "Outbox" if self.write == "outbox" else "Memory"
+                rows[place][event] = _outbox_cell(view, owner, event)
+                rows["broker"][event] = _broker_cell(view.get("broker", Broker), event)
+            for name in self.subscribers_of(event):
+                rows[name][event] = _subscriber_cell(view.get(name, Subscriber), event)
+        caption = "Each subscriber must apply each stored event once."
+        if any(event.startswith("Note") for event in rows["Database"]):
+            caption += " Notes does not subscribe to its own events."
+        notes = dict.fromkeys(rows, "")
+        return Grid(rows, titles={"notes": "Notes"}, notes=notes, caption=caption)
+
     @safety(
         "An event takes effect only if a service has committed it or is still working on it",
         title="Integrity",
@@ -514,11 +584,15 @@ class EventDriven(Protocol):
     def no_phantom(self, view: View) -> str | None:
         told = {event for one in view.each(Subscriber) for event in one.applied}
         true = {e for one in view.each(Owner) for e in (*one.committed, *one.at_work)}
-        ghosts = sorted(told - true)
-        said = "has taken effect, but no service has stored a row for it"
-        return f"The event {ghosts[0]} {said}." if ghosts else None
+        if told <= true:
+            return None
+        event = min(told - true)
+        said = f"The event {event} has taken effect, but no service has stored a row for it."
+        misled = [one.id for one in view.each(Subscriber) if event in one.applied]
+        cells = {(one, event): "applied an unstored event" for one in misled}
+        return Violation(said, cells=cells | {("Database", event): ""})
 
-    @safety("Once the system is idle, no committed event is lost", title="No lost events")
+    @safety("Once the system is idle, no committed event is lost", title="At-least-once processing")
     def nothing_lost(self, view: View) -> str | None:
         hub = view.get("broker", Broker)
         kept = {(name, entry[1]) for name, line in hub.queue.items() for entry in line}
@@ -526,14 +600,17 @@ class EventDriven(Protocol):
         lost = [pair for pair in self.expected_deliveries(view, published=True) if pair not in kept]
         if not (view.idle and lost):
             return None
-        return f"{view.nodes[lost[0][0]].title} will never process the event {lost[0][1]}."
+        said = f"{view.nodes[lost[0][0]].title} will never process the event {lost[0][1]}."
+        cells = dict.fromkeys(lost, "") | {("Database", lost[0][1]): "The event is lost"}
+        return Violation(said, cells=cells)
 
-    @safety("Each event takes effect at most once in each service", title="No duplicate effects")
+    @safety("Each event takes effect at most once in each service", title="At-most-once processing")
     def once(self, view: View) -> str | None:
         for one in view.each(Subscriber):
             for event in one.applied:
                 if (times := one.applied.count(event)) > 1:
-                    return f"The event {event} has taken effect {times} times at {one.title}."
+                    said = f"The event {event} has taken effect {times} times at {one.title}."
+                    return Violation(said, cells={(one.id, event): "applied a duplicate"})
         return None
 
     @safety(
@@ -546,7 +623,11 @@ class EventDriven(Protocol):
                 if self.key(event) in dead:
                     who = self.key(event)
                     where = f"at {one.title} after the user {who} was deleted"
-                    return f"The event {event} has taken effect {where}."
+                    cells = {
+                        (one.id, f"UserDeleted {who}"): "applied the deletion first",
+                        (one.id, event): "",
+                    }
+                    return Violation(f"The event {event} has taken effect {where}.", cells=cells)
                 dead |= {event.split()[1]} if event.startswith("UserDeleted") else set()
         return None
 
@@ -560,9 +641,10 @@ class EventDriven(Protocol):
         true = {about for about, row in rows if row == CREATED}
         for one in view.each(Subscriber) if self.fully_recovered(view) else ():
             if wrong := one.known ^ {row for row in true if one.id != "notes" or "/" not in row}:
-                if extra := wrong & one.known:
-                    return f"{one.title} believes that {named(min(extra))} exists."
-                return f"{one.title} does not know that {named(min(wrong))} exists."
+                about = min(wrong & one.known or wrong)
+                knows = "believes" if about in one.known else "does not know"
+                cells = {(one.id, _creation_of(about)): ""}
+                return Violation(f"{one.title} {knows} that {named(about)} exists.", cells=cells)
         return None
 
     @safety(
@@ -575,8 +657,11 @@ class EventDriven(Protocol):
         left |= {a for a, row in view.get("notes", Notes).rows.items() if row == CREATED}
         users = view.get("users", Users).rows
         lost = sorted(one for one in left if users.get(owner_of(one)) == DELETED)
-        said = f"The note {lost[0]} still exists, but its author is deleted." if lost else None
-        return said if self.fully_recovered(view) else None
+        if not (lost and self.fully_recovered(view)):
+            return None
+        said = f"The note {lost[0]} still exists, but its author is deleted."
+        deletion = ("Database", f"UserDeleted {owner_of(lost[0])}")
+        return Violation(said, cells={deletion: f"The author of {lost[0]} is deleted"})
 
     @liveness(
         "The client gets every answer, and every subscriber processes every event",
@@ -596,7 +681,7 @@ class EventDriven(Protocol):
     presets = (
         Preset(
             "dual-write",
-            "Stored, but never published",
+            "Dual write: stored, but never published",
             "story=user&write=database-first&do=crash:users@2&do=recover:users@20",
             "User Service stores a row for Ann, but crashes before it publishes the event. No "
             "other service ever learns of Ann.",
@@ -609,7 +694,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "happy",
-            "A user and a note",
+            "No faults: every event is applied once",
             "",
             "The client creates the user Ann, and two services process the event. Then the client "
             "creates a note for Ann, and Notifier learns of the note.",
@@ -621,7 +706,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "one-event",
-            "One event, two subscriptions",
+            "Publish-subscribe: one event, two subscribers",
             "story=user",
             "The client creates one user, which takes 8 messages: a command and its answer, a "
             "Publish and its PubAck, and two Delivers and their Acks.",
@@ -630,7 +715,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "down-sync",
-            "Notes Service is down: direct calls",
+            "A subscriber is down: a direct call fails",
             "story=user&mode=sync&do=crash:notes@0&do=recover:notes@40" + NOTE_LATER,
             "User Service calls Notes Service directly, but Notes Service is down. The call times "
             "out, and the client cannot create the user Ann.",
@@ -643,7 +728,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "down-queue",
-            "Notes Service is down: durable queue",
+            "A subscriber is down: the queue keeps the event",
             "story=user&do=crash:notes@0&do=recover:notes@40" + NOTE_LATER,
             "User Service creates Ann while Notes Service is down. The broker keeps the event and "
             "repeats it, and the sixth delivery reaches Notes Service.",
@@ -655,7 +740,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "down-forget",
-            "Notes Service is down: fire and forget",
+            "Fire and forget: a subscriber misses the event",
             "story=user&mode=forget&do=crash:notes@0&do=recover:notes@40" + NOTE_LATER,
             "The broker sends Ann's event only once, while Notes Service is down. Notes Service "
             "never learns of Ann and rejects all her notes.",
@@ -668,7 +753,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "sync-half",
-            "Failed, and yet done",
+            "A direct call times out, but has taken effect",
             "story=user&mode=sync&do=drop:notes~users.Ack",
             "Notes Service records the user Ann, but its Ack is dropped. User Service times out "
             "and tells the client that creating Ann has failed.",
@@ -682,7 +767,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "outbox",
-            "Stored, and published after the crash",
+            "Transactional outbox: published after a crash",
             "story=user&do=crash:users@2&do=recover:users@20",
             "User Service stores Ann's row and the event in one transaction, then crashes. After "
             "its restart at tick 20 it finds the event in the outbox and publishes it.",
@@ -694,7 +779,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "publish-first",
-            "A welcome for nobody",
+            "Dual write: published, but never stored",
             "story=user&write=publish-first&do=crash:users@2",
             "User Service publishes the event that Ann is created, but crashes before it stores "
             "her row. Notifier welcomes a user who is not in the database.",
@@ -708,7 +793,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "published-twice",
-            "Published twice",
+            "An event is published twice and applied once",
             "story=user&do=crash:users@users~broker.Publish&do=recover:users@10",
             "User Service publishes an event and crashes before the confirmation arrives. After "
             "its restart it publishes the event again, and the subscribers ignore the duplicate.",
@@ -717,20 +802,20 @@ class EventDriven(Protocol):
         ),
         Preset(
             "ack-lost",
-            "A lost Ack",
+            "Idempotent consumer: a redelivery is ignored",
             "story=user&do=drop:notifier~broker.Ack",
             "Notifier processes the event, but its Ack is dropped. The broker delivers the event "
             "again, and Notifier recognises and ignores the duplicate.",
-            "Turn off “Deduplication”: Notifier sends Ann a second welcome mail.",
+            "Turn off “Deduplication”: Notifier sends Ann a second welcome email.",
             action=Action("Turn off “Deduplication”", "&dedup=0", ("not once",)),
         ),
         Preset(
             "no-dedup",
-            "Welcome, welcome",
+            "No deduplication: the email is sent twice",
             "story=user&dedup=0&do=drop:notifier~broker.Ack",
             "Notifier's Ack is dropped, and the broker delivers the event again. Notifier does not "
-            "recognise the duplicate and sends Ann two welcome mails.",
-            "Turn on “Deduplication”: Notifier sends only one mail.",
+            "recognise the duplicate and sends Ann two welcome emails.",
+            "Turn on “Deduplication”: Notifier sends only one email.",
             action=Action(
                 "Turn on “Deduplication”",
                 "story=user&do=drop:notifier~broker.Ack",
@@ -739,7 +824,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "ack-first",
-            "Acknowledged, then crashed",
+            "Ack before processing: a crash loses the event",
             "story=user&ack_first=1&do=crash:notes@5&do=recover:notes@20",
             "Notes Service acknowledges the event, but crashes before it processes the event. The "
             "broker does not deliver an acknowledged event again, so the event is lost.",
@@ -752,7 +837,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "orphan",
-            "A note without an author",
+            "A late event leaves a note without an author",
             "story=delete&retry=40&tombstones=0&do=delay:notes~broker.Publish:20",
             "The event about Ann's new note is delayed and arrives after Ann's deletion. Notifier "
             "keeps a note whose author no longer exists.",
@@ -765,7 +850,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "tombstone",
-            "A late note meets a tombstone",
+            "Tombstone: a late event is ignored",
             "story=delete&retry=40&do=delay:notes~broker.Publish:20",
             "The event about Ann's new note is delayed and arrives after Ann's deletion. Notifier "
             "remembers the deletion and ignores the late event.",
@@ -774,7 +859,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "competing",
-            "Two workers, no order",
+            "Competing consumers reorder events",
             "story=user&consumers=2&timeout=40&tombstones=0" + OVERTAKEN,
             "Worker 1 is slow to pass on Ann's creation, and Worker 2 passes on her deletion "
             "first. Notes Service ends up with a user who is deleted.",
@@ -785,7 +870,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "partitioned",
-            "Two workers, one user at a time",
+            "Partitioning by user keeps events in order",
             "story=user&consumers=2&partitioned=1&timeout=40&tombstones=0" + OVERTAKEN,
             "The broker holds back Ann's deletion until her creation is acknowledged. Notes "
             "Service processes both events in the right order.",
@@ -798,7 +883,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "poison",
-            "A user called null",
+            "A poison message goes to the dead-letter queue",
             "story=null&attempts=3",
             "Notes Service fails three times to process a user called null. The broker moves this "
             "event to the dead-letter queue, and only then delivers the next event.",
@@ -812,7 +897,7 @@ class EventDriven(Protocol):
         ),
         Preset(
             "thrown-away",
-            "No dead letters",
+            "No dead-letter queue: an event is discarded",
             "story=null&attempts=3&dead_letters=0",
             "Notes Service fails three times to process an event, and the broker discards the "
             "event. No record of the discarded event remains.",

@@ -71,17 +71,27 @@ from collections.abc import Callable
 from functools import cached_property
 
 from protocols.kernel import (
+    FINAL,
+    GONE,
+    HELD,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Message,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
+    Sending,
     Status,
     View,
+    Violation,
     choice,
     durable,
     faults,
@@ -92,6 +102,7 @@ from protocols.kernel import (
     recovered,
     safety,
     started,
+    state_view,
     switch,
     timeout,
     upon,
@@ -134,16 +145,24 @@ NOT_DONE = {
     "pay": "The payment for order {order} is declined",
 }
 CENTS = {"A": 1250, "B": 399}  # prices are whole numbers
+STOCK = "In stock"  # the last row of the view
 CLIENTS = ("c1", "c2", "c3", "c4", "c5")  # an order has its client's id; each has its own timer
 
 
-class CreateOrder(Message, label="Order {key}", says="Please process order {key}"):
+class OrderMessage(Message):
+    """A message has the colour of its order, which its first field names."""
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=f"order {self[1]}")
+
+
+class CreateOrder(OrderMessage, label="Order {key}", says="Please process order {key}"):
     """The client sends an order to the gateway, and the gateway forwards it to Order Service."""
 
     key: str
 
 
-class Reply(Message, label="{status}", tint="status"):
+class Reply(OrderMessage, label="{status}", reply=True):
     """Order Service tells the client, through the gateway, how the order has ended."""
 
     key: str
@@ -154,13 +173,17 @@ class Reply(Message, label="{status}", tint="status"):
         return f"Order {self.key} {ended}"
 
 
-class GetUser(Message, label="User?", says="Is the customer of order {order} active?"):
+class GetUser(
+    OrderMessage, label="Customer active?", says="Is the customer of order {order} active?"
+):
     """Order Service asks User Service whether the customer of an order is active."""
 
     order: str
 
 
-class GetProduct(Message, label="Stock of {sku}?", says="How many of item {sku} are in stock?"):
+class GetProduct(
+    OrderMessage, label="Stock of item {sku}?", says="How many of item {sku} are in stock?"
+):
     """Order Service asks Product Service for the current stock of an item."""
 
     order: str
@@ -168,8 +191,8 @@ class GetProduct(Message, label="Stock of {sku}?", says="How many of item {sku} 
 
 
 class Reserve(
-    Message,
-    label="Reserve {quantity} {sku}",
+    OrderMessage,
+    label="Reserve {quantity} of item {sku}",
     says="Please reserve {quantity} of item {sku} for order {order}",
 ):
     """Order Service asks Product Service to reserve items for an order."""
@@ -179,27 +202,27 @@ class Reserve(
     quantity: int
 
 
-class Confirm(Message, says="Please sell the reserved items to order {order}"):
+class Confirm(OrderMessage, says="Please sell the reserved items to order {order}"):
     """Order Service tells Product Service that the reserved items of an order are sold."""
 
     order: str
 
 
-class Release(Message, says="Order {order} is cancelled; please undo your step"):
+class Release(OrderMessage, says="Order {order} is cancelled; please undo your step"):
     """Order Service asks for a compensation: released items or a refund."""
 
     order: str
 
 
-class Pay(Message, label="Pay {cents}¢", says="Please charge {cents} cents for order {order}"):
+class Pay(OrderMessage, label="Pay {cents}¢", says="Please charge {cents} cents for order {order}"):
     """Order Service asks Payment Service to charge the customer."""
 
     order: str
     cents: int
 
 
-class Notify(Message, says="Please send the customer a mail about order {order}"):
-    """Order Service asks Notification Service once to send the customer a mail."""
+class Notify(OrderMessage, says="Please send the customer an email about order {order}"):
+    """Order Service asks Notification Service once to send the customer an email."""
 
     order: str
 
@@ -216,8 +239,12 @@ class Ok(saga.Ok, label="{says}"):
         verb, _, sku = self.step.partition(" ")
         return DONE[verb].format(order=self.order, sku=sku, number=self.number)
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        label = f"{self.number} in stock" if self.step.startswith("read") else self.says
+        return Arrow(label, f"order {self.order}", reply=True)
 
-class Refused(saga.Refused, label="{says}"):
+
+class Refused(saga.Refused, label="refused: {says}", reply=True):
     """A service tells Order Service that it refuses a step."""
 
     order: str
@@ -228,6 +255,9 @@ class Refused(saga.Refused, label="{says}"):
         verb, _, sku = self.step.partition(" ")
         says = "the order is closed" if self.says == "closed" else self.says
         return NOT_DONE[verb].format(order=self.order, sku=sku, says=says)
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=f"order {self.order}")
 
 
 class Client(Node["Orders"]):
@@ -272,10 +302,11 @@ class Client(Node["Orders"]):
             self.cancel_timer("ask", why=f"the order of {self.title} is {reply.status}")
 
     def shown_as(self) -> Status:
+        colour = f"order {self.id}" if self.asked else ""
         if self.told or not self.asked:
-            return Status(self.told or "idle")
+            return Status(self.told or "idle", colour=colour, filled=self.told == CONFIRMED)
         attempt = f"attempt {self.asked}" if self.asked > 1 else ""
-        return Status("waiting", attempt, Lasting.WAITING, "waits for its order")
+        return Status("waiting", attempt, Lasting.WAITING, "waits for its order", colour)
 
 
 class Gateway(Node["Orders"]):
@@ -515,22 +546,22 @@ class Payment(Node["Orders"]):
     def shown_as(self) -> Status:
         cents = sum(self.taken.values())
         if cents:
-            return Status("charged", f"{cents}¢")
+            return Status("charged", f"{cents}¢", filled=True)
         return Status("no charge", "cancelled" if self.closed else "")
 
 
 class Notification(Node["Orders"]):
-    """Notification Service sends mails to customers."""
+    """Notification Service sends emails to customers."""
 
     mails: set[str] = durable(set())
 
     @upon(Notify)
     def write(self, sender: str, asked: Notify) -> None:
-        """{self} sends the customer a mail about order {order}."""
+        """{self} sends the customer an email about order {order}."""
         self.mails.add(asked.order)
 
     def shown_as(self) -> Status:
-        return Status(quantity_or_no(len(self.mails), "mail"))
+        return Status(quantity_or_no(len(self.mails), "email"))
 
 
 class Orders(Protocol):
@@ -621,7 +652,9 @@ class Orders(Protocol):
         help="An open circuit breaker blocks all calls to its service for this many ticks.",
     )
     payment: bool = switch(
-        True, label="Payment", help="The order also includes a payment and a mail to the customer."
+        True,
+        label="Payment",
+        help="The order also includes a payment and an email to the customer.",
     )
     declined: bool = switch(False, label="Card declined", help="The bank declines every card.")
     inactive: bool = switch(
@@ -719,11 +752,49 @@ class Orders(Protocol):
         items = [f"{verb} {sku}" for sku in self.items for verb in verbs]
         return ["user", *items, *["pay"][: self.payment], *["confirm"][: self.compensation]]
 
-    @safety("The stock of an item never falls below zero", title="No overselling")
+    @state_view(
+        "Do stock and money match the orders?", colour="order {}", gone="returned or refunded"
+    )
+    def books(self, view: Scene) -> Grid:
+        """The services delete what they undo, so their answers show what an order once had."""
+        product = view.get("product", Product)
+        columns = {sku: f"item {sku}" for sku in self.items}
+        columns |= {"pay": "paid"} if self.payment else {}
+        rows = {
+            order: dict.fromkeys(columns, Cell("none", state=MISSING))
+            | {"status": Cell(status, order, FINAL if status == CONFIRMED else HELD)}
+            for order, status in view.get("order", Order).status.items()
+        }
+        price = sum(CENTS[sku] * count for sku, count in self.items.items())
+        for sent in (*view.sent("product"), *view.sent("payment")):
+            if isinstance(ok := sent.message, Ok) and ok.says in ("reserved", "paid"):
+                column = ok.step.removeprefix("reserve ")
+                rows[ok.order][column] = Cell(self.items.get(column, f"{price}¢"), ok.order, GONE)
+        for (order, sku), count in product.gone.items():
+            how, state = ("taken", FINAL) if order in product.sold else ("held", HELD)
+            rows[order][sku] = Cell(f"{count} {how}", order, state)
+        for payment in view.each(Payment):
+            for order, cents in payment.taken.items():
+                rows[order]["pay"] = Cell(f"{cents}¢", order, FINAL)
+        start = {"A": self.a, "B": self.b}
+        stock = {sku: Cell(product.shelf[sku], note=f"of {start[sku]}") for sku in self.items}
+        basket = listed(f"{count} of item {sku}" for sku, count in self.items.items())
+        return Grid(
+            {f"Order {order}": cells for order, cells in rows.items()} | {STOCK: stock},
+            columns | {"status": "status"},
+            result=STOCK,
+            caption=f"A confirmed order takes {basket}{f' for {price}¢' * self.payment}. "
+            "An unsuccessful one must keep nothing.",
+        )
+
+    @safety("The stock of an item never falls below zero", title="Non-negative stock")
     def never_below_zero(self, view: View) -> str | None:
         shelf = view.get("product", Product).shelf
-        less = [f"The stock of item {sku} is {count}." for sku, count in shelf.items() if count < 0]
-        return less[0] if less else None
+        for sku, count in shelf.items():
+            if count < 0:
+                cells = {(STOCK, sku): f"Item {sku} is oversold"}
+                return Violation(f"The stock of item {sku} is {count}.", cells=cells)
+        return None
 
     @safety(
         "Each client has at most one confirmed order, with exactly the items that the client "
@@ -733,9 +804,17 @@ class Orders(Protocol):
     def once(self, view: View) -> str | None:
         good, gone = self.confirmed(view), view.get("product", Product).gone
         if len({one[:2] for one in good}) < len(good):
-            return f"One client has several confirmed orders, among {', '.join(good)}."
-        odd = [one for one in good for sku, n in self.items.items() if gone.get((one, sku)) != n]
-        return f"Order {odd[0]} has received the wrong number of items." if odd else None
+            said = f"One client has several confirmed orders, among {', '.join(good)}."
+            counts = Counter(one[:2] for one in good)
+            cells = {(f"Order {one}", "status"): "" for one in good if counts[one[:2]] > 1}
+            return Violation(said, cells=cells)
+        for one in good:
+            for sku, count in self.items.items():
+                if gone.get((one, sku)) != count:
+                    cells = {(f"Order {one}", sku): f"asked for {count} of item {sku}"}
+                    said = f"Order {one} has received the wrong number of items."
+                    return Violation(said, cells=cells)
+        return None
 
     @safety(
         "Once the system is idle and no order is pending, only confirmed orders have taken stock "
@@ -744,13 +823,19 @@ class Orders(Protocol):
     )
     def belongs(self, view: View) -> str | None:
         order, good = view.get("order", Order), self.confirmed(view)
-        gone = sorted({one for one, _ in view.get("product", Product).gone} - {*good})
-        paid = {one: cents for each in view.each(Payment) for one, cents in each.taken.items()}
-        odd = [one for one, cents in paid.items() if one not in good or cents != order.cents[one]]
-        left = [f"Order {one} is not confirmed, but its items have left the stock" for one in gone]
-        left += [f"The customer has paid the wrong amount for order {one}" for one in odd]
-        rest = view.idle and PENDING not in order.status.values()
-        return f"{left[0]}." if rest and left else None
+        if not view.idle or PENDING in order.status.values():
+            return None
+        gone = view.get("product", Product).gone
+        if one := min({one for one, _ in gone} - {*good}, default=""):
+            said = f"Order {one} is not confirmed, but its items have left the stock."
+            cells = {(f"Order {one}", sku): "" for sku in self.items if (one, sku) in gone}
+            cells[f"Order {one}", "status"] = f"{order.status[one]}, but keeps its items"
+            return Violation(said, cells=cells)
+        for one, cents in (pair for each in view.each(Payment) for pair in each.taken.items()):
+            if one not in good or cents != order.cents[one]:
+                said = f"The customer has paid the wrong amount for order {one}."
+                return Violation(said, cells={(f"Order {one}", "pay"): "wrong amount paid"})
+        return None
 
     @liveness(
         "Every order ends, and every client learns the result or gives up", title="Termination"
@@ -767,7 +852,7 @@ class Orders(Protocol):
     presets = (
         Preset(
             "four-gone",
-            "Two sold, four gone",
+            "No idempotency key: stock is taken twice",
             "compensation=0&key=0&payment=0&do=drop:product~order.Ok",
             "Product Service takes two of item A from stock, but its answer is dropped. The order "
             "fails, the client orders again, and two more are taken.",
@@ -781,7 +866,7 @@ class Orders(Protocol):
         ),
         Preset(
             "happy",
-            "As in the textbook",
+            "No faults, no precautions: the order succeeds",
             "compensation=0&key=0&conditional=0&payment=0",
             "Order Service checks the customer, then reads and reserves the stock of each item. "
             "The run takes 14 messages.",
@@ -795,7 +880,7 @@ class Orders(Protocol):
         ),
         Preset(
             "one-order",
-            "One item, every precaution",
+            "Saga: one item is reserved, then sold",
             "basket=1A&payment=0",
             "Order Service checks the customer, reserves one item, and confirms the sale. With all "
             "precautions on, the run takes 10 messages.",
@@ -805,7 +890,7 @@ class Orders(Protocol):
         ),
         Preset(
             "last-unit",
-            "The last item is sold twice",
+            "Race condition: the last item is sold twice",
             "a=1&basket=1A&orders=2&conditional=0",
             "Two orders read a stock of 1 before either of them reserves the item. The last item "
             "is sold twice, and the stock falls to -1.",
@@ -818,7 +903,7 @@ class Orders(Protocol):
         ),
         Preset(
             "second-item-short",
-            "The second item is sold out",
+            "No compensation: a rejected order keeps stock",
             "b=0&compensation=0&payment=0",
             "Product Service takes two of item A from stock, but item B is sold out. The order is "
             "rejected, and the two items never return to stock.",
@@ -829,7 +914,7 @@ class Orders(Protocol):
         ),
         Preset(
             "answer-lost",
-            "Asked twice, reserved once",
+            "Idempotency key: a retry reserves only once",
             "payment=0&do=drop:product~order.Ok",
             "Product Service reserves two items, but its answer is dropped. Order Service repeats "
             "the request with the same order number, and no items are reserved twice.",
@@ -838,7 +923,7 @@ class Orders(Protocol):
         ),
         Preset(
             "declined",
-            "Declined at the last step",
+            "Card declined: the items never return to stock",
             "compensation=0&declined=1",
             "All items have left the stock when the bank declines the card. The order is rejected, "
             "and the items never return to stock.",
@@ -851,7 +936,7 @@ class Orders(Protocol):
         ),
         Preset(
             "user-down",
-            "User Service is down",
+            "User Service is down: the circuit breaker opens",
             "orders=4&gap=8&tries=1&do=crash:user@0",
             "Three orders each wait 5 ticks for User Service, which is down. The circuit breaker "
             "then opens, and the fourth order fails without waiting.",
@@ -860,7 +945,7 @@ class Orders(Protocol):
         ),
         Preset(
             "breaker",
-            "Three failures in a row",
+            "A circuit breaker opens, tests and closes",
             "basket=1A&orders=5&gap=20&tries=3&payment=0"
             "&do=drop:user~order.Ok.2&do=drop:user~order.Ok.3"
             "&do=drop:user~order.Ok.5&do=drop:user~order.Ok.6&do=drop:user~order.Ok.7",
@@ -876,7 +961,7 @@ class Orders(Protocol):
         ),
         Preset(
             "late-reserve",
-            "A late reservation",
+            "A reservation after cancellation is refused",
             "tries=1&do=delay:order~product.Reserve:12",
             "The request to reserve item A is delayed, so Order Service cancels the order. Product "
             "Service refuses the late request, because the order is already cancelled.",
@@ -890,7 +975,7 @@ class Orders(Protocol):
         ),
         Preset(
             "expired",
-            "Reserved, then forgotten",
+            "A reservation expires: the payment is refunded",
             "expiry=20&do=crash:order@10&do=recover:order@40",
             "Order Service is down for 30 ticks, but a reservation lasts only 20 ticks. Product "
             "Service then refuses to sell the items, and the customer gets the money back.",

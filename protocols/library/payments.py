@@ -84,20 +84,31 @@ each webhook only once.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
     Action,
+    Arrow,
     Budget,
+    Cell,
+    CellState,
     Fault,
     Lasting,
+    Ledger,
     Message,
     Mutation,
     Node,
     Preset,
+    Scene,
     Seat,
+    Sending,
     Status,
     View,
+    Violation,
     choice,
     durable,
     faults,
@@ -108,6 +119,7 @@ from protocols.kernel import (
     recovered,
     request,
     safety,
+    state_view,
     switch,
     timeout,
     upon,
@@ -146,7 +158,7 @@ OUTCOMES = {
     REFUNDED: "The refund is paid once.",
 }
 AT = "at "  # in the gateway's records, before the provider that it has turned to
-FINAL = (SUCCEEDED, FAILED)
+ENDED = (SUCCEEDED, FAILED)
 QUESTIONS = 5  # to a provider that does not answer; after that the payment needs a review
 CAPTURED, WORKING, VOIDED = "captured", "processing", "voided"
 RESULTS = {
@@ -159,18 +171,37 @@ RESULTS = {
 }
 PROVIDERS = ("p1", "p2")
 REFUND = "refund-"  # before the payment's key: the idempotency key of its refund
+CHARGED, RECORDED = "Charged by the providers", "Recorded by the gateway"  # totals of the view
 KEY_LIFETIME = 10  # ticks, with the bug “short-lived-keys”; less than a client's timeout
 CALL, RESOLVE, ASK, VOID = "Charge", "Query after a crash", "Query", "Void"  # the steps
 
 
-class Pay(Message, label="Pay {key}", says="Please pay {amount} (idempotency key: {key})"):
+def payment_of(key: str) -> str:
+    """The payment that a key concerns: order-1 for refund-order-1 and for order-1#2."""
+    return key.removeprefix(REFUND).partition("#")[0]
+
+
+class PaymentMessage(Message):
+    """A message has the colour of the payment that its key concerns."""
+
+    key: str
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        return super().drawn_as(sending)._replace(colour=payment_of(self.key))
+
+
+class Pay(
+    PaymentMessage,
+    label="Pay {key}, amount {amount}",
+    says="Please pay {amount} (idempotency key: {key})",
+):
     """The client asks the gateway to make a payment; every retry carries the same key."""
 
     key: str
     amount: int
 
 
-class Answer(Message, label="{status}"):
+class Answer(PaymentMessage, label="{status}", reply=True):
     """The gateway tells the client the result of the payment, or that it is still in progress."""
 
     key: str
@@ -180,13 +211,15 @@ class Answer(Message, label="{status}"):
         return ANSWERS[self.status].format(key=self.key.removeprefix(REFUND))
 
 
-class Charge(Message, label="Charge {key}", says="Please charge the card for the payment {key}"):
+class Charge(
+    PaymentMessage, label="Charge {key}", says="Please charge the card for the payment {key}"
+):
     """The gateway asks a provider to charge the card, with the key as the reference."""
 
     key: str
 
 
-class Query(Message, label="{what} {key}"):
+class Query(PaymentMessage, label="{what} {key}"):
     """The gateway asks a provider about a charge, or voids the charge if it has not been made."""
 
     key: str
@@ -200,7 +233,7 @@ class Query(Message, label="{what} {key}"):
         return f"Have you charged the card for the payment {self.key}?"
 
 
-class Result(Message, label="{state}"):
+class Result(PaymentMessage, label="{state}", reply=True):
     """The provider answers the gateway with the state of a charge, or with an error (503)."""
 
     key: str
@@ -209,8 +242,14 @@ class Result(Message, label="{state}"):
     def in_words(self, name_of: Callable[[str], str]) -> str:
         return RESULTS[self.state].format(key=self.key)
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        label = {"none": "no record", "503": "error 503"}.get(self.state, self.state)
+        return super().drawn_as(sending)._replace(label=label)
 
-class Webhook(Message, label="Webhook: {state}", says="Webhook: the payment {key} is {state}"):
+
+class Webhook(
+    PaymentMessage, label="Webhook: {state}", says="Webhook: the payment {key} is {state}"
+):
     """The provider reports a change of a charge to the gateway without being asked."""
 
     key: str
@@ -218,13 +257,15 @@ class Webhook(Message, label="Webhook: {state}", says="Webhook: the payment {key
     event: str
 
 
-class Refund(Message, label="Refund {key}", says="Please refund 5 of the payment {key}"):
+class Refund(PaymentMessage, label="Refund {key}", says="Please refund 5 of the payment {key}"):
     """The client asks for a partial refund; the gateway forwards the request to the providers."""
 
     key: str
 
 
-class Refunded(Message, label="refunded", says="I have paid the refund of the payment {key}"):
+class Refunded(
+    PaymentMessage, label="refunded", reply=True, says="I have paid the refund of the payment {key}"
+):
     """A provider confirms to the gateway that a refund is paid."""
 
     key: str
@@ -244,6 +285,10 @@ class Payer(RepeatingClient["Payments"]):
     def hear(self, sender: str, answer: Answer) -> None:
         """{self} receives the answer “{status}” to the request with the key {key}."""
         self.note_result(answer.key, answer.status, busy=BUSY, misuse=REUSED)
+
+    def shown_as(self) -> Status:
+        paid = self.told == SUCCEEDED
+        return super().shown_as()._replace(colour=payment_of(self.key), filled=paid)
 
     @request("Ask for a refund")
     def refund(self) -> None:
@@ -358,7 +403,9 @@ class Provider(Node["Payments"]):
         refunds = sum(self.taken.values()) - sum(counts)
         repeated = f"charged {how_often(max(counts))}"
         name = repeated if max(counts) > 1 else quantity(len(counts), "charge")
-        return Status(name, quantity(refunds, "refund") if refunds else "")
+        detail = quantity(refunds, "refund") if refunds else ""
+        payments = set(map(payment_of, self.taken))
+        return Status(name, detail, colour=min(payments) if len(payments) == 1 else "", filled=True)
 
     def _tell(self, key: str, state: str) -> None:
         if self.protocol.webhooks:
@@ -570,11 +617,11 @@ class Gateway(NodeWithBreakers["Payments"]):
     def _captured(self, key: str) -> None:
         if key == self.current:
             self._finish(SUCCEEDED, f"a provider has charged the card for the payment {key}")
-        elif key in self.book and self.book[key] not in FINAL:
+        elif key in self.book and self.book[key] not in ENDED:
             self._enter(key, SUCCEEDED)
 
     def _enter(self, key: str, status: str) -> None:
-        if self.book.get(key) in FINAL:
+        if self.book.get(key) in ENDED:
             self.changed.append(f"{key}: {self.book[key]}, then {status}")
         self.book[key] = status
         self.receipts += status == SUCCEEDED
@@ -634,6 +681,16 @@ class Gateway(NodeWithBreakers["Payments"]):
         self.cancel_timer("silence", "go")
         self.result = result
         self.set_timer("store", 1, why=why)
+
+
+def _payment_cell(key: str, state: CellState) -> Cell:
+    return Cell(payment_of(key), payment_of(key), state)
+
+
+def _lines_of(view: View, key: str) -> dict[tuple[str, str, int], str]:
+    """The cells of a violation: each time that a provider has made this charge or refund."""
+    providers = view.each(Provider)
+    return {(one.id, key, n): "" for one in providers for n in range(one.taken.get(key, 0))}
 
 
 class Payments(ServiceCalls):
@@ -741,12 +798,49 @@ class Payments(ServiceCalls):
         books = [one.taken.items() for one in view.each(Provider)]
         return [key for book in books for key, times in book for _ in range(times)]
 
+    @state_view(
+        "How often was the card charged?", keep=True, final="money moved", held="record",
+        missing="request",
+    )  # fmt: skip
+    def books(self, view: Scene) -> Ledger:
+        """With `keep`, the lines stand in the order in which they first appeared."""
+        rows: dict[tuple[str | int, ...], tuple[str, Cell]] = {}
+        sent = Counter((one.receiver, one.message) for one in view.sent("gateway"))
+        for (to, message), times in sent.items():
+            if isinstance(message, Charge):
+                text = f"Gateway asks {view.nodes[to].title}" + f" {how_often(times)}" * (times > 1)
+                rows[to, message.key] = (text, _payment_cell(message.key, MISSING))
+        for one in view.each(Provider):
+            for key, times in one.taken.items():
+                does = "pays a refund" if key.startswith(REFUND) else "charges the card"
+                line = (f"{one.title} {does}", _payment_cell(key, FINAL))
+                rows.update(((one.id, key, number), line) for number in range(times))
+            for key, state in one.charges.items():
+                if state in (VOIDED, "declined"):
+                    text = f"{one.title} stores “{state}”"
+                    rows[one.id, key, state] = (text, _payment_cell(key, HELD))
+        book, charges = view.get("gateway", Gateway).book, Counter(self.charges(view))
+        for key, status in book.items():
+            if not status.startswith(AT):
+                rows[key, status] = (f"Gateway stores “{status}”", _payment_cell(key, HELD))
+        each = ", ".join(f"{key} {how_often(n)}" for key, n in charges.items() if n > 1)
+        note = (each or "no payment twice") if self.dates > 1 else ""
+        totals = {
+            CHARGED: Cell(
+                quantity(charges.total(), "charge"), None, FINAL if charges else HELD, note
+            ),
+            RECORDED: Cell(quantity(list(book.values()).count(SUCCEEDED), "charge")),
+        }
+        return Ledger(rows, totals=totals, headings=("step", "payment"))
+
     @safety("Each payment is charged at most once", title="At-most-once charge")
     def charged_once(self, view: View) -> str | None:
         charges = self.charges(view)
         twice = [key for key in charges if charges.count(key) > 1]
-        times = charges.count(twice[0]) if twice else 0
-        return f"The payment {twice[0]} has been charged {times} times." if twice else None
+        if not twice:
+            return None
+        said = f"The payment {twice[0]} has been charged {charges.count(twice[0])} times."
+        return Violation(said, cells=_lines_of(view, twice[0]))
 
     @safety(
         "A payment that is reported as “succeeded” has been charged exactly once",
@@ -757,7 +851,8 @@ class Payments(ServiceCalls):
         for one in view.each(Payer):
             if one.told == SUCCEEDED and (times := charges.count(one.key)) != 1:
                 said = f"{one.title} was told that the payment {one.key} has succeeded"
-                return f"{said}, but the card was charged {times} times."
+                said += f", but the card was charged {times} times."
+                return Violation(said, cells={CHARGED: ""})
         return None
 
     @safety(
@@ -770,7 +865,7 @@ class Payments(ServiceCalls):
         if one.receipts > self.dates:
             payments = quantity(self.dates, "payment")
             said.append(f"The gateway has sent {one.receipts} receipts for {payments}.")
-        return " ".join(said) or None
+        return Violation(" ".join(said), cells={RECORDED: ""}) if said else None
 
     @safety(
         "Once the system is idle, the gateway is up and every payment has succeeded or failed, the "
@@ -780,10 +875,12 @@ class Payments(ServiceCalls):
     def books_agree(self, view: View) -> str | None:
         book, taken = view.get("gateway", Gateway).book, len(self.charges(view))
         booked = list(book.values()).count(SUCCEEDED)
-        rest = view.idle and "gateway" not in view.down and set(book.values()) <= set(FINAL)
+        rest = view.idle and "gateway" not in view.down and set(book.values()) <= set(ENDED)
         charges = quantity(taken, "charge")
         said = f"The providers have recorded {charges}, but the gateway has recorded {booked}."
-        return said if rest and booked != taken else None
+        if not rest or booked == taken:
+            return None
+        return Violation(said, cells={CHARGED: "", RECORDED: "The two totals differ"})
 
     @safety("No refund is paid more than once", title="At-most-once refund")
     def refunded_once(self, view: View) -> str | None:
@@ -792,7 +889,8 @@ class Payments(ServiceCalls):
         if not twice:
             return None
         payment = twice[0].removeprefix(REFUND)
-        return f"The refund of the payment {payment} has been paid {refunds.count(twice[0])} times."
+        said = f"The refund of the payment {payment} has been paid {refunds.count(twice[0])} times."
+        return Violation(said, cells=_lines_of(view, twice[0]))
 
     @liveness("Every payment ends as succeeded, failed, or in review", title="Termination")
     def ends(self, view: View) -> str | None:
@@ -822,7 +920,7 @@ class Payments(ServiceCalls):
     presets = (
         Preset(
             "failover",
-            "Charged at both",
+            "Naive failover: both providers charge the card",
             "attempts=1&failover=naive&do=drop:p1~gateway.Result",
             "P1 charges the card, but its answer is dropped. The gateway turns to P2, and P2 "
             "charges the card again.",
@@ -835,7 +933,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "query-first",
-            "Ask before you switch",
+            "Safe failover: the gateway asks P1 first",
             "attempts=1&do=drop:p1~gateway.Result",
             "P1 charges the card, but its answer is dropped. The gateway asks P1 about the "
             "payment, learns that the card is charged, and never calls P2.",
@@ -849,7 +947,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "happy",
-            "All goes well",
+            "No faults: the card is charged once",
             "",
             "The gateway stores the payment, P1 charges the card, and the gateway stores the "
             "result before it answers the client. The payment takes 4 messages.",
@@ -862,7 +960,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "backoff",
-            "Wait longer each time",
+            "Exponential backoff after three errors",
             "errors=3",
             "P1 answers three charges with error 503. The gateway waits 4, 8 and 16 ticks before "
             "its three retries, and the last retry succeeds.",
@@ -875,7 +973,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "breaker",
-            "A circuit breaker for P1",
+            "A circuit breaker stops the calls to P1",
             "dates=4&errors=3&breaker=3&patience=200",
             "After three errors in a row the gateway's circuit breaker stops all charges to P1. "
             "Payments 1 and 2 go to P2. Payment 3 goes to P1 as a test and succeeds.",
@@ -897,7 +995,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "response-lost",
-            "The client's answer is lost",
+            "Idempotency key: a client's retry charges once",
             "do=drop:gateway~client.Answer",
             "The gateway's answer to the client is dropped. The client repeats its request with "
             "the same key and gets the stored answer. The card is charged once.",
@@ -906,7 +1004,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "no-keys",
-            "A retry without a key",
+            "No idempotency keys: a retry charges twice",
             "keys=0&do=drop:gateway~client.Answer",
             "The gateway's answer is dropped, and the client repeats its request. Without a key "
             "the gateway takes the request for a new payment and charges the card again.",
@@ -920,7 +1018,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "result-lost",
-            "The provider's answer is lost",
+            "P1's answer is lost: the retry charges once",
             "do=drop:p1~gateway.Result",
             "P1 charges the card, but its answer is dropped. The gateway repeats the charge. P1 "
             "recognises the reference and does not charge the card again.",
@@ -930,7 +1028,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "crash",
-            "Crashed before storing",
+            "The gateway crashes and recovers the payment",
             "do=crash:gateway@7&do=recover:gateway@10",
             "The gateway crashes before it stores P1's result. The restarted gateway finds the "
             "unfinished payment in its records and asks P1 about it.",
@@ -944,7 +1042,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "no-record",
-            "No record",
+            "A crash leaves a charge unrecorded",
             "record=0&tries=1&do=crash:gateway@7&do=recover:gateway@9",
             "The gateway crashes after P1 has charged the card. The gateway had not stored the "
             "payment, so after its restart it has no record of the charge.",
@@ -957,7 +1055,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "schedulers",
-            "Two schedulers, one due date",
+            "Two schedulers, one key, one charge",
             "schedulers=2",
             "Two schedulers request the same payment at the same time. Both form the same key "
             "from schedule and due date, so the gateway charges the card once.",
@@ -966,7 +1064,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "due-dates",
-            "Old dates, old keys",
+            "A restarted scheduler charges nothing twice",
             "schedulers=2&dates=3&do=crash:s1@20&do=recover:s1@70",
             "Scheduler 1 is down for 50 ticks and then requests payments that Scheduler 2 has "
             "already requested. The keys are the same, so no date is charged twice.",
@@ -977,7 +1075,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "other-amount",
-            "Same key, another amount",
+            "A key reused for another amount is rejected",
             "do=request:client:reuse@12",
             "The client reuses an idempotency key with a different amount. The gateway answers "
             "with error 422 and charges nothing more.",
@@ -991,7 +1089,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "late-request",
-            "Better late than never?",
+            "A delayed request charges again after failover",
             "attempts=1&failover=unfenced&do=delay:gateway~p1.Charge:20",
             "P1 has no record of the payment, so P2 charges the card. Then the delayed charge "
             "reaches P1, and P1 charges the card as well.",
@@ -1004,7 +1102,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "webhooks",
-            "One webhook twice, an older one last",
+            "Duplicate and reordered webhooks do no harm",
             "webhooks=1&do=copy:p1~gateway.Webhook.2&do=delay:p1~gateway.Webhook:9",
             "P1's webhook “captured” arrives twice, and the older webhook “processing” arrives "
             "last. The gateway still sends one receipt and keeps the status “succeeded”.",
@@ -1017,7 +1115,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "expired-key",
-            "A key deleted too early",
+            "An expired idempotency key: charged twice",
             "mutation=short-lived-keys&do=drop:gateway~client.Answer",
             "Here the gateway deletes each idempotency key 10 ticks after the payment. The "
             "client's retry arrives later, and the gateway takes it for a new payment: the card "
@@ -1031,7 +1129,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "forged-webhook",
-            "Paid, says the customer",
+            "A forged webhook confirms a declined payment",
             "mutation=unsigned-webhooks&declined=1&webhooks=1&do=request:client:forge@3",
             "Here the gateway does not check who has sent a webhook. The bank declines the card, "
             "but the client forges a webhook about a successful charge. The gateway confirms the "
@@ -1045,7 +1143,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "refund",
-            "Money back, but only once",
+            "A retried refund is paid only once",
             "do=request:client:refund@10&do=drop:gateway~client.Answer.2",
             "The client asks for a refund, but the confirmation is dropped. The client asks again, "
             "and P1 recognises the refund and does not pay a second time.",

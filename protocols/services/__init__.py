@@ -24,6 +24,7 @@ Services:
   their broker.
 - `workflow_history`, `workflow_messages`, `workflow_server`, `workflow_nodes`: durable execution,
   the history and its replay, the messages, the server, and the client, worker and services.
+- `workflow_view`: the history and its latest replay as a state view.
 - `idempotence_reason`: why a receiver ignores repeated requests.
 
 Texts:

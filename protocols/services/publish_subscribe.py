@@ -12,9 +12,11 @@ from __future__ import annotations
 from typing import Any, Final
 
 from protocols.kernel import (
+    Arrow,
     Lasting,
     Message,
     Node,
+    Sending,
     Status,
     durable,
     formula,
@@ -45,13 +47,15 @@ COST: Final = formula(
 )(lambda one: 4 + 2 * one.s)  # fmt: skip
 
 
-class Publish(Message, label="Publish {event}", says="Please publish the event {event}"):
+class Publish(
+    Message, label="Publish {event}", tint="event", says="Please publish the event {event}"
+):
     """A service gives the broker an event to publish."""
 
     event: str
 
 
-class PubAck(Message, says="I have stored the event {event}"):
+class PubAck(Message, tint="event", reply=True, says="I have stored the event {event}"):
     """The broker confirms to the service that the event is stored."""
 
     event: str
@@ -59,7 +63,8 @@ class PubAck(Message, says="I have stored the event {event}"):
 
 class Deliver(
     Message,
-    label="{event} #{attempt}",
+    label="{event}, attempt {attempt}",
+    tint="event",
     says="Please process the event {event} (delivery {attempt})",
 ):
     """The broker delivers an event to a subscriber; in a synchronous call, a service does."""
@@ -68,15 +73,19 @@ class Deliver(
     offset: int
     attempt: int
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        arrow = super().drawn_as(sending)
+        return arrow if self.attempt > 1 else arrow._replace(label=self.event)
 
-class Ack(Message, says="I acknowledge the event {event}"):
+
+class Ack(Message, tint="event", reply=True, says="I acknowledge the event {event}"):
     """The subscriber acknowledges an event, so that it is not delivered again."""
 
     event: str
     offset: int
 
 
-class Nack(Message, says="I cannot process the event {event}"):
+class Nack(Message, tint="event", reply=True, says="I cannot process the event {event}"):
     """The subscriber reports that it has failed to process an event."""
 
     event: str
@@ -136,7 +145,9 @@ class Publisher(Node[Any]):
         if not self.pending():
             return None
         events = quantity(len(self.pending()), "event")
-        return Status("publishing", events, Lasting.WAITING, "has an unconfirmed event")
+        return Status(
+            "publishing", events, Lasting.WAITING, "has an unconfirmed event", self.pending()[0]
+        )
 
     @recovered
     def restart(self) -> None:

@@ -41,7 +41,7 @@ CANCELLED: Final = "cancelled"  # the steps that were done are undone
 FAILED: Final = "failed"  # given up without compensation
 
 
-class Ok(Message, label="{says}"):
+class Ok(Message, label="{says}", reply=True):
     """A service tells the orchestrator that a step is done; `number` counts pieces or cents."""
 
     order: str
@@ -53,7 +53,7 @@ class Ok(Message, label="{says}"):
         return f"I have completed ‘{self.step}’ for order {self.order}: {self.says}"
 
 
-class Refused(Message, label="{says}"):
+class Refused(Message, label="{says}", reply=True):
     """A service tells the orchestrator that it refuses a step."""
 
     order: str

@@ -1,8 +1,8 @@
-"""How often a service has charged, reserved or shipped, as a status and in a sentence."""
+"""How often a service has charged, reserved or shipped, as a status, a cell and a sentence."""
 
 from __future__ import annotations
 
-from protocols.kernel import Status, quantity
+from protocols.kernel import FINAL, MISSING, Cell, Status, quantity
 
 
 def how_often(count: int) -> str:
@@ -14,7 +14,14 @@ def effect_status(participle: str, count: int) -> Status:
     """For an effect that should happen once: “not shipped”, “shipped”, “shipped twice”."""
     if count < 1:
         return Status(f"not {participle}")
-    return Status(participle if count == 1 else f"{participle} {how_often(count)}")
+    return Status(participle if count == 1 else f"{participle} {how_often(count)}", filled=True)
+
+
+def effect_cell(effect: Status, colour: str) -> Cell:
+    """Filled while the effect lasts, and dotted otherwise."""
+    if effect.filled:
+        return Cell(effect.name, colour, FINAL, effect.detail)
+    return Cell(effect.name, state=MISSING)
 
 
 def payment_status(charged: int, refunded: int) -> Status:
@@ -22,7 +29,7 @@ def payment_status(charged: int, refunded: int) -> Status:
     if charged == refunded == 1:
         return Status("refunded")
     refunds = quantity(refunded, "refund") if refunded else ""
-    return effect_status("charged", charged)._replace(detail=refunds)
+    return effect_status("charged", charged)._replace(detail=refunds, filled=charged > refunded)
 
 
 def payment_in_words(charged: int, refunded: int) -> str:

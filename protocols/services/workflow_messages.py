@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import ClassVar, Final
 
-from protocols.kernel import Budget, Fault, Message, Protocol, faults, quantity
+from protocols.kernel import Arrow, Budget, Fault, Message, Protocol, Sending, faults, quantity
 from protocols.services import workflow_history
 from protocols.services.workflow_history import HistoryEvent, Kind
 
@@ -97,12 +97,14 @@ class StartWorkflow(Message, says="Please process my order"):
     workflow."""
 
 
-class WorkflowStarted(Message, says="I have recorded your order"):
+class WorkflowStarted(Message, says="I have recorded your order", reply=True):
     """The server confirms that the history contains the order."""
 
 
 class WorkflowTask(
-    Message, label="{length} events", says="What is the next step after these {length} events?"
+    Message,
+    label="Replay {length} events",
+    says="What is the next step after these {length} events?",
 ):
     """The server sends the history to the worker and asks for the next command."""
 
@@ -111,7 +113,7 @@ class WorkflowTask(
     history: tuple[HistoryEvent, ...]
 
 
-class TaskCompleted(Message, label="next: {wants}"):
+class TaskCompleted(Message, label="next: {wants}", reply=True):
     """The worker tells the server which commands the workflow code issues next."""
 
     task: int
@@ -123,8 +125,20 @@ class TaskCompleted(Message, label="next: {wants}"):
         said = " and ".join(map(command_in_words, self.commands))
         return said[:1].upper() + said[1:] if said else "The workflow has no new command"
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        match self.commands[-1:]:
+            case [HistoryEvent(kind=Kind.ACTIVITY_SCHEDULED, name=name)]:
+                return Arrow(f"next: {name}", name, reply=True)
+            case [HistoryEvent(kind=Kind.TIMER_STARTED, name=name)]:
+                return Arrow(f"next: {name} timer", reply=True)
+            case [HistoryEvent(kind=Kind.COMPLETED, detail=result)]:
+                return Arrow(f"next: end as {result}", reply=True)
+        return super().drawn_as(sending)
 
-class TaskFailed(Message, label="does not fit", says="The code does not match the history"):
+
+class TaskFailed(
+    Message, label="replay failed", reply=True, says="The code does not match the history"
+):
     """The worker tells the server that a replay issues other commands than the history shows."""
 
     task: int
@@ -132,7 +146,10 @@ class TaskFailed(Message, label="does not fit", says="The code does not match th
 
 
 class ActivityTask(
-    Message, label="{activity} ({attempt})", says="Run the activity {activity}, attempt {attempt}"
+    Message,
+    label="{activity}, attempt {attempt}",
+    tint="activity",
+    says="Run the activity {activity}, attempt {attempt}",
 ):
     """The server asks a service to run an activity; all attempts have the same idempotency key."""
 
@@ -141,9 +158,17 @@ class ActivityTask(
     key: str
     progress: int
 
+    def drawn_as(self, sending: Sending) -> Arrow:
+        arrow = super().drawn_as(sending)
+        return arrow if self.attempt > 1 else arrow._replace(label=self.activity)
+
 
 class ActivityCompleted(
-    Message, label="{activity} done", says="The activity {activity} is finished"
+    Message,
+    label="{activity} done",
+    tint="activity",
+    reply=True,
+    says="The activity {activity} is finished",
 ):
     """A service tells the server that an activity is finished."""
 
@@ -154,7 +179,9 @@ class ActivityCompleted(
 
 class ActivityFailed(
     Message,
-    label="{activity}: {error}",
+    label="{activity} failed: {error}",
+    tint="activity",
+    reply=True,
     says="The activity {activity} has failed with the error ‘{error}’",
 ):
     """A service tells the server that an attempt has failed, and whether a retry can help."""
@@ -166,7 +193,11 @@ class ActivityFailed(
 
 
 class Heartbeat(
-    Message, label="Heartbeat {progress}", says="Part {progress} of {activity} is finished"
+    Message,
+    label="heartbeat: part {progress} done",
+    tint="activity",
+    reply=True,
+    says="Part {progress} of {activity} is finished",
 ):
     """A service tells the server which part of a long activity is finished."""
 
@@ -175,14 +206,14 @@ class Heartbeat(
     progress: int
 
 
-class Signal(Message, label="Signal {name}"):
+class Signal(Message, label="Signal: {name}"):
     """The customer informs the running workflow; the server records the signal in the history."""
 
     name: str
 
 
 class WorkflowClosed(
-    Message, label="ended: {result}", says="The result of your order is ‘{result}’"
+    Message, label="ended: {result}", reply=True, says="The result of your order is ‘{result}’"
 ):
     """The server tells the customer the result of the workflow."""
 

@@ -138,10 +138,11 @@ class Service(Node[Any]):
         """The progress of a long activity; otherwise its effects, and why the next one may fail."""
         if self.doing:
             parts = self.protocol.parts_of(self.doing.activity)
-            return Status("working", f"part {self.pieces + 1} of {parts}")
+            return Status("working", f"part {self.pieces + 1} of {parts}", colour=colour_of(self))
+        status = self.effects()
         if self.broken or self.refusing:
-            return Status(self.effects().name, "failing" if self.broken else "refusing")
-        return self.effects()
+            status = status._replace(detail="failing" if self.broken else "refusing")
+        return status._replace(colour=colour_of(self)) if status.filled else status
 
     @upon(ActivityTask)
     def work(self, sender: str, task: ActivityTask) -> None:
@@ -221,3 +222,8 @@ class Service(Node[Any]):
     def _report(self, report: Message) -> None:
         self.reports.append(report)
         self.set_timer("report", WORK, why=f"{self.title} must report the end of the activity")
+
+
+def colour_of(service: Service) -> str:
+    """Colour stands for an activity; a service has that of its first one."""
+    return next((name for name, one in service.protocol.services.items() if one == service.id), "")

@@ -6,7 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import status
-from tests.protocols.shown import headline, status_names
+from tests.protocols.shown import cells_at, headline, status_names
 from tests.random_scenarios import random_scenario
 
 SLUG = "choreography"
@@ -292,3 +292,26 @@ def test_status_and_result_show_the_refund():
     one = preset("last-step-fails")
     assert status_names(one, "payment") == ["not charged", "charged", "refunded"]
     assert headline(one) == ("The order is cancelled. The customer has received a refund.")
+
+
+@pytest.mark.parametrize(
+    ("name", "node", "note"),
+    [
+        ("lost-event", "payment", "“PaymentProcessed ok” has not reached Broker"),
+        ("dies-silent", "payment", "has not sent its result"),
+        ("out-of-stock", "inventory", "“InventoryReserved failed” has no subscriber"),
+    ],
+)
+def test_the_view_shows_where_and_why_the_order_has_stopped(name, node, note):
+    one = preset(name)
+    ledger = one.views_at(len(one.events) - 1)["steps"].content
+    assert (ledger.cursor[0], ledger.rows[node][1].note) == (node, note)
+
+
+def test_the_view_shows_the_failed_step_and_the_compensations():
+    cells = cells_at(preset("last-step-fails"))
+    assert cells["payment"] + cells["inventory"] + cells["shipping"] == [
+        "refunded",
+        "released",
+        "failed",
+    ]

@@ -7,7 +7,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import handed_out, histories, sends, state, status
-from tests.protocols.shown import headline, status_names
+from tests.protocols.shown import cells_at, headline, status_names
 from tests.random_scenarios import random_scenario
 
 SLUG = "coffee-shop"
@@ -323,3 +323,13 @@ def test_status_and_result_show_the_discarded_coffee():
         "The order ends as cancelled (33 events). The coffee is discarded. "
         "The customer has paid once."
     )
+
+
+def test_the_crash_scenario_opens_at_the_replay_that_finds_the_payment():
+    at = next(one.at for one in protocols.get(SLUG).presets if one.name == "worker-dies")
+    one = preset("worker-dies")
+    number = max(n for n, event in enumerate(one.events) if event.at <= at)
+    ledger = one.views_at(number)["history"].content
+    assert ledger.cursor == (10, "Worker replayed events 1 to 11")
+    assert ledger.caption == "TakePayment: taken from the history, not run again."
+    assert cells_at(one, at)["Payment"] == ["charged final"]

@@ -7,7 +7,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import handed_out, histories, sends, state, status
-from tests.protocols.shown import headline, status_names
+from tests.protocols.shown import cells_at, headline, status_names
 from tests.random_scenarios import random_scenario
 
 SLUG = "durable-execution"
@@ -412,3 +412,16 @@ def test_the_server_is_stalled_while_the_worker_does_not_answer():
     one = preset("worker-dies")
     assert status_names(one, "server") == ["idle", "running", "[stalled]", "running", "shipped"]
     assert headline(one) == ("The order ends as shipped (32 events). The customer has paid once.")
+
+
+def test_the_view_shows_one_payment_in_the_history_but_two_charges():
+    one = preset("lost-result-no-keys")
+    assert cells_at(one, 5)[5] == ["scheduled"]
+    assert cells_at(one)[7] == ["completed final"]
+    assert cells_at(one)["Payment"] == ["charged twice final broken"]
+
+
+def test_the_view_shows_that_changed_code_fails_the_replay():
+    one = preset("changed-code")
+    ledger = one.views_at(len(one.events) - 1)["history"].content
+    assert ledger.cursor == (10, "Replay of events 1 to 11 failed")

@@ -6,7 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import inside, state, status
-from tests.protocols.shown import headline, status_names
+from tests.protocols.shown import cells_at, headline, status_names
 from tests.random_scenarios import random_scenario
 
 SLUG = "event-driven"
@@ -308,3 +308,14 @@ def test_the_broker_shows_a_redelivery_and_the_result_counts_it():
     assert headline(one) == (
         "The services store 1 user and no note. Subscribers have ignored 1 duplicate."
     )
+
+
+def test_the_view_shows_that_a_crash_loses_an_event_only_without_an_outbox():
+    assert cells_at(preset("outbox"), 10)["Outbox"] == ["pending"]
+    assert cells_at(preset("dual-write"), 10)["Memory"] == ["lost gone"]
+
+
+def test_the_view_marks_the_subscriber_that_applies_an_event_twice():
+    cells = cells_at(preset("no-dedup"))
+    assert cells["notes"] == ["applied once final"]
+    assert cells["notifier"] == ["applied twice final broken"]

@@ -6,7 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import inside, state
-from tests.protocols.shown import headline, status_names
+from tests.protocols.shown import cells_at, headline, status_names
 from tests.random_scenarios import healing
 
 SLUG = "orders"
@@ -419,3 +419,18 @@ def test_order_service_shows_that_it_compensates():
     one = preset("late-reserve")
     assert status_names(one, "order") == ["idle", "processing", "[compensating]", "idle"]
     assert headline(one) == ("The order is cancelled. In stock: 5 of item A and 5 of item B.")
+
+
+def test_the_view_marks_the_items_that_a_failed_order_keeps():
+    cells = cells_at(preset("four-gone"))
+    assert cells["Order c1"] == ["2 taken final broken", "none missing", "failed broken"]
+    assert cells["In stock"] == ["1", "4"]
+
+
+def test_the_view_strikes_out_returned_items_and_refunds():
+    assert cells_at(preset("expired"))["Order c1"] == [
+        "2 gone",
+        "1 gone",
+        "2899¢ gone",
+        "cancelled",
+    ]

@@ -6,7 +6,7 @@ import pytest
 
 import protocols
 from tests.protocols.reading import inside, state, status
-from tests.protocols.shown import headline, status_names
+from tests.protocols.shown import cells_at, headline, status_names
 from tests.random_scenarios import healing
 
 SLUG = "payments"
@@ -417,3 +417,10 @@ def test_the_gateway_is_in_doubt_until_the_provider_answers():
     one = preset("query-first")
     assert status_names(one, "gateway") == ["idle", "calling P1", "[in doubt]", "storing", "idle"]
     assert headline(one) == ("P1 has charged the card once. The payment has succeeded.")
+
+
+def test_the_view_marks_the_charge_of_each_provider():
+    cells = cells_at(preset("failover"))
+    assert cells["p1", "order-1", 0] == cells["p2", "order-1", 0] == ["order-1 final broken"]
+    assert cells["Charged by the providers"] == ["2 charges final broken"]
+    assert cells["Recorded by the gateway"] == ["1 charge broken"]

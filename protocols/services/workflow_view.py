@@ -1,0 +1,105 @@
+"""The state view of durable execution: the history, the latest replay, and the real effects."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from typing import Final
+
+from protocols.kernel import FINAL, HELD, Cell, Ledger, Scene, listed
+from protocols.services.side_effect_texts import effect_cell
+from protocols.services.workflow_history import CLOSED, HistoryEvent, Kind, task_repeated
+from protocols.services.workflow_messages import (
+    NEVER_DONE,
+    REFUSED,
+    TaskCompleted,
+    TaskFailed,
+    WorkflowTask,
+    mismatch_in_words,
+)
+from protocols.services.workflow_nodes import Service, colour_of
+from protocols.services.workflow_server import Server
+
+# The text of the line and of its cell. The other kinds of event are routine and not shown.
+_TEXTS: Final = {
+    Kind.STARTED: ("Workflow", "started"),
+    Kind.COMPLETED: ("Workflow ends", "{0.detail}"),
+    Kind.SIGNALED: ("Signal", "{0.name}"),
+    Kind.TASK_TIMED_OUT: ("Workflow task", "timed out"),
+    Kind.TASK_FAILED: ("Workflow task", "failed"),
+    Kind.ACTIVITY_SCHEDULED: ("{0.name}", "scheduled"),
+    Kind.ACTIVITY_COMPLETED: ("{0.name}", "completed"),
+    Kind.ACTIVITY_FAILED: ("{0.name}", "failed"),
+    Kind.ACTIVITY_TIMED_OUT: ("{0.name}", "timed out"),
+    Kind.TIMER_STARTED: ("Timer “{0.name}”", "started"),
+    Kind.TIMER_FIRED: ("Timer “{0.name}”", "fired"),
+    Kind.TIMER_CANCELED: ("Timer “{0.name}”", "cancelled"),
+}
+_DETAILS: Final = {REFUSED: "refused", NEVER_DONE: "not needed"}
+
+
+def history_ledger(view: Scene, effects: Mapping[str, str]) -> Ledger:
+    """The history by event number. `effects` maps the text of each total to a service's id."""
+    server = view.get("server", Server)
+    services = {text: view.get(one, Service) for text, one in effects.items()}
+    ledger = Ledger(
+        _lines(server),
+        totals={text: effect_cell(one.effects(), colour_of(one)) for text, one in services.items()},
+        headings=("history: latest event of each step" if server.history else "", ""),
+        caption="" if server.history else "The history is empty.",
+    )
+    for sent in reversed(view.sent("worker")):
+        if isinstance(answer := sent.message, TaskCompleted | TaskFailed):
+            tasks = (one.message for one in reversed(view.received("worker")))
+            task = next(t for t in tasks if isinstance(t, WorkflowTask) and t.task == answer.task)
+            return _with_replay(ledger, task, answer)
+    return ledger
+
+
+def wrong_effects(
+    totals: Iterable[str], counts: Iterable[int], expected: Iterable[int]
+) -> dict[str, str]:
+    """The cells of a violation: the totals whose count is not the expected one."""
+    compared = zip(totals, counts, expected, strict=True)
+    return {text: f"{count} instead of {good}" for text, count, good in compared if count != good}
+
+
+def _lines(server: Server) -> dict[int, tuple[str, Cell]]:
+    latest = {event.name: number for number, event in enumerate(server.history, 1)}
+    attempts = {server.pending: server.attempt}
+    attempts |= {event.name: event.attempt for event in server.history if event.attempt}
+    return {
+        number: _line(event, attempts.get(event.name, 1))
+        for number, event in enumerate(server.history, 1)
+        if event.kind in _TEXTS
+        and (not event.name or event.kind is Kind.SIGNALED or latest[event.name] == number)
+    }
+
+
+def _line(event: HistoryEvent, attempt: int) -> tuple[str, Cell]:
+    text, word = (template.format(event) for template in _TEXTS[event.kind])
+    if event.kind not in (Kind.ACTIVITY_SCHEDULED, *CLOSED):
+        return text, Cell(word)
+    state = FINAL if event.kind is Kind.ACTIVITY_COMPLETED else HELD
+    note = f"attempt {attempt}" if attempt > 1 else ""
+    return text, Cell(_DETAILS.get(event.detail, word), event.name, state, note)
+
+
+def _with_replay(ledger: Ledger, task: WorkflowTask, answer: TaskCompleted | TaskFailed) -> Ledger:
+    """Every step has a replay; the diagram marks only one that follows an interruption."""
+    line = max(number for number in ledger.rows if number <= task.length)
+    if isinstance(answer, TaskFailed):
+        return replace(
+            ledger,
+            cursor=(line, f"Replay of events 1 to {task.length} failed"),
+            caption=f"The code has changed: {mismatch_in_words(answer.problem)}.",
+        )
+    ledger = replace(ledger, cursor=(line, f"Worker replayed events 1 to {task.length}"))
+    ended = [event.name for event in task.history if event.kind in CLOSED]
+    if not ended:
+        return ledger
+    names = listed(ended) if len(ended) <= 2 else f"{len(ended)} activities"
+    taken = "taken from the history, not run again"
+    moment = Cell("replay", ended[-1], FINAL, f"{ended[-1]}: {taken}")
+    moments = {task.length: moment} if task_repeated(task.history) else {}
+    return replace(ledger, caption=f"{names}: {taken}.", moments=moments)
