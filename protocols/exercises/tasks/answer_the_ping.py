@@ -29,7 +29,7 @@ class Ping(Message, label="Ping {number}"):
     number: int
 
 
-class Pong(Message, label="Pong {number}"):
+class Pong(Message, label="Pong {number}", reply=True):
     """The server answers the ping with this number."""
 
     number: int

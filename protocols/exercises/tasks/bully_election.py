@@ -32,7 +32,7 @@ class Election(Message):
     """A node asks whether a node with a higher id is alive."""
 
 
-class Ok(Message):
+class Ok(Message, reply=True):
     """A higher node is alive and takes over the election."""
 
 

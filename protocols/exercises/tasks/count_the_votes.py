@@ -35,7 +35,7 @@ class Prepare(Message):
     """The coordinator asks for a vote."""
 
 
-class Vote(Message, label="{answer}"):
+class Vote(Message, label="Vote: {answer}", reply=True):
     """A site says whether it can commit."""
 
     answer: str

@@ -24,7 +24,7 @@ from protocols.kernel import (
 WORD = "ORDER"
 
 
-class Item(Message, label="{number}: {letter}"):
+class Item(Message, label="Item {number}: {letter}"):
     """One letter with its sequence number."""
 
     number: int

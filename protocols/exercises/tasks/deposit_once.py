@@ -27,14 +27,14 @@ ATTEMPTS_MAX = 3
 TIMEOUT_TICKS = 5
 
 
-class Deposit(Message, label="Deposit {key}"):
+class Deposit(Message, label="Deposit, key {key}"):
     """The client pays in. A repeated deposit has the same idempotency key."""
 
     key: int
     amount: int
 
 
-class Ack(Message, label="Ack {key}"):
+class Ack(Message, label="Ack, key {key}", reply=True):
     """The bank confirms the deposit with this key."""
 
     key: int

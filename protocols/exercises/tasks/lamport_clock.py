@@ -21,7 +21,7 @@ from protocols.kernel import (
 )
 
 
-class Note(Message, label="Note {timestamp}"):
+class Note(Message, label="Note, timestamp {timestamp}"):
     """A message with the timestamp of its sending."""
 
     timestamp: int

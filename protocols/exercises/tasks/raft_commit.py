@@ -11,13 +11,18 @@ from __future__ import annotations
 
 from protocols.exercises import Exercise, Search
 from protocols.kernel import (
+    FINAL,
+    HELD,
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Message,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
     Status,
     View,
@@ -30,6 +35,7 @@ from protocols.kernel import (
     request,
     safety,
     started,
+    state_view,
     upon,
 )
 
@@ -37,7 +43,7 @@ FIRST_TERM = 4
 LOGS = {1: [2, 4, 4], 3: [3]}
 
 
-class Append(Message, label="Append {log_index}"):
+class Append(Message, label="Append at index {log_index}", tint="term"):
     """The leader sends the entry at this index."""
 
     term: int
@@ -45,20 +51,20 @@ class Append(Message, label="Append {log_index}"):
     entry: int
 
 
-class Stored(Message, label="Stored {log_index}"):
+class Stored(Message, label="Stored up to index {log_index}", reply=True):
     """A follower has the leader's log up to this index."""
 
     log_index: int
 
 
-class RequestVote(Message, label="RequestVote {term}"):
+class RequestVote(Message, label="RequestVote for term {term}", tint="term"):
     """A candidate asks for a vote, with the term and the index of its last entry."""
 
     term: int
     last: tuple[int, int]
 
 
-class Vote(Message, label="Vote {term}"):
+class Vote(Message, label="Vote in term {term}", tint="term", reply=True):
     """A server votes for the receiver in this term."""
 
     term: int
@@ -158,6 +164,18 @@ class RaftCommit(Protocol):
         """Crashes of a minority, and any delay."""
         return Budget((self.n - 1) // 2, faults(Fault.CRASH), faults(Fault.DELAY, Fault.OVERTAKE))
 
+    @state_view("What is in each log?", columns="index", colour="term {}", final="committed by S1")
+    def logs(self, view: Scene) -> Grid:
+        """Reads `ever_committed`, because a crash resets the commit index."""
+        rows = {
+            one.id: {
+                at: Cell(term, term, FINAL if at <= one.ever_committed else HELD)
+                for at, term in enumerate(one.log, 1)
+            }
+            for one in view.each(Server)
+        }
+        return Grid(rows, caption="Each entry shows its term.")
+
     @safety("A leader has all committed entries")
     def leader_completeness(self, view: View) -> str | None:
         """A leader without such an entry would overwrite it."""
@@ -168,6 +186,7 @@ class RaftCommit(Protocol):
                     f"S1 has committed entry {index}, but the new leader {server.title} lacks it.",
                     "s1.commit_index",
                     f"{server.id}.role",
+                    cells={("s1", index): "committed it", (server.id, index): "leads without it"},
                 )
         return None
 

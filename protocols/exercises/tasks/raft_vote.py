@@ -10,12 +10,15 @@ from __future__ import annotations
 from protocols.exercises import Exercise, Search
 from protocols.kernel import (
     Budget,
+    Cell,
     Fault,
+    Grid,
     Lasting,
     Message,
     Node,
     Preset,
     Protocol,
+    Scene,
     Seat,
     Status,
     View,
@@ -26,6 +29,7 @@ from protocols.kernel import (
     liveness,
     request,
     safety,
+    state_view,
     upon,
 )
 
@@ -34,7 +38,7 @@ LOGS_OF_S3 = {"same": COMMITTED, "shorter": [1, 3], "older": [1, 2, 2, 2]}
 MAJORITY = 2
 
 
-class RequestVote(Message, label="RequestVote {term}"):
+class RequestVote(Message, label="RequestVote for term {term}", tint="term"):
     """A candidate asks for a vote and describes the last entry of its log."""
 
     term: int
@@ -42,7 +46,7 @@ class RequestVote(Message, label="RequestVote {term}"):
     last_index: int
 
 
-class Vote(Message, label="Vote {term}"):
+class Vote(Message, label="Vote in term {term}", tint="term", reply=True):
     """A server votes for the receiver in this term."""
 
     term: int
@@ -113,6 +117,18 @@ class RaftElection(Protocol):
     def tolerates(self) -> Budget:
         """One crash, and any delay."""
         return Budget(1, faults(Fault.CRASH), faults(Fault.DELAY, Fault.OVERTAKE))
+
+    @state_view("Whose log is up to date?", columns="index", colour="term {}")
+    def logs(self, view: Scene) -> Grid:
+        """Each log, and the server's vote in its current term."""
+        rows = {}
+        for one in view.each(Server):
+            rows[one.id] = {str(at): Cell(term, term) for at, term in enumerate(one.log, 1)}
+            if one.voted_for:
+                rows[one.id]["vote"] = Cell(str(one.voted_for).upper(), one.term)
+        longest = max(len(one.log) for one in view.each(Server))
+        columns = {str(at): str(at) for at in range(1, longest + 1)} | {"vote": "voted for"}
+        return Grid(rows, columns, caption="Each entry shows its term.")
 
     @safety("At most one server becomes the leader of a term")
     def election_safety(self, view: View) -> str | None:

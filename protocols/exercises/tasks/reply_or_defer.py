@@ -28,19 +28,20 @@ OUTSIDE, WAITING, INSIDE = "outside", "waiting", "inside"
 INSIDE_TICKS = 4
 
 
-class Request(Message, label="Request {timestamp}"):
+class Request(Message, label="Request, timestamp {timestamp}"):
     """A node asks for permission to enter the critical section."""
 
     timestamp: int
 
 
-class Reply(Message):
+class Reply(Message, reply=True):
     """A node gives its permission."""
 
 
 class Peer(Node["RicartAgrawala"]):
     """Asks all other nodes for permission and answers their requests."""
 
+    chips = ("state", "timestamp", "deferred")
     state: str = OUTSIDE
     clock: int = 0
     timestamp: int = 0
