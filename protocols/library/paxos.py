@@ -334,6 +334,11 @@ def _asked(view: View) -> list[tuple[str, Vote]]:
     return [(one.id, vote) for one in view.each(Proposer) for vote in one.proposed]
 
 
+def _values_in(ballot: int, votes: list[Vote]) -> str:
+    """More than one only if a proposer has reused the ballot."""
+    return ", ".join(value for number, value in votes if number == ballot)
+
+
 def _cells_of(view: View, votes: list[Vote]) -> dict[tuple[int, str], str]:
     acceptors = view.each(Acceptor)
     return {(vote[0], one.id): "" for one in acceptors for vote in votes if vote in one.votes}
@@ -453,12 +458,10 @@ class Paxos(AcceptorProtocol):
         """Random waiting times have ended a duel by then, if they can end it at all."""
         return 10 * (self.wait + self.backoff)
 
-    @state_view(
-        "Which value is chosen?", keep=True, held="accepted", final="accepted by a majority"
-    )
+    @state_view("Which value is chosen?", keep=True, held="accepted", final="accepted and chosen")
     def ballots(self, view: Scene) -> Grid:
         """An acceptor stores only its latest promise; the view keeps the earlier ones."""
-        chosen = self._chosen(view)
+        chosen = paxos_ballots.chosen_votes((one.votes for one in view.each(Acceptor)), self.quorum)
         rows: dict[int, dict[str, Cell]] = defaultdict(dict)
         for one in view.each(Acceptor):
             if one.promised:
@@ -466,15 +469,14 @@ class Paxos(AcceptorProtocol):
                     "promise" if self.acceptors < 5 else "p", state=MISSING
                 )
             for ballot, value in one.votes:
-                rows[ballot][one.id] = Cell(
-                    value, value, FINAL if (ballot, value) in chosen else HELD
-                )
-        count = f"{self.majority} of {self.acceptors} have accepted"
+                state = FINAL if (ballot, value) in chosen else HELD
+                rows[ballot][one.id] = Cell(_values_in(ballot, one.votes), value, state)
+        count = f"{self.quorum} of {self.acceptors} have accepted"
         return Grid(
             rows,
             {one.id: one.title for one in view.each(Acceptor)},
             titles={ballot: f"Ballot {ballot}" for ballot in rows},
-            notes={ballot: f"{value} chosen" for ballot, value in chosen},
+            notes={ballot: f"{_values_in(ballot, chosen)} chosen" for ballot, _ in chosen},
             caption=("" if chosen else "No value is chosen yet. ")
             + ("" if self.acceptors < 5 else "p: promised."),
             moments={v: Cell(v, v, FINAL, f"{v} is chosen: {count}") for _, v in chosen},

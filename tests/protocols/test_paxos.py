@@ -260,3 +260,10 @@ def test_the_view_fills_only_the_ballot_that_a_majority_has_accepted():
     run = protocols.Run(protocols.preset(SLUG, "three-ballots")).finish()
     assert sorted(cells_at(run, 15)[1]) == ["promise missing", "promise missing", "x"]
     assert cells_at(run, 15)[3] == ["y final"] * 3
+
+
+def test_the_view_shows_both_values_that_a_bug_gets_chosen():
+    reused = protocols.Run(protocols.preset(SLUG, "reuses-ballots")).finish()
+    assert cells_at(reused)[1][0] == "x, y final broken"
+    halves = protocols.Run(protocols.preset(SLUG, "half-is-enough")).finish()
+    assert cells_at(halves) == {1: ["x final broken"] * 2, 2: ["y final broken"] * 2}
