@@ -68,7 +68,9 @@ def test_half_as_majority_elects_two_leaders_and_the_link_shows_them(
     link = page.input_value("#share-link")
     assert b"both elected" in saved(page, "Save SVG")[1]
     assert Image.open(BytesIO(saved(page, "Save PNG")[1])).text == {"parley-link": link}
-    assert not [one for one in sent if re.search(r"private|src=|run\.svg", one)]
+    page.get_by_label("Storyboard").check()
+    assert b">Tick " in saved(page, "Save SVG")[1]
+    assert not [one for one in sent if re.search(r"private|src=|(run|storyboard)\.svg", one)]
 
     page.evaluate("localStorage.clear()")
     reader = opened(person() if new_profile else page.context.new_page(), link)

@@ -9,6 +9,7 @@ from base64 import b64encode
 import pytest
 from playwright.sync_api import expect
 
+from protocols import preset
 from tests.browser.stage import Stage, choose, promised
 
 RUN = promised("two-phase-commit/?net=1-2&do=crash:c@3&do=drop:c~p1.Prepare").scenario.text
@@ -89,6 +90,30 @@ def test_the_stage_loads_the_dialog_late_and_the_saved_picture_is_the_preview(pa
     page.get_by_label("to tick").fill("4")
     expect(preview).to_have_attribute("src", re.compile("theme=dark&ticks=0-4$"))
     assert saved(page, "Save SVG")[1] == page.request.get(preview.get_attribute("src")).body()
+
+
+def test_a_storyboard_takes_other_ticks_and_is_not_offered_without_the_future(
+    page, watch, accessible
+):
+    watch.allow("400")
+    Stage(page).open(f"/{preset('raft', 'figure-8-broken').text}")
+    choose(page, "#share")
+    page.get_by_label("Storyboard").check()
+    ticks = page.get_by_label("Ticks of up to six panels")
+    expect(ticks).to_have_value("8, 17, 26, 44, 57, 61")
+    accessible(page, "#share-dialog")
+    page.screenshot(path="/tmp/w/exports-d.png")
+    ticks.fill("17, 999")
+    expect(page.locator(".share-preview")).to_contain_text("not 999")
+    ticks.fill("17, 30")
+    name, content = saved(page, "Save SVG")
+    assert (name, re.findall(rb">Tick (\d+)<", content)) == ("raft-storyboard.svg", [b"17", b"30"])
+    assert "sequenceDiagram" in copied(page, "Mermaid")
+    page.keyboard.press("Escape")
+    choose(page, "#future")
+    choose(page, "#share")
+    expect(page.get_by_label("Up to now")).to_be_checked()
+    expect(page.get_by_label("Storyboard")).to_have_count(0)
 
 
 def test_without_a_clipboard_or_a_server_the_dialog_says_what_to_do(page, watch):

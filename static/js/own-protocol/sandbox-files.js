@@ -14,8 +14,11 @@ export function sandboxFiles(sandbox, link, loadedScenario) {
   const { origin } = new URL(link);
 
   /** @param {string} format @param {PictureOptions} options */
-  async function write(format, { theme, part }) {
+  async function write(format, { theme, part, panels }) {
     const scenario = await loadedScenario();
+    if (panels !== undefined) {
+      return String(await sandbox.call("storyboard", { scenario, origin, theme, panels }, { seconds: DRAWING_SECONDS }));
+    }
     const [name, value] = part.split("=");
     const ticks = name === "ticks" ? value.split("-").map(Number) : null;
     const events = name === "events" ? Number(value) : null;

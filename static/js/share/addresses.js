@@ -1,11 +1,17 @@
 // The addresses and the HTML with which a run leaves Parley (docs/sharing.md).
 
-/** @typedef {{theme: string, part: string}} PictureOptions `part` is `events=N`, `ticks=A-B` or empty */
+/**
+ * @typedef {object} PictureOptions
+ * @property {string} theme
+ * @property {string} part of the diagram: `events=N`, `ticks=A-B` or empty
+ * @property {string} [panels] asks for the storyboard instead: its ticks as typed, or empty for the default
+ */
 
 const EMBED_HEIGHT_PX = 600;
 
 /** @param {URL} link of the run @param {string} suffix @param {PictureOptions} options */
-export function fileAddress({ pathname, search }, suffix, { theme, part }) {
+export function fileAddress({ pathname, search }, suffix, { theme, part, panels }) {
+  if (panels !== undefined) return `${pathname}storyboard.${suffix}${search}&theme=${theme}&panels=${encodeURIComponent(panels)}`;
   return `${pathname}run.${suffix}${search}&theme=${theme}${part && `&${part}`}`;
 }
 

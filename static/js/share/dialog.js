@@ -1,4 +1,4 @@
-// The share dialog: the link, and the run as a picture, animation, text, embed and QR code.
+// The share dialog: the link, and the run as a picture, storyboard, animation, text, embed and QR code.
 import { request } from "../connection/request.js";
 import { button, byId, el, fill, icon, set, show } from "../ui/dom.js";
 import { openModal } from "../ui/modal.js";
@@ -19,7 +19,7 @@ import { createButtons } from "./buttons.js";
  * @property {State} state
  * @property {URL} link
  * @property {PictureOptions} options as chosen in the dialog
- * @property {(suffix: string) => Promise<Blob>} file the run as a file
+ * @property {(suffix: string) => Promise<Blob>} file the diagram as a file
  * @property {(suffix: string) => string} name of that file
  * @property {ReturnType<typeof createButtons>} buttons
  */
@@ -53,7 +53,7 @@ export async function openShareDialog(state, address, copying, ownFiles) {
   /** @type {Shared} */
   const shared = {
     state, link, options, buttons: createButtons(notice),
-    file: (suffix) => files.load(suffix, options),
+    file: (suffix) => files.load(suffix, { ...options, panels: undefined }),
     name: (suffix) => `${state.description.slug}.${suffix}`,
   };
   const field = /** @type {HTMLInputElement} */ (el("input", { class: "field link", id: "share-link", readonly: true, value: address }));
@@ -75,23 +75,46 @@ export async function openShareDialog(state, address, copying, ownFiles) {
 }
 
 /** @param {Shared} shared @param {Files} files */
-function pictureColumn({ state, options, file, name, buttons: { action, save, copyPicture } }, files) {
+function pictureColumn({ state, options, buttons: { action, save, copyPicture } }, files) {
   const preview = imageOrReason("The picture of this run");
   const choose = (/** @type {Partial<Shared["options"]>} */ change) => {
     Object.assign(options, change);
     preview.load(files.preview(options));
   };
   choose({});
+  const file = (/** @type {string} */ suffix) => files.load(suffix, options);
+  const name = (/** @type {string} */ suffix) =>
+    `${state.description.slug}${options.panels === undefined ? "" : "-storyboard"}.${suffix}`;
+  const parts = el("div", { class: "share-line" }, ...partChoice(state, options.part, (part) => choose({ part })));
+  const [kinds, ticks] = storyboardChoice(state, (panels) => {
+    show(parts, panels === undefined);
+    choose({ panels });
+  });
   const main = action("Copy picture", "Copy picture", () => copyPicture(name("png"), file("png")));
   main.classList.add("button-main");
   return el("div", { class: "share-picture" },
     el("div", { class: "share-preview", tabindex: 0, role: "group", "aria-label": "Preview" }, ...preview.nodes),
     el("div", { class: "share-line" },
-      choice("Colours", { Light: "light", Dark: "dark", Print: "print" }, options.theme, (theme) => choose({ theme })),
-      ...partChoice(state, options.part, (part) => choose({ part }))),
+      state.spoilers && kinds,
+      choice("Colours", { Light: "light", Dark: "dark", Print: "print" }, options.theme, (theme) => choose({ theme }))),
+    parts, ticks,
     el("div", { class: "share-line" }, main,
       action("Save PNG", "Save PNG picture", () => save(name("png"), file("png"))),
       action("Save SVG", "Save SVG picture", () => save(name("svg"), file("svg")))));
+}
+
+/** The choice between diagram and storyboard, and the field for the storyboard's ticks.
+ * @param {State} state @param {(panels: PictureOptions["panels"]) => void} onChoice */
+function storyboardChoice({ trace }, onChoice) {
+  const value = trace.report?.storyboard?.join(", ") ?? "";
+  const field = /** @type {HTMLInputElement} */ (el("input", { class: "field", value, placeholder: value }));
+  field.addEventListener("input", () => onChoice(field.value));
+  const ticks = el("label", { class: "share-line share-panels", hidden: true }, "Ticks of up to six panels", field);
+  const kinds = choice("Kind", { Diagram: "", Storyboard: "storyboard" }, "", (kind) => {
+    show(ticks, Boolean(kind));
+    onChoice(kind ? field.value : undefined);
+  });
+  return [kinds, ticks];
 }
 
 /** The choice of the part of the run, and the fields for a range of ticks.
