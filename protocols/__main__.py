@@ -170,6 +170,8 @@ def _print_as(options: argparse.Namespace, found: Any, rows: Iterable[Row]) -> i
 def _run(options: argparse.Namespace, plain: list[str]) -> int:
     scenario = protocols.parse(scenario_text(options, plain))
     options.format = run_output.chosen_format(options.format, options.output)
+    if options.storyboard or options.panels or options.view:
+        options.format = run_output.storyboard_format(options.format)
     picture = run_output.picture_options(options)
     if options.format == "url":
         _write([Row(escape_markup(picture.link(scenario)))])
@@ -187,6 +189,8 @@ def _run(options: argparse.Namespace, plain: list[str]) -> int:
         head = protocols.header(scenario)
         told = summary(head, report, run.digest(), options.width, options.run_command)
         _write([*draw(run, options.width, picture), *told])
+    for sentence in run_output.view_mistakes(run):
+        _complain(sentence, 0)
     broken = [one for one in report["properties"] if one["status"] == "violated"]
     return int(any(one["type"] == "safety" for one in broken))
 

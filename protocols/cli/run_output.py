@@ -9,7 +9,7 @@ import re
 import sys
 from typing import Final
 
-from protocols import Refused, Run, pictures
+from protocols import Refused, Run, errors, pictures
 
 FORMAT_OF_SUFFIX: Final = {
     "svg": "svg",
@@ -43,14 +43,37 @@ def chosen_format(asked: str | None, output: str) -> str:
 
 
 def picture_options(options: argparse.Namespace) -> pictures.PictureOptions:
-    """`--theme`, `--ticks` and `--events`. Raises Refused."""
+    """`--theme`, `--ticks`, `--events`, `--view` and `--panels`. Raises Refused."""
     ticks = None
     if options.ticks is not None:
         found = re.fullmatch(r"(\d{1,9})-(\d{1,9})", options.ticks)
         if found is None:
             raise Refused(f"--ticks must be a range such as 10-40, not “{options.ticks[:40]}”.")
         ticks = (int(found[1]), int(found[2]))
-    return pictures.PictureOptions(options.theme, ticks, options.events)
+    panels = pictures.parse_panels(options.panels)
+    return pictures.PictureOptions(
+        options.theme, ticks, options.events, view=options.view, panels=panels
+    )
+
+
+def storyboard_format(name: str) -> str:
+    """The name that `exported` takes for a storyboard in this format. Raises Refused."""
+    if name not in ("svg", "png"):
+        hint = "Add --output storyboard.png or --format svg."
+        raise Refused(f"A storyboard is SVG or PNG, not {name}.", hint)
+    return f"storyboard.{name}"
+
+
+def view_mistakes(run: Run) -> list[str]:
+    """Why state views of the run have stopped, with file and line. A limit is no mistake."""
+    if not run.scenario.protocol.state_views:
+        return []
+    changes = (
+        one for n in range(len(run.events)) for one in run.beside(n).get("views", {}).values()
+    )
+    stops = (one["stopped"] for one in changes if "stopped" in one and one["stopped"]["file"])
+    mistakes = (errors.ProtocolMistake(one["sentence"], one["file"], one["line"]) for one in stops)
+    return list(dict.fromkeys(one.sentence for one in mistakes))
 
 
 def exported(run: Run, name: str, options: pictures.PictureOptions, width: int) -> bytes:
@@ -60,6 +83,10 @@ def exported(run: Run, name: str, options: pictures.PictureOptions, width: int) 
             return pictures.png(run, options)
         case "gif":
             return pictures.gif(run, options)
+        case "storyboard.png":
+            return pictures.storyboard_png(run, options)
+        case "storyboard.svg":
+            text = pictures.storyboard_svg(run, options)
         case "svg":
             text = pictures.svg(run, options)
         case "mermaid":

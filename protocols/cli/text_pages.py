@@ -73,6 +73,8 @@ def _parts(one: dict[str, Any], width: int) -> Rows:
     if one["strategies"]:
         yield from _heading("Strategies of a traitor", width)
         yield from _rows(width, *((s["name"], s["doc"]) for s in one["strategies"]))
+    yield from _heading("State views (--view)", width)
+    yield from _rows(width, *map(_view, one["views"]))
     yield from _heading("Properties", width)
     named = ((p["name"], f"{p['type']}: {p['title']}. {p['sentence']}") for p in one["properties"])
     yield from _rows(width, *named)
@@ -86,6 +88,11 @@ def _parts(one: dict[str, Any], width: int) -> Rows:
     yield from _heading("Interventions (--do)", width)
     yield from _interventions(one, width)
     yield from _heading("Presets (--preset)", width)
+
+
+def _view(one: dict[str, Any]) -> tuple[str, str]:
+    name = f"{one['name']}:NODE" if one["per"] else one["name"]
+    return name, one["question"].replace("{node}", "NODE")
 
 
 def _formula(one: dict[str, Any]) -> tuple[str, str]:

@@ -67,3 +67,13 @@ def test_a_bad_option_is_explained_and_changes_no_file(
     assert main(["run", SLUG, "--output", "old.svg", *options.split()]) == 2
     assert sentence in capsys.readouterr().err
     assert [one.read_text() for one in tmp_path.iterdir()] == ["old"]
+
+
+def test_a_storyboard_takes_ticks_and_a_view_that_show_lists(capsys):
+    assert main(["show", SLUG]) == 0
+    assert "majorities:NODE" in capsys.readouterr().out
+    assert main(["run", SLUG, "--panels", "4,12", "--view", "reports", "--format", "svg"]) == 0
+    run, options = protocols.Run(protocols.parse(SLUG)), pictures.PictureOptions(panels=(4, 12))
+    assert capsys.readouterr().out == pictures.storyboard_svg(run, options)
+    assert main(["run", SLUG, "--storyboard"]) == 2
+    assert "SVG or PNG, not text" in capsys.readouterr().err
