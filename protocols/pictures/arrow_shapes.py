@@ -9,9 +9,9 @@ from typing import Final, NamedTuple
 
 from protocols.kernel.graphics.shapes import TEXT_PX, Box, Line, Shape, Text
 from protocols.kernel.graphics.text_width import shorten, text_width
-from protocols.pictures.arrow_styles import ArrowStyle, arrow_end
+from protocols.pictures.arrow_styles import WIDTHS_PX, ArrowStyle, arrow_end
 from protocols.pictures.label_space import LabelSpace
-from protocols.pictures.layout import Layout
+from protocols.pictures.layout import LABEL_PX, Layout
 from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Arrow, Timeline
 
@@ -51,7 +51,9 @@ def route(arrow: Arrow, style: ArrowStyle, timeline: Timeline, layout: Layout) -
         if arrow.fate == "partition":
             end = min(_walls(arrow, timeline, layout), key=lambda w: abs(w - target), default=end)
         points = [(start, y), (end, y2)]
-    lines = [Line(*a, *b, style.colour, dashes=dashes) for a, b in pairwise(points)]
+    lines = [
+        Line(*a, *b, style.colour, WIDTHS_PX[style.weight], dashes) for a, b in pairwise(points)
+    ]
     return Route(arrow, style, lines)
 
 
@@ -75,7 +77,7 @@ def draw_arrows(routes: list[Route], space: LabelSpace, theme: Theme) -> list[Sh
     for arrow, style, lines in routes:
         shapes += [*lines, *arrow_end(lines[-1], arrow.fate, style, theme)]
         space.reserve(Box(lines[-1].x2, lines[-1].y2, 10, 6, ""))
-        for line in lines:
+        for line in lines if arrow.label else ():
             space.add_line(line)
     return shapes
 
@@ -84,7 +86,8 @@ def draw_labels(routes: list[Route], space: LabelSpace, theme: Theme) -> list[Sh
     """One label for each broadcast or single message. Messages with a fault choose first."""
     broadcasts: dict[tuple[str, float, str], list[Route]] = {}
     for one in sorted(routes, key=lambda one: (not one.arrow.faults, one.arrow.fate != "you")):
-        broadcasts.setdefault((one.arrow.sender, one.lines[0].y, one.arrow.label), []).append(one)
+        if label := one.arrow.label:
+            broadcasts.setdefault((one.arrow.sender, one.lines[0].y, label), []).append(one)
     return [shape for same in broadcasts.values() for shape in _label(same, space, theme)]
 
 
@@ -94,13 +97,19 @@ def _label(broadcast: list[Route], space: LabelSpace, theme: Theme) -> list[Shap
     lines.sort(key=lambda line: abs(line.x2 - line.x))
     lines = [*lines[:-1][: BROADCAST_TRIES_MAX - 1], lines[-1]]
     room = min(max(abs(lines[-1].x2 - lines[-1].x) - 16, 110), LABEL_WIDTH_MAX_PX)
-    colour = theme.traitor if arrow.lie or arrow.fate == "withheld" else style.colour
-    texts = (shorten(one, room, TEXT_PX) for one in (arrow.label, arrow.faults or arrow.body.kind))
+    colour = theme.muted if style.weight == "quiet" else style.colour
+    bold = style.weight == "request"
+    texts = (
+        shorten(one, room, LABEL_PX, bold) for one in (arrow.label, arrow.faults or arrow.kind)
+    )
     for text in dict.fromkeys(texts):
-        boxes = _places(lines, text_width(text, TEXT_PX) + 4, theme.panel)
+        boxes = _places(lines, text_width(text, LABEL_PX, bold) + 4, theme.panel)
         if box := space.take_best(boxes, COVERED_MAX_COLUMNS):
             background = box._replace(height=TEXT_PX)
-            return [background, Text(box.x, box.y, text, colour, angle=box.angle)]
+            return [
+                background,
+                Text(box.x, box.y, text, colour, bold, size=LABEL_PX, angle=box.angle),
+            ]
     return []
 
 

@@ -1,4 +1,4 @@
-"""The colour and the head of each kind of message, and the shapes of one arrow."""
+"""The colour, width and head of each message, and the shapes of one arrow."""
 
 from __future__ import annotations
 
@@ -6,14 +6,11 @@ from collections import Counter
 from math import atan2, degrees, hypot
 from typing import Final, NamedTuple
 
-from protocols.kernel.authoring.message import Message
-from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.common.values import text
 from protocols.kernel.graphics.shapes import Line, Shape, Symbol
-from protocols.pictures.themes import Theme
-from protocols.pictures.timeline import Timeline
+from protocols.pictures.themes import PRINT, Theme
+from protocols.pictures.timeline import ArrowLook, Timeline
 
-HUE_ORDER: Final = (1, 2, 3, 4, 7, 0, 6)  # as in static/js/diagram/layout/colours.js
+WIDTHS_PX: Final = {"request": 1.7, "reply": 1.1, "quiet": 0.7}
 TRIANGLE: Final = "M0 0L-8 3.2V-3.2Z"
 DIAMOND: Final = "M0 0L-6 3.4L-12 0L-6 -3.4Z"
 DOUBLE: Final = "M0 0L-7 3.2V-3.2ZM-7 0L-14 3.2V-3.2Z"
@@ -25,6 +22,7 @@ HEADS: Final = tuple(
     for path in (TRIANGLE, DOUBLE, DIAMOND, BARRED, SQUARE, TRIPLE)
     for filled in (True, False)
 )
+SMALL: Final = "M0 0L-4 1.4V-1.4Z"
 CROSS: Final = "M-4 -4L4 4M-4 4L4 -4"
 CIRCLE: Final = "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0Z"
 STOP: Final = "M0 -5V5"
@@ -36,62 +34,38 @@ class ArrowStyle(NamedTuple):
     name: str
     colour: str
     head: int = 0
+    weight: str = "request"
 
 
 def arrow_styles(timeline: Timeline, theme: Theme) -> list[ArrowStyle]:
-    """A style for each arrow. Kinds that share a colour have different heads."""
-    keys = [(arrow.body.kind, _tint(arrow.body)) for arrow in timeline.arrows]
-    hues = _declared_hues(timeline.run.scenario.protocol)
-    if len(set(keys)) > len(HEADS):  # too many to tell apart: ignore the values
-        hues = {
-            kind.kind: index for index, kind in enumerate(timeline.run.scenario.protocol.messages)
-        }
-        keys = [(kind, "") for kind, _ in keys]
-    fields = {arrow.body.kind: arrow.body.tint for arrow in timeline.arrows}
-    styles: dict[tuple[str, str], ArrowStyle] = {}
-    uses: Counter[str] = Counter()
-    for kind, value in dict.fromkeys(keys):
-        hue = hues.get(value or kind, _undeclared_hue(value, len(hues)))
-        colour = theme.hues[HUE_ORDER[hue % len(HUE_ORDER)]]
-        # A number needs the name of its field: “RequestVote, term 2”, but “Order attack”.
-        name = (
-            f"{kind}, {fields[kind]} {value}" if value[:1].isdigit() else f"{kind} {value}".strip()
-        )
-        styles[kind, value] = ArrowStyle(name, colour, uses[colour] % len(HEADS))
-        uses[colour] += 1
-    return [styles[key] for key in keys]
+    """A style for each arrow. Meanings that share a colour, as all do in print, differ in the head.
 
+    If there are more meanings than heads, only the labels tell them.
+    """
+    looks = [arrow.look for arrow in timeline.arrows]
+    hues = {look.colour: look.hue for look in looks if look.weight != "quiet"}
+    heads: dict[str, int] = {}
+    uses: Counter[int | None] = Counter()
+    for name in sorted(hues, key=bool) if len(hues) <= len(HEADS) else ():
+        hue = None if theme is PRINT else hues[name]
+        heads[name] = uses[hue]
+        uses[hue] += 1
 
-def _tint(body: Message) -> str:
-    return text(getattr(body, body.tint)) if body.tint else ""
+    def style(look: ArrowLook) -> ArrowStyle:
+        if look.weight == "quiet":
+            return ArrowStyle(look.label, theme.edge, weight="quiet")
+        name = look.colour if heads else ""
+        return ArrowStyle(name, theme.hue(look.hue), heads.get(name, 0), look.weight)
 
-
-def _declared_hues(protocol: Protocol) -> dict[str, int]:
-    """Numbers the kinds, or the values that they are coloured by, in the order of the stage."""
-    names: list[str] = []
-    for kind in protocol.messages:
-        tint = next((one for one in kind.fields if one.name == kind.tint), None)
-        if tint is None:
-            names.append(kind.kind)
-        elif tint.domain:
-            names += map(text, tint.domain.values)
-    return {name: index for index, name in enumerate(dict.fromkeys(names))}
-
-
-def _undeclared_hue(value: str, taken: int) -> int:
-    """The same as `mixed` in static/js/diagram/layout/colours.js, so that the colours agree."""
-    code = 7
-    for letter in f"value {value}":
-        code = (code * 31 + ord(letter)) % 2**32
-    free = len(HUE_ORDER) - taken
-    return taken + code % free if free > 0 else code
+    return list(map(style, looks))
 
 
 def arrow_end(line: Line, fate: str, style: ArrowStyle, theme: Theme) -> list[Shape]:
     """The symbols at the end of an arrow, for an `Arrow.fate`."""
     x, y = line.x2, line.y2
     angle = degrees(atan2(y - line.y, x - line.x))
-    path, filled = HEADS[style.head]
+    quiet = style.weight == "quiet"
+    path, filled = (SMALL, True) if quiet else HEADS[style.head]
     head = Symbol(x, y, path, style.colour, style.colour if filled else theme.panel, angle)
     match fate:
         case "delivered":
@@ -101,9 +75,9 @@ def arrow_end(line: Line, fate: str, style: ArrowStyle, theme: Theme) -> list[Sh
         case "in flight":
             end = Symbol(x, y, CIRCLE, style.colour, theme.panel)
         case _:
-            end = Symbol(x, y, CROSS, theme.bad, width=2.2)
+            end = Symbol(x, y, CROSS, theme.muted, width=1 if quiet else 2)
     if not style.head:
         return [end]
-    # The colour alone does not tell the kind, so the head is drawn before the end.
+    # The colour alone does not tell the meaning, so the head is drawn before the end.
     back = 9 / hypot(x - line.x, y - line.y)
     return [head._replace(x=x - (x - line.x) * back, y=y - (y - line.y) * back), end]

@@ -9,7 +9,9 @@ from typing import Any, Final, NamedTuple
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.values import FrozenDict, FrozenList, text
 from protocols.kernel.reporting.sentences import timer_title
+from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import Event
+from protocols.kernel.views.layout.parts import Look
 
 Status = dict[str, Any]  # as in Run.beside
 # Field names that add nothing to a value such as “aborted”, as in static/js/node-state/chips.js.
@@ -20,10 +22,21 @@ COUNTED_DISPLAYS: Final = ("grid", "history", "ledger", "list")
 
 
 class Note(NamedTuple):
-    """A text on a lifeline. `kind` is action, down, traitor, status, waiting, holding or field."""
+    """A text on a lifeline. `kind` is action, down, traitor, status, waiting, holding or field;
+    or cell, for a `cell` of a state view, and moment or broken for its label.
+    """
 
     text: str
     kind: str = "action"
+    hue: int | None = None
+    cell: Look | None = None
+
+
+class Mark(NamedTuple):
+    """A cell of a state view on a lifeline: a decisive moment, or part of a violation."""
+
+    cell: Look
+    label: str
 
 
 FAULT_NOTES: Final = {
@@ -44,7 +57,7 @@ def notes_of(
     elif action := _action(protocol, event):
         yield Note(action)
     said = ""
-    if after and (not before or status_note(before) != status_note(after)):
+    if after and (not before or status_note(before)[:2] != status_note(after)[:2]):
         note = status_note(after)
         said = note.text
         yield note
@@ -57,7 +70,27 @@ def notes_of(
 def status_note(status: Status) -> Note:
     """Such as “leader · term 2”."""
     words = SEPARATOR.join(filter(None, (status["name"], status["detail"])))
-    return Note(words, status["lasts"] or "status")
+    return Note(words, status["lasts"] or "status", status["hue"])
+
+
+def marks_of(run: Run, count: int) -> dict[int, dict[str, Mark]]:
+    """The cells that the first `count` events put on lifelines, by their event and their text.
+
+    A cell of a violation replaces the decisive moment at which it was written.
+    """
+    marks: dict[int, dict[str, Mark]] = {}
+    for number in range(count):
+        for one in run.beside(number).get("marks", ()):
+            cell = Look(one["text"], one["hue"], one["state"], broken=one["broken"])
+            marks.setdefault(one["seq"], {})[cell.text] = Mark(cell, one["label"])
+    return marks
+
+
+def honest_values(lie: Event) -> str:
+    """The values that an honest node would have sent in place of the falsified ones."""
+    assert lie.honest is not None
+    assert lie.body is not None
+    return ", ".join(text(pair[1]) for pair in lie.honest.pairs() if pair not in lie.body.pairs())
 
 
 def _action(protocol: Protocol, event: Event) -> str:

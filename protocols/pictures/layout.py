@@ -23,11 +23,14 @@ LANES_MIN_PX: Final = 680
 LANES_PREFERRED_MAX_PX: Final = 1500
 GAP_MIN_PX: Final = 96
 GAP_PREFERRED_PX: Final = (150, 250)
+LABEL_PX: Final = 11.5
+CELL_PADDING_PX: Final = 14  # around the text of a cell, with room for the mark of a violation
 NOTE_PX: Final = 11
 NOTE_LINE_PX: Final = 14
 NOTE_PREFERRED_MAX_PX: Final = 150  # wider notes hide too much of the arrows
 NOTE_LINES_MAX: Final = 3
 EVENT_STEP_PX: Final = 7
+QUIET_STEP_PX: Final = 2
 # An arrow descends further if more labels and arrows begin in its tick.
 DESCENT_PX: Final = (18, 150)
 DESCENT_PER_LABEL_PX: Final = 6
@@ -54,7 +57,7 @@ class PlacedNote(NamedTuple):
     x: float
     y: float
     lines: list[str]
-    kind: str
+    note: Note
 
 
 class PlacedCaption(NamedTuple):
@@ -86,7 +89,8 @@ class Layout:
 def place_lanes(timeline: Timeline) -> Lanes:
     """Leaves room between the lifelines for nine in ten labels, unless there are many nodes."""
     nodes = timeline.run.scenario.protocol.places
-    widths = sorted(text_width(arrow.label, TEXT_PX) for arrow in timeline.arrows) or [0]
+    labels = [(one.label, one.look.weight == "request") for one in timeline.arrows if one.label]
+    widths = sorted(text_width(label, LABEL_PX, bold) for label, bold in labels) or [0]
     wanted = max(round(widths[len(widths) * 9 // 10]) + 44, GAP_PREFERRED_PX[0])
     gap = min(wanted, GAP_PREFERRED_PX[1], LANES_PREFERRED_MAX_PX // len(nodes))
     gap = max(gap, GAP_MIN_PX, LANES_MIN_PX // len(nodes))
@@ -124,8 +128,9 @@ class _Rows:
         self._arrivals = {one.end: one for one in timeline.arrows if one.end != one.sent}
         self._descents: Counter[int] = Counter()
         labels = Counter((self._events[n].at, a.sender, a.label) for n, a in self._sends.items())
-        for (tick, _, _), arrows in labels.items():
-            self._descents[tick] += DESCENT_PER_LABEL_PX + DESCENT_PER_ARROW_PX * arrows
+        for (tick, _, label), arrows in labels.items():
+            if label:
+                self._descents[tick] += DESCENT_PER_LABEL_PX + DESCENT_PER_ARROW_PX * arrows
 
     def lowest(self) -> float:
         return max(self._free.values())
@@ -157,17 +162,17 @@ class _Rows:
 
     def add_notes(self, node: str, notes: list[Note]) -> None:
         lanes = self.layout.lanes
-        for text, kind in notes:
-            lines = _note_lines(text, lanes.gap - 18, is_bold(kind))
-            height = len(lines) * NOTE_LINE_PX + 3
+        for note in notes:
+            lines = _note_lines(note.text, lanes.gap - 18, is_bold(note.kind))
+            height = len(lines) * NOTE_LINE_PX + (CELL_PADDING_PX if note.cell else 3)
             top = self._free[node] + (-2 if self._last.get(node) == "note" else 5)
-            self.layout.notes.append(PlacedNote(lanes.x[node], top + height / 2, lines, kind))
+            self.layout.notes.append(PlacedNote(lanes.x[node], top + height / 2, lines, note))
             self._free[node], self._last[node] = top + height + 4, "note"
 
     def _add_event(self, number: int, node: str) -> None:
         last = self._last.get(node, "")
         if arrow := self._arrivals.get(number):
-            step = EVENT_STEP_PX if last else 0
+            step = (EVENT_STEP_PX if arrow.label else QUIET_STEP_PX) if last else 0
             self._free[node] = max(self._free[node] + step, self.earliest_end(arrow.sent))
             self._last[node] = "arrival"
             if arrow.fate == "partition":  # or the arrows of a broadcast would coincide at the wall
@@ -186,7 +191,7 @@ class _Rows:
         if notes := self._timeline.notes.get(number):
             self.add_notes(node, notes)
             placed = self.layout.notes[-len(notes) :]
-            self.layout.note_y[number] = max(placed, key=lambda note: is_bold(note.kind)).y
+            self.layout.note_y[number] = max(placed, key=lambda one: is_bold(one.note.kind)).y
 
 
 def _note_lines(text: str, width: float, bold: bool) -> list[str]:

@@ -1,4 +1,4 @@
-"""Draws the legend: the kinds of messages, faults and bars that occur in a picture."""
+"""Draws the legend: what the colours, hairlines, faults and bars of a picture mean."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Final
 from protocols.kernel.graphics.shapes import Line, Shape, Text
 from protocols.kernel.graphics.text_width import shorten, text_width
 from protocols.pictures.arrow_shapes import DASHES
-from protocols.pictures.arrow_styles import ArrowStyle, arrow_end
+from protocols.pictures.arrow_styles import WIDTHS_PX, ArrowStyle, arrow_end
 from protocols.pictures.layout import MARGIN_PX, NOTE_PX
 from protocols.pictures.lifeline_shapes import draw_bar
 from protocols.pictures.themes import Theme
@@ -16,9 +16,9 @@ from protocols.pictures.timeline import Timeline
 
 SAMPLE_PX: Final = 30
 ROW_PX: Final = 20
-NAME_MAX_PX: Final = 240
+NAME_MAX_PX: Final = 400
 FATES: Final = {"in flight": "in flight", "withheld": "not sent"}  # the others are drops
-BARS: Final = ("waiting", "paused", "down")
+BARS: Final = ("waiting", "holding", "paused", "down")
 
 
 def draw_legend(
@@ -35,7 +35,7 @@ def draw_legend(
         if kind in BARS:
             yield from draw_bar(kind, x + 5, y - 7, y + 7, theme)
         else:
-            line = Line(x, y, x + SAMPLE_PX, y, style.colour, dashes=dashes)
+            line = Line(x, y, x + SAMPLE_PX, y, style.colour, WIDTHS_PX[style.weight], dashes)
             yield from (line, *arrow_end(line, kind, style, theme))
         yield Text(x + indent, y, name, theme.muted, anchor="start", size=NOTE_PX)
         x += length + 18
@@ -45,7 +45,11 @@ def _entries(
     timeline: Timeline, styles: list[ArrowStyle], theme: Theme
 ) -> Iterator[tuple[ArrowStyle, str, str]]:
     """Each entry's style, its fate or kind of bar, and its dashes. Entries may repeat."""
-    yield from ((style, "delivered", "") for style in styles)
+    for style in styles:
+        if style.name and style.weight != "quiet":
+            yield style._replace(weight="request"), "delivered", ""
+    if quiet := dict.fromkeys(style.name for style in styles if style.weight == "quiet"):
+        yield ArrowStyle(", ".join(quiet), theme.edge, weight="quiet"), "delivered", ""
     for arrow in timeline.arrows:
         if arrow.lie or arrow.copy:
             name = "lie" if arrow.lie else "copy"
@@ -54,6 +58,7 @@ def _entries(
             yield ArrowStyle(FATES[arrow.fate], theme.muted), arrow.fate, DASHES.get(arrow.fate, "")
         elif arrow.fate != "delivered":
             yield ArrowStyle("dropped", theme.muted), "loss", ""
-    for period in timeline.periods:
-        if period.kind in BARS:
-            yield ArrowStyle(period.kind, theme.muted), period.kind, ""
+    for kind in BARS:
+        periods = [one for one in timeline.periods if one.kind == kind]
+        if names := dict.fromkeys(one.status["name"] if one.status else kind for one in periods):
+            yield ArrowStyle(", ".join(names), theme.muted), kind, ""

@@ -8,6 +8,7 @@ from typing import Final
 
 from protocols.kernel.graphics.shapes import LINE_HEIGHT_PX, TEXT_PX, Box, Line, Shape, Symbol, Text
 from protocols.kernel.graphics.text_width import text_width, wrap
+from protocols.kernel.views.layout.parts import Group, cell_shapes
 from protocols.pictures.arrow_styles import CIRCLE
 from protocols.pictures.layout import (
     AXIS_PX,
@@ -20,6 +21,7 @@ from protocols.pictures.layout import (
 )
 from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Timeline
+from protocols.pictures.view_picture import painted
 
 TITLE_PX: Final = 13
 TITLE_LINE_PX: Final = 17
@@ -47,16 +49,18 @@ def draw_axis(layout: Layout, theme: Theme) -> Iterator[Shape]:
         yield Line(AXIS_PX - 4, y, AXIS_PX - 4, end - 5, theme.lane, 1)
 
 
-def draw_bar(kind: str, x: float, top: float, bottom: float, theme: Theme) -> list[Line]:
+def draw_bar(
+    kind: str, x: float, top: float, bottom: float, theme: Theme, hue: int | None = None
+) -> list[Line]:
     """The bar for a `Period.kind`. Bars differ in shape too, so that they work without colour."""
     strokes: dict[str, list[tuple[str, float, str]]] = {
-        "waiting": [(theme.warn, 8, ""), (theme.warn_wash, 5.6, "")],
-        "holding": [(theme.good, 6, "")],
+        "waiting": [(theme.hue(hue), 8, ""), (theme.panel, 5.6, "")],
+        "holding": [(theme.hue(hue), 7, "")],
         "traitor": [(theme.traitor, 2.5, "")],
         "paused": [(theme.muted, 12, "4 6")],
         "down": [(theme.panel, 9, ""), (theme.lane, 10, "1.5 3")],
-        "cut": [(theme.bad, 2, "8 5")],
-        "held": [(theme.warn, 2, "2 4")],
+        "cut": [(theme.muted, 2, "8 5")],
+        "held": [(theme.muted, 2, "2 4")],
     }
     return [Line(x, top, x, bottom, *stroke) for stroke in strokes[kind]]
 
@@ -72,32 +76,40 @@ def draw_periods(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[L
             xs = layout.lanes.walls(timeline.run.events[period.start])
         else:
             xs = [layout.lanes.x[period.node]]
+        hue = period.status["hue"] if period.status else None
         for x in xs:
-            yield from draw_bar(period.kind, x, top, bottom, theme)
+            yield from draw_bar(period.kind, x, top, bottom, theme, hue)
 
 
-def _note_colours(kind: str, theme: Theme) -> tuple[str, str, str]:
+def _note_colours(kind: str, hue: int | None, theme: Theme) -> tuple[str, str, str]:
     """The colours of the text, the background and the border."""
+    ink = theme.text if hue is None else theme.hues[hue]
     return {
         "action": (theme.muted, theme.panel, ""),
         "field": (theme.text, theme.band, theme.line),
         "status": (theme.text, theme.band, theme.lane),
-        "waiting": (theme.warn, theme.warn_wash, theme.warn),
-        "holding": (theme.good, theme.panel, theme.good),
-        "down": (theme.bad, theme.panel, theme.bad),
+        "waiting": (ink, theme.panel, theme.hue(hue)),
+        "holding": (ink, theme.panel, theme.hue(hue)),
+        "down": (theme.text, theme.panel, theme.muted),
+        "moment": (ink, theme.panel, ""),
+        "broken": (theme.bad, theme.panel, ""),
         "traitor": (theme.panel, theme.traitor, theme.traitor),
     }[kind]
 
 
 def draw_notes(layout: Layout, theme: Theme) -> Iterator[Shape]:
     """The notes on the lifelines."""
-    for x, y, lines, kind in layout.notes:
-        colour, fill, border = _note_colours(kind, theme)
-        width = max((text_width(line, NOTE_PX, is_bold(kind)) for line in lines), default=0)
-        yield Box(x, y, width + 12, len(lines) * NOTE_LINE_PX + 3, fill, border)
-        yield from _centred(
-            lines, Text(x, y, "", colour, is_bold(kind), size=NOTE_PX), NOTE_LINE_PX
-        )
+    for x, y, lines, note in layout.notes:
+        bold, height = is_bold(note.kind), len(lines) * NOTE_LINE_PX + 3
+        width = max((text_width(line, NOTE_PX, bold) for line in lines), default=0) + 12
+        if note.cell:
+            width, height = width + 6, height + 2
+            cell = Group(-width / 2, -height / 2, cell_shapes(note.cell, width, height, NOTE_PX))
+            yield from painted({"cell": cell}, theme, x, y + 2)
+            continue
+        colour, fill, border = _note_colours(note.kind, note.hue, theme)
+        yield Box(x, y, width, height, fill, border)
+        yield from _centred(lines, Text(x, y, "", colour, bold, size=NOTE_PX), NOTE_LINE_PX)
 
 
 def draw_captions(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[Shape]:
@@ -115,7 +127,7 @@ def draw_captions(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[
             yield Line(min(ends), y, max(ends), y, theme.bad, 2)
             yield from (Symbol(x, y, CIRCLE, theme.bad, theme.panel, width=2) for x in xs)
         else:
-            colour = {"network-cut": theme.bad, "network-held": theme.warn}.get(kind, theme.muted)
+            colour = theme.muted
             yield Line(left, y, right, y, theme.line if kind == "round-started" else colour, 1)
         yield box
         yield from _centred(lines, Text(box.x, y, "", colour, bold=True), LINE_HEIGHT_PX)
@@ -154,7 +166,7 @@ def draw_final_states(timeline: Timeline, layout: Layout, theme: Theme) -> Itera
         else:
             continue
         y = layout.bottom + 2
-        colour = _note_colours(kind, theme)[0]
+        colour = _note_colours(kind, status["hue"] if status else None, theme)[0]
         for text, fill, bold in ((name, colour, True), (reason, theme.muted, False)):
             for line in wrap(text, layout.lanes.gap - 12, NOTE_PX, bold, lines_max=4):
                 y += NOTE_LINE_PX

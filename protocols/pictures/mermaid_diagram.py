@@ -11,10 +11,10 @@ from collections.abc import Iterator
 from textwrap import wrap
 from typing import Final
 
-from protocols.kernel.reporting.sentences import named
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.kernel.simulation.event import Event
+from protocols.pictures.event_labels import honest_values, marks_of
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
 from protocols.pictures.selection import headline, selected_events
 
@@ -79,6 +79,7 @@ class _Writer:
             if isinstance(one, Delay | Deliver)
         }
         self.in_transit: dict[str | None, Event] = {}
+        self.labels: dict[str | None, str] = {}
         self.statuses: dict[str | None, str] = {}
         self.round = 0
 
@@ -91,9 +92,11 @@ class _Writer:
         because they may still last.
         """
         events = self.run.events[: selected.stop]
+        marks = marks_of(self.run, selected.stop)
         for number, event in enumerate(events):
             lines = [*self._event(number, event)]
             status = [*self._status(number, event)]
+            status += [self.note(one.label, event.node) for one in marks.get(number, {}).values()]
             if number in selected:
                 yield from ((event.at, line) for line in (*lines, *status))
             elif event.kind.startswith(("node", "network")):
@@ -112,6 +115,8 @@ class _Writer:
         return f"Note over {over}: {'<br/>'.join(map(_escaped, wrap(words, columns)))}"
 
     def _event(self, number: int, event: Event) -> Iterator[str]:
+        if look := self.run.beside(number).get("arrow"):
+            self.labels[event.message] = look["label"]
         if event.kind in ("message-sent", "message-duplicated"):
             self.in_transit[event.message] = event
         elif event.kind == "message-withheld":
@@ -134,14 +139,12 @@ class _Writer:
         return self._arrow(sent, "->>" if sent.honest is None else "-->>", remark)
 
     def _arrow(self, sent: Event, arrow: str, remark: str) -> str:
-        message = sent.body or sent.honest
-        assert message is not None
         if sent.kind == "message-duplicated":
             remark += ", duplicate"
         if sent.body is not None and sent.honest is not None:
-            remark += f", lie instead of “{named(sent.honest)}”"
+            remark += f", lie instead of “{honest_values(sent)}”"
         ends = f"{self.ids[sent.sender or '']}{arrow}{self.ids[sent.receiver or '']}"
-        return f"{ends}: {_escaped(named(message))}<br/>({_escaped(remark)})"
+        return f"{ends}: {_escaped(self.labels[sent.message])}<br/>({_escaped(remark)})"
 
     def _status(self, number: int, event: Event) -> Iterator[str]:
         """A note when a node changes its role or decides."""

@@ -170,14 +170,14 @@ def _arrow(arrow: PreviewArrow, xs: dict[str, float], ys: dict[int, float], colu
     """A message that does not arrive ends in a cross before its receiver."""
     x, y = xs[arrow.sender], ys[arrow.start]
     dx, dy = xs[arrow.receiver] - x, ys[arrow.end] - y
-    colour = LIGHT.traitor if arrow.dishonest else LIGHT.hues[0]
+    colour = LIGHT.hue(arrow.hue)
     if arrow.arrives:
         end = hypot(dx, dy) - 42
         tip = f'<path d="M{end:.0f} -15l34 15-34 15z" fill="{colour}"/>'
     else:
         dx, dy = dx - copysign(column * 0.4, dx), dy * 0.3  # flat, to stay clear of later arrows
         end = hypot(dx, dy)
-        stroke = f'{_stroke(LIGHT.bad, 12)} stroke-linecap="round"'
+        stroke = f'{_stroke(LIGHT.text, 12)} stroke-linecap="round"'
         upright = f"translate({end:.0f}) rotate({-degrees(atan2(dy, dx)):.1f})"
         tip = f'<path d="M-16-16l32 32m0-32l-32 32" transform="{upright}" {stroke}/>'
     return (

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 from protocols.kernel.run import Run
@@ -37,6 +37,7 @@ class PreviewArrow:
     end: int
     arrives: bool
     dishonest: bool
+    hue: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +87,12 @@ def summarize(run: Run) -> Summary:
         for node, place in places.items()
         if node in shown
     )
-    return Summary(nodes, tuple(arrows))
+    return Summary(nodes, tuple(_with_hue(one, run) for one in arrows))
+
+
+def _with_hue(arrow: PreviewArrow, run: Run) -> PreviewArrow:
+    look = run.beside(arrow.start)["arrow"]
+    return arrow if look["weight"] == "quiet" else replace(arrow, hue=look["hue"])
 
 
 def _coincide(one: PreviewArrow, other: PreviewArrow) -> bool:

@@ -27,9 +27,11 @@ ROOM: Final = WIDTH - 2 * MARGIN
 PANELS_TOP, PANELS_BOTTOM = 100, 666
 GAP: Final = 22
 HEADING_HEIGHT: Final = 32
-SPACE: Final = 8  # above and below a caption
-SCALE_MAX: Final = 1.8
-CAPTION_SHARE_MAX: Final = 0.4  # of the height of a row
+SPACE: Final = 8  # around a caption
+SENTENCE_GAP: Final = 3
+SCALE_MAX: Final = 1.6
+CAPTION_HEIGHT_SHARE: Final = 0.45  # of a panel, at most, below a view
+CAPTION_WIDTH_SHARE: Final = 0.33  # at least, beside a view
 LINE_HEIGHT_EM: Final = 1.3
 LEGEND_SIZE: Final = 13
 CHANGED: Final = Box(0, 0, 7, 7, "text", "panel", radius=3.5)
@@ -37,9 +39,13 @@ LegendEntry = tuple[str, tuple[Box | Line | Text, ...]]
 
 
 class Arrangement(NamedTuple):
-    """`rows` has the numbers of the panels; `width` is that of one. All views have one `scale`."""
+    """`rows` has the numbers of the panels; `width` is that of one. All views have one `scale`.
+
+    `heights` are those of the rows. The captions have their origin at that of their view.
+    """
 
     rows: list[range]
+    heights: list[float]
     width: float
     scale: float
     captions: list[Group]
@@ -53,8 +59,7 @@ def storyboard_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     theme = THEMES[options.theme]
     panels, remark = _without_common_remark(read_panels(run, options))
     bodies = list(_bodies(panels))
-    candidates = (_arrange(panels, bodies, n) for n in (len(panels), ceil(len(panels) / 2)))
-    arrangement = max(candidates, key=lambda one: one.scale)
+    arrangement = max(_arrangements(panels, bodies), key=lambda one: one.scale)
     title, subtitle = _titles(run, options, panels)
     shapes = [
         *_head(title, subtitle, options.origin.partition("://")[2] or "Parley", theme),
@@ -100,23 +105,36 @@ def _text_ends(groups: Groups) -> Iterator[float]:
                 yield group.x + one.x + share * text_width(one.text, one.size, one.bold)
 
 
-def _arrange(panels: list[Panel], bodies: list[Body], columns: int) -> Arrangement:
-    numbers = range(len(panels))
-    rows = [numbers[start : start + columns] for start in numbers[::columns]]
-    width, height = (ROOM + GAP) / columns - GAP, PANELS_BOTTOM - PANELS_TOP
-    size = 13 if len(rows) > 1 else 14 if width < ROOM / 4 else 17
-    limit = CAPTION_SHARE_MAX * height / len(rows)
-    captions = [_caption(one.caption, width, limit, size) for one in panels]
-    texts = sum(HEADING_HEIGHT + 2 * SPACE + max(captions[n].size[1] for n in row) for row in rows)
-    views = sum(max(bodies[n].height for n in row) for row in rows)
-    scale = min(SCALE_MAX, width / max(one.width for one in bodies), (height - texts) / views)
-    return Arrangement(rows, width, scale, captions)
+def _arrangements(panels: list[Panel], bodies: list[Body]) -> Iterator[Arrangement]:
+    """One row or two, with the captions below the views or beside them."""
+    numbers, widest = range(len(panels)), max(one.width for one in bodies)
+    for columns in (len(panels), ceil(len(panels) / 2)):
+        rows = [numbers[start : start + columns] for start in numbers[::columns]]
+        width = (ROOM + GAP) / columns - GAP
+        height = PANELS_BOTTOM - PANELS_TOP - len(rows) * (HEADING_HEIGHT + SPACE)
+        views = [max(bodies[n].height for n in row) for row in rows]
+        size = 13 if len(rows) > 1 else 15 if width < ROOM / 4 else 17
+
+        limit = CAPTION_HEIGHT_SHARE * height / len(rows)
+        captions = [_caption(one.caption, width, limit, size) for one in panels]
+        texts = [SPACE + max(captions[n].size[1] for n in row) for row in rows]
+        scale = min(SCALE_MAX, width / widest, (height - sum(texts)) / sum(views))
+        below = [captions[n]._replace(y=scale * views[n // columns] + SPACE) for n in numbers]
+        heights = [scale * view + text for view, text in zip(views, texts, strict=True)]
+        yield Arrangement(rows, heights, width, scale, below)
+
+        limit = height / len(rows)
+        scale = min(1, (1 - CAPTION_WIDTH_SHARE) * width / widest, limit / max(views))
+        x = scale * widest + SPACE
+        if width > ROOM / 4:
+            beside = [_caption(one.caption, width - x, limit, 12)._replace(x=x) for one in panels]
+            yield Arrangement(rows, [limit] * len(rows), width, scale, beside)
 
 
 def _caption(caption: Caption, width: float, height: float, size: int) -> Group:
     """The most important sentences that fit the height, in their order."""
     pitch = size * LINE_HEIGHT_EM
-    free, kept = int(height / pitch), {}
+    free, kept = int((height - SENTENCE_GAP * len(caption)) / pitch), {}
     for text, topic in sorted(caption.items(), key=lambda one: one[1]):
         lines_max = free if topic <= Topic.REASON or not kept else free + 1
         lines = wrap(text, width, size, topic is Topic.VIOLATION, lines_max)
@@ -128,17 +146,18 @@ def _caption(caption: Caption, width: float, height: float, size: int) -> Group:
         ink = {Topic.VIOLATION: "bad", Topic.VIEW: "muted"}.get(caption[text], "text")
         like = Text(0, y + pitch / 2, "", ink, ink == "bad", "start", size)
         texts += stacked(kept[text], like, pitch)
-        y += pitch * len(kept[text]) + 3
+        y += pitch * len(kept[text]) + SENTENCE_GAP
     return Group(0, 0, tuple(texts), size=(width, y))
 
 
 def _draw_panels(
     panels: list[Panel], bodies: list[Body], arrangement: Arrangement, theme: Theme
 ) -> Iterator[Shape]:
-    rows, width, scale, captions = arrangement
-    y: float = PANELS_TOP
-    for row in rows:
-        below = y + HEADING_HEIGHT + scale * max(bodies[n].height for n in row) + SPACE
+    rows, heights, width, scale, captions = arrangement
+    used = sum(heights) + len(rows) * (HEADING_HEIGHT + SPACE)
+    spare = (PANELS_BOTTOM - PANELS_TOP - used) / 3
+    y = PANELS_TOP + spare
+    for row, height in zip(rows, heights, strict=True):
         for column, n in enumerate(row):
             x = MARGIN + column * (width + GAP)
             ink = theme.bad if Topic.VIOLATION in panels[n].caption.values() else theme.text
@@ -146,8 +165,8 @@ def _draw_panels(
             yield Text(x + 26, y + 11, f"Tick {panels[n].tick}", theme.muted, False, "start", 15)
             yield Line(x, y + 25, x + width, y + 25, ink)
             yield from painted(bodies[n].groups, theme, x, y + HEADING_HEIGHT, scale)
-            yield from painted({"caption": captions[n]}, theme, x, below)
-        y = below + max(captions[n].size[1] for n in row) + SPACE
+            yield from painted({"caption": captions[n]}, theme, x, y + HEADING_HEIGHT)
+        y += HEADING_HEIGHT + height + SPACE + spare
 
 
 def _titles(run: Run, options: PictureOptions, panels: list[Panel]) -> tuple[str, str]:

@@ -14,6 +14,7 @@ from protocols.kernel.reporting.storyboard_ticks import (
     view_histories,
 )
 from protocols.kernel.run import Run
+from protocols.kernel.simulation.event import Event
 from protocols.kernel.views.view_state import ViewState
 from protocols.pictures.event_labels import caption_of
 from protocols.pictures.options import PictureOptions
@@ -70,17 +71,19 @@ def read_panels(run: Run, options: PictureOptions) -> list[Panel]:
     return panels
 
 
+def _is_lie_or_drop(event: Event) -> bool:
+    return event.honest is not None or (event.kind, event.by) == ("message-dropped", "you")
+
+
 def _sentences(run: Run, view: ViewHistory, numbers: range) -> Iterator[tuple[str, Topic]]:
     events = run.events
     writes = [n for n in view.writes if n in numbers]
     writes = [n for n in writes if events[n].text] or writes  # the author's sentences say more
     violations = [n for n in numbers if events[n].kind == "property-violated"]
     moments = [n for n in writes if "marks" in run.beside(n)]
-    faults = (
-        [n for n in numbers if events[n].kind in FAULTS][-1:]
-        or [n for n in numbers if events[n].honest is not None][:1]
-        or [n for n in numbers if events[n].kind == "message-dropped" and events[n].by == "you"][:1]
-    )
+    # Lies and drops are often many and have long sentences, so only the first of a run is told.
+    tampered = [n for n in range(numbers.stop) if _is_lie_or_drop(events[n])][:1]
+    faults = [n for n in numbers if events[n].kind in FAULTS or n in tampered][-1:]
     topics = dict.fromkeys(writes[:1], Topic.FIRST_WRITE) | dict.fromkeys(faults, Topic.FAULT)
     if violations:
         topics |= dict.fromkeys(violations, Topic.VIOLATION)

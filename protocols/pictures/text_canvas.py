@@ -60,8 +60,8 @@ class TextCanvas:
         """A row with nothing but the lifelines."""
         return Row(f"{tick:>{self.left - 2}}  {''.join(self._lanes())[self.left :]}", tone)
 
-    def arrow(self, tick: str, ends: tuple[str, str], words: Words) -> Row:
-        """A message between two lifelines; a label that is too long is printed at the right."""
+    def arrow(self, tick: str, ends: tuple[str, str], words: Words) -> list[Row]:
+        """A message between two lifelines; a label that is too long wraps at the right."""
         lanes = self._lanes()
         tail, head = self.at[ends[0]], self.at[ends[1]]
         right = tail < head
@@ -74,8 +74,10 @@ class TextCanvas:
             lanes[begin : begin + len(words.label)] = words.label
         else:
             notes.insert(0, words.label)
-        line = "".join(lanes)[self.left :] + " ".join(notes)
-        return Row(self._cut(f"{tick:>{self.left - 2}}  {line}"), words.tone)
+        room, note = self.width - self.lanes_end, " ".join(notes)
+        first, *rest = [note] if len(note) <= room else [x for n in notes for x in wrap(n, room)]
+        line = f"{tick:>{self.left - 2}}  {''.join(lanes)[self.left :]}{first}".rstrip()
+        return [Row(line, words.tone), *(Row(self.row("").text + one, words.tone) for one in rest)]
 
     def _beside(self, tail: int, head: int, length: int) -> int:
         """Where a label begins: in the middle of the first gap, or close to the sender."""

@@ -6,13 +6,13 @@ A message has one row, at its end; the first column says from when to when it wa
 from __future__ import annotations
 
 from textwrap import wrap
-from typing import Final
+from typing import Any, Final
 
-from protocols.kernel.authoring.message import Message, label
 from protocols.kernel.common import values
 from protocols.kernel.reporting.sentences import timer_title
 from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import Event
+from protocols.pictures.event_labels import honest_values, marks_of
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
 from protocols.pictures.selection import headline, selected_events
 from protocols.pictures.text_canvas import DOWN, LIVING, PAUSED, TRAITOR, Row, TextCanvas, Words
@@ -38,6 +38,7 @@ class Drawing:
         end = run.events[-1].at if run.events else 0
         self.canvas = TextCanvas(tuple(self.places), max(6, 2 * len(str(end)) + 1) + 2, width)
         self.sent: dict[str, Event] = {}
+        self.looks: dict[str | None, dict[str, Any]] = {}
         self.traitors: set[str] = set()
         self.round = 0
         self.rows: list[Row] = []
@@ -46,10 +47,14 @@ class Drawing:
     def draw(self, selected: range) -> list[Row]:
         """The rows of the events with these numbers, starting with the names of the nodes."""
         self.rows = self.canvas.heads({node: one.seat.title for node, one in self.places.items()})
+        marks = marks_of(self.run, selected.stop)
         for number, event in enumerate(self.run.events[: selected.stop]):
             rows = self._rows(number, event)  # earlier events also change the lifelines
             if number not in selected:
                 continue
+            for cell, label in marks.get(number, {}).values():
+                sign, tone = ("!", "bad") if cell.broken else ("◆", "head")
+                rows.append(self.canvas.mark(str(event.at), event.node or "", sign, label, tone))
             if self.since_head >= ROWS_A_HEAD and rows and event.kind != "run-ended":
                 self.rows.append(self.canvas.ids())
                 self.since_head = 0
@@ -60,6 +65,8 @@ class Drawing:
         return self.rows
 
     def _rows(self, number: int, event: Event) -> list[Row]:
+        if look := self.run.beside(number).get("arrow"):
+            self.looks[event.message] = look
         match event.kind.partition("-")[0]:
             case "message":
                 return self._message(event) + self._chips(event)
@@ -81,25 +88,26 @@ class Drawing:
                 self.sent[name] = event
                 return []
             case "message-delivered":
-                return [self._arrow(event, self.sent.pop(name))]
+                return self._arrow(event, self.sent.pop(name))
             case "message-dropped":
                 sent = self.sent.pop(name)
                 note = f"({WHY_LOST.get(event.by or '', 'lost')})"
                 lost = {"right": "✕", "left": "✕", "tone": "warn" if event.by == "you" else "faint"}
-                return [self._arrow(event, sent, note, **lost)]
+                return self._arrow(event, sent, note, **lost)
             case _:
                 silence = {"stroke": "┄", "right": "▷", "left": "◁", "tone": "warn"}
-                return [self._arrow(event, None, "(withheld)", **silence)]
+                return self._arrow(event, None, "(withheld)", **silence)
 
-    def _arrow(self, event: Event, sent: Event | None, note: str = "", **signs: str) -> Row:
-        """The row of a message's end."""
-        body = event.body or event.honest
-        name, _, copy = (event.message or "").partition("*")
-        said = label(body) if body is not None else name
+    def _arrow(self, event: Event, sent: Event | None, note: str = "", **signs: str) -> list[Row]:
+        """The rows of a message's end."""
+        look, copy = self.looks[event.message], (event.message or "").partition("*")[2]
+        said = look["label"]
+        if look["weight"] == "quiet":
+            signs = {"tone": "faint", **signs}
         shown = f"{said} (copy {copy})" if copy else said
         if sent is not None and sent.honest is not None:
             signs = {"stroke": "═", "tone": "warn", **signs}
-            note = note or f"(not {_instead(sent.honest, body)})"
+            note = note or f"(not {honest_values(sent)})"
         tick = f"{event.at}" if sent is None else f"{sent.at}→{event.at}"
         ends = (event.sender or "", event.receiver or "")
         return self.canvas.arrow(tick, ends, Words(shown, note, **signs))
@@ -109,7 +117,7 @@ class Drawing:
         line, sign, words, tone = LIVING, "", "", ""
         match event.kind:
             case "node-crashed":
-                line, sign, words, tone = DOWN, "†", "crashes", "bad"
+                line, sign, words, tone = DOWN, "†", "crashes", "head"
             case "node-recovered":
                 sign, words, tone = "↻", "restarts", "good"
             case "node-paused":
@@ -176,25 +184,12 @@ class Drawing:
         return [*self._in_transit(event.at), *ending]
 
     def _in_transit(self, tick: int) -> list[Row]:
+        signs = {"right": "┄", "left": "┄", "tone": "faint"}
         return [
-            self._arrow(
-                one._replace(at=tick),
-                None,
-                f"since {one.at}",
-                right="┄",
-                left="┄",
-                tone="faint",
-            )
+            row
             for one in self.sent.values()
+            for row in self._arrow(one._replace(at=tick), None, f"since {one.at}", **signs)
         ]
-
-
-def _instead(honest: Message, said: Message | None) -> str:
-    """The values that an honest node would have sent."""
-    held = said.pairs() if said is not None else ()
-    return ", ".join(
-        values.text(value) for name, value in honest.pairs() if (name, value) not in held
-    )
 
 
 def draw(run: Run, width: int, options: PictureOptions) -> list[Row]:

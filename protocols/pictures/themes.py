@@ -29,6 +29,10 @@ class Theme:
     washes: tuple[str, ...]
     hues: tuple[str, ...]
 
+    def hue(self, number: int | None) -> str:
+        """The colour of an arrow or a bar; grey if it has no hue."""
+        return self.muted if number is None else self.hues[number]
+
     def of(self, token: str) -> str:
         """The colour of a token such as “muted” or “hue-2”; "" and "none" stay as they are."""
         name, _, number = token.partition("-")
@@ -77,7 +81,7 @@ DARK: Final = Theme(
     washes=("#332f2c", "#1c3240", "#2b2d46", "#2b332f", "#352d34", "#262f46"),
     hues=("#f2ad43", "#4fc8d2", "#b8a1ff", "#b5cc5c", "#ffa37c", "#93adff", "#d8bd92", "#7fd6b4"),
 )
-# Only greys. The shape of its head tells the kind of an arrow.
+# Only greys. The head of an arrow tells what its colour would.
 PRINT: Final = Theme(
     bg="#ffffff",
     panel="#ffffff",

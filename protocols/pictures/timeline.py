@@ -3,17 +3,24 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import Final
+from typing import Final, NamedTuple
 
-from protocols.kernel.authoring.message import Message, label
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Delay
 from protocols.kernel.simulation.event import Event
-from protocols.pictures.event_labels import Note, Status, caption_of, notes_of, status_note
+from protocols.pictures.event_labels import (
+    Note,
+    Status,
+    caption_of,
+    marks_of,
+    notes_of,
+    status_note,
+)
 
 ARROWS_MAX: Final = 400
 SENDS: Final = ("message-sent", "message-duplicated", "message-withheld")
 ARRIVALS: Final = ("message-delivered", "message-dropped")
+BAR_KEYS: Final = ("name", "lasts", "colour")  # of a status: a change begins a new bar
 BEGINS: Final = {
     "node-crashed": "down",
     "node-paused": "paused",
@@ -29,13 +36,23 @@ ENDS: Final = {
 }
 
 
+class ArrowLook(NamedTuple):
+    """The `arrow` of `Run.beside`."""
+
+    label: str
+    colour: str
+    hue: int | None
+    weight: str
+
+
 @dataclass(slots=True)
 class Arrow:
     """A message. `fate` is in flight, delivered, withheld, or why it was dropped (`Event.by`)."""
 
     sender: str
     receiver: str
-    body: Message
+    kind: str
+    look: ArrowLook
     sent: int
     lie: bool
     copy: bool
@@ -57,8 +74,10 @@ class Arrow:
 
     @property
     def label(self) -> str:
-        """The full text on the arrow."""
-        return f"({self.faults}) {label(self.body)}" if self.faults else label(self.body)
+        """The full text on the arrow. A quiet one has none, unless something happens to it."""
+        if self.faults:
+            return f"({self.faults}) {self.look.label}"
+        return "" if self.look.weight == "quiet" and self.fate != "you" else self.look.label
 
 
 @dataclass(slots=True)
@@ -70,6 +89,7 @@ class Period:
     kind: str
     node: str | None
     start: int
+    status: Status | None = None
     end: int | None = None
 
 
@@ -101,6 +121,11 @@ def read_timeline(run: Run, shown: range) -> Timeline:
     reader.keep_what_continues()
     for number in shown:
         reader.read(number)
+    for number, marks in marks_of(run, shown.stop).items():
+        for cell, label in marks.values():
+            notes = reader.timeline.notes.setdefault(number, [])
+            notes += [Note(cell.text, "cell", cell=cell)] if cell.text else []
+            notes.append(Note(label, "broken" if cell.broken else "moment", cell.hue))
     return reader.timeline
 
 
@@ -157,7 +182,9 @@ class _Reader:
             assert body is not None
             copy = event.kind == "message-duplicated"
             lie = self._arrows[name.partition("*")[0]].lie if copy else event.honest is not None
-            arrow = Arrow(event.sender or "", event.receiver or "", body, number, lie, copy)
+            look = ArrowLook(**self.timeline.run.beside(number)["arrow"])
+            ends = (event.sender or "", event.receiver or "")
+            arrow = Arrow(*ends, body.kind, look, number, lie, copy)
             if event.kind == "message-withheld":
                 arrow.end, arrow.fate, arrow.lie = number, "withheld", False
             self._arrows[name] = arrow
@@ -170,15 +197,17 @@ class _Reader:
         after = timeline.statuses[node] = news.get("status", before)
         if "waits" in news:
             timeline.waits[node] = news["waits"]["what"] if news["waits"] else ""
-        if not (before and after and all(before[key] == after[key] for key in ("name", "lasts"))):
+        if not (before and after and all(before[key] == after[key] for key in BAR_KEYS)):
             self._end(node, ("waiting", "holding"), number)
             if after and after["lasts"]:
-                self._begin(node, after["lasts"], number)
+                self._begin(node, after["lasts"], number, after)
         if number in timeline.shown:
             timeline.notes[number] = list(notes_of(self._protocol, event, before, after))
 
-    def _begin(self, node: str | None, kind: str, number: int) -> None:
-        period = Period(kind, node, number)
+    def _begin(
+        self, node: str | None, kind: str, number: int, status: Status | None = None
+    ) -> None:
+        period = Period(kind, node, number, status)
         self.timeline.periods.append(period)
         self._open.setdefault(node, []).append(period)
 

@@ -1,5 +1,6 @@
 """The SVG picture of a run: what it shows, that it is legible, and that it is reproducible."""
 
+import json
 import os
 import re
 import subprocess
@@ -12,6 +13,7 @@ from xml.etree import ElementTree as ET
 import pytest
 
 import protocols
+from protocols import pictures
 from protocols.kernel.common.errors import Malformed
 from protocols.kernel.graphics import shapes
 from protocols.kernel.graphics.text_width import character_widths, shorten, text_width, wrap
@@ -19,6 +21,7 @@ from protocols.pictures import arrow_styles, drawing
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.svg_picture import animation_frames, svg
 from protocols.pictures.themes import THEMES
+from protocols.stage import RunStream, StartedRun
 from tests.pictures.svg_geometry import defects, elements, numbers, size, texts
 from tests.random_scenarios import random_scenario
 
@@ -36,6 +39,11 @@ def presets(slug):
     return [run_of(f"{slug}/{one.name}") for one in protocols.get(slug).presets]
 
 
+def arrows(document):
+    lines = elements(document, "line")
+    return [one for one in lines if all(one.get(f"{a}1") != one.get(f"{a}2") for a in "xy")]
+
+
 def words(document):
     return " ".join(texts(document))
 
@@ -49,7 +57,9 @@ def test_every_preset_is_complete_and_legible(slug):
         assert report["result"]["text"] in said
         assert "for one picture" not in said
         assert set(said) <= character_widths(True).keys() & character_widths(False).keys()
-        assert all(kind in said for kind in report["counts"]["by_kind"])
+        looks = filter(None, (run.beside(n).get("arrow") for n in range(len(run.events))))
+        colours = {look["colour"] for look in looks if look["weight"] != "quiet"}
+        assert len(colours) > len(arrow_styles.HEADS) or all(one in said for one in colours)
         dropped = report["counts"]["dropped"]
         assert picture.count(arrow_styles.CROSS) == dropped + bool(dropped)  # one in the legend
         for one in report["properties"]:
@@ -109,12 +119,13 @@ def test_every_preset_is_legible_as_chromium_measures_it():
     ("name", "expected"),
     [
         (BLOCKED, ["✕ crashes", "in doubt", "waits for the decision", "Termination is broken"]),
-        ("byzantine-generals/one-liar", ["traitor", "(lie) 0.3: retreat", "Round 2", "attacks"]),
+        ("byzantine-generals/one-liar", ["traitor", "(lie) retreat", "Round 2", "attacks"]),
         ("two-generals/late", ["(late) Ack 2"]),
         ("two-generals/copied", ["copy"]),
         ("signed-generals/silent", ["not sent"]),
         ("raft/two-leaders", ["Partition: S1, S2 | S3, S4, S5", "The network heals", "in flight"]),
         ("raft/leader-returns", ["leader · term 1", "↻ restarts", "◷ election timeout"]),
+        ("raft/figure-8-broken", ["heartbeat", "term 4", "3c", "leads term 5 without 2b"]),
         ("lease/sleeper", ["is paused", "resumes"]),
     ],
 )
@@ -135,14 +146,35 @@ def test_each_arrow_joins_the_nodes_and_ticks_of_its_message():
         node = min(lanes, key=lambda node: abs(lanes[node] - x))
         return node, max(tick for tick, top in ticks.items() if top <= y)
 
-    drawn = [
-        (*place(one, 1), *place(one, 2))
-        for one in elements(picture, "line")
-        if one.get("stroke") in THEMES["light"].hues and one.get("y1") != one.get("y2")
-    ]
+    drawn = [(*place(one, 1), *place(one, 2)) for one in arrows(picture)]
     ends = {one.message: one.at for one in run.events}
     sent = [one for one in run.events if one.kind == "message-sent"]
     assert drawn == [(one.sender, one.at, one.receiver, ends[one.message]) for one in sent]
+
+
+@pytest.mark.parametrize("name", ["raft/leader-returns", "byzantine-generals/one-liar", BLOCKED])
+def test_arrows_have_the_labels_colours_and_weights_that_the_page_gets(name):
+    run, theme = run_of(name), THEMES["light"]
+    frame = RunStream(1, lambda: StartedRun(run, 0), None, first=2000).turn(2000)
+    looks = [one["arrow"] for one in map(json.loads, frame.events) if "arrow" in one]
+    picture = svg(run)
+    labels = {
+        (one.text.removeprefix("(lie) "), one.get("fill"), one.get("font-weight") == "bold")
+        for one in elements(picture, "text")
+    }
+    for look, line in zip(looks, arrows(picture), strict=True):
+        quiet = look["weight"] == "quiet"
+        colour = theme.edge if quiet else theme.hue(look["hue"])
+        assert line.get("stroke") == colour
+        assert float(line.get("stroke-width")) == arrow_styles.WIDTHS_PX[look["weight"]]
+        assert quiet or (look["label"], colour, look["weight"] == "request") in labels
+    for text in (pictures.mermaid(run), pictures.text(run, width=200)):
+        assert all(look["label"] in text for look in looks)
+
+
+def test_crashes_partitions_and_losses_are_not_red():
+    run = run_of("raft/?n=5&do=crash:s1@3&do=cut:s2/s3,s4,s5@4")
+    assert run.report()["counts"]["dropped"] and THEMES["light"].bad not in svg(run)
 
 
 def test_the_first_events_reveal_nothing_later():
@@ -231,6 +263,7 @@ def test_the_colours_are_those_of_the_page(theme):
     tokens = (ROOT / "static/css/tokens.css").read_text()
     colours = asdict(THEMES[theme])
     colours |= {f"hue-{index}": hue for index, hue in enumerate(colours.pop("hues"))}
+    colours |= {f"wash-{index}": one for index, one in enumerate(colours.pop("washes"))}
     for name, colour in colours.items():
         assert re.search(rf"--{name.replace('_', '-')}:.*--{theme}, (#\w+)", tokens)[1] == colour
 

@@ -7,7 +7,6 @@ from math import atan2, degrees
 from typing import Any, Final, NamedTuple
 
 from protocols import Event, Run, header
-from protocols.pictures import arrow_label
 
 WIDTH_PX: Final = 340
 HEIGHT_PX: Final = 250
@@ -20,7 +19,6 @@ HEAD_PADDING_PX: Final = 16
 DROPPED_GAP_PX: Final = 22
 """how far before its receiver the arrow of a dropped message ends"""
 TICKS_SHOWN: Final = 3
-HUES: Final = 4
 ARRIVALS: Final = ("message-delivered", "message-dropped")
 
 
@@ -40,20 +38,24 @@ def miniature(run: Run) -> dict[str, Any]:
     flights = _flights(run.events)
     ticks = list(dict.fromkeys(event.at for flight in flights for event in flight))[:TICKS_SHOWN]
     ys = {tick: TOP_PX + ROW_PX * row for row, tick in enumerate(sorted(ticks))}
-    kinds = list(dict.fromkeys(type(sent.body) for sent, _ in flights))
     crashes = {e.node: ys[e.at] for e in run.events if e.kind == "node-crashed" and e.at in ys}
 
     def arrow(sent: Event, arrived: Event) -> dict[str, Any]:
         start = Point(xs[sent.sender], ys[sent.at])
         end = Point(xs[sent.receiver], ys[arrived.at])
         line = _line(start, end, spacing, dropped=arrived.kind == "message-dropped")
-        return line | {"label": _label(sent), "hue": kinds.index(type(sent.body)) % HUES}
+        look: dict[str, Any] = run.beside(run.events.index(sent))["arrow"]
+        return line | look | ({"label": "", "hue": None} if look["weight"] == "quiet" else {})
 
+    arrows = [arrow(*flight) for flight in flights if all(e.at in ys for e in flight)]
+    # The longest arrow of a broadcast has most room for the label that all share.
+    by_length = sorted(arrows, key=lambda one: abs(one["end"].x - one["start"].x))
+    labelled = {(one["start"], one["label"]): one for one in by_length}.values()
     return {
         "width": WIDTH_PX,
         "height": HEIGHT_PX,
         "lanes": [_lane(titles[node], x, crashes.get(node)) for node, x in xs.items()],
-        "arrows": [arrow(*flight) for flight in flights if all(e.at in ys for e in flight)],
+        "arrows": [one if one in labelled else one | {"label": ""} for one in arrows],
     }
 
 
@@ -74,11 +76,6 @@ def _fitting(titles: dict[str, str], spacing: int) -> dict[str, str]:
 def _lane(title: str, x: int, crash_y: int | None) -> dict[str, Any]:
     width = len(title) * LETTER_PX + HEAD_PADDING_PX
     return {"title": title, "x": x, "left": x - width // 2, "width": width, "crash_y": crash_y}
-
-
-def _label(sent: Event) -> str:
-    assert sent.body is not None, "a message that is sent has a body"
-    return arrow_label(sent.body)
 
 
 def _line(start: Point, end: Point, spacing: int, *, dropped: bool) -> dict[str, Any]:

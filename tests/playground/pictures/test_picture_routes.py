@@ -1,5 +1,6 @@
 """The routes of pictures: their files, headers and errors."""
 
+from dataclasses import replace
 from io import BytesIO
 
 import pytest
@@ -62,6 +63,14 @@ def test_options_alone_apply_to_the_first_preset(web: Client, query: str) -> Non
         ("/raft/run.svg?ticks=5", 400, "such as 10-40"),
         ("/raft/run.svg?ticks=9-2", 400, "the smaller one first"),
         ("/raft/run.svg?events=-1", 400, "whole number"),
+        ("/raft/storyboard.gif", 404, "Known: svg, png."),
+        ("/raft/storyboard.svg?panels=1,2,3,4,5,6,7", 400, "at most 6 ticks"),
+        ("/raft/storyboard.svg?panels=soon", 400, "such as 8,17,26"),
+        ("/raft/storyboard.svg?panels=3,9999", 400, "not 9999"),
+        ("/raft/storyboard.svg?ticks=3,9", 400, "write panels="),
+        ("/raft/storyboard.png?view=votes", 400, "log_entries"),
+        ("/raft/view.svg?view=majorities&event=0", 400, "not shown at tick 0"),
+        ("/raft/view.svg?event=last", 400, "whole number"),
         ("/preview.png?page=hello", 400, "Known: parley"),
         ("/qr.svg", 400, "path of a run"),
         ("/qr.svg?path=//other.example/", 400, "path of a run"),
@@ -94,3 +103,13 @@ def test_a_qr_code_has_the_absolute_link(web: Client, path: str) -> None:
     squares = image.resize(code.symbol_size(border=QUIET), Image.Resampling.NEAREST).tobytes()
     assert list(squares) == [0 if dark else 255 for row in code.matrix_iter() for dark in row]
     assert "<svg" in web.get("/qr.svg", {"path": path}).text
+
+
+def test_views_and_storyboards_take_their_options(web: Client) -> None:
+    run = Run(parse("byzantine-generals/?n=5&m=2"))
+    query = "n=5&m=2&theme=dark&view=majorities%3A2"
+    options = pictures.PictureOptions("dark", origin="http://localhost", view="majorities:2")
+    view = web.get(f"/byzantine-generals/view.svg?{query}&event=30").text
+    assert view == pictures.view_svg(run, replace(options, events=31))
+    storyboard = web.get(f"/byzantine-generals/storyboard.svg?{query}&panels=3%2C%209").text
+    assert storyboard == pictures.storyboard_svg(run, replace(options, panels=(3, 9)))

@@ -146,3 +146,9 @@ def test_words_are_compared_without_their_endings() -> None:
     assert stems("Elected, crashes, dropped, retries") == stems("election crash drop retry")
     assert stems("Lamport's naïve clocks") == stems("lamport naive clock")
     assert stems("blocked") != stems("blocks")
+
+
+@pytest.mark.parametrize("query", ["figure 8", "Raft Figure 8"])
+def test_figure_8_finds_the_scenarios_of_raft_first(query: str) -> None:
+    assert found(query) == {"raft"}
+    assert scenarios(query)[:3] == ["raft/figure-8", "raft/figure-8-broken", "raft/figure-8-kept"]

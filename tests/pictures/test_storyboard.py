@@ -1,0 +1,116 @@
+"""Storyboards, and the picture of a whole state view."""
+
+from io import BytesIO
+from itertools import pairwise
+from random import Random
+
+import pytest
+from PIL import Image
+
+import protocols
+from protocols import Refused, pictures
+from protocols.kernel.reporting import view_changes
+from protocols.pictures import PictureOptions, storyboard_svg, view_picture, view_svg
+from protocols.stage import RunStream, StartedRun
+from tests.pictures.svg_geometry import defects, elements, size, texts
+from tests.pictures.test_svg import SLUGS, run_of, words
+from tests.random_scenarios import random_scenario
+
+FIGURE_8 = "raft/figure-8-broken"
+
+
+def panels(document):
+    """The texts of each panel, by its tick."""
+    found, current = {}, []
+    for text in texts(document):
+        if text.startswith("Tick ") and text[5:].isdigit():
+            current = found[int(text[5:])] = []
+        else:
+            current.append(text)
+    return found
+
+
+def test_figure_8_has_the_logs_of_the_papers_panels():
+    picture = storyboard_svg(run_of(FIGURE_8))
+    assert list(panels(picture)) == [8, 17, 26, 44, 57, 61]
+    placed = [
+        (one.text, float(one.get("x")), float(one.get("y"))) for one in elements(picture, "text")
+    ]
+    lefts = [x for text, x, _ in placed if text == "S1"]
+    cells = sorted((y, x, text[0]) for text, x, y in placed if text in ("1a", "2b", "3c"))
+    rows = sorted({y for y, _, _ in cells})
+    terms = [
+        ["".join(term for y, x, term in cells if y == row and left < x < right) for row in rows]
+        for left, right in pairwise([*lefts, size(picture)[0]])
+    ]
+    assert terms[1] == ["12", "12", "1", "1", "1"]  # (a)
+    assert terms[2] == ["12", "12", "1", "1", "13"]  # (b)
+    assert terms[3] == ["12", "12", "12", "1", "13"]  # (c), where S1 also has an entry of term 4
+    assert terms[5][1:] == ["13"] * 4  # (d); S1 is down and keeps its log
+
+
+def test_captions_tell_writes_crashes_lies_and_violations():
+    captions = panels(storyboard_svg(run_of(FIGURE_8)))
+    assert "appends command c to its log. S5 crashes." in " ".join(captions[26])
+    assert "Entry 2b at log index 2 was committed" in " ".join(captions[57])
+    assert "Replica 0 lies to Replica 3" in words(storyboard_svg(run_of("pbft/equivocate")))
+
+
+def test_the_last_frame_has_the_ticks_of_the_storyboard():
+    run = run_of(FIGURE_8)
+    frame = RunStream(1, lambda: StartedRun(run, 0), None, first=1000).turn(1000)
+    assert frame.report["storyboard"] == list(panels(storyboard_svg(run)))
+    assert "storyboard" not in run.report()
+
+
+@pytest.mark.parametrize("count", [1, pytest.param(20, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("slug", SLUGS)
+def test_no_text_overlaps_or_leaves_the_picture(slug, count):
+    scenarios = [protocols.preset(slug, one.name) for one in protocols.get(slug).presets[-count:]]
+    scenarios += [random_scenario(slug, Random(seed)) for seed in range(count)]
+    for scenario in scenarios:
+        picture = storyboard_svg(protocols.Run(scenario))
+        assert defects(picture) == [], scenario.text
+        assert size(picture) == (1280, 720)
+
+
+def test_the_default_view_is_the_first_that_changes():
+    election = run_of("raft/?n=3")
+    assert "Who has a majority?" in words(storyboard_svg(election))
+    logs = words(storyboard_svg(election, PictureOptions(view="log_entries")))
+    assert "What is in each log?" in logs and "No cell has changed." in logs
+
+
+def test_chosen_ticks_are_sorted_and_may_have_a_hidden_view():
+    found = panels(storyboard_svg(run_of("raft/?n=3"), PictureOptions(panels=(21, 2, 21))))
+    assert list(found) == [2, 21]
+    assert "The view is empty." in found[2] and "candidate" in found[21]
+
+
+def test_a_stopped_view_says_why(monkeypatch):
+    monkeypatch.setattr(view_changes, "view_work_max", 0)
+    assert "too long for this view" in words(storyboard_svg(run_of(FIGURE_8)))
+
+
+@pytest.mark.parametrize("events", [0, 60])
+def test_the_first_events_reveal_nothing_later(events):
+    picture = words(storyboard_svg(run_of(FIGURE_8), PictureOptions(events=events)))
+    assert "3c" not in picture and "overwritten" not in picture
+
+
+def test_the_png_carries_its_link():
+    run = run_of("raft/?n=3")
+    image = Image.open(BytesIO(pictures.storyboard_png(run)))
+    assert (image.size, image.text) == ((2560, 1440), {"parley-link": f"/{run.scenario.text}"})
+
+
+def test_the_whole_view_folds_nothing_and_has_a_limit(monkeypatch):
+    commands = "".join(f"&do=request:s2:submit:command=b@{30 + tick}" for tick in range(20))
+    run = run_of(f"raft/?n=3{commands}")
+    assert "…" in texts(storyboard_svg(run))
+    picture = view_svg(run)
+    assert [int(one) for one in texts(picture) if one.isdigit()] == list(range(1, 21))
+    assert defects(picture) == []
+    monkeypatch.setattr(view_picture, "CELLS_MAX", 59)
+    with pytest.raises(Refused, match="has 60 cells"):
+        view_svg(run)
