@@ -68,6 +68,8 @@ def painted(
                         fill=theme.of(one.fill),
                         stroke=theme.of(one.stroke),
                     )
+                case Text(text=""):
+                    continue
                 case Text():
                     one = one._replace(fill=theme.of(one.fill), size=scale * one.size)
             shapes.append(one)

@@ -15,6 +15,7 @@ from protocols.stage import RunStream, StartedRun
 from tests.pictures.svg_geometry import defects, elements, size, texts
 from tests.pictures.test_svg import SLUGS, run_of, words
 from tests.random_scenarios import random_scenario
+from tests.stage.test_stream import frames
 
 FIGURE_8 = "raft/figure-8-broken"
 
@@ -58,7 +59,7 @@ def test_captions_tell_writes_crashes_lies_and_violations():
 
 def test_the_last_frame_has_the_ticks_of_the_storyboard():
     run = run_of(FIGURE_8)
-    frame = RunStream(1, lambda: StartedRun(run, 0), None, first=1000).turn(1000)
+    frame = frames(RunStream(1, lambda: StartedRun(run, 0), None))[-1]
     assert frame.report["storyboard"] == list(panels(storyboard_svg(run)))
     assert "storyboard" not in run.report()
 
@@ -105,8 +106,8 @@ def test_the_png_carries_its_link():
 
 
 def test_the_whole_view_folds_nothing_and_has_a_limit(monkeypatch):
-    commands = "".join(f"&do=request:s2:submit:command=b@{30 + tick}" for tick in range(20))
-    run = run_of(f"raft/?n=3{commands}")
+    commands = "".join(f"&do=request:s2:submit:command=b@{10 + tick}" for tick in range(20))
+    run = run_of(f"raft/?n=3&do=fire:s2.election@2{commands}")
     assert "…" in texts(storyboard_svg(run))
     picture = view_svg(run)
     assert [int(one) for one in texts(picture) if one.isdigit()] == list(range(1, 21))

@@ -1,6 +1,5 @@
 """The SVG picture of a run: what it shows, that it is legible, and that it is reproducible."""
 
-import json
 import os
 import re
 import subprocess
@@ -24,6 +23,7 @@ from protocols.pictures.themes import THEMES
 from protocols.stage import RunStream, StartedRun
 from tests.pictures.svg_geometry import defects, elements, numbers, size, texts
 from tests.random_scenarios import random_scenario
+from tests.stage.test_stream import folded, frames
 
 ROOT = Path(__file__).parents[2]
 SLUGS = list(protocols.catalogue())
@@ -120,7 +120,7 @@ def test_every_preset_is_legible_as_chromium_measures_it():
     [
         (BLOCKED, ["✕ crashes", "in doubt", "waits for the decision", "Termination is broken"]),
         ("byzantine-generals/one-liar", ["traitor", "(lie) retreat", "Round 2", "attacks"]),
-        ("two-generals/late", ["(late) Ack 2"]),
+        ("two-generals/late", ["(late) Ack 2: Ack 1 arrived"]),
         ("two-generals/copied", ["copy"]),
         ("signed-generals/silent", ["not sent"]),
         ("raft/two-leaders", ["Partition: S1, S2 | S3, S4, S5", "The network heals", "in flight"]),
@@ -155,8 +155,8 @@ def test_each_arrow_joins_the_nodes_and_ticks_of_its_message():
 @pytest.mark.parametrize("name", ["raft/leader-returns", "byzantine-generals/one-liar", BLOCKED])
 def test_arrows_have_the_labels_colours_and_weights_that_the_page_gets(name):
     run, theme = run_of(name), THEMES["light"]
-    frame = RunStream(1, lambda: StartedRun(run, 0), None, first=2000).turn(2000)
-    looks = [one["arrow"] for one in map(json.loads, frame.events) if "arrow" in one]
+    events = folded([], frames(RunStream(1, lambda: StartedRun(run, 0), None)))
+    looks = [one["arrow"] for one in events if "arrow" in one]
     picture = svg(run)
     labels = {
         (one.text.removeprefix("(lie) "), one.get("fill"), one.get("font-weight") == "bold")

@@ -44,8 +44,10 @@ def test_only_the_scenarios_on_the_page_are_simulated_and_only_once(web: Client)
     web.get("/")
     assert result_of.cache_info().misses == len(tour_cards())
     web.get("/?q=raft")
+    simulated = result_of.cache_info().misses
+    assert 0 < simulated - len(tour_cards()) <= SCENARIOS_PER_PAGE  # tours show some of them too
     web.get("/?q=Raft")  # not from the page cache
-    assert result_of.cache_info().misses == len(tour_cards()) + SCENARIOS_PER_PAGE
+    assert result_of.cache_info().misses == simulated
 
 
 def test_further_scenarios_are_on_the_next_page(web: Client) -> None:
