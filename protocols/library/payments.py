@@ -823,8 +823,7 @@ class Payments(ServiceCalls):
         for key, status in book.items():
             if not status.startswith(AT):
                 rows[key, status] = (f"Gateway stores “{status}”", _payment_cell(key, HELD))
-        each = ", ".join(f"{key} {how_often(n)}" for key, n in charges.items() if n > 1)
-        note = (each or "no payment twice") if self.dates > 1 else ""
+        note = f"for {quantity(len(charges), 'payment')}" if charges else ""
         totals = {
             CHARGED: Cell(
                 quantity(charges.total(), "charge"), None, FINAL if charges else HELD, note
