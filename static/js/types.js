@@ -38,6 +38,7 @@
  * @property {string|null} by
  * @property {boolean} copy
  * @property {boolean} lie
+ * @property {import("./wire.js").ArrowLook|null} look null in a game with secret traitors
  *
  * @typedef {object} Span
  * @property {string} node

@@ -35,7 +35,9 @@ function* written(marks) {
       const { text, x, y, w, angle } = thing.label;
       yield { what: `label “${text}”`, box: box(x, y, w - 6, 15 - AIR, angle) };
     }
-    if (thing.kind === "chip") {
+    if (thing.until !== undefined) continue; // a broken cell takes its place
+    if (thing.caption) yield { what: `label of cell “${thing.text}”`, box: thing.caption.box };
+    if (thing.kind === "chip" || thing.kind === "cell") {
       yield { what: `chip “${thing.text}”`, box: box(thing.x, thing.y, thing.w, 2 * (thing.y1 - thing.y)) };
     } else if (thing.type === "mark" && thing.text) {
       const x = thing.x + thing.side * (14 + thing.w / 2);
@@ -106,7 +108,7 @@ export async function judge(runs, widths) {
     for (const width of widths) {
       const marks = layout(trace, story, { width, description, measure: measured });
       const things = [...written(marks), ...captions(marks, story, bands, bars)];
-      const arrows = [...marks.byKey.values()].filter(({ type }) => type === "arrow");
+      const arrows = [...marks.byKey.values()].filter(({ type, weight }) => type === "arrow" && weight !== "quiet");
       const shown = arrows.filter(({ label }) => label && (!label.tight || label.shared)).length;
       const wrong = [...collisions(things), ...cut(things, marks.lanes.width), ...covered(marks)];
       found.push({ name, width, arrows: arrows.length, shown, height: marks.height, wrong });

@@ -81,3 +81,12 @@ def test_the_map_is_accessible(
     choose(stage.page, "#view-map")
     expect(stage.page.locator(".mp-dot").first).to_be_visible()
     accessible(stage.page)
+
+
+def test_a_large_run_opens_on_the_map_and_fills_the_informed_nodes(page: Page):
+    page.goto("/gossip/?n=14&mode=push#e=0")
+    expect(page.locator(".mp-node:not([data-filled])")).to_have_count(14)
+    page.keyboard.press("End")
+    expect(page.locator(".mp-node[data-filled]")).to_have_count(14)
+    choose(page, "#view-map")
+    expect(page.locator("#diagram")).to_be_visible()

@@ -42,6 +42,8 @@ def test_the_strip_shows_the_run_and_moves_the_paper(
     )
     page = stage.page
     strip = page.locator(".dg-mini")
+    expect(strip).to_be_hidden()
+    choose(page, "#view-minimap")
     expect(strip).to_be_visible()
     expect(strip.locator(".violation")).to_have_attribute("d", strokes(2))
     expect(strip.locator(".fault")).to_have_attribute("d", strokes(1))
@@ -66,8 +68,9 @@ def test_the_strip_shows_the_run_and_moves_the_paper(
 
 def test_it_is_where_there_is_room(page: Page):
     strip = page.locator(".dg-mini")
-    page.set_viewport_size({"width": 1024, "height": 800})
     Stage(page).open(f"/{LONG}")
+    choose(page, "#view-minimap")
+    page.set_viewport_size({"width": 1024, "height": 800})
     expect(strip).to_be_hidden()
     page.set_viewport_size({"width": 1440, "height": 1000})
     expect(strip).to_be_visible()
@@ -80,6 +83,7 @@ def test_it_is_where_there_is_room(page: Page):
 def test_it_appears_only_for_a_run_longer_than_the_window_and_moves_nothing(page: Page):
     page.set_viewport_size({"width": 1440, "height": 1000})
     Stage(page).open(f"/{SHORT}")
+    choose(page, "#view-minimap")
     strip, last_head = page.locator(".dg-mini"), page.locator(".dg-node").last
     expect(strip).to_be_hidden()
     before = last_head.bounding_box()

@@ -126,3 +126,15 @@ def test_a_changed_decision_has_the_original_one_beside_it(stage: Stage):
     stage.arrow("2~1.Order").focus()
     stage.after(stage.action("drop").click)
     expect(page.locator("[data-original] .dg-chip")).to_have_text(["original: attack"])
+
+
+def test_the_chosen_value_is_marked_and_the_bar_has_left_phase_1(stage: Stage):
+    page = stage.open("/paxos/?do=request:p1.propose:value=x@0").page
+    choose(page, "#future")
+    cell = page.locator('.dg-mark[data-kind="cell"]')
+    seek_end_of(stage, 1)
+    expect(cell).to_have_count(0)
+    seek_end_of(stage, 3)
+    expect(cell).to_contain_text("x is chosen")
+    expect(page.locator(".dg-status-label")).not_to_contain_text("promises")
+    expect(page.locator('.dg-key [data-sign="colour"]')).to_have_text(["x"])

@@ -64,3 +64,15 @@ export function crowd(messages, lanes) {
   }
   return traceOf(events, lanes);
 }
+
+/** The same list, and a count of the reads of its items: a measure of work that needs no clock. */
+export function counted(items) {
+  const count = { reads: 0 };
+  const list = new Proxy(items, {
+    get(target, key) {
+      if (typeof key === "string" && /^\d/.test(key)) count.reads += 1;
+      return target[key];
+    },
+  });
+  return [list, count];
+}

@@ -40,7 +40,7 @@ function oklab([r, g, b]) {
 const apart = (one, other) => Math.hypot(...oklab(one).map((part, at) => part - oklab(other)[at]));
 
 for (const [theme, name] of ["light", "dark"].entries()) {
-  const hues = Array.from({ length: 8 }, (_, n) => colour(`hue-${n}`, theme));
+  const hues = Array.from({ length: 6 }, (_, n) => colour(`hue-${n}`, theme));
 
   test(`${name}: every hue can be read on the paper and on a band`, () => {
     for (const ground of ["bg", "band"]) {

@@ -79,10 +79,11 @@ export function createDiagram(root, callbacks = {}) {
   function draw(at = present()) {
     if (marks.settings.printed) return drawForPrint(at);
     const range = eye.range();
+    const sight = eye.sight();
     drawView(frame, marks, view, range, {
       pinned: messageOf(view.selection), cause: messageOf(view.cause), hovered: view.hovered, now: at,
       focused: messageOf(focusing) ?? focused(), current: marks.events[currentEvent(view)]?.message ?? null,
-      jumping: eye.isJumping(),
+      jumping: eye.isJumping(), sight: { ...sight, left: sight.left + marks.lanes.axis },
     });
     if (callbacks.onAim) drawHandles(frame, marks, view, range);
     drawCausality(frame, marks, view, view.hovered, range);
@@ -93,7 +94,10 @@ export function createDiagram(root, callbacks = {}) {
   function drawForPrint(at) {
     const range = { from: 0, to: paperHeight(marks, view) };
     const shown = view.spoilers && !view.spot ? { ...view, count: marks.events.length } : view;
-    drawView(frame, marks, shown, range, { pinned: null, cause: null, hovered: null, focused: null, current: null, now: at });
+    drawView(frame, marks, shown, range, {
+      pinned: null, cause: null, hovered: null, focused: null, current: null, now: at,
+      sight: { ...range, left: marks.lanes.axis, right: marks.lanes.width },
+    });
     drawCausality(frame, marks, view, null, range);
   }
 

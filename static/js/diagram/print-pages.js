@@ -16,7 +16,7 @@ const DRAWN = ".dg-sheet:not(.dg-hold) > g:not(.dg-highlights) > *, .dg-ticks > 
 export function printPages(page, redraw, link, now) {
   const root = byId("diagram");
   printWhole(page, redraw, link, [root], () => {
-    fill(byId("print-sheet"), heads(root), ...slices(root), ...unlabelled(root));
+    fill(byId("print-sheet"), heads(root), ...slices(root), legend(root), ...unlabelled(root));
     set(byId("print-sheet"), { "data-spoilers": root.getAttribute("data-spoilers") });
     fill(byId("print-properties"), ...properties(now()));
     fill(byId("print-changes"), ...changes(now()));
@@ -44,7 +44,7 @@ function slices(root) {
   const height = hidden ? extentOf(hidden).to : size(root, "height");
   const rounds = numbers(root, '[data-kind="round"] > rect', "y").map((y) => y - 5);
   const breaks = numbers(root, '[data-kind="break"] > rect', "y");
-  const texts = [...root.querySelectorAll(".dg-paper text, .dg-pill")].map(extentOf);
+  const texts = [...root.querySelectorAll(".dg-paper text, .dg-pill, .dg-cell")].map(extentOf);
   const width = size(root, "width");
   const piece = (/** @type {import("./layout/page-breaks.js").Slice} */ { from, to }) =>
     row(picture(width, from, to - from, drawn.filter((one) => one.to > from && one.from < to)
@@ -53,11 +53,16 @@ function slices(root) {
     .map((part) => el("tbody", {}, ...part.map(piece)));
 }
 
+/** @param {Element} root */
+const legend = (root) =>
+  el("tbody", { class: "dg" }, ...[...root.querySelectorAll(".dg-key")].map((one) => row(one.cloneNode(true))));
+
 /** On the screen, a label without room shows under the pointer; on paper its message is listed.
  * @param {Element} root */
 function unlabelled(root) {
   const labelled = new Set([...root.querySelectorAll(".dg-label")].map((one) => one.getAttribute("data-message")));
-  const missing = [...root.querySelectorAll(".dg-arrow")].filter((one) => !labelled.has(one.getAttribute("data-name")));
+  const missing = [...root.querySelectorAll('.dg-arrow:not([data-weight="quiet"])')]
+    .filter((one) => !labelled.has(one.getAttribute("data-name")));
   if (missing.length === 0) return [];
   return [el("tbody", { class: "print-unlabelled" }, row(el("h2", { class: "over" }, "Arrows without room for a label")),
     ...missing.map((one) => row(el("span", {}, one.getAttribute("aria-label")))))];

@@ -29,6 +29,9 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   let scrolled = null;
   /** @type {ReturnType<typeof setTimeout> | undefined} runs while the paper is jumping */
   let jumping;
+  /** @type {ReturnType<typeof setTimeout> | undefined} runs until the paper rests */
+  let scrolling;
+  let left = 0;
   let follows = true;
   const ended = new AbortController();
   const on = (/** @type {string} */ type, /** @type {() => void} */ listener) =>
@@ -88,7 +91,11 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   on("scroll", edge);
   on("scroll", () => {
     scrolled = scroller.scrollTop;
+    left = scroller.scrollLeft;
     look();
+    // The legend and the labels at the edges depend on exactly what is in sight.
+    clearTimeout(scrolling);
+    scrolling = setTimeout(redraw, SETTLED_MS);
   });
   for (const hand of ["wheel", "touchmove", "leaf"]) on(hand, () => { follows = false; });
 
@@ -108,7 +115,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     reveal,
     isJumping: () => jumping !== undefined,
     width: () => (width ||= scroller.clientWidth),
-    sight: () => ({ from: top(), to: top() + high() }),
+    sight: () => ({ from: top(), to: top() + high(), left, right: left + width }),
     /** @param {number} by what is in sight was drawn elsewhere */
     shift(by) {
       scrollTo(top() + by, false);
@@ -121,6 +128,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     },
     close() {
       clearTimeout(jumping);
+      clearTimeout(scrolling);
       ended.abort();
       resized.disconnect();
     },

@@ -7,7 +7,6 @@
  */
 
 import { headsOf } from "../diagram/draw/lifeline-heads.js";
-import { assignHues, hueOf } from "../diagram/layout/colours.js";
 import { makeDot, makeLine, makeNode, shapeLine, shapeNode } from "./elements.js";
 import { sharesOf, wordAt } from "./labels.js";
 import { channelsOf } from "./messages.js";
@@ -89,8 +88,8 @@ function currentFields(view, id, node) {
   return Object.fromEntries(persistedFields(view, id).map((name) => [name, node.state[name]]));
 }
 
-/** @type {WeakMap<object, import("../diagram/layout/colours.js").Hues>} */
-const hues = new WeakMap();
+/** @param {Flight} flight */
+const isQuiet = ({ message }) => message.look?.weight === "quiet";
 
 /** Where the messages under way have said what they are. @type {WeakMap<Element, Map<string, number>>} */
 const said = new WeakMap();
@@ -99,16 +98,15 @@ const said = new WeakMap();
  * @param {string|null} chosen */
 export function drawFlights({ lines, dots }, view, places, flights, chosen) {
   const { description, count } = view;
-  const known = (description && hues.get(description)) ?? assignHues(description);
-  if (description) hues.set(description, known);
-  const labelIn = (/** @type {Flight} */ { message }) =>
-    (flights.length <= WORDS || message.name === chosen ? labelOf(message, description) : "");
+  const loud = flights.filter((flight) => !isQuiet(flight));
+  const labelIn = (/** @type {Flight} */ flight) =>
+    ((loud.length <= WORDS && !isQuiet(flight)) || flight.key === chosen ? labelOf(flight.message, description) : "");
   const shares = sharesOf(flights, labelIn, places, said.get(lines) ?? new Map());
   said.set(lines, shares);
   const look = (/** @type {Flight} */ flight) => {
     const { message, key } = flight;
     return {
-      hue: hueOf(known, description, message.kind, message.body), chosen: message.name === chosen,
+      hue: isQuiet(flight) ? null : message.look?.hue ?? null, chosen: message.name === chosen,
       label: labelIn(flight), spot: wordAt(flight, shares.get(key)),
     };
   };
@@ -120,7 +118,7 @@ export function drawFlights({ lines, dots }, view, places, flights, chosen) {
     const label = labelOf(flight.message, description);
     setAttributes(element, {
       "data-hue": hue, "data-lie": flight.message.lie, "data-stage": flight.stage,
-      "data-chosen": picked, title: label,
+      "data-weight": flight.message.look?.weight, "data-chosen": picked, title: label,
       tabindex: flight === tabbed ? 0 : -1,
       "aria-label": messageName(flight.message, label, count),
     });

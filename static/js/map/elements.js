@@ -9,6 +9,8 @@
 
 import { html, setAttributes, svg, write } from "../ui/svg.js";
 
+/** A title of up to so many characters stands in its disc, a longer one beside it. */
+const DISC_CHARS = 3;
 const TIP = 8;
 const CROSS = "M-6 -6L6 6M6 -6L-6 6";
 const BAR = "M0 -8V8";
@@ -16,9 +18,9 @@ const BAR = "M0 -8V8";
 const SIGNS = { down: "✕", paused: "‖", traitor: "⚑" };
 
 /** @param {Body} body */
-export const makeNode = ({ id, initial }) => html("button", { type: "button", class: "mp-node", "data-id": id },
+export const makeNode = ({ id }) => html("button", { type: "button", class: "mp-node", "data-id": id },
   [html("span", { class: "mp-disc", "aria-hidden": "true" },
-    [html("span", {}, [initial]), html("span", { class: "mp-sign" })]),
+    [html("span"), html("span", { class: "mp-sign" })]),
   html("span", { class: "mp-title" }), html("span", { class: "mp-status" }),
   html("span", { class: "mp-chip" })]);
 
@@ -27,7 +29,9 @@ export const makeNode = ({ id, initial }) => html("button", { type: "button", cl
 export function shapeNode(element, body, places, { chosen, tabbed }) {
   const [disc, title, status, chip] = element.children;
   write(disc.children[1], SIGNS[body.status] ?? "");
-  write(title, body.title);
+  const inDisc = body.title.length <= DISC_CHARS;
+  write(disc.children[0], inDisc ? body.title : places.nodes === "compact" ? body.initial : "");
+  write(title, inDisc ? "" : body.title);
   write(status, body.word);
   const more = body.chip === body.word ? body.detail : body.chip;
   write(chip, more);
@@ -37,7 +41,7 @@ export function shapeNode(element, body, places, { chosen, tabbed }) {
   const above = y < places.middle;
   style.top = `${(above ? y + places.r : y - places.r).toFixed(1)}px`;
   setAttributes(element, {
-    "data-above": above, "data-lasts": body.lasts || null,
+    "data-above": above, "data-lasts": body.lasts || null, "data-hue": body.hue, "data-filled": body.filled,
     "data-status": body.status, "data-chosen": chosen, "data-now": body.fresh,
     tabindex: tabbed ? 0 : -1, title: body.title,
     "aria-label": [body.title, `node ${body.id}`, body.word, more].filter(Boolean).join(", "),
@@ -57,7 +61,7 @@ export const makeLine = ({ key }) => svg("g", { class: "mp-line", "data-name": k
 /** @param {number} n */
 const px = (n) => Math.round(n * 10) / 10;
 
-/** @typedef {{hue: number, chosen: boolean, label: string, spot: import("./node-positions.js").Point}} Look
+/** @typedef {{hue: number|null, chosen: boolean, label: string, spot: import("./node-positions.js").Point}} Look
  * no label where it is too crowded; spot: where it stands */
 
 /** @param {Element} group @param {Flight} flight @param {Look} look */
@@ -68,7 +72,7 @@ export function shapeLine(group, { message, path, to, stage }, { hue, chosen, la
   const d = `M${px(path.x0)} ${px(path.y0)}L${px(to.x)} ${px(to.y)}`;
   setAttributes(group, {
     "data-hue": hue, "data-stage": stage, "data-fate": message.fate, "data-lie": message.lie,
-    "data-chosen": chosen,
+    "data-weight": message.look?.weight, "data-chosen": chosen,
   });
   setAttributes(hit, { d });
   setAttributes(way, { d });

@@ -9,7 +9,11 @@
 import { createDiagram } from "../diagram/diagram.js";
 import { createMinimap } from "../diagram/draw/minimap.js";
 import { blankView } from "../diagram/layout/view.js";
-import { byId, set } from "../ui/dom.js";
+import { byId, recallInTab, rememberInTab, set } from "../ui/dom.js";
+
+/** A laptop has room for so many lifelines. A run with more nodes opens on the map. */
+const MOST_LIFELINES = 12;
+const MINIMAP_KEY = "parley.minimap";
 
 /** @param {import("../diagram/diagram.js").Callbacks & import("../map/map.js").Callbacks} callbacks */
 export function createDiagramAndMap(callbacks) {
@@ -21,6 +25,8 @@ export function createDiagramAndMap(callbacks) {
   /** @type {ReturnType<typeof import("../map/map.js").createMap> | null} */
   let map = null;
   let front = false;
+  // A class stays on the diagram, where its questions are drawn.
+  let automatic = !byId("stage").dataset.code;
 
   /** @param {Partial<View>} next */
   function update(next) {
@@ -28,6 +34,20 @@ export function createDiagramAndMap(callbacks) {
     diagram.update(next);
     minimap.update();
     if (front) map?.update({ ...next, times: diagram.times() });
+    const nodes = next.trace?.header?.nodes;
+    if (nodes && automatic && front !== (nodes.length > MOST_LIFELINES)) turn();
+  }
+
+  function choose() {
+    automatic = false;
+    turn();
+  }
+
+  /** @param {boolean} shown */
+  function showMinimap(shown) {
+    rememberInTab(MINIMAP_KEY, shown ? "shown" : "hidden");
+    set(roots.diagram, { "data-minimap": shown });
+    set(byId("view-minimap"), { "aria-pressed": String(shown) });
   }
 
   /** @param {number} count @param {number} fraction @param {number} rate */
@@ -58,9 +78,11 @@ export function createDiagramAndMap(callbacks) {
     else map = createMap(roots.map, view, callbacks);
   }
 
-  toggle.addEventListener("click", turn);
+  toggle.addEventListener("click", choose);
+  showMinimap(recallInTab(MINIMAP_KEY, "hidden") === "shown");
+  byId("view-minimap").addEventListener("click", () => showMinimap(!roots.diagram.hasAttribute("data-minimap")));
   return {
-    update, move, turn,
+    update, move, turn: choose,
     times: diagram.times, showEvent: diagram.showEvent,
     focus: (/** @type {Selection} */ selection) => (front && map ? map : diagram).focus(selection),
     anchor: (/** @type {Selection} */ selection) => (front && map ? map : diagram).anchor(selection),

@@ -11,6 +11,7 @@ const FAULTS = new Set(["message-dropped", "message-duplicated", "message-withhe
 export function sortOf(event) {
   if (event.kind === "property-violated") return "violation";
   if (FAULTS.has(event.kind) || event.honest) return "fault";
+  if (event.marks) return "decision";
   const state = event.kind === "node-started" ? {} : event.state ?? {};
   const decided = state.decision ?? state.leader;
   return decided === null || decided === undefined ? null : "decision";

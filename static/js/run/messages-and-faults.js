@@ -65,7 +65,7 @@ function message(story, event, seq) {
     name, base, ...known,
     sent: seq, sentAt: event.at, end: null, endAt: null,
     fate: "flying", by: null,
-    copy: name !== base, lie: known.honest !== null,
+    copy: name !== base, lie: known.honest !== null, look: event.arrow ?? null,
   };
 }
 

@@ -20,7 +20,7 @@
 const EVERY = 256;
 
 /** What a handler does. These events directly follow the event that ran the handler. */
-const EFFECTS = new Set(["message-sent", "message-duplicated", "message-withheld", "timer-set",
+export const EFFECTS = new Set(["message-sent", "message-duplicated", "message-withheld", "timer-set",
   "timer-cancelled"]);
 
 /** @type {WeakMap<WireEvent[], {key: string, states: State[]}>} */

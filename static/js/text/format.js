@@ -100,7 +100,8 @@ const LABEL_MAX_CHARS = 200;
 /** @param {StoryMessage} message @param {Description|null} description */
 export function labelOf(message, description) {
   const template = description?.messages.find(({ kind }) => kind === message.kind)?.label;
-  const filled = fillTemplate(template || message.kind, message.body).slice(0, LABEL_MAX_CHARS).trim();
+  const label = message.look?.label ?? fillTemplate(template || message.kind, message.body);
+  const filled = label.slice(0, LABEL_MAX_CHARS).trim();
   const said = filled.replace(/[ :]+$/, "") || message.kind;
   const copy = message.copy ? ` (copy ${message.name.split("*")[1]})` : "";
   return said + (message.lie ? " (lie)" : "") + copy;
@@ -151,4 +152,16 @@ export function shorten(text, width, measure) {
     else fits = middle;
   }
   return `${text.slice(0, fits)}…`;
+}
+
+/** Breaks a text between words; a word that is too long keeps its line.
+ * @param {string} text @param {number} width @param {(text: string) => number} measure */
+export function wrap(text, width, measure) {
+  /** @type {string[]} */
+  const lines = [];
+  for (const word of text.split(" ").filter(Boolean)) {
+    if (lines.length > 0 && measure(`${lines.at(-1)} ${word}`) <= width) lines[lines.length - 1] += ` ${word}`;
+    else lines.push(word);
+  }
+  return lines;
 }

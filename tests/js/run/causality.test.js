@@ -10,7 +10,7 @@ import {
 } from "../../../static/js/run/causal-cone.js";
 import { clocksOf, vectorOf } from "../../../static/js/run/clocks.js";
 import { readStory } from "../../../static/js/run/messages-and-faults.js";
-import { crowd, delivered, dropped, load, NAMES, sent, traceOf } from "../runs.js";
+import { counted, crowd, delivered, dropped, load, NAMES, sent, traceOf } from "../runs.js";
 
 /** 1 asks 2 and 3, 2 passes on, 3 hears of nothing; and 3 had something to say to 1. */
 const EVENTS = [
@@ -126,13 +126,13 @@ test("a clock in words, and where it stands", () => {
   assert.deepEqual(endsOf(marks, asked).map(({ side, seqs }) => [side, seqs]), [[-1, [3]]]);
 });
 
-test("at ten thousand messages a cone is found within a fraction of a frame", () => {
+test("at ten thousand messages a cone needs a few hundred clock entries", () => {
   const long = readStory(crowd(10_000, 8));
   const clocks = clocksOf(long.events, Array.from({ length: 8 }, (_, n) => String(n + 1)));
-  const started = performance.now();
+  const [rows, count] = counted(clocks.rows);
   for (let n = 0; n < 100; n += 1) {
     const focus = focusOf(long, { selection: null, count: 0 }, long.messages[n * 100].name);
-    assert.ok(coneSizes(coneOf(clocks, /** @type {any} */ (focus))).past > 0);
+    assert.ok(coneSizes(coneOf({ ...clocks, rows }, /** @type {any} */ (focus))).past > 0);
   }
-  assert.ok((performance.now() - started) / 100 < 4);
+  assert.ok(count.reads / 100 < 300);
 });

@@ -3,7 +3,7 @@ import test from "node:test";
 
 import { listedBefore } from "../../../static/js/panels/log.js";
 import { buildIndex, findEvents, nextHit } from "../../../static/js/run/log-search-matches.js";
-import { load } from "../runs.js";
+import { counted, load } from "../runs.js";
 
 const none = () => "";
 
@@ -28,13 +28,12 @@ test("what was read stays read when the list grows", () => {
   assert.deepEqual(findEvents(said, "one"), [0, 1]);
 });
 
-test("50,000 events are searched at once", () => {
+test("50,000 events are searched in one pass", () => {
   const events = Array.from({ length: 50_000 }, (_, n) =>
     ({ kind: "message-sent", at: n, node: "1", text: `Node ${n} speaks` }));
-  const said = buildIndex(events, none);
-  const started = performance.now();
-  assert.equal(findEvents(said, "speaks 49999").length, 1);
-  assert.ok(performance.now() - started < 250);
+  const [index, count] = counted(buildIndex(events, none));
+  assert.equal(findEvents(index, "speaks 49999").length, 1);
+  assert.equal(count.reads, events.length);
 });
 
 test("from hit to hit, and round", () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 
 import { stretchAt, stretchesOf, stretchWords } from "../../../static/js/run/repetitions.js";
-import { delivered, load, NAMES, sent, traceOf } from "../runs.js";
+import { counted, delivered, load, NAMES, sent, traceOf } from "../runs.js";
 
 const never = () => false;
 
@@ -49,9 +49,8 @@ test("short runs that explain something are left whole", () => {
   }
 });
 
-test("50,000 events are read at once", () => {
-  const events = idle(7, 3_600);
-  const started = performance.now();
+test("50,000 events are read in one pass", () => {
+  const [events, count] = counted(idle(7, 3_600));
   assert.equal(stretchesOf(events, never).length, 1);
-  assert.ok(performance.now() - started < 1_000);
+  assert.ok(count.reads < 2 * events.length);
 });

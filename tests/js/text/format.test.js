@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { initialsOf } from "../../../static/js/diagram/draw/lifeline-heads.js";
-import { assignHues, hueOf } from "../../../static/js/diagram/layout/colours.js";
 import { chipFields, chipOf, chipTexts, chipTitle } from "../../../static/js/node-state/chips.js";
 import {
   fillTemplate, formatValue, labelOf, labelValue, linkValue, messageName, nodeTitle, plural,
@@ -97,15 +96,6 @@ test("a chip draws a grid in little while it can be told apart, and counts the r
 test("too long a word ends in an ellipsis", () => {
   assert.equal(shorten("coordinator", 40, (text) => text.length * 7), "coor…");
   assert.equal(shorten("ok", 40, (text) => text.length * 7), "ok");
-});
-
-test("one value has one hue, kinds have their own", () => {
-  const hues = assignHues(description);
-  const hue = (kind, body) => hueOf(hues, description, kind, body);
-  assert.equal(new Set([hue("Order", { value: "attack" }), hue("Order", { value: "retreat" }),
-    hue("Ok", {})]).size, 3);
-  assert.equal(hue("Unknown", {}), hue("Unknown", { any: 1 }));
-  assert.ok([..."abcdefgh"].every((kind) => [0, 4, 6, 7].includes(hue(kind, {}))), "none wears the hue of another");
 });
 
 test("real messages have real labels", () => {

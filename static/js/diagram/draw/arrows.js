@@ -8,11 +8,14 @@
  * @typedef {"future"|"flying"|"done"} Stage
  */
 
+import { TAG_PX } from "../layout/arrow-labels.js";
+import { CELL_PX } from "../layout/cells.js";
+import { PAD, TEXT_LINE_PX } from "../layout/label-placement.js";
 import { chipHeight, NOTE_AWAY_PX } from "../layout/lifeline-marks.js";
 import { html, setAttributes, svg } from "../../ui/svg.js";
 
 const TIP = 9;
-const TIP_HALF = 4;
+const TIP_HALF = 3.25;
 
 /** @param {{seq: number, end?: number|null, message?: {fate: string}}} thing
  * @param {number} count @returns {Stage} */
@@ -49,6 +52,9 @@ const CROSS = "M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5";
 const BAR = "M0 -7V7";
 
 /** @param {Arrow} arrow */
+const inkOf = ({ hue, weight, message }) => ({ "data-hue": hue, "data-weight": weight, "data-lie": message.lie });
+
+/** @param {Arrow} arrow */
 export function makeArrow(arrow) {
   const { message } = arrow;
   return svg("g", {
@@ -63,8 +69,8 @@ export function makeArrow(arrow) {
 export function shapeArrow(group, arrow) {
   const [hit, line, head, twin] = group.children;
   const d = path(arrow);
-  const { fate, lie, copy } = arrow.message;
-  setAttributes(group, { "data-fate": fate, "data-hue": arrow.hue, "data-lie": lie, "data-copy": copy });
+  const { fate, copy } = arrow.message;
+  setAttributes(group, { ...inkOf(arrow), "data-fate": fate, "data-copy": copy });
   setAttributes(hit, { d });
   setAttributes(line, { d });
   setAttributes(head, { d: fate === "delivered" ? tip(arrow.way) : "" });
@@ -75,38 +81,42 @@ export function shapeArrow(group, arrow) {
 const origin = ({ x0, y0 }) => `M${px(x0 - 3)} ${px(y0)}a3 3 0 1 0 6 0a3 3 0 1 0 -6 0`;
 
 /** A cross where a message died, a bar where a traitor kept it back. @param {Arrow} arrow */
-export function makeCross({ way, message }) {
+export function makeCross({ way, message, weight }) {
   const d = message.fate === "withheld" ? BAR : CROSS;
   return svg("g", {
-    class: "dg-cross", "data-fate": message.fate,
+    class: "dg-cross", "data-fate": message.fate, "data-quiet": weight === "quiet" && message.by !== "you",
     transform: `translate(${px(way.x1)} ${px(way.y1)})`,
   }, [svg("g", {}, [svg("path", { class: "dg-cross-paper", d }), svg("path", { d })])]);
 }
 
-/** @param {Arrow} arrow */
-export function makeLabel(arrow) {
-  const word = arrow.label?.word;
-  return svg("text", {
-    class: "dg-label", "data-hue": arrow.hue, "data-lie": arrow.message.lie, "aria-hidden": "true",
-    "data-message": arrow.message.name,
-  }, [arrow.label?.text ?? "",
-    ...(word ? [svg("tspan", { class: "dg-word" }, [` · ${word}`])] : [])]);
+/** @param {import("../layout/visible-labels.js").ShownLabel} shown */
+export function makeLabel({ arrow, label: { text, word, w } }) {
+  const { lie, name } = arrow.message;
+  const end = (w - PAD) / 2 - TAG_PX;
+  return svg("g", { class: "dg-label", ...inkOf(arrow), "data-message": name }, [
+    svg("text", { x: lie ? px(end) : null, dy: "0.34em" },
+      [text, ...(word ? [svg("tspan", { class: "dg-word" }, [` · ${word}`])] : [])]),
+    ...(lie ? [tag("lie", end + PAD / 2 + TAG_PX / 2, 0, TAG_PX - 2)] : []),
+  ]);
 }
 
-/** @param {Element} text @param {Arrow} arrow */
-export function shapeLabel(text, arrow) {
-  if (!arrow.label) return;
-  const { x, y, angle, tight } = arrow.label;
+/** @param {string} text @param {number} x @param {number} y @param {number} width */
+const tag = (text, x, y, width) => svg("g", { class: "dg-tag", transform: `translate(${px(x)} ${y})` }, [
+  svg("rect", { x: -width / 2, y: -7, width, height: 14, rx: 7 }), svg("text", { dy: "0.36em" }, [text]),
+]);
+
+/** @param {Element} group @param {import("../layout/label-placement.js").Label} label */
+export function shapeLabel(group, { x, y, angle, tight }) {
   const degrees = Math.round((angle * 1800) / Math.PI) / 10;
-  setAttributes(text, {
+  setAttributes(group, {
     transform: `translate(${px(x)} ${px(y)})${degrees ? ` rotate(${degrees})` : ""}`,
-    dy: "0.34em", "data-tight": tight,
+    "data-tight": tight,
   });
 }
 
 /** @param {Arrow} arrow */
 export const makeHead = (arrow) => html("div", {
-  class: "dg-head", "data-hue": arrow.hue, "data-lie": arrow.message.lie,
+  class: "dg-head", ...inkOf(arrow),
   "data-name": arrow.message.name, "data-grip": "message",
 });
 
@@ -127,8 +137,24 @@ const SHAPES = {
 export function makeMark(mark) {
   return svg("g", {
     class: "dg-mark", "data-kind": mark.kind, "data-empty": mark.empty, "data-event": mark.seq,
+    "data-hue": mark.cell?.hue, "data-state": mark.cell?.state, "data-broken": mark.cell?.broken,
     transform: `translate(${px(mark.x)} ${px(mark.y)})`,
-  }, [svg("g", {}, mark.kind === "chip" ? chip(mark) : note(mark))]);
+  }, [svg("g", {}, mark.cell ? cell(mark) : mark.kind === "chip" ? chip(mark) : note(mark))]);
+}
+
+/** @param {Mark} mark */
+function cell({ x, y, w, text, title, caption, cell: marked }) {
+  const { height, ring, away } = CELL_PX;
+  const outline = (/** @type {string} */ name, /** @type {number} */ out) => svg("rect", {
+    class: name, x: -w / 2 - out, y: -height / 2 - out, width: w + 2 * out, height: height + 2 * out, rx: 4 + out,
+  });
+  const lines = caption?.lines.map((line, index, { length }) => svg("text", {
+    class: "dg-note", x: Math.sign(caption.box.x - x) * (w / 2 + away), dy: "0.34em",
+    y: caption.box.y - y + (index - (length - 1) / 2) * TEXT_LINE_PX, "text-anchor": caption.box.x < x ? "end" : "start",
+  }, [line]));
+  const body = [outline("dg-cell", 0), svg("text", { class: "dg-chip", dy: "0.34em" }, [text])];
+  return [svg("title", {}, [title]), ...lines ?? [],
+    ...(marked?.broken ? [outline("dg-cell-ring", ring), ...body, tag("!", w / 2 + 2, -height / 2, 14)] : body)];
 }
 
 /** @param {Mark} mark */

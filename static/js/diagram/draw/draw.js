@@ -17,21 +17,27 @@ import { makeBand, shapeBand } from "./rounds-and-faults.js";
 import { drawFolds } from "./folds.js";
 import { drawGhosts } from "./ghosts.js";
 import { drawHighlights } from "./highlights.js";
+import { drawLegend } from "./legend.js";
 import { isDrawn } from "./skip-unchanged.js";
 import { drawPaper } from "./paper.js";
 import { drawStatusBars } from "./status-bars.js";
 import { bandsIn, laneEnd } from "../layout/rounds-and-faults.js";
+import { legendOf } from "../layout/legend.js";
+import { visibleLabels } from "../layout/visible-labels.js";
 import { visibleMarks } from "../layout/visible.js";
 import { labelOf, messageName } from "../../text/format.js";
 import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
 /** Room between the last event and the now-line just after it (diagram.css knows it too). */
 const SETTLE = 5;
+/** Most arrows at the edge of what is drawn have their label within this distance. */
+const BEYOND_PX = 300;
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view
  * @param {{from: number, to: number}} range @param {Eyes} eyes */
 export function drawView(frame, marks, view, range, eyes) {
-  const to = view.spoilers ? range.to : Math.min(range.to, eyes.now + SETTLE);
+  const hiddenFrom = view.spoilers ? Infinity : eyes.now + SETTLE;
+  const to = Math.min(range.to, hiddenFrom);
   const { arrows, crowd, beyond, small } = visibleMarks(marks, range.from, to, view, eyes);
   drawPaper(frame, marks, view);
   paintBands(frame, marks, view, range.from, to);
@@ -39,6 +45,10 @@ export function drawView(frame, marks, view, range, eyes) {
   paintCrowd(frame, crowd, beyond);
   drawGhosts(frame, marks, view, range.from, to);
   paintArrows(frame, arrows, view, eyes);
+  // While the paper moves, labels at its edge would jump from place to place.
+  const sight = view.rate > 0 || eyes.jumping ? { ...eyes.sight, from: range.from - BEYOND_PX, to: range.to + BEYOND_PX } : eyes.sight;
+  paintLabels(frame, visibleLabels(marks, arrows, sight, hiddenFrom, [eyes.pinned, eyes.hovered, eyes.cause]), view, eyes);
+  drawLegend(frame.legend, legendOf(marks, view, arrows, eyes.sight));
   paintMarks(frame, small, view);
   drawStatusBars(frame, marks, view, range.from, to, eyes.now);
   drawHighlights(frame, marks, view);
@@ -99,25 +109,27 @@ function paintArrows({ layers }, arrows, view, eyes) {
     shapeArrow(group, arrow);
     setAttributes(group, { ...look, tabindex: arrow === tabbed ? 0 : -1, "aria-label": spokenName(arrow, view) });
   });
-  const pointedAt = [eyes.pinned, eyes.hovered, eyes.cause];
-  const labelled = arrows.filter(({ label, message }) => label && (!label.tight || pointedAt.includes(message.name)));
-  reconcile(layers.labels, labelled, keyOf, makeLabel, (text, arrow) => {
-    const look = lookOf(arrow, count, eyes);
-    if (isDrawn(text, arrow.label, ...Object.values(look))) return;
-    shapeLabel(text, arrow);
-    setAttributes(text, look);
-  }, (arrow) => `${toneOf(arrow)} ${arrow.label?.text} ${arrow.label?.word}`);
   const lost = arrows.filter(({ message }) =>
     message.fate === "dropped" || message.fate === "withheld");
   reconcile(layers.crosses, lost, keyOf, makeCross, (cross, arrow) =>
     setAttributes(cross, { "data-stage": arrow.end !== null && arrow.end < count ? "done" : "future" }),
-  ({ way, message }) => `${message.fate} ${way.x1} ${way.y1}`);
+  ({ way, message, weight }) => `${weight} ${message.by} ${message.fate} ${way.x1} ${way.y1}`);
   const flying = arrows.filter((arrow) => stageOf(arrow, count) === "flying");
   reconcile(layers.flight, flying, keyOf, makeHead, () => {}, toneOf);
 }
 
+/** @param {Frame} frame @param {import("../layout/visible-labels.js").ShownLabel[]} labels
+ * @param {View} view @param {Eyes} eyes */
+const paintLabels = ({ layers }, labels, { count }, eyes) =>
+  reconcile(layers.labels, labels, ({ arrow }) => arrow.key, makeLabel, (group, { arrow, label, seq }) => {
+    const look = lookOf({ ...arrow, seq }, count, eyes);
+    if (isDrawn(group, label, ...Object.values(look))) return;
+    shapeLabel(group, label);
+    setAttributes(group, look);
+  }, ({ arrow, label }) => `${toneOf(arrow)} ${label.text} ${label.word}`);
+
 /** A changed run may have other words under the same name. @param {Arrow} arrow */
-const toneOf = ({ hue, message }) => `${hue} ${message.lie}`;
+const toneOf = ({ hue, weight, message }) => `${hue} ${weight} ${message.lie}`;
 
 /** @param {Arrow} arrow @param {number} count @param {Eyes} eyes */
 const lookOf = (arrow, count, eyes) => ({
@@ -146,7 +158,8 @@ const paintMarks = ({ layers }, small, view) =>
     (element, mark) => setAttributes(element, {
       "data-stage": stageOf(mark, view.count),
       "data-chosen": view.selection?.type === "event" && view.selection.seq === mark.seq,
-    }), ({ kind, x, y, w, side, dy, text, title }) => `${kind} ${x} ${y} ${w} ${side} ${dy} ${text} ${title}`);
+    }), ({ kind, x, y, w, side, dy, text, title, cell, caption }) =>
+      `${kind} ${x} ${y} ${w} ${side} ${dy} ${text} ${title} ${cell ? JSON.stringify([cell, caption]) : ""}`);
 
 /** Everything that moves with the playhead. @param {Frame} frame @param {Marks} marks
  * @param {number} count @returns {import("./playhead-animation.js").Mover[]} */

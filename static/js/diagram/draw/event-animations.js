@@ -24,8 +24,7 @@ export function animateEvents({ layers, nodes }, marks, before, count) {
     if (event.kind === "property-violated") {
       animateOnce(inner(layers.signs, `violation ${seq}`), "draw");
     }
-    animateOnce(inner(layers.marks, `chip ${seq}`), "pop");
-    animateOnce(inner(layers.marks, `note ${seq}`), "pop");
+    for (const kind of ["chip", "cell", "note"]) animateOnce(inner(layers.marks, `${kind} ${seq}`), "pop");
   }
 }
 

@@ -51,9 +51,10 @@ export function createLayers(root) {
   const scroller = html("div", { class: "dg-scroll" }, [heads, paper]);
   root.classList.add("dg");
   const more = html("p", { class: "dg-more" });
-  root.replaceChildren(scroller, more);
+  const legend = html("p", { class: "dg-key", "aria-hidden": "true" });
+  root.replaceChildren(scroller, legend, more);
   return { root, scroller, heads, nodes, gaps, paper, sheet, front, axis, ticks, layers, folds, more,
-    ...moving };
+    legend, ...moving };
 }
 
 /** What moves with the playhead. These are boxes of their own, so that the page moves them without

@@ -6,7 +6,8 @@
  * @typedef {import("../../run/state.js").State} State
  * @typedef {import("../../types.js").HeaderNode} HeaderNode
  * @typedef {{id: string, title: string, initial: string, word: string, status: string,
- *   detail: string, lasts: string, waits: string}} Head `detail` continues the `word`
+ *   detail: string, lasts: string, waits: string, hue?: number|null, filled?: boolean}} Head
+ *   `detail` continues the `word`
  */
 
 import { isDrawn } from "./skip-unchanged.js";
@@ -31,8 +32,8 @@ function statusOf(node) {
   if (node && !node.up) return fault("down", `since tick ${node.downSince}`);
   if (node && node.traitor !== null) return fault("traitor");
   if (node?.paused) return fault("paused");
-  const { name = "up", detail = "", lasts = "" } = node?.status ?? {};
-  return { status: "up", word: name, detail, lasts };
+  const { name = "up", detail = "", lasts = "", hue, filled } = node?.status ?? {};
+  return { status: "up", word: name, detail, lasts, hue, filled: filled || lasts === "holding" };
 }
 
 /** “leader, term 2”, “down since tick 2”. @param {Head} head */
@@ -83,6 +84,7 @@ function updateHead(element, head, lanes, chosen, measure) {
   write(status, lanes.gap < STACKED_PX ? stacked : line);
   setAttributes(element, {
     "data-status": head.status, "data-lasts": head.lasts || null, "data-chosen": chosen === head.id,
+    "data-hue": head.hue,
     "data-wraps": head.title.includes(" ") && measure(head.title) * TIGHT > width,
     "aria-label": `${head.title}, node ${head.id}, ${line}`,
     title: [`${head.title}: ${line}`, head.waits].filter(Boolean).join("\n"),

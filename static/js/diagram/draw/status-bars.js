@@ -6,15 +6,17 @@
  * @typedef {import("../layout/view.js").View} View
  * @typedef {import("../layout/status-bars.js").Bar} Bar
  * @typedef {import("../layout/status-bars.js").BarLabel} BarLabel
- * @typedef {BarLabel & {lines: import("../layout/status-bars.js").TextLine[]}} Written
+ * @typedef {BarLabel & {lines: import("../layout/status-bars.js").TextLine[],
+ *   hue: number|null}} Written
  */
 
+import { TEXT_LINE_PX } from "../layout/label-placement.js";
 import { laneEnd } from "../layout/rounds-and-faults.js";
-import { barsIn, barTitle, labelsOf, linesOf, TEXT_LINE_PX } from "../layout/status-bars.js";
+import { barsIn, barTitle, labelsOf, linesOf, piecesOf } from "../layout/status-bars.js";
 import { periodAt } from "../../run/lasting-statuses.js";
 import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
-const HALF_WIDTH_PX = 5;
+const HALF_WIDTH_PX = 4;
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view
  * @param {number} from @param {number} to @param {number} now the height of the playhead */
@@ -22,25 +24,30 @@ export function drawStatusBars({ layers }, marks, { count, spoilers }, from, to,
   const bars = barsIn(marks, from, to).filter(({ period }) => spoilers || period.from < count);
   const knownOf = (/** @type {Bar} */ { period }) =>
     periodAt(period, marks.events, period.from < count ? count : Infinity);
-  reconcile(layers.bars, bars, ({ period }) => String(period.from), makeBar, (path, bar) => {
+  const pieces = bars.flatMap((bar) => piecesOf(marks, bar, spoilers ? Infinity : count));
+  reconcile(layers.bars, pieces, ({ seq }) => String(seq), makeBar, (path, bar) => {
     const known = knownOf(bar);
-    const open = bar.period.to === null || !(spoilers || known.over);
-    setAttributes(path, { d: outline(bar, open ? laneEnd(marks) : bar.y1, open), "data-lasts": known.status.lasts });
+    const open = bar.last && (bar.period.to === null || !(spoilers || known.over));
+    setAttributes(path, {
+      d: outline(bar, open ? laneEnd(marks) : bar.y1, open), "data-lasts": bar.status.lasts, "data-hue": bar.status.hue,
+    });
     write(path.children[0], barTitle(known));
   });
   const isPast = (/** @type {BarLabel} */ { bar, box }) => bar.period.from < count && box.y - box.h / 2 <= now;
-  /** A label gives the reason that held at its own height. @param {BarLabel} label */
+  /** While its status lasts, a label gives the reason at the playhead; otherwise the one at its own height.
+   * @param {BarLabel} label */
   function written(label) {
     const { bar: { period }, box } = label;
     const seen = isPast(label) ? count : Infinity;
     const above = (period.changes.findLast(({ seq }) => marks.scale.y[seq] <= box.y)?.seq ?? period.from) + 1;
-    const { status } = periodAt(period, marks.events, Math.min(seen, above));
-    return { ...label, lines: linesOf(marks, label, { ...periodAt(period, marks.events, seen), status }) };
+    const known = periodAt(period, marks.events, seen);
+    const { status } = isPast(label) && !known.over ? known : periodAt(period, marks.events, above);
+    return { ...label, hue: status.hue, lines: linesOf(marks, label, { ...known, status }) };
   }
   const labels = bars.flatMap((bar) => labelsOf(marks, bar, from, to))
     .filter((label) => spoilers || isPast(label)).map(written);
   reconcile(layers.statuses, labels, ({ key }) => key, makeLabel,
-    (group, label) => setAttributes(group, { "data-stage": isPast(label) ? "done" : "future" }),
+    (group, label) => setAttributes(group, { "data-stage": isPast(label) ? "done" : "future", "data-hue": label.hue }),
     ({ box, lines }) => JSON.stringify([box, lines]));
 }
 

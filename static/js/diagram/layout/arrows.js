@@ -75,6 +75,9 @@ function wallBefore(message, lanes, partitions, x0, to) {
 /** @param {string[][]} groups @param {string} id */
 const sideOf = (groups, id) => groups.findIndex((group) => group.includes(id));
 
+/** @param {Way} way */
+export const lengthOf = ({ x0, y0, x1, y1 }) => Math.hypot(x1 - x0, y1 - y0);
+
 /** The distance of a point to a way. @param {Way} way @param {number} x @param {number} y */
 export function distance(way, x, y) {
   const dx = way.x1 - way.x0;

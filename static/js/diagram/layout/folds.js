@@ -10,6 +10,7 @@
 
 import { chipFields, chipTitle } from "../../node-state/chips.js";
 import { sortOf } from "../../run/key-events.js";
+import { markedCells } from "../../run/marked-cells.js";
 import { stretchAt, stretchesOf } from "../../run/repetitions.js";
 
 /** @type {WeakMap<object, {description: Description|null, all: Stretch[]}>} */
@@ -31,8 +32,9 @@ function readAll({ events, header }, description) {
   const held = known.get(events);
   if (held?.description === description) return held;
   const fields = chipFields(description, header);
+  const cells = markedCells(events).at;
   const all = stretchesOf(events, (event) =>
-    chipTitle(event, fields) !== "" || sortOf(event) !== null);
+    chipTitle(event, fields) !== "" || sortOf(event) !== null || cells.has(event));
   const read = { description, all };
   known.set(events, read);
   return read;

@@ -10,7 +10,7 @@
  * @typedef {import("./arrows.js").Way} Way
  * @typedef {import("./lifelines.js").Lanes} Lanes
  * @typedef {{text: string, x: number, y: number, angle: number, w: number, tight: boolean,
- *   word: string, shared?: boolean}} Label `shared`: the label of an equal message stands for it
+ *   word: string, shared?: string}} Label `shared`: the key of the equal arrow whose label stands for it
  * @typedef {{box: Box, cost: number}} Place
  * @typedef {{boxes: Pick<import("./height-index.js").Shelves<Box>, "add"|"some">,
  *   lines: (y: number) => Way[], lanes: Lanes}} Ground
@@ -19,8 +19,11 @@
 import { box, crosses, height, meet } from "./boxes.js";
 import { lifelinesBetween } from "./lifelines.js";
 
-const LABEL_HEIGHT = 15;
-const PAD = 6;
+/** Replies, chips and notes have 12 px; the measure is made for labels of 13 px. */
+export const SMALLER = 12 / 13;
+export const TEXT_LINE_PX = 15;
+/** What a label is wider than its text. */
+export const PAD = 6;
 const OFF = 9;
 /** So many times as far from its arrow, a long label passes the symbols at both ends. */
 const FURTHER = 2.1;
@@ -63,7 +66,9 @@ function spots(way, lanes, w, wish) {
     if (slack <= 4) return [0, 0.15, -0.15, 0.35, -0.35].map((share) => middle + share * (to - from));
     return [0, 0.45, -0.45, 0.85, -0.85].map((share) => middle + slack * share);
   });
-  return found.length > 0 ? found : [(way.x0 + way.x1) / 2];
+  // A label that is longer than a stretch should not reach beyond the ends of an arrow that has room for it.
+  const [least, most] = [Math.min(way.x0, way.x1) + w / 2, Math.max(way.x0, way.x1) - w / 2];
+  return least < most ? [...new Set(found.map((x) => Math.min(Math.max(x, least), most)))] : found;
 }
 
 /** The boxes worth trying, with what each costs by itself; the wished share of the way first.
@@ -90,9 +95,9 @@ function places(way, lanes, w, wish, close) {
 function beside(way, t, angle, side, w, steep) {
   const x = way.x0 + t * (way.x1 - way.x0);
   const y = way.y0 + t * (way.y1 - way.y0);
-  if (steep) return box(x, y, w, LABEL_HEIGHT);
+  if (steep) return box(x, y, w, TEXT_LINE_PX);
   return box(x - Math.sin(angle) * OFF * side, y + Math.cos(angle) * OFF * side,
-    w, LABEL_HEIGHT, angle);
+    w, TEXT_LINE_PX, angle);
 }
 
 /** @param {Box} b */
@@ -133,13 +138,13 @@ export function cheapest(ground, all, own, mostCrossed) {
 /** The last resort: upright and touching the arrow, which fits between two rows of chips.
  * @param {Way} way @param {number} w @returns {Place[]} */
 const upright = ({ x0, y0, x1, y1 }, w) => [0, -0.5, 0.5].flatMap((aside) => [0.5, 0.7, 0.3, 0.85].map((t) => ({
-  box: box(x0 + t * (x1 - x0) + aside * w, y0 + t * (y1 - y0), w, LABEL_HEIGHT), cost: COST.upright,
+  box: box(x0 + t * (x1 - x0) + aside * w, y0 + t * (y1 - y0), w, TEXT_LINE_PX), cost: COST.upright,
 })));
 
 /** Beyond the end of a stub, which is too short to carry words.
  * @param {Way} way @param {number} w @returns {Place[]} */
 const beyond = (way, w) => [0, 16, -16].map((dy) => ({
-  box: box(way.x1 + Math.sign(way.x1 - way.x0) * (w / 2 + 8), way.y1 + dy, w, LABEL_HEIGHT),
+  box: box(way.x1 + Math.sign(way.x1 - way.x0) * (w / 2 + 8), way.y1 + dy, w, TEXT_LINE_PX),
   cost: Math.abs(dy) / 8,
 }));
 
@@ -157,10 +162,21 @@ export function placeLabel(way, text, width, wish, ground, mostCrossed = MOST_CR
   const close = mostCrossed <= 1;
   const all = wish > 1 ? beyond(way, w)
     : [...places(way, ground.lanes, w, wish, close), ...close ? [] : upright(way, w)];
-  const found = cheapest(ground, all, way, mostCrossed);
-  const tight = found.cost === Infinity;
-  if (!tight) ground.boxes.add(found.box, top(found.box), foot(found.box));
-  return { text, x: found.box.x, y: found.box.y, angle: found.box.angle, w, tight, word: "" };
+  return labelAt(cheapest(ground, all, way, mostCrossed), text, ground);
+}
+
+/** A label at the given place, which it occupies unless the place is ruled out.
+ * @param {Place} place @param {string} text @param {Ground} ground @returns {Label} */
+export function labelAt({ box: b, cost }, text, ground) {
+  const tight = cost === Infinity;
+  if (!tight) occupy(ground, b);
+  return { text, x: b.x, y: b.y, angle: b.angle, w: b.w, tight, word: "" };
+}
+
+/** Where a tight label shows: above the middle of its arrow. @param {Way} way */
+export function middleOf(way) {
+  const { x, y, angle } = beside(way, 0.5, slope(way), -1, 0, Math.abs(slope(way)) > STEEP);
+  return { x, y, angle };
 }
 
 /** Takes room for something that stands where it must. @param {Ground} ground @param {Box} b */

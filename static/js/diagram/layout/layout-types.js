@@ -8,10 +8,14 @@
  * @typedef {import("./arrows.js").Way} Way
  * @typedef {import("./label-placement.js").Label} Label
  * @typedef {{type: "arrow", key: string, seq: number, end: number|null, message: StoryMessage,
- *   way: Way, hue: number, label: Label|null, y0: number, y1: number}} Arrow
+ *   way: Way, hue: number|null, weight: import("../../wire.js").ArrowLook["weight"],
+ *   label: Label|null, y0: number, y1: number}} Arrow
  * @typedef {{type: "mark", key: string, seq: number, kind: string, x: number, y: number,
  *   text: string, w: number, side: number, dy: number, title: string, empty: boolean, y0: number,
- *   y1: number}} Mark `side` and `dy`: where the text of a note stands
+ *   y1: number, until?: number, cell?: import("../../run/marked-cells.js").MarkedCell,
+ *   caption?: Caption}} Mark `side` and `dy`: where the text of a note stands; `until`: the event
+ *   at which a broken cell replaces it
+ * @typedef {{lines: string[], box: import("./boxes.js").Box}} Caption the label beside a cell
  * @typedef {Arrow|Mark} Thing
  * @typedef {object} Marks
  * @property {WireEvent[]} events
@@ -27,6 +31,7 @@
  * @property {Arrow[]} unlabelled
  * @property {number} read messages of the story that have an arrow
  * @property {number} marked events that have their mark
+ * @property {number} lateCells see MarkedCells
  * @property {import("./folds.js").Folds} folds
  * @property {Settings} settings
  * @property {number} rounds of messages, as the header says

@@ -1,7 +1,7 @@
 /**
  * Computes the place of every mark in the diagram from the events of a run. It continues an
  * earlier layout of the same events at the same width: what has a place keeps it, so appended
- * events cost only what is new.
+ * events cost only what is new. Only a cell that is marked at an earlier event needs a new layout.
  *
  * @typedef {import("../../types.js").Trace} Trace
  * @typedef {import("../../types.js").Story} Story
@@ -17,14 +17,15 @@
 
 import { addLabels, queueLabel } from "./arrow-labels.js";
 import { wayOf } from "./arrows.js";
+import { placeCellLabels } from "./cells.js";
 import { laneEnd, reserveBandTexts } from "./rounds-and-faults.js";
-import { assignHues, hueOf } from "./colours.js";
 import { foldOver, foldsOf, NO_FOLDS } from "./folds.js";
 import { createHeightIndex } from "./height-index.js";
 import { lifelineMarks, placeNotes } from "./lifeline-marks.js";
 import { placeLanes } from "./lifelines.js";
 import { bottom, emptyScale, extendScale } from "./time-scale.js";
 import { chipFields, chipTexts } from "../../node-state/chips.js";
+import { markedCells } from "../../run/marked-cells.js";
 
 export { nowAt } from "./time-scale.js";
 
@@ -63,6 +64,7 @@ export function layout(trace, story, view, previous) {
   const added = addMarks(marks, fields);
   settle(marks, story, trace.done);
   addArrows(marks, story, trace.done);
+  placeCellLabels(marks, added);
   // Where room is short, a message needs its label more than a timeout, which has its symbol.
   placeNotes(marks, added.filter(({ kind }) => kind !== "timer-fired"));
   // A room sends no events beyond its curtain, so even messages in flight get their labels now.
@@ -77,6 +79,7 @@ export function layout(trace, story, view, previous) {
 /** @param {Marks} marks @param {Trace} trace @param {Settings} settings */
 const sameGround = (marks, trace, settings) =>
   marks.events === trace.events && marks.marked <= trace.events.length
+  && marks.lateCells === markedCells(trace.events).late
   && marks.settings.width === settings.width && marks.settings.description === settings.description
   && marks.settings.ruler === settings.ruler && marks.settings.steps === settings.steps
   && marks.settings.rows === settings.rows && marks.settings.printed === settings.printed
@@ -104,7 +107,7 @@ function blank(trace, settings, folds) {
       ...emptyScale(trace.events, settings.ruler, folds.closed),
       steps: settings.steps && !settings.ruler ? lanes.ids : null, rows: settings.rows ?? "ticks",
     },
-    height: 0, done: false, folds,
+    height: 0, done: false, folds, lateCells: markedCells(trace.events).late,
     byKey: new Map(), shelves, open: new Set(), unlabelled: [], read: 0, marked: 0, settings,
     rounds: trace.header?.rounds ?? 0, nodes: trace.header?.nodes ?? [],
     ways, ground: { boxes: createHeightIndex(64), lanes, lines: ways.at },
@@ -143,13 +146,13 @@ function addArrows(marks, story, done) {
 /** @param {Marks} marks @param {Story} story @param {StoryMessage} message @param {boolean} done
  * @returns {Arrow} */
 function arrowOf(marks, story, message, done) {
-  const { description } = marks.settings;
   const shown = done ? message : { ...message, fate: arriving(message) };
   const way = wayOf(shown, marks.lanes, marks.scale, story.partitions, laneEnd(marks));
+  const { hue = null, weight = "request" } = message.look ?? {};
   return {
     type: "arrow", key: `message ${message.name}`,
     seq: message.sent, end: message.end, message, way, label: null,
-    hue: hueOf(assigned(description), description, message.kind, message.body),
+    hue: weight === "quiet" ? null : hue, weight,
     y0: way.y0, y1: way.y1,
   };
 }
@@ -158,20 +161,10 @@ function arrowOf(marks, story, message, done) {
  * @param {StoryMessage} message */
 const arriving = (message) => (message.fate === "flying" ? "delivered" : message.fate);
 
-/** @type {WeakMap<object, import("./colours.js").Hues>} */
-const hues = new WeakMap();
-
-/** @param {Description|null} description */
-function assigned(description) {
-  const known = hues.get(description ?? hues) ?? assignHues(description);
-  hues.set(description ?? hues, known);
-  return known;
-}
-
 /** @param {Marks} marks @param {Arrow} arrow */
 function finish(marks, arrow) {
   add(marks, arrow);
-  marks.ways.add(arrow.way, arrow.y0 - LABEL_REACH_PX, arrow.y1 + LABEL_REACH_PX);
+  if (arrow.weight !== "quiet") marks.ways.add(arrow.way, arrow.y0 - LABEL_REACH_PX, arrow.y1 + LABEL_REACH_PX);
   queueLabel(marks, arrow);
 }
 

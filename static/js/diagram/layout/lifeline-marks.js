@@ -8,9 +8,11 @@
  */
 
 import { box } from "./boxes.js";
-import { cheapest, occupy } from "./label-placement.js";
+import { cellMarks } from "./cells.js";
+import { cheapest, occupy, SMALLER } from "./label-placement.js";
 import { hasSymbol } from "./line-per-tick.js";
 import { chipTexts, chipTitle } from "../../node-state/chips.js";
+import { EFFECTS } from "../../run/state.js";
 import { labelValue, shorten } from "../../text/format.js";
 import { timerTitle } from "../../text/titles.js";
 
@@ -24,8 +26,6 @@ const NOTE_HEIGHT_PX = 14;
 const SYMBOL_PX = 16;
 /** Where a note may stand, the best place first: beside its symbol, or above the arrows that leave. */
 const NOTE_PLACES = [0, -11].flatMap((dy) => [-1, 1].map((side) => ({ side, dy })));
-/** Chips and notes have 12 px; the measure is made for labels of 13 px. */
-export const SMALLER = 12 / 13;
 
 /** What stands beside the lifeline, for the kinds that have a mark.
  * @type {{[kind: string]: (event: WireEvent, marks: Marks) => string}} */
@@ -63,11 +63,21 @@ export function lifelineMarks(marks, seq, fields) {
   const y = marks.scale.y[seq];
   if (x === undefined) return [];
   const chip = chipTexts(event, fields);
-  const made = chip.length > 0
-    ? [chipMark(marks, seq, x, y, chip, chipTitle(event, fields))] : [];
-  const drawn = marks.scale.rows === "events" || hasSymbol(event);
+  const made = cellMarks(marks, seq, x, y + CHIP_DROP);
+  const until = made[0]?.cell?.known;
+  if (chip.length > 0 && until !== seq) made.push({ ...chipMark(marks, seq, x, y, chip, chipTitle(event, fields)), until });
+  const drawn = marks.scale.rows === "events" || (hasSymbol(event) && !isQuietTimer(marks.events, seq));
   if (drawn && event.kind in NOTES) made.push(noteMark(marks, seq, x, y));
   return made;
+}
+
+/** Whether a timer fires and sends only quiet messages. @param {WireEvent[]} events @param {number} seq */
+function isQuietTimer(events, seq) {
+  if (events[seq].kind !== "timer-fired") return false;
+  let end = seq + 1;
+  while (EFFECTS.has(events[end]?.kind)) end += 1;
+  const sends = events.slice(seq, end).filter(({ message }) => message);
+  return sends.length > 0 && sends.every(({ arrow }) => arrow?.weight === "quiet");
 }
 
 /** @param {Marks} marks @param {number} seq @param {number} x @param {number} y

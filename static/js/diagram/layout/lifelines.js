@@ -14,7 +14,7 @@
 
 export const AXIS_PX = { wide: 48, narrow: 34 };
 /** A diagram narrower than this has the narrow axis. */
-const PHONE_PX = 520;
+export const PHONE_PX = 520;
 const NARROWEST = 80;
 const WIDEST = 380;
 /** From this distance of the lifelines on, a status has room on one line. */

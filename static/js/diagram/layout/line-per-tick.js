@@ -14,11 +14,13 @@
 export const TOP = 28;
 const ARRIVAL_PX = 12;
 const SYMBOL_PX = 18;
-const CHIP_PX = 36;
+const CHIP_PX = 38;
 const ROUND_TITLE_PX = 28;
 /** An arrow falls far enough to carry a label; the more arrows and chips a line has, the further. */
 const FALL_PX = { least: 36, perArrow: 7, perChip: 6, most: 132 };
 const GAP_PX = { oneTick: 32, perQuietTick: 6, most: 72 };
+/** The share of that gap which follows a line of quiet messages. It leaves room for the tick's number. */
+const QUIET_SHARE = 18 / GAP_PX.oneTick;
 
 const ARRIVALS = new Set(["message-delivered", "message-dropped"]);
 const SYMBOLS = new Set(["timer-fired", "request-made", "coin-tossed", "message-withheld",
@@ -35,7 +37,7 @@ const ACROSS = {
 };
 
 /** @param {number} y @returns {Line} */
-export const lineAt = (y) => ({ y, steps: new Map(), sent: new Map(), chips: 0 });
+export const lineAt = (y) => ({ y, steps: new Map(), sent: new Map(), chips: 0, quiet: null });
 
 /** The distance to the next tick with events. @param {number} ticks */
 export const tickGap = (ticks) =>
@@ -48,6 +50,8 @@ const freeForAll = ({ everyone, free }) => Math.max(everyone, ...free.values());
 export function placeOnTickLine(scale, seq, chip) {
   const event = scale.events[seq];
   if (event.at !== scale.events[seq - 1]?.at) scale.line = lineAt(nextLine(scale, seq));
+  noteQuiet(scale, event);
+  if (event.message) scale.line.quiet = scale.quiet.has(event.message) && (scale.line.quiet ?? true);
   if (event.kind in ACROSS) return placeAcross(scale, ACROSS[event.kind]);
   if (event.kind === "round-started" && event.round !== scale.round) {
     scale.round = event.round ?? 0;
@@ -59,18 +63,24 @@ export function placeOnTickLine(scale, seq, chip) {
   return latestStep(scale, event.node ?? "").y;
 }
 
+/** @param {Scale} scale @param {WireEvent} event */
+export function noteQuiet({ quiet }, { arrow, message = "" }) {
+  if (arrow?.weight === "quiet") quiet.add(message);
+}
+
 /** A node that lies from the start has only its dashed lifeline. @param {WireEvent} event */
 export const hasSymbol = ({ kind, at }) => SYMBOLS.has(kind) || (kind === "node-turned" && at > 0);
 
 /** @param {Scale} scale @param {number} seq of the tick's first event */
 function nextLine(scale, seq) {
-  const { events, times, line, ruler, steps } = scale;
+  const { events, times, line, ruler, steps, quiet } = scale;
   const shared = ruler?.start.get(events[seq].at) ?? 0;
   if (seq === 0) return Math.max(TOP, shared);
-  const gap = tickGap(steps ? 1 : events[seq].at - events[seq - 1].at);
-  const crowding = FALL_PX.perArrow * line.sent.size + FALL_PX.perChip * line.chips;
+  const gap = Math.round(tickGap(steps ? 1 : events[seq].at - events[seq - 1].at) * (line.quiet ? QUIET_SHARE : 1));
+  const labelled = [...line.sent].filter(([name]) => !quiet.has(name));
+  const crowding = FALL_PX.perArrow * labelled.length + FALL_PX.perChip * line.chips;
   const fall = Math.min(FALL_PX.least + crowding, FALL_PX.most);
-  const lastSend = [...line.sent.values()].reduce((low, y) => Math.max(low, y), -Infinity);
+  const lastSend = labelled.reduce((low, [, y]) => Math.max(low, y), -Infinity);
   return Math.max(shared, times[seq - 1] + gap, lastSend + fall, freeForAll(scale) + ARRIVAL_PX / 2);
 }
 
@@ -101,7 +111,7 @@ function placeSend(scale, { node, from, to = "", message = "" }) {
 }
 
 /** @param {Scale} scale @param {WireEvent} event @param {boolean} chip */
-function placeStep({ line, free, everyone }, event, chip) {
+function placeStep({ line, free, everyone, quiet }, event, chip) {
   const node = event.node ?? "";
   const size = hasSymbol(event) ? SYMBOL_PX : ARRIVAL_PX;
   const sentInThisTick = line.sent.get(event.message ?? "") ?? -Infinity;
@@ -109,6 +119,7 @@ function placeStep({ line, free, everyone }, event, chip) {
   const y = Math.max(line.y, everyone, ownRoom, sentInThisTick + SYMBOL_PX);
   line.steps.set(node, { y, to: new Set() });
   line.chips += Number(chip);
-  free.set(node, y + (chip ? CHIP_PX : size));
+  const below = quiet.has(event.message ?? "") && !hasSymbol(event) ? 0 : size;
+  free.set(node, y + (chip ? CHIP_PX : below));
   return y;
 }

@@ -5,14 +5,13 @@
  * @typedef {import("../../types.js").Story} Story
  * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {{key: string, kind: string, y0: number, y1: number, text: string, seq: number,
- *   xs: number[], words?: Box}} Band xs: the walls of a partition, or the lifelines that it
- *   concerns; words: where its text stands
+ *   xs: number[], words?: Box, hasCells?: boolean}} Band xs: the walls of a partition, or the lifelines that it
+ *   concerns; words: where its text stands; hasCells: marked cells show where a violation is
  * @typedef {import("./boxes.js").Box} Box
  */
 
 import { box } from "./boxes.js";
-import { occupy } from "./label-placement.js";
-import { SMALLER } from "./lifeline-marks.js";
+import { occupy, SMALLER } from "./label-placement.js";
 import { partitionLines } from "./lifelines.js";
 import { FOLD } from "./time-scale.js";
 import { conflictingEvents } from "../../run/causal-cone.js";
@@ -93,7 +92,11 @@ const violations = (marks, story) => story.violations.map(({ property, seq }) =>
   const lifelines = conflictingEvents(story, seq).flatMap((at) => marks.lanes.x.get(story.events[at].node ?? "") ?? []);
   const xs = [...new Set(lifelines)].sort((a, b) => a - b);
   const words = plateOf(marks, xs, y, widthOf(marks, text) + 2 * PLATE_PX.padding);
-  return { key: `violation ${seq}`, kind: "violation", text, seq, xs, words, y0: y, y1: y };
+  const cells = (story.events[seq].marks ?? []).map((cell) => marks.lanes.x.get(story.events[cell.seq]?.node ?? ""));
+  return {
+    key: `violation ${seq}`, kind: "violation", text, seq, words, y0: y, y1: y,
+    xs: xs.filter((x) => !cells.includes(x)), hasCells: cells.length > 0,
+  };
 });
 
 /** A plate stands in sight and covers none of the nodes concerned: between two of them, else beside

@@ -24,6 +24,7 @@
  * @property {number[]} y the place of each event; within a tick, a later one may stand higher
  * @property {number[]} times the place of the playhead after each event; it never decreases
  * @property {Line} line
+ * @property {Set<string>} quiet the names of the quiet messages so far
  * @property {Break[]} breaks
  * @property {TickMark[]} ticks
  * @property {Map<string, number>} free per node: from where its lifeline has room
@@ -37,5 +38,6 @@
  *   receivers of the messages that leave from there
  * @property {Map<string, number>} sent the height at which each message of the tick leaves
  * @property {number} chips
+ * @property {boolean|null} quiet whether all its messages are quiet; null without messages
  */
 export {};

@@ -17,12 +17,10 @@
 
 import { laneEnd } from "./rounds-and-faults.js";
 import { box } from "./boxes.js";
-import { avoiding, cheapest } from "./label-placement.js";
-import { SMALLER } from "./lifeline-marks.js";
+import { avoiding, cheapest, SMALLER, TEXT_LINE_PX } from "./label-placement.js";
 import { periodAt, periodsOf } from "../../run/lasting-statuses.js";
-import { plural } from "../../text/format.js";
+import { plural, wrap } from "../../text/format.js";
 
-export const TEXT_LINE_PX = 15;
 const AWAY_PX = 11;
 /** Between a label and the next lifeline. */
 const CLEAR_PX = 6;
@@ -64,6 +62,15 @@ export function barsIn(marks, from, to) {
   const endOf = (/** @type {Period} */ period) => y[period.to ?? -1] ?? laneEnd(marks);
   return periodsOf(events).filter((period) => y[period.from] <= to && endOf(period) >= from)
     .map((period) => ({ period, x: lanes.x.get(period.node) ?? 0, y0: y[period.from], y1: endOf(period) }));
+}
+
+/** The pieces of a bar that have begun after `count` events: one for each colour of its status.
+ * @param {Marks} marks @param {Bar} bar @param {number} count */
+export function piecesOf({ scale: { y } }, bar, count) {
+  const starts = bar.period.changes.filter(({ seq, status }, n, all) =>
+    seq < count && (n === 0 || status.colour !== all[n - 1].status.colour));
+  return starts.map(({ seq, status }, n) =>
+    ({ ...bar, seq, status, y0: y[seq], y1: y[starts[n + 1]?.seq] ?? bar.y1, last: n === starts.length - 1 }));
 }
 
 /** @type {WeakMap<Marks, Map<string, BarLabel|null>>} */
@@ -117,7 +124,7 @@ function placeBarLabel(marks, bar, key, top, foot) {
         .sort((a, b) => Number(a < wished) - Number(b < wished));
       const places = [AIR_PX, 0].flatMap((air, cost) =>
         heights.map((y) => ({ cost, box: box(bar.x + side * (AWAY_PX + w / 2), y, w, h + 2 * air) })));
-      const found = cheapest(ground, places, null, 1);
+      const found = cheapest(ground, places, null, 0);
       if (own + found.cost >= best.cost) continue;
       best = { cost: own + found.cost, label: { key, bar, box: { ...found.box, h }, side, form, room: w } };
     }
@@ -149,13 +156,5 @@ function sizeOf(marks, period, form, room) {
 
 /** The text of a label, wrapped between words. @param {Marks} marks
  * @param {{form: Form, room: number}} label @param {Known} known @returns {TextLine[]} */
-export const linesOf = ({ settings }, { form, room }, known) => form(known).flatMap((part, index) => {
-  /** @type {TextLine[]} */
-  const lines = [];
-  for (const word of part.split(" ").filter(Boolean)) {
-    const last = lines.at(-1);
-    if (last && settings.measure(`${last.text} ${word}`) * SMALLER <= room) last.text += ` ${word}`;
-    else lines.push({ text: word, strong: index === 0 });
-  }
-  return lines;
-});
+export const linesOf = ({ settings }, { form, room }, known) => form(known).flatMap((part, index) =>
+  wrap(part, room, (text) => settings.measure(text) * SMALLER).map((text) => ({ text, strong: index === 0 })));

@@ -9,8 +9,9 @@
 
 import { foldOver } from "./folds.js";
 import { placeOnOwnLine } from "./line-per-event.js";
-import { lineAt, placeOnTickLine, TOP } from "./line-per-tick.js";
+import { lineAt, noteQuiet, placeOnTickLine, TOP } from "./line-per-tick.js";
 import { stepAt } from "../../run/causal-steps.js";
+import { markedCells } from "../../run/marked-cells.js";
 
 /** Numbers on the axis stand no closer than a line of text. */
 const LINE = 18;
@@ -26,7 +27,7 @@ export const FOLD = 30;
  * @returns {Scale} */
 export const emptyScale = (events, ruler = null, folds = []) => ({
   events, ruler, folds, steps: null, rows: "ticks", y: [], times: [], breaks: [],
-  ticks: ruler?.marks ?? [], line: lineAt(TOP), free: new Map(), everyone: 0,
+  ticks: ruler?.marks ?? [], line: lineAt(TOP), quiet: new Set(), free: new Map(), everyone: 0,
   fan: { node: null, at: -1, y: -1, to: new Set(), spoke: -1 }, round: 0, busy: 0,
 });
 
@@ -36,10 +37,12 @@ export const emptyScale = (events, ruler = null, folds = []) => ({
  * @param {(event: WireEvent) => boolean} hasChip whether a chip will hang below the event
  */
 export function extendScale(scale, hasChip) {
+  const cells = markedCells(scale.events).at;
   for (let seq = scale.y.length; seq < scale.events.length; seq += 1) {
+    const event = scale.events[seq];
     const fold = foldOver(scale.folds, seq);
     if (fold) placeFold(scale, fold);
-    else place(scale, scale.events[seq], seq, hasChip(scale.events[seq]));
+    else place(scale, event, seq, cells.has(event) || hasChip(event));
     seq = scale.y.length - 1;
   }
   return scale;
@@ -52,6 +55,7 @@ function placeFold(scale, { from, to }) {
   const top = Math.max(above, scale.everyone, ...scale.free.values()) + 10;
   note(scale, from, top, above);
   for (let seq = from; seq < to; seq += 1) {
+    noteQuiet(scale, scale.events[seq]);
     scale.y.push(top + (FOLD * (seq - from)) / Math.max(to - from - 1, 1));
     scale.times.push(scale.y[seq]);
   }

@@ -6,7 +6,8 @@
  * @typedef {import("./layout-types.js").Arrow} Arrow
  * @typedef {import("./layout-types.js").Thing} Thing
  * @typedef {{pinned: string|null, hovered: string|null, focused: string|null,
- *   cause: string|null, current: string|null, now: number, jumping?: boolean}} Eyes
+ *   cause: string|null, current: string|null, now: number, jumping?: boolean, sight: Sight}} Eyes
+ * @typedef {{from: number, to: number, left: number, right: number}} Sight a rectangle of the paper
  * @typedef {{spoilers: boolean, count: number}} Playhead
  */
 
@@ -30,11 +31,15 @@ export function visibleMarks(marks, from, to, view, eyes) {
   const kept = new Set([eyes.pinned, eyes.hovered, eyes.focused, eyes.cause]);
   for (const name of kept) addNamed(marks, found, name);
   const shown = [...found].filter(({ seq }) => view.spoilers || seq < view.count).sort(bySeq);
-  const [arrows, small] = [shown.filter(isArrow), shown.filter(isMark)];
+  const [arrows, small] = [shown.filter(isArrow), shown.filter(isMark).filter((mark) => appliesAt(mark, view.count))];
   const most = eyes.jumping && arrows.length > WHILE_JUMPING.dense ? WHILE_JUMPING.drawn : ARROWS;
   if (arrows.length <= most || marks.settings.printed) return { arrows, small, crowd: [], beyond: 0 };
   return { ...thinned(arrows, from, to, kept, most), small };
 }
+
+/** A broken cell shows once its violation has happened, and what it replaces until then.
+ * @param {import("./layout-types.js").Mark} mark @param {number} count */
+const appliesAt = ({ cell, until = Infinity }, count) => (cell?.broken ? cell.known < count : count <= until);
 
 /** @param {Thing} thing @returns {thing is Arrow} */
 const isArrow = (thing) => thing.type === "arrow";

@@ -88,7 +88,7 @@ function keyOf(message, view, rows) {
 
 /** @param {StoryMessage} message @param {View} view */
 const titled = (message, { description }) => {
-  const honest = labelOf({ ...message, body: honestOf(message), lie: false }, description);
+  const honest = labelOf({ ...message, body: honestOf(message), lie: false, look: null }, description);
   return honest.startsWith(message.kind) ? honest : `${message.kind} ${honest}`;
 };
 

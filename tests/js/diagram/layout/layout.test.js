@@ -7,7 +7,7 @@ import { layout } from "../../../../static/js/diagram/layout/layout.js";
 import { chipHeight } from "../../../../static/js/diagram/layout/lifeline-marks.js";
 import { nowAt } from "../../../../static/js/diagram/layout/time-scale.js";
 import { readStory } from "../../../../static/js/run/messages-and-faults.js";
-import { crowd, delivered, dropped, load, NAMES, sent, traceOf } from "../../runs.js";
+import { counted, crowd, delivered, dropped, load, NAMES, sent, traceOf } from "../../runs.js";
 
 const WIDTHS = [390, 900, 1440];
 const lay = (trace, width = 900, description = null, rows = "ticks") =>
@@ -123,21 +123,21 @@ test("the playhead moves from event to event", () => {
   assert.equal(nowAt(scale.times, 2, 0), scale.y[1]);
 });
 
-test("ten thousand messages take a moment, and the last bit no longer than the first", () => {
-  const trace = crowd(10_000, 8);
-  const growing = { ...trace, events: [], done: false };
+test("the last frame of a long run reads no more events than an early one", () => {
+  const trace = crowd(2_000, 8);
+  const [events, count] = counted([]);
+  const growing = { ...trace, events, done: false };
   let story = readStory(growing);
   let marks = layout(growing, story, { width: 900 });
   const costs = [];
   for (let from = 0; from < trace.events.length; from += 200) {
     growing.events.push(...trace.events.slice(from, from + 200));
-    const start = performance.now();
+    count.reads = 0;
     story = readStory(growing, story);
     marks = layout(growing, story, { width: 900 }, marks);
-    costs.push(performance.now() - start);
+    costs.push(count.reads);
   }
-  const middle = (some) => some.toSorted((a, b) => a - b)[some.length >> 1];
-  assert.ok(middle(costs.slice(-20)) < 8 * middle(costs.slice(5, 25)) + 2);
+  assert.ok(costs.at(-1) < 1.2 * costs[1], String(costs));
   assert.ok(marks.shelves.find(5000, 6000).size < 400);
 });
 
@@ -177,7 +177,7 @@ test("a message that arrives in the tick of its send arrives below the send", ()
   assert.ok(y[1] > y[0]);
 });
 
-test("equal messages share a label where arrows cross, but not on paper", () => {
+test("equal messages of one sender share a label, but not on paper", () => {
   const names = [..."1234"].flatMap((from) => [..."1234"].filter((to) => to !== from).map((to) => `${from}~${to}.RequestVote`));
   const trace = traceOf([...names.map((one) => sent(one, 0)), ...names.map((one) => delivered(one, 1))], 4);
   const arrows = arrowsOf(layout({ ...trace, done: true }, readStory(trace), { width: 600 }));

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import {
   drawingOf, frameOf, isLong, scrolledFor, WIDTH,
 } from "../../../../static/js/diagram/layout/minimap.js";
+import { counted } from "../../runs.js";
 
 import test from "node:test";
 
@@ -30,14 +31,12 @@ test("the strip has room for all that is drawn on it", () => {
   assert.equal(Number(/inline-size: (\d+)px/.exec(sheet)?.[1]), WIDTH + 1, "with its border");
 });
 
-test("a run of 50,000 events is drawn with some hundred strokes, in no time", () => {
+test("a run of 50,000 events is drawn with some hundred strokes, in one pass", () => {
   const sorts = [sent, crash, decision, violation, { kind: "message-delivered" }];
   const events = Array.from({ length: 50_000 }, (_, seq) => sorts[seq % sorts.length]);
-  const places = events.map((_, seq) => 26 + seq * 20);
-  drawingOf(places, events, 1_000_100, 744);
-  const begin = performance.now();
+  const [places, count] = counted(events.map((_, seq) => 26 + seq * 20));
   const { density, marks } = drawingOf(places, events, 1_000_100, 744);
-  assert.ok(performance.now() - begin < 50, "a few milliseconds, on a busy machine too");
+  assert.equal(count.reads, events.length);
   assert.equal(strokes(density), 160);
   for (const d of marks.values()) assert.ok(strokes(d) <= 160);
 });

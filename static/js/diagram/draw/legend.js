@@ -1,0 +1,24 @@
+// Draws the one-line legend below the diagram.
+import { html, reconcile, svg } from "../../ui/svg.js";
+
+/** The width and the path of each sign, 14 px high. @type {{[sign: string]: [number, string]}} */
+const SIGNS = {
+  colour: [16, "M3 7H13"],
+  lie: [22, "M0 7H22"],
+  waiting: [9, "M1 1H8V13H1Z"],
+  holding: [9, "M1 1H8V13H1Z"],
+  down: [10, "M1 5L6 0M1 10L9 2M2 14L9 7"],
+  quiet: [22, "M0 7H22"],
+  dropped: [22, "M0 7H17M13 3l8 8m0 -8l-8 8"],
+  withheld: [18, "M0 7h3m3 0h3m3 0h4m0 -6v12"],
+};
+
+/** @param {Element} legend @param {import("../layout/legend.js").Entry[]} entries */
+export const drawLegend = (legend, entries) =>
+  reconcile(legend, entries, ({ sign, text, hue }) => `${sign} ${hue} ${text}`, makeEntry, () => undefined);
+
+/** @param {import("../layout/legend.js").Entry} entry */
+function makeEntry({ sign, text, hue }) {
+  const [width, d] = SIGNS[sign];
+  return html("span", { "data-sign": sign, "data-hue": hue }, [svg("svg", { width, height: 14 }, [svg("path", { d })]), text]);
+}

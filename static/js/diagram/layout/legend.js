@@ -1,0 +1,46 @@
+/**
+ * Lists what the legend explains: the colours and signs that are in sight, and none from a hidden future.
+ *
+ * @typedef {import("./layout-types.js").Marks} Marks
+ * @typedef {import("./layout-types.js").Arrow} Arrow
+ * @typedef {{sign: string, text: string, hue?: number|null}} Entry
+ */
+
+import { barsIn, piecesOf } from "./status-bars.js";
+import { clip } from "./visible-labels.js";
+
+const byName = new Intl.Collator("en", { numeric: true }).compare;
+
+/** @param {Marks} marks @param {Pick<import("./view.js").View, "story"|"count"|"spoilers">} view
+ * @param {Arrow[]} drawn @param {import("./visible.js").Sight} sight @returns {Entry[]} */
+export function legendOf(marks, { story, count, spoilers }, drawn, sight) {
+  const known = spoilers ? Infinity : count;
+  const isSeen = (/** @type {number} */ y0, y1 = Infinity) => y0 <= sight.to && y1 >= sight.from;
+  const arrows = drawn.filter(({ seq, way }) => seq < known && clip(way, sight));
+  const statuses = barsIn(marks, sight.from, sight.to).flatMap((bar) => piecesOf(marks, bar, known))
+    .filter(({ y0, y1 }) => isSeen(y0, y1)).map(({ status }) => status);
+  const looks = arrows.flatMap(({ message }) => message.look ?? []);
+  const hues = new Map([...looks.filter(({ weight }) => weight !== "quiet"), ...statuses]
+    .filter(({ colour }) => colour).map(({ colour, hue }) => [colour, hue]));
+  // Of a heartbeat and its acknowledgement, the shorter label names both.
+  const quiet = looks.filter(({ weight }) => weight === "quiet").map(({ label }) => label).sort((a, b) => a.length - b.length);
+  const { y } = marks.scale;
+  const spans = story.spans.filter(({ fromSeq, toSeq }) => fromSeq < known && isSeen(y[fromSeq], y[toSeq ?? -1]));
+  const ends = (/** @type {string} */ fate) =>
+    arrows.some(({ message, end, y1 }) => message.fate === fate && end !== null && end < known && isSeen(y1));
+  const namesOf = (/** @type {string} */ kind) =>
+    [...new Set(statuses.filter(({ lasts }) => lasts === kind).map(({ name }) => name))].join(", ");
+  const signs = {
+    lie: arrows.some(({ message }) => message.lie) && "lie",
+    waiting: namesOf("waiting"),
+    holding: namesOf("holding"),
+    down: spans.some(({ type }) => type === "down") && "down",
+    quiet: quiet[0],
+    dropped: ends("dropped") && "not delivered",
+    withheld: ends("withheld") && "withheld",
+  };
+  return [
+    ...[...hues.keys()].sort(byName).map((text) => ({ sign: "colour", text, hue: hues.get(text) })),
+    ...Object.entries(signs).flatMap(([sign, text]) => (text ? [{ sign, text }] : [])),
+  ];
+}

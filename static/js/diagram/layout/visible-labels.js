@@ -1,0 +1,114 @@
+/**
+ * Chooses the labels to draw. A label whose own place is scrolled away, or lies in the hidden future,
+ * moves to the visible part of its arrow or of an equal one.
+ *
+ * @typedef {import("./layout-types.js").Marks} Marks
+ * @typedef {import("./layout-types.js").Arrow} Arrow
+ * @typedef {import("./label-placement.js").Label} Label
+ * @typedef {import("./label-placement.js").Ground} Ground
+ * @typedef {import("./arrows.js").Way} Way
+ * @typedef {import("./visible.js").Sight} Sight
+ * @typedef {{arrow: Arrow, label: Label, seq: number}} ShownLabel `seq`: the first send that it stands for
+ */
+
+import { groupBy } from "./arrow-labels.js";
+import { lengthOf } from "./arrows.js";
+import { box, height } from "./boxes.js";
+import { avoiding, cheapest, labelAt, middleOf, PAD, placeLabel, TEXT_LINE_PX } from "./label-placement.js";
+import { groundWithBars } from "./status-bars.js";
+
+/** Finding a place is slow, so one frame moves at most so many labels. */
+const MOST_MOVED = 10;
+/** A label moves only to a part of an arrow that has at least this share of the label's width. */
+const LEAST_SHARE = 0.7;
+/** Between the head of a message and a label beside it. */
+const HEAD_PX = 12;
+
+/** The part of a way that is in sight. @param {Way} way @param {Sight} sight @returns {Way|null} */
+export function clip({ x0, y0, x1, y1 }, { from, to, left, right }) {
+  const across = [left, right].map((x) => (x - x0) / (x1 - x0));
+  const down = [from, to].map((y) => (y - y0) / (y1 - y0));
+  const start = Math.max(0, Math.min(...across), Math.min(...down));
+  const end = Math.min(1, Math.max(...across), Math.max(...down));
+  return start < end
+    ? { x0: x0 + start * (x1 - x0), y0: y0 + start * (y1 - y0), x1: x0 + end * (x1 - x0), y1: y0 + end * (y1 - y0) } : null;
+}
+
+/** @param {Label} label */
+const halfHeight = ({ x, y, w, angle }) => height(box(x, y, w, TEXT_LINE_PX, angle)) / 2;
+
+/** @param {Label} label @param {Sight} sight */
+function isInSight(label, { from, to, left, right }) {
+  const [dx, dy] = [(label.w / 2) * Math.cos(label.angle), halfHeight(label)];
+  return label.y - dy >= from && label.y + dy <= to && label.x - dx >= left && label.x + dx <= right;
+}
+
+/**
+ * @param {Marks} marks @param {Arrow[]} arrows that are drawn, in the order of their sends
+ * @param {Sight} viewport @param {number} hiddenFrom the height at which the hidden future begins
+ * @param {(string|null)[]} pointedAt messages that show their label even without room
+ * @returns {ShownLabel[]}
+ */
+export function visibleLabels(marks, arrows, viewport, hiddenFrom, pointedAt) {
+  const sight = { ...viewport, to: Math.min(viewport.to, hiddenFrom) };
+  /** @type {Map<Arrow, ShownLabel>} */
+  const shown = new Map();
+  /** @type {Ground|undefined} */
+  let ground;
+  let moves = 0;
+  for (const [key, equal] of groupBy(arrows, (arrow) => arrow.label?.shared ?? arrow.key)) {
+    const carrier = marks.byKey.get(key);
+    if (carrier?.type !== "arrow" || !carrier.label || carrier.label.tight) continue;
+    const { label } = carrier;
+    const { seq } = equal[0];
+    const allowed = equal.includes(carrier) && label.y + halfHeight(label) <= hiddenFrom + TEXT_LINE_PX;
+    const longest = allowed && isInSight(label, sight) ? undefined : longestPart(equal, sight);
+    if (longest && moves < MOST_MOVED) {
+      moves += 1;
+      ground ??= groundInSight(marks, sight);
+      const moved = moveLabel(label, longest.part, ground, !allowed && longest.arrow.y1 > hiddenFrom);
+      if (moved) {
+        shown.set(longest.arrow, { arrow: longest.arrow, label: moved, seq });
+        continue;
+      }
+    }
+    if (allowed) shown.set(carrier, { arrow: carrier, label, seq });
+  }
+  for (const arrow of arrows) {
+    if (!arrow.label || shown.has(arrow) || !pointedAt.includes(arrow.message.name)) continue;
+    const part = clip(arrow.way, sight);
+    if (part) shown.set(arrow, { arrow, label: { ...arrow.label, ...middleOf(part), tight: true }, seq: arrow.seq });
+  }
+  return [...shown.values()];
+}
+
+/** @param {Arrow[]} arrows @param {Sight} sight */
+const longestPart = (arrows, sight) => arrows.flatMap((arrow) => {
+  const part = clip(arrow.way, sight);
+  return part ? [{ arrow, part }] : [];
+}).sort((a, b) => lengthOf(b.part) - lengthOf(a.part)).at(0);
+
+/** The ground on which all that is out of sight is taken. @param {Marks} marks @param {Sight} sight */
+function groundInSight(marks, { from, to, left, right }) {
+  const { width } = marks.lanes;
+  const outside = [from - width / 2, to + width / 2].map((y) => box(width / 2, y, width, width));
+  return { ...avoiding(groundWithBars(marks, from, to), outside), lanes: { ...marks.lanes, axis: left, width: right } };
+}
+
+/** A new place on a part of an arrow. A message that has only just left has its label beside its head.
+ * @param {Label} label @param {Way} part @param {Ground} taken @param {boolean} endsInHead
+ * @returns {Label|null} */
+function moveLabel({ text, word, x, y, w }, part, taken, endsInHead) {
+  /** @type {Ground} without the label's own old place */
+  const ground = { ...taken, boxes: {
+    ...taken.boxes, some: (from, to, test) => taken.boxes.some(from, to, (b) => (b.x !== x || b.y !== y) && test(b)),
+  } };
+  const along = lengthOf(part) >= w * LEAST_SHARE ? placeLabel(part, text, w - PAD, 0.5, ground, 1) : null;
+  if (along && !along.tight) return { ...along, word };
+  if (!endsInHead) return null;
+  const ahead = (Math.sign(part.x1 - part.x0) || 1) * (w / 2 + HEAD_PX);
+  const places = [0.7, 1.7, 2.7].flatMap((lines) => [ahead, 0, -ahead].map((dx) =>
+    box(part.x1 + dx, part.y1 - lines * TEXT_LINE_PX, w, TEXT_LINE_PX))).map((b, rank) => ({ box: b, cost: 8 * rank }));
+  const beside = labelAt(cheapest(ground, places, null, Infinity), text, ground);
+  return beside.tight ? null : { ...beside, word };
+}

@@ -1,0 +1,28 @@
+/**
+ * Reads from the events of a run which cells stand on the lifelines. It continues where the last
+ * reading of the same list ended.
+ *
+ * @typedef {import("../types.js").WireEvent} WireEvent
+ * @typedef {import("../wire.js").CellMark & {known: number}} MarkedCell `known`: the event that carries it
+ * @typedef {object} MarkedCells
+ * @property {Map<WireEvent, MarkedCell[]>} at the cells of an event, in the order in which they become known
+ * @property {number} late how many cells became known after their event, as those of a violation do
+ * @property {number} read events
+ */
+
+/** @type {WeakMap<WireEvent[], MarkedCells>} */
+const readings = new WeakMap();
+
+/** @param {WireEvent[]} events @returns {MarkedCells} */
+export function markedCells(events) {
+  const cells = readings.get(events) ?? { at: new Map(), late: 0, read: 0 };
+  readings.set(events, cells);
+  for (; cells.read < events.length; cells.read += 1) {
+    for (const mark of events[cells.read].marks ?? []) {
+      const event = events[mark.seq];
+      cells.at.set(event, [...cells.at.get(event) ?? [], { ...mark, known: cells.read }]);
+      if (mark.seq < cells.read) cells.late += 1;
+    }
+  }
+  return cells;
+}
