@@ -34,11 +34,11 @@ def once(path: Path, make: Callable[[Path], object]) -> Path:
     return path
 
 
-def static_root(folder: Path) -> Path:
-    """Collect the static files into `folder`."""
+def static_root(folder: Path, root: Path = ROOT) -> Path:
+    """Collect the static files of the checkout `root` into `folder`."""
     subprocess.run(
         [sys.executable, "manage.py", "collectstatic", "--noinput", "-v", "0"],
-        cwd=ROOT,
+        cwd=root,
         env=environment(folder),
         check=True,
     )

@@ -355,8 +355,8 @@ class SuzukiKasami(MutualExclusionWithN):
 
     @safety("At most one node has the token", title="Token uniqueness")
     def one_token(self, view: View) -> str | None:
-        """A token that is on its way does not count."""
-        holders = [one for one in view.each(Peer) if one.token]
+        """A token on its way does not count, nor the initial one of a node that is down."""
+        holders = [one for one in view.up(Peer) if one.token]
         if len(holders) < 2:
             return None
         said = f"{listed([one.title for one in holders])} have a token at the same time."

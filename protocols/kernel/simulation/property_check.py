@@ -54,10 +54,10 @@ def check_properties(live: LiveRun) -> None:
         verdicts = live.machine.judge(found)
     except Exception as error:
         live.raise_bug("in a property", error)
-    before = live.world.verdicts
+    # Stored even if the sentences are equal, because a Violation may name other cells now.
+    before, live.world.verdicts = live.world.verdicts, verdicts
     if verdicts == before:
         return
-    live.world.verdicts = verdicts
     for number, nature in enumerate(live.machine.natures()):
         old = before[number] if before else ("" if nature is Nature.LIVENESS else None)
         if (old is None) != (verdicts[number] is None):

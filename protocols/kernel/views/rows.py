@@ -91,7 +91,8 @@ def _votes(
         voters = sorted(given, key=order) if isinstance(given, set | frozenset) else list(given)
         state = FINAL if len(voters) >= needed else HELD
         for place, voter in enumerate(voters):
-            cell = Cell(short_title(titles.get(voter, str(voter))), colour, state)
+            name = short_title(titles.get(voter, str(voter)))
+            cell = Cell(name if len(name) <= len("R10") else name[0], colour, state)
             cells[phase, voter, voters[:place].count(voter)] = cell
     return Row(cells, {phase: needed for phase, (_, needed) in phases.items()})
 

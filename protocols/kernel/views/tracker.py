@@ -165,8 +165,8 @@ class ViewTracker:
                 new = old._replace(state=new.state, note=new.note, final=final)
                 written = written or not same
             else:
-                voter = column[1] if isinstance(content, Tally) and column else event.sender
-                if not cell.derived and voter == event.sender and self._is_falsified(new, event):
+                counted_earlier = isinstance(content, Tally) and not self._casts(column, event)
+                if not (cell.derived or counted_earlier) and self._is_falsified(new, event):
                     new = new._replace(lie=True)
                 written = True
             cells[column] = new
@@ -183,6 +183,17 @@ class ViewTracker:
         hue = self._past.palette[colour]
         return ShownCell(_words(cell.text), colour, hue, state, _words(cell.note), wrote, final)
 
+    def _casts(self, column: Any, event: Event) -> bool:
+        """Whether the event's message can be this cell of a tally.
+
+        A new subject also brings earlier votes into view, which that message has not written.
+        """
+        if column == MAIN or event.body is None:
+            return True
+        phase, voter, _ = column
+        other_kinds = {one.kind for one in self._past.machine.protocol.messages} - {event.body.kind}
+        return voter == event.sender and phase not in other_kinds
+
     def _is_falsified(self, cell: ShownCell, event: Event) -> bool:
         """Whether the cell shows a value in which the event's message is a lie."""
         honest = self._past.honest_version(event)
@@ -194,12 +205,12 @@ class ViewTracker:
         )
 
     def _mark(self, named: Mapping[Any, str]) -> Update | None:
-        """Marks the cells of a violation. A mark stays until its cell shows something else."""
+        """Marks the cells of a violation. A cell keeps its first mark until it changes."""
         if self.state is None:
             return None
         rows, marks, marked = dict(self.state.rows), dict(self.state.marks), []
         for name, words in named.items():
-            if found := _find(self.state, name):
+            if (found := _find(self.state, name)) and not marks.get(found):
                 key, column = found
                 cell = rows[key].cells.get(column) or ShownCell("", "", None, MISSING)
                 cell = cell._replace(broken=True)

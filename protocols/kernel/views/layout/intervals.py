@@ -23,6 +23,7 @@ from protocols.kernel.views.view_state import Instant, ShownCell, ShownRow, View
 
 NOW: Final[Instant] = (ticks_max + 1, 0)
 STEP_MIN_PX: Final = 5
+LAST_STEP_MIN_PX: Final = 24  # so that an interval that has ended does not seem to last
 BAR_MAX_PX: Final = 110
 BARS_MAX: Final = 16  # of one row; more do not fit with their texts
 TOP_PX: Final = 22
@@ -107,7 +108,7 @@ def _distances(bars: list[Bar], labelled: list[Bar], room: float, tall: bool) ->
     instants = sorted({NOW, *(bar.start for bar in bars), *(bar.end for bar in bars)}, reverse=True)
     back = {NOW: 0}
     for later, at in pairwise(instants):
-        far = back[later] + STEP_MIN_PX
+        far = max(back[later] + STEP_MIN_PX, LAST_STEP_MIN_PX)
         for bar in starting[at]:
             lines = two_lines(bar.cell.text) if tall else (bar.cell.text,)
             far = max(far, back[bar.end] + min(BAR_MAX_PX, ceil(widest(lines, TEXT_PX, True)) + 9))

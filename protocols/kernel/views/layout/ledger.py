@@ -85,7 +85,7 @@ def _line(
     if cell:
         name, box = parts.spoken(declared, cell, row.detail), (RIGHT_PX - width, y + 2, width, 19)
         groups[parts.cell_id((row.key, MAIN))] = parts.cell_group(cell, name, box, SMALL_PX)
-    return groups, max(23, 6 + LINE_PX * (len(lines) + len(notes)))
+    return groups, max(23, 8 + LINE_PX * (len(lines) + len(notes)))
 
 
 def _cursor(words: str, y: int) -> Group:

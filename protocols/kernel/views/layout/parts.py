@@ -233,7 +233,7 @@ def _title_shapes(title: str, note: str, width: float, pitch: float) -> tuple[Sh
     bold, size = pitch > LINE_PX, min(SMALL_PX, max(SMALLEST_PX, pitch))
     like = Text(0, 0, "", fault or "text", bold, "start", size)
     if pitch <= 2 * LINE_PX:
-        words = f"{short_title(title)} {note}" if fault else title
+        words = f"{title.rpartition(' ')[2]} {note}" if fault else title
         return (like._replace(text=shorten(words, width, size), bold=False),)
     if not note:
         return tuple(centred(wrap(title, width, size, bold, 2), like))

@@ -50,7 +50,7 @@ def lay_out(state: ViewState, *, whole: bool = False) -> ViewLayout:
     body = lay_out_body(state, whole=whole)
     marks, y = _marks(state, body) if state.marks else ({}, body.height)
     cells = [group.cell for group in body.groups.values() if group.cell]
-    items = legend_items(state.declared, cells)
+    items = tuple(one for one in legend_items(state.declared, cells) if not _is_named(one, state))
     footer, y = _footer(items, str(state.content.caption), isinstance(state.content, Tally), y)
     return ViewLayout(body.groups | marks | footer, max(WIDTH_PX, ceil(body.width) + 6), ceil(y))
 
@@ -89,6 +89,19 @@ def legend_items(declared: StateView, cells: Iterable[ShownCell]) -> tuple[Legen
     if len(names) <= len(HUES):
         items += [(name, Look("", colours[name], FINAL)) for name in names]
     return tuple(items)
+
+
+def _is_named(item: LegendItem, state: ViewState) -> bool:
+    """Whether the item is the colour of a node or a row, which the view names anyway."""
+    name, look = item
+    titles = (
+        row.detail if isinstance(state.content, Ledger) else row.title
+        for row in state.rows.values()
+    )
+    return look.hue is not None and (
+        name.endswith(tuple(state.nodes.values()))
+        or any(name.lower() in one.lower() for one in titles)
+    )
 
 
 def _marks(state: ViewState, body: Body) -> tuple[Groups, float]:
