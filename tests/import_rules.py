@@ -35,7 +35,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.simulation": EXECUTION,
     "protocols.kernel.graphics": (),
     "protocols.kernel.views": SIMULATION,
-    "protocols.kernel.views.layout": (*AUTHORING, *VIEWS),
+    "protocols.kernel.views.layout": (*AUTHORING, *VIEWS[:2]),
     "protocols.kernel.reporting": (*SIMULATION, *VIEWS),
     "protocols.kernel.search.counterexample": SIMULATION,
     "protocols.kernel.search.exhaustive": SEARCH,

@@ -165,7 +165,8 @@ class Ack(Message, says="I have stored this value or a newer one"):
     number: int
 
     def drawn_as(self, sending: Sending) -> Arrow:
-        assert isinstance(sending.cause, Write)
+        if not isinstance(sending.cause, Write):
+            return super().drawn_as(sending)
         return Arrow(f"Ack for {sending.cause.value}", sending.cause.value, reply=True)
 
 

@@ -343,7 +343,8 @@ class AppendReply(Message, tint="term"):
 
     def drawn_as(self, sending: Sending) -> Arrow:
         asked, term = sending.cause, f"term {self.term}"
-        assert isinstance(asked, AppendEntries)
+        if not isinstance(asked, AppendEntries):
+            return super().drawn_as(sending)
         if asked.term < self.term:
             return Arrow(f"rejected: now {term}", term, reply=True)
         if not self.success:

@@ -17,6 +17,7 @@ from protocols.kernel.authoring.message import Message, Sending
 from protocols.kernel.authoring.node import Node, Reason
 from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import Violation
+from protocols.kernel.authoring.state_view import MISSING
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.reporting.view_changes import ViewChanges
 from protocols.kernel.simulation.event import Event
@@ -180,7 +181,9 @@ def _marks(
         parts = (
             max(at, involved[events[at].node]) for at in writers if events[at].node in involved
         )
-        seq = next(parts, cell.wrote)
+        seq = next(parts, None if cell.state == MISSING else cell.wrote)
+        if seq is None:
+            continue
         look = {"text": cell.text, "hue": cell.hue, "state": str(cell.state)}
         yield {"seq": seq, **look, "label": cell.note, "broken": cell.broken}
 
