@@ -138,3 +138,7 @@ def test_the_view_shows_the_token_and_the_nodes_that_will_get_it():
     run = protocols.Run(protocols.preset(SLUG, "all")).finish()
     assert cells_at(run, 3)["Token"] == ["1st", "2nd", "3rd"]
     assert cells_at(run, 4)["Token"] == ["has final", "1st", "2nd"]
+
+
+def test_the_first_holder_has_no_token_while_it_is_down():
+    assert not run("do=request:1:want@0&do=crash:0@4").report()["result"]["broken"]
