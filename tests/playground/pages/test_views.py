@@ -104,7 +104,9 @@ def test_the_catalogue_leads_to_every_protocol(web: Client) -> None:
 
 def test_every_challenge_is_a_link_on_its_page_and_beside_its_stage(web: Client) -> None:
     page = web.get("/challenges/").content.decode()
-    assert page.index("One attacks alone") < page.index("Two liars of four")
+    assert page.index("Make one general attack alone") < page.index(
+        "Two traitors among four generals"
+    )
     for slug in catalogue():
         links = [
             f'href="/{html.escape(c["link"])}"'

@@ -23,7 +23,7 @@ from protocols.kernel.views.view_state import Instant, ShownCell, ShownRow, View
 
 NOW: Final[Instant] = (ticks_max + 1, 0)
 STEP_MIN_PX: Final = 5
-LAST_STEP_MIN_PX: Final = 24  # so that an interval that has ended does not seem to last
+LAST_STEP_MIN_PX: Final = 32  # so that an interval that has ended does not seem to last
 BAR_MAX_PX: Final = 110
 BARS_MAX: Final = 16  # of one row; more do not fit with their texts
 TOP_PX: Final = 22

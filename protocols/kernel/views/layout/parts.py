@@ -109,7 +109,12 @@ def cell_shapes(
         stroke, dashes = "traitor", "4 2"
     radius = min(radius, height / 4) if height < LINE_PX and radius < y else radius
     boxes = [Box(x, y, width, height, fill, stroke, 0, radius, 2 if look.lie else 1, dashes)]
-    lines = [Line(width - 2, 2, 2, height - 2, "edge", 1)] if look.state == GONE else []
+    dx, dy = round(width * 0.3), round(height * 0.3)  # the stroke leaves the text free
+    strike = [
+        Line(width - 2, 2, width - dx, dy, "edge"),
+        Line(dx, height - dy, 2, height - 2, "edge"),
+    ]
+    lines = strike if look.state == GONE else []
     bold = look.state != MISSING
     words, size = _fitted(look.text, width - 3, height, size, bold)
     texts = centred(words, Text(x, y, "", ink, bold, size=size), size + 1)

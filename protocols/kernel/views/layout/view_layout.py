@@ -17,7 +17,7 @@ from protocols.kernel.authoring.state_view import (
     Tally,
     Tree,
 )
-from protocols.kernel.graphics.shapes import Text
+from protocols.kernel.graphics.shapes import Box, Text
 from protocols.kernel.views.layout import grid, intervals, ledger, parts, tally, tree
 from protocols.kernel.views.layout.parts import (
     LINE_PX,
@@ -138,6 +138,8 @@ def _footer(
         if x > 1 and x + width > WIDTH_PX:
             x, y = 1, y + 17
         sample = parts.cell_shapes(look, side, 11, radius=5.5 if round_cells else 3)
+        if look.hue is not None:  # flat, unlike the samples of states
+            sample = (Box(side / 2, 5.5, side, 5, f"hue-{look.hue}", radius=2.5),)
         groups[f"legend {name}"] = Group(x, y + 4, (*sample, small(side + 5, 6, words, "start")))
         x += width + 12
     y += 19 if items else 0
