@@ -20,7 +20,7 @@ from django.utils.safestring import SafeString
 
 from protocols import Scenario, header
 
-WORLD = ("seed", "net", "loss", "fifo", "until")
+WORLD = ("seed", "net", "loss", "fifo", "live", "until")
 NET = re.compile(r"\s*(\d{1,9})\s*(?:-\s*(\d{1,9})\s*)?", re.ASCII)
 ON = ("1", "true", "on", "yes")
 
@@ -90,7 +90,8 @@ class ScenarioForm(forms.Form):
         self.names = [parameter["name"] for parameter in description["parameters"]]
         for parameter in description["parameters"]:
             self.fields[parameter["name"]] = _field(parameter)
-        self.fields.update(_world())
+        for name, field in _world().items():
+            self.fields.setdefault(name, field)  # a protocol may have a parameter `live`
 
     @property
     def parameters(self) -> list[str]:
@@ -100,7 +101,7 @@ class ScenarioForm(forms.Form):
     @property
     def world(self) -> list[str]:
         """The HTML of the fields for seed, network and last tick."""
-        return [self._row(name) for name in WORLD]
+        return [self._row(name) for name in WORLD if name not in self.names]
 
     def _row(self, name: str) -> str:
         """Widgets are slow to render, and most links leave most fields at the same few values."""
@@ -125,6 +126,7 @@ def form_of(scenario: Scenario, description: dict[str, Any]) -> ScenarioForm:
     about = header(scenario)
     network = about["network"]
     initial = {
+        "live": scenario.live,
         **about["parameters"],
         "seed": about["seed"],
         "net": f"{network['lo']}-{network['hi']}",
@@ -194,5 +196,11 @@ def _world() -> dict[str, forms.Field]:
             help_text="The probability that the network loses a message, from 0 to 1.",
         ),
         "fifo": fifo,
+        "live": forms.BooleanField(
+            required=False,
+            label="Keep running",
+            help_text="The run gets longer while you play it, also after it has reached its goal.",
+            widget=Switch(),
+        ),
         "until": _told(until, "until", "a whole number from 1 up"),
     }

@@ -83,8 +83,9 @@ class Session(Revisions):
         return Down(trace=outcome) if outcome else None
 
     def forget(self) -> None:
-        """Forget the run, to save memory: the next edit has it simulated again."""
-        self.run, self.held, self.stream, self.weight = None, None, None, 0
+        """Forget the run, which then weighs nothing."""
+        super().forget()
+        self.weight = 0
 
     def _answer(self, command: Command) -> Down:
         try:
@@ -108,6 +109,8 @@ class Session(Revisions):
             self.add(command.add)
         elif command.remove is not UNSET:
             self.remove(command.remove)
+        elif command.extend is not UNSET:
+            self.extend(command.extend)
         return Down(ack=Ack(command.id, self.revision))
 
     def _broken(self, stream: RunStream, error: Exception) -> Down:

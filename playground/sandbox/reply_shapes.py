@@ -6,7 +6,7 @@ A visitor's code can replace any function of its interpreter, so the page checks
 from __future__ import annotations
 
 from functools import cache
-from typing import Annotated, Any, Final, Literal, TypedDict
+from typing import Annotated, Any, Final, Literal, NotRequired, TypedDict
 
 from msgspec import Meta
 from msgspec.json import schema_components
@@ -32,6 +32,7 @@ class Refused(TypedDict):
     code: str
     sentence: str
     hint: str
+    full: NotRequired[bool]
 
 
 class Mistake(TypedDict):

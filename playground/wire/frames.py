@@ -38,7 +38,8 @@ Id = Annotated[
 ]
 Text = Annotated[str, Meta(max_length=limits.text_max_chars)]
 HexDigest = Annotated[str, Meta(pattern=r"^([0-9a-f]{64})?$")]
-Count = Annotated[int, Meta(ge=0, le=limits.events_max)]
+Count = Annotated[int, Meta(ge=0, le=2 * limits.events_max)]
+"""A run that reaches the limit still completes its step, so it has some more events."""
 Reference = tuple[int, int]
 
 
@@ -57,6 +58,7 @@ class Command(Struct, forbid_unknown_fields=True, frozen=True):
     open: Opening | UnsetType = UNSET
     add: Text | UnsetType = UNSET
     remove: Text | UnsetType = UNSET
+    extend: Annotated[int, Meta(ge=1)] | UnsetType = UNSET
     ping: bool | UnsetType = UNSET
 
 
@@ -78,7 +80,8 @@ class FrameTrace(Struct, frozen=True):
 
     A pair [from, count] among them stands for events of your list as the revision before left it.
     `digest` is that of the whole list so far. The first frame of a revision has a header. The last
-    one is `done` and has a report.
+    one is `done` and has a report. Each frame of a live run has its `until`; after `extend`, more
+    frames of the same revision follow.
     """
 
     revision: int
@@ -88,6 +91,7 @@ class FrameTrace(Struct, frozen=True):
     done: bool
     header: Header | UnsetType = UNSET
     report: Report | UnsetType = UNSET
+    until: int | UnsetType = UNSET
 
 
 def trace_frame(frame: Frame) -> FrameTrace:
@@ -100,6 +104,7 @@ def trace_frame(frame: Frame) -> FrameTrace:
         done=frame.done,
         header=UNSET if frame.header is None else cast(Header, frame.header),
         report=UNSET if frame.report is None else cast(Report, frame.report),
+        until=frame.until or UNSET,
     )
 
 
@@ -111,12 +116,16 @@ class Ack(Struct, frozen=True):
 
 
 class Refusal(Struct, frozen=True):
-    """The command changed nothing. The id is empty if it could not be read."""
+    """The command changed nothing. The id is empty if it could not be read.
+
+    `full`: the link has reached one of its limits.
+    """
 
     id: str
     code: str
     sentence: str
     hint: str
+    full: bool | UnsetType = UNSET
 
 
 class Pong(Struct, frozen=True):
@@ -144,7 +153,7 @@ class Down(Struct, frozen=True):
     error: ServerFault | UnsetType = UNSET
 
 
-COMMANDS: Final = ("open", "add", "remove", "ping")
+COMMANDS: Final = ("open", "add", "remove", "extend", "ping")
 FRAMES: Final = tuple(Down.__struct_fields__)
 
 _commands = msgspec.json.Decoder(Command)
@@ -204,7 +213,8 @@ def hello() -> Down:
 def refusal(command_id: str, refused: errors.Refused) -> Down:
     """A refusal of the command with this id."""
     metrics.REFUSALS.labels(refused.code).inc()
-    return Down(refusal=Refusal(command_id, refused.code, refused.sentence, refused.hint))
+    full = isinstance(refused, errors.LinkFull) or UNSET
+    return Down(refusal=Refusal(command_id, refused.code, refused.sentence, refused.hint, full))
 
 
 def sized(frame: str | bytes | None) -> bytes:

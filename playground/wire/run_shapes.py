@@ -136,6 +136,7 @@ class Header(TypedDict):
     network: Network
     seed: int
     until: int
+    live: NotRequired[bool]
     nodes: list[HeaderNode]
     rounds: int
     round_ticks: int

@@ -73,7 +73,10 @@ def _failure(error: BaseException) -> Reply:
         return {"stopped": "memory"}
     if isinstance(error, errors.Refused):
         if not isinstance(error.__cause__, errors.ProtocolMistake):
-            return {"refusal": {"code": error.code, "sentence": error.sentence, "hint": error.hint}}
+            refusal: Reply = {"code": error.code, "sentence": error.sentence, "hint": error.hint}
+            if isinstance(error, errors.LinkFull):
+                refusal["full"] = True
+            return {"refusal": refusal}
         error = error.__cause__
     found = mistake_in(error, "") or errors.ProtocolMistake(f"{type(error).__name__}: {error}")
     file = found.file.removeprefix("protocols/")

@@ -25,7 +25,7 @@ def nearest(scenario: str) -> dict[str, Any]:
 
 
 def command(connection: int, asked: dict[str, Any], revision: int, scenario: str) -> dict[str, Any]:
-    """Perform `open`, `add` or `remove`; returns the new `revision` and `scenario`. Raises Refused.
+    """Perform a command of /ws/; returns the new `revision` and `scenario`. Raises Refused.
 
     The page passes the last ones back, so that a connection outlives a new source or a new worker.
     """
@@ -39,6 +39,8 @@ def command(connection: int, asked: dict[str, Any], revision: int, scenario: str
             revisions.scenario = parse(scenario)
         if "add" in asked:
             revisions.add(asked["add"])
+        elif "extend" in asked:
+            revisions.extend(asked["extend"])
         else:
             revisions.remove(asked["remove"])
     assert revisions.scenario is not None

@@ -75,6 +75,13 @@ class Run:
                 self._remember()
         return not self.done
 
+    def raise_until(self, until: int) -> None:
+        """Lets a live run go on up to this tick. This changes `scenario`, so nobody else may use
+        the run under its old text. Raises Refused.
+        """
+        self._simulation.raise_until(until)
+        self.scenario = self._simulation.live.scenario
+
     def finish(self) -> Run:
         """Simulates to the end."""
         while self.extend(1_000):
@@ -202,6 +209,8 @@ class Run:
         """The first tick at which a goal was reached: the run goes on only for what is planned
         later.
         """
+        if self.scenario.live:
+            return ticks_max
         ends = {one.name for one in self.scenario.protocol.properties if one.ends}
         reached = (e.at for e in self.events if e.kind == "property-satisfied" and _of(e) in ends)
         return next(reached, ticks_max)

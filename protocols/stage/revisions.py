@@ -21,6 +21,7 @@ class Revisions:
 
     No method simulates. The caller makes the turns of `stream` and reports each with `advanced` or
     `failed`. A server that shares or times runs brings its own `start` and `simulate`.
+    A live run grows in place, so it is never shared and does not come from `start`.
     """
 
     def __init__(
@@ -33,6 +34,7 @@ class Revisions:
         self.run: Run | None = None
         self.held: Held | None = None
         self.stream: RunStream | None = None
+        self._latest: RunStream | None = None  # stays when it is done, for `extend`
         self._start = start
         self._simulate = simulate
 
@@ -52,15 +54,32 @@ class Revisions:
         """Remove an intervention, given as in a link. Raises Refused."""
         self._edit(self._opened().remove(intervention))
 
+    def extend(self, until: int) -> None:
+        """Let a live run go on up to this tick, in the same revision. Raises Refused."""
+        before = self._opened()
+        self.scenario = before.extended(until)
+        if until <= before.until:
+            return
+        if self._latest is None:
+            self._begin(self.scenario, self.held, None)
+        else:
+            self._latest.until = until
+            self.stream = self._latest
+
     def advanced(self, stream: RunStream) -> None:
         """The stream has made a turn, and the client gets its frame."""
         self.run, self.held = stream.run, stream.held
-        if stream.done:
+        if stream.done and not stream.extending:
             self.stream = None
 
     def failed(self, stream: RunStream) -> None:
         """The simulation raised an exception: this run ends, and the next command starts anew."""
-        self.stream, self.run, self.held = None, None, stream.held
+        self.stream = self._latest = self.run = None
+        self.held = stream.held
+
+    def forget(self) -> None:
+        """Forget the run, to save memory: the next command has it simulated again."""
+        self.stream = self._latest = self.run = self.held = None
 
     def _opened(self) -> Scenario:
         if self.scenario is None:
@@ -73,7 +92,7 @@ class Revisions:
             self._begin(scenario, self.held, None)
 
     def _begin(self, scenario: Scenario, base: Held | None, claim: Claim | None) -> None:
-        before, start = self.run, self._start
+        before, start = self.run, branch_or_start if scenario.live else self._start
 
         def started() -> StartedRun:
             if before is not None and before.scenario == scenario:
@@ -83,3 +102,4 @@ class Revisions:
         self.scenario = scenario
         self.revision += 1
         self.stream = RunStream(self.revision, started, base, claim, simulate=self._simulate)
+        self._latest = self.stream

@@ -32,7 +32,8 @@ class Frame(NamedTuple):
     """The next part of a run: the client keeps its first `keep` events and appends `events`.
 
     `digest` is that of the whole list so far. The first frame of a revision has a header, the last
-    one is done and has a report.
+    one is done and has a report. Each frame of a live run has its `until`, and more frames follow
+    when that is raised.
     """
 
     revision: int
@@ -42,10 +43,13 @@ class Frame(NamedTuple):
     done: bool
     header: dict[str, Any] | None
     report: dict[str, Any] | None
+    until: int | None = None
 
 
 def final_report(run: Run) -> dict[str, Any]:
     """The report with the ticks of the storyboard, for which the state views must be computed."""
+    if run.scenario.live:  # it has a report for each extension, which must not read all events
+        return run.report()
     annotations = map(run.beside, range(len(run.events)))
     views = view_histories(run.scenario.protocol, run.events, annotations)
     return run.report() | {"storyboard": storyboard_ticks(run.events, views[0])}
@@ -69,7 +73,7 @@ class RunStream:
         simulate: Callable[[Run, int], bool] = Run.extend,
     ) -> None:
         self.number = number
-        self.begin = begin
+        self.begin: Callable[[], StartedRun] | None = begin
         self.base = base
         self.claim = claim
         self.first = first
@@ -79,6 +83,7 @@ class RunStream:
         self.diff: RunDiff | None = None
         self.opened = False
         self.done = False
+        self.until = 0  # the tick to which the next turn extends a live run
         self.volume = 0  # bytes of the events of `held`
         self._digest = sha256()
 
@@ -87,11 +92,20 @@ class RunStream:
         """What the client has by now: the old list until the first frame has been sent."""
         return Held(self.run, self.sent) if self.run and self.opened else self.base
 
+    @property
+    def extending(self) -> bool:
+        """Whether `until` was raised since the last turn began, which another thread may do."""
+        return self.run is not None and self.until > self.run.scenario.until
+
     def turn(self, count: int) -> Frame | None:
         """Simulate about `count` events at most; the next frame, if there is one yet."""
         if self.run is None:
+            assert self.begin
             self.run, common = self.begin()
+            self.begin = None  # it holds the old run
             self._settle_base(self.run, common)
+        if self.extending:
+            self.run.raise_until(self.until)
         if not self.opened and not self.claim:
             count = min(count, self.first)
         self._simulate(self.run, count)
@@ -143,7 +157,7 @@ class RunStream:
         self.opened, self.sent = True, upto
         self.done = run.done and upto == len(run.events)
         if self.done:
-            self.base = self.diff = None  # the old run may be freed
+            self.base, self.diff = None, RunDiff(None, run)  # the old run may be freed
         return Frame(
             revision=self.number,
             keep=keep,
@@ -152,6 +166,7 @@ class RunStream:
             done=self.done,
             header=header(run.scenario) if first else None,
             report=final_report(run) if self.done else None,
+            until=run.scenario.until if run.scenario.live else None,
         )
 
     def _hash(self, run: Run, upto: int) -> None:

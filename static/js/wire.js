@@ -44,6 +44,7 @@ export const COMMANDS = /** @type {readonly string[]} */ ([
   "open",
   "add",
   "remove",
+  "extend",
   "ping",
 ]);
 /** What a frame down may be: exactly one of these keys. */
@@ -341,6 +342,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Network} network
  * @property {number} seed
  * @property {number} until
+ * @property {boolean} [live]
  * @property {HeaderNode[]} nodes
  * @property {number} rounds
  * @property {number} round_ticks
@@ -817,6 +819,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Opening} [open]
  * @property {string} [add]
  * @property {string} [remove]
+ * @property {number} [extend]
  * @property {boolean} [ping]
  */
 
@@ -833,7 +836,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * A pair [from, count] among them stands for events of your list as the revision before left it.
  * `digest` is that of the whole list so far. The first frame of a revision has a header. The last
- * one is `done` and has a report.
+ * one is `done` and has a report. Each frame of a live run has its `until`; after `extend`, more
+ * frames of the same revision follow.
  *
  * @typedef {object} FrameTrace
  * @property {number} revision
@@ -843,6 +847,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} done
  * @property {Header} [header]
  * @property {Report} [report]
+ * @property {number} [until]
  */
 
 /**
@@ -856,11 +861,14 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * The command changed nothing. The id is empty if it could not be read.
  *
+ * `full`: the link has reached one of its limits.
+ *
  * @typedef {object} Refusal
  * @property {string} id
  * @property {string} code
  * @property {string} sentence
  * @property {string} hint
+ * @property {boolean} [full]
  */
 
 /**

@@ -46,6 +46,10 @@ class LimitReached(Refused):
     code = "LimitReached"
 
 
+class LinkFull(LimitReached):
+    """The scenario cannot take another intervention or tick, so trying again does not help."""
+
+
 class ProtocolBug(Exception):
     """A bug in a protocol file or in the kernel.
 

@@ -233,6 +233,7 @@ def header(scenario: Scenario) -> dict[str, Any]:
         "network": net._asdict(),
         "seed": scenario.seed,
         "until": scenario.until,
+        **({"live": True} if scenario.live else {}),
         "nodes": [_header_node(place) for place in protocol.places.values()],
         "rounds": protocol.rounds(),
         "round_ticks": scenario.round_ticks if protocol.rounds() else 0,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import Any, Final
 
 from protocols.kernel.authoring.fault import Fault
@@ -11,7 +12,7 @@ from protocols.kernel.reporting.periods import periods
 from protocols.kernel.reporting.sentences import intervention_sentence
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.live_run import LiveRun
-from protocols.kernel.simulation.property_check import situation
+from protocols.kernel.simulation.property_check import is_idle, situation
 
 TIMING: Final = (Fault.DELAY, Fault.PAUSE, Fault.TIMER)
 
@@ -34,6 +35,7 @@ def result(live: LiveRun) -> dict[str, Any]:
 
     The headline begins with the first violated property, safety before liveness, or else with the
     first liveness property that the run has not reached by its end. The rest is the protocol's.
+    A live run has no end in this sense.
     """
     rows = properties(live)
 
@@ -44,10 +46,11 @@ def result(live: LiveRun) -> dict[str, Any]:
         return {"broken": True, "text": violated["reason"]}
     if live.world.now < 0:
         return {"broken": False, "text": ""}
-    protocol, ended = live.scenario.protocol, bool(live.world.ended)
+    protocol, ended = live.scenario.protocol, bool(live.world.ended) and not live.scenario.live
     violated = first(Nature.LIVENESS, "violated")
+    idle = is_idle(live) if live.scenario.live else ended
     try:
-        view = live.machine.view(situation(live, idle=ended))
+        view = live.machine.view(situation(live, idle))
         outage = protocol.outage_of(view, periods(live.places, live.events)) if ended else ""
         text = outage if outage or violated else protocol.result_of(view)
     except (Exception, SystemExit) as error:
@@ -62,10 +65,10 @@ def result(live: LiveRun) -> dict[str, Any]:
 def counts(live: LiveRun) -> dict[str, Any]:
     """How many messages were sent, delivered, dropped and so on; `by_kind` counts sends."""
     world = live.world
-    by_kind: dict[str, int] = {}
-    for event in live.events:
-        if event.kind == "message-sent" and event.body is not None:
-            by_kind[event.body.kind] = by_kind.get(event.body.kind, 0) + 1
+    by_kind: Counter[str] = Counter()
+    for channel, count in world.numbers.items():
+        by_kind[channel.rpartition(".")[2]] += count
+    by_kind -= Counter(world.withheld)
     return {
         "sent": world.sent,
         "delivered": world.delivered,
@@ -79,22 +82,16 @@ def counts(live: LiveRun) -> dict[str, Any]:
 def properties(live: LiveRun) -> list[dict[str, Any]]:
     """Each property with its verdict, the event at which it changed, and the reason."""
     verdicts = live.world.verdicts or ("",) * len(live.scenario.protocol.properties)
-    satisfied = {dict(e.more)["property"]: i for i, e in _satisfied(live)}
     shown = []
     for number, one in enumerate(live.scenario.protocol.properties):
         at, seq, reason = live.world.broken.get(number, (None, None, verdicts[number] or ""))
         status = _status(one.nature, number in live.world.broken, verdicts[number])
-        if status == "holds" and one.name in satisfied:
-            seq = satisfied[one.name]
-            at = live.events[seq].at
+        if status == "holds" and number in live.world.reached:
+            at, seq = live.world.reached[number]
         row = {"name": one.name, "title": one.title, "sentence": one.sentence}
         row["type"] = str(one.nature)
         shown.append({**row, "status": status, "at": at, "seq": seq, "reason": str(reason)})
     return shown
-
-
-def _satisfied(live: LiveRun) -> list[tuple[int, Any]]:
-    return [(i, e) for i, e in enumerate(live.events) if e.kind == "property-satisfied"]
 
 
 def _status(nature: Nature, turned: bool, verdict: str | None) -> str:

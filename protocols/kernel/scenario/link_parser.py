@@ -21,11 +21,12 @@ from protocols.kernel.common.errors import (
 from protocols.kernel.common.limits import nodes_max, text_max_chars, ticks_max
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.link_text import ENCODED_MAX_CHARS, split_link
-from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.scenario.scenario import LIVE_UNTIL, Scenario
 from protocols.kernel.scenario.validation import legal
 
 SEED_MAX: Final = (1 << 63) - 1
 NET_MAX: Final = 1_000
+KEYS: Final = ("seed", "net", "loss", "fifo", "until", "do", "live")
 Find = Callable[[str], type[Protocol]]
 
 
@@ -126,8 +127,10 @@ def _build(protocol: type[Protocol], pairs: list[tuple[str, str]]) -> Scenario:
     if len(model.places) > nodes_max:
         raise LimitReached(f"{len(model.places)} nodes.", f"At most {nodes_max}.")
     seed = whole_number("seed", single.get("seed", "1"), 0, SEED_MAX)
-    until = whole_number("until", single.get("until", str(protocol.horizon)), 1, ticks_max)
-    scenario = Scenario(model, seed, _network(protocol.network, single), until, ())
+    live = "live" not in given and _switch("live", single.get("live", "0"))
+    usual_until = LIVE_UNTIL if live else protocol.horizon
+    until = whole_number("until", single.get("until", str(usual_until)), 1, ticks_max)
+    scenario = Scenario(model, seed, _network(protocol.network, single), until, (), live)
     return scenario._with([legal(model, parse_intervention(one)) for one in do])
 
 
@@ -152,7 +155,7 @@ def _with_parameters(protocol: type[Protocol], given: dict[str, Any]) -> Protoco
 def _sorted_out(
     protocol: type[Protocol], pairs: list[tuple[str, str]]
 ) -> tuple[dict[str, str], list[str]]:
-    allowed = [*(p.name for p in protocol.parameters), "seed", "net", "loss", "fifo", "until", "do"]
+    allowed = list(dict.fromkeys([*(p.name for p in protocol.parameters), *KEYS]))
     single: dict[str, str] = {}
     for key, value in pairs:
         if key not in allowed:
@@ -170,10 +173,14 @@ def _known(allowed: list[str]) -> str:
 
 def _network(usual: Network, single: dict[str, str]) -> Network:
     lo, hi = _delays(single["net"]) if "net" in single else (usual.lo, usual.hi)
-    fifo = single.get("fifo", str(int(usual.fifo)))
-    if fifo not in ("0", "1"):
-        raise BadParameter(f"fifo={fifo[:40]} is not allowed.", "fifo is 0 or 1.")
-    return Network(lo, hi, probability("loss", single.get("loss", usual.loss)), fifo == "1")
+    fifo = _switch("fifo", single.get("fifo", str(int(usual.fifo))))
+    return Network(lo, hi, probability("loss", single.get("loss", usual.loss)), fifo)
+
+
+def _switch(key: str, value: str) -> bool:
+    if value not in ("0", "1"):
+        raise BadParameter(f"{key}={value[:40]} is not allowed.", f"{key} is 0 or 1.")
+    return value == "1"
 
 
 def _delays(text: str) -> tuple[int, int]:

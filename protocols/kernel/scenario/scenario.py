@@ -7,27 +7,32 @@ equally, and no character needs escaping.
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.mutation import MUTATION, NONE
 from protocols.kernel.authoring.protocol import Network, Protocol
-from protocols.kernel.common.errors import (
-    LimitReached,
-)
-from protocols.kernel.common.limits import text_max_chars
+from protocols.kernel.common.errors import LinkFull, NotEnabled
+from protocols.kernel.common.limits import text_max_chars, ticks_max
 from protocols.kernel.scenario.intervention import Intervention
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.validation import legal, legal_together
 
+LIVE_UNTIL: Final = 40
+"""the last tick of a live run whose link names none"""
+
 
 class Scenario(NamedTuple):
-    """Everything that influences a run. `parse` creates it, `add` and `remove` change it."""
+    """Everything that influences a run. `parse` creates it, `add` and `remove` change it.
+
+    A `live` run ignores goals and is not judged at `until`, so it is a prefix of every longer one.
+    """
 
     protocol: Protocol
     seed: int
     network: Network
     until: int
     do: tuple[Intervention, ...]
+    live: bool = False
 
     @property
     def slug(self) -> str:
@@ -59,7 +64,9 @@ class Scenario(NamedTuple):
             pairs.append(("loss", net.loss))
         if net.fifo != usual.fifo:
             pairs.append(("fifo", str(int(net.fifo))))
-        if self.until != self.protocol.horizon:
+        if self.live:
+            pairs.append(("live", "1"))
+        if self.live or self.until != self.protocol.horizon:
             pairs.append(("until", str(self.until)))
         pairs.extend(("do", str(one)) for one in self.do)
         return "&".join(f"{key}={value}" for key, value in pairs)
@@ -90,6 +97,26 @@ class Scenario(NamedTuple):
         sound = {**self.values, MUTATION: NONE} if self.protocol.mutations else self.values
         return self._replace(protocol=type(self.protocol)(**sound))
 
+    def as_live(self) -> Scenario:
+        """The beginning of the live run; unchanged if the protocol has a parameter `live`."""
+        return self if "live" in self.values else self._replace(live=True, until=LIVE_UNTIL)
+
+    def with_ending(self) -> Scenario:
+        """For searches and measurements: the run that ends at its goal and is judged at its end."""
+        if not self.live:
+            return self
+        last = max((getattr(one, "at", 0) for one in self.do), default=0)
+        until = max(self.until if self.do else 0, last + self.protocol.horizon)
+        return self._replace(live=False, until=min(until, ticks_max))
+
+    def extended(self, until: int) -> Scenario:
+        """The live run up to this tick; unchanged if it is that long already. Raises Refused."""
+        if not self.live:
+            raise NotEnabled("Only a live run can be extended.", "Add live=1 to its link.")
+        if until > ticks_max:
+            raise LinkFull(f"A run cannot go on until tick {until}.", f"At most {ticks_max}.")
+        return self._replace(until=max(self.until, until))
+
     def add(self, intervention: str) -> Scenario:
         """The scenario with one more intervention; unchanged if it has it already."""
         return self._with([*self.do, legal(self.protocol, parse_intervention(intervention))])
@@ -105,6 +132,7 @@ class Scenario(NamedTuple):
 
     def _with(self, wanted: list[Intervention]) -> Scenario:
         changed = self._replace(do=legal_together(wanted))
-        if len(changed.text) > text_max_chars:
-            raise LimitReached("The scenario's text is too long.", f"At most {text_max_chars}.")
+        longest = changed.extended(ticks_max) if self.live else changed
+        if len(longest.text) > text_max_chars:
+            raise LinkFull("The scenario's text is too long.", f"At most {text_max_chars}.")
         return changed

@@ -13,7 +13,7 @@ from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place
-from protocols.kernel.common.errors import LimitReached, Malformed, NotEnabled
+from protocols.kernel.common.errors import LinkFull, Malformed, NotEnabled
 from protocols.kernel.common.limits import interventions_max
 from protocols.kernel.common.values import order, text
 from protocols.kernel.scenario import intervention as do
@@ -172,7 +172,7 @@ def legal_together(wanted: Iterable[do.Intervention]) -> tuple[do.Intervention, 
     # By their text: a delay and a deliver of equal content are equal tuples, yet two things.
     by_text = {str(one): one for one in wanted}
     if len(by_text) > interventions_max:
-        raise LimitReached(f"{len(by_text)} interventions.", f"At most {interventions_max}.")
+        raise LinkFull(f"{len(by_text)} interventions.", f"At most {interventions_max}.")
     ordered = tuple(by_text[written] for written in sorted(by_text))
     if problem := _contradiction(ordered):
         raise NotEnabled(problem, "Remove one of the two first.")

@@ -52,8 +52,8 @@ class LiveRun:
         self.round_ticks = scenario.round_ticks
         self.until = min(scenario.until, ticks_max)
         declared = enumerate(scenario.protocol.properties)
-        self.goals = tuple(number for number, one in declared if one.ends)
-        self.channels = Channels(self)
+        self.goals = tuple(number for number, one in declared if one.ends and not scenario.live)
+        self.channels = Channels(machine, scenario.seed)
         self.changed = True  # since the last check of the properties
 
     def count_fault(self, fault: Fault) -> None:
@@ -112,14 +112,13 @@ class Channels(dict[Pair, tuple[int, int]]):
     hash.
     """
 
-    def __init__(self, live: LiveRun) -> None:
+    def __init__(self, machine: StateMachine, seed: int) -> None:
         """Empty; each channel is computed once."""
         super().__init__()
-        self._live = live
+        self._places, self._seed = machine.places, seed
 
     def __missing__(self, pair: Pair) -> tuple[int, int]:
-        live = self._live
-        place = self[pair] = (live.places[pair[1]].number, keyed(live.seed, "channel", *pair))
+        place = self[pair] = (self._places[pair[1]].number, keyed(self._seed, "channel", *pair))
         return place
 
 

@@ -52,6 +52,8 @@ def send_message(live: LiveRun, node: str, send: Send, cause: str) -> str:
 
 
 def _withhold(live: LiveRun, node: str, name: str, send: Send, cause: str) -> None:
+    withheld, kind = live.world.withheld, send.message.kind
+    withheld[kind] = withheld.get(kind, 0) + 1
     event = Event(live.world.now, "message-withheld", node, name, node, send.to, cause=cause)
     live.events.append(event._replace(honest=send.message, why=send.why, rule=send.rule))
 

@@ -30,7 +30,7 @@ def situation(live: LiveRun, idle: bool) -> Situation:
     return new_tuple(Situation, (states, NOBODY, NOBODY, NOBODY, quiet, idle))
 
 
-def _idle(live: LiveRun) -> bool:
+def is_idle(live: LiveRun) -> bool:
     """Whether nothing more happens unless an intervention causes it."""
     world = live.world
     if world.timers or world.paused:
@@ -43,7 +43,7 @@ def _idle(live: LiveRun) -> bool:
 
 def check_properties(live: LiveRun) -> None:
     """Compares the verdicts with those of the tick before; each change becomes an event."""
-    idle = _idle(live)
+    idle = is_idle(live)
     if not (live.changed or idle):
         return
     live.changed = idle
@@ -70,6 +70,8 @@ def _turn(live: LiveRun, number: int, nature: Nature, verdict: str | None) -> No
     """
     if nature is Nature.LIVENESS:
         kind = "property-satisfied" if verdict is None else "property-pending"
+        if verdict is None:
+            live.world.reached[number] = (live.world.now, len(live.events))
         _tell(live, kind, number, verdict or "")
     elif verdict is not None and number not in live.world.broken:
         live.world.broken[number] = (live.world.now, len(live.events), verdict)

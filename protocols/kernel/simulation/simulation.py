@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from heapq import heappop, heappush
-from typing import Any
+from typing import Any, Final
 
 from protocols.kernel.execution.state_machine import StateMachine, machine_for
 from protocols.kernel.scenario.intervention import Request
@@ -39,6 +39,8 @@ from protocols.kernel.simulation.property_check import (
     goal_reached,
 )
 from protocols.kernel.simulation.world_state import World
+
+WAITING: Final = "Nothing more happens until you act: no message is on its way and no timer is set."
 
 
 class Simulation:
@@ -71,6 +73,14 @@ class Simulation:
     def snapshot(self) -> World:
         """A copy of the state between two ticks."""
         return self.live.world.copy()
+
+    def raise_until(self, until: int) -> None:
+        """Lets a live run go on up to this tick."""
+        live = self.live
+        live.scenario = live.scenario.extended(until)
+        if until > live.until and live.world.ended == "horizon":
+            live.world.ended = ""
+        live.until = live.scenario.until
 
     def advance(self) -> bool:
         """Simulates the next tick at which anything happens; False once the run has ended."""
@@ -146,9 +156,12 @@ class Simulation:
     def _end(self, reason: str) -> bool:
         live = self.live
         live.world.ended = reason
+        if live.scenario.live and reason == "horizon":
+            return False
         check_liveness_at_end(live)
         more = (("reason", reason),)
-        live.events.append(Event(max(live.world.now, 0), "run-ended", more=more))
+        text = WAITING if live.scenario.live and reason == "quiescence" else ""
+        live.events.append(Event(max(live.world.now, 0), "run-ended", more=more, text=text))
         return False
 
 

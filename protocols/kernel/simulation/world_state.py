@@ -66,10 +66,12 @@ class World:
     delivered: int = 0
     dropped: int = 0
     duplicated: int = 0
+    withheld: dict[str, int] = field(default_factory=dict)  # by kind of message
     used: dict[Fault, int] = field(default_factory=dict)
     effective: set[str] = field(default_factory=set)
     verdicts: tuple[str | None, ...] = ()
     broken: dict[int, tuple[int, int, str]] = field(default_factory=dict)
+    reached: dict[int, tuple[int, int]] = field(default_factory=dict)  # liveness: tick and event
     earliest_end: int = -1  # the tick that the last look ahead returned; -1 before the first
     ended: str = ""
 
