@@ -7,8 +7,9 @@ snapshot before the tick at which the change first has an effect.
 from __future__ import annotations
 
 from bisect import bisect_left
+from functools import partial
 from hashlib import sha256
-from typing import Any, Final
+from typing import Any, Final, Self
 
 from protocols.kernel.common.limits import snapshots_max, ticks_max
 from protocols.kernel.execution.state_machine import StateMachine
@@ -18,7 +19,7 @@ from protocols.kernel.reporting.sentences import EventNarrator
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event, canonical_with_end
-from protocols.kernel.simulation.simulation import Simulation
+from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.kernel.simulation.world_state import World
 from protocols.kernel.views.view_state import ViewState
 
@@ -30,6 +31,9 @@ ENDS: Final = frozenset({"message-delivered", "message-dropped"})
 
 class Run:
     """The run of one scenario, simulated as far as it was asked for."""
+
+    forgotten = 0
+    """how many of the first events are no longer kept; see protocols/stage/rolling_run.py"""
 
     def __init__(self, scenario: Scenario, machine: StateMachine | None = None) -> None:
         """Simulates nothing yet. A run with a state machine of its own can use another thread."""
@@ -44,7 +48,9 @@ class Run:
         self._lines: list[bytes] = []
         self._ends: list[int] = []
         self._narrator = EventNarrator(self.scenario.protocol)
-        self._annotations = Annotations(simulation.live.machine, simulation.events)
+        scenario = self.scenario
+        replay = partial(simulate, scenario.extended(ticks_max)) if scenario.live else None
+        self._annotations = Annotations(simulation.live.machine, simulation.events, replay)
 
     @property
     def events(self) -> list[Event]:
@@ -132,7 +138,11 @@ class Run:
 
     def digest(self, count: int | None = None) -> str:
         """The sha256 of what the first `count` events (by default all) do, without sentences."""
-        return sha256(self.deeds(0, count)).hexdigest()
+        return str(self.hash_of(len(self.events) if count is None else count).hexdigest())
+
+    def hash_of(self, count: int) -> Any:
+        """The digest as hashlib's object, which can be continued."""
+        return sha256(self.deeds(0, count))
 
     def report(self) -> dict[str, Any]:
         """Counts, properties, nodes, fault budget, interventions without effect, and the end."""
@@ -149,16 +159,19 @@ class Run:
         usable = [one for one in usable if one[1].earliest_end < 0]
         if not usable or effect == 0:
             return Run(other), 0
-        count, world = usable[-1]
-        made = object.__new__(Run)
+        return self._resumed(other, usable), usable[-1][0]
+
+    def _resumed(self, other: Scenario, snapshots: list[Snapshot]) -> Self:
+        count, world = snapshots[-1]
+        made = object.__new__(type(self))
         made.scenario = other
         simulation = Simulation(other, self.machine, world, self.events[:count])
-        made._begin(simulation, list(usable))
+        made._begin(simulation, snapshots)
         made._spacing = self._spacing
         made._snapshot_due = count + self._spacing
         made._lines, made._ends = self._lines[:count], self._ends[:count]
         made._annotations.adopt(self._annotations, count)
-        return made, count
+        return made
 
     def _remember(self) -> None:
         self._snapshots.append((len(self.events), self._simulation.snapshot()))
@@ -172,8 +185,7 @@ class Run:
         mine = self.scenario
         if mine._replace(do=(), until=1) != other._replace(do=(), until=1):
             return 0
-        before, after = ({str(one): one for one in each.do} for each in (mine, other))
-        changed = [(before | after)[text] for text in before.keys() ^ after.keys()]
+        changed = changed_interventions(mine, other)
         ticks = [tick for one in changed if (tick := self._effect(one)) is not None]
         if mine.until != other.until:
             ticks.append(min(mine.until, other.until))
@@ -220,6 +232,12 @@ class Run:
             if event.kind in kinds and (event.message == name or _subject(event) == name):
                 return event.at
         return None if self.done else self.world.now + 1
+
+
+def changed_interventions(old: Scenario, new: Scenario) -> list[do.Intervention]:
+    """Those that only one of the two has."""
+    before, after = ({str(one): one for one in each.do} for each in (old, new))
+    return [(before | after)[text] for text in before.keys() ^ after.keys()]
 
 
 def _of(event: Event) -> str:

@@ -35,7 +35,8 @@ class Held(NamedTuple):
 
     def has(self, claim: Claim) -> bool:
         """Whether the client's claim is true of the beginning of this list."""
-        return claim.have <= self.length and self.run.digest(claim.have) == claim.digest
+        known = self.run.forgotten <= claim.have <= self.length
+        return known and self.run.digest(claim.have) == claim.digest
 
 
 class RunDiff:
@@ -64,7 +65,8 @@ class RunDiff:
         keep = end if old is new else min(self.common, end)
         while keep < end and lines[keep] == others[keep] and _same_text(old, keep, new, keep):
             keep += 1
-        self._places = {lines[place]: place for place in range(keep, self.base.length)}
+        later = range(max(keep, old.forgotten), self.base.length)
+        self._places = {lines[place]: place for place in later}
         self.shared = keep
         return keep
 

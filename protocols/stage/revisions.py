@@ -8,12 +8,19 @@ from protocols.kernel.common.errors import NotEnabled
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.stage.diff import Claim, Held
+from protocols.stage.rolling_run import RollingRun
 from protocols.stage.stream import RunStream, StartedRun
 
 
 def branch_or_start(scenario: Scenario, near: Run | None) -> StartedRun:
     """A branch of `near`, or a new run if there is none."""
     return StartedRun(*near.branch(scenario)) if near else StartedRun(Run(scenario), 0)
+
+
+def _start_live(scenario: Scenario, near: Run | None) -> StartedRun:
+    if isinstance(near, RollingRun):
+        return StartedRun(*near.branch(scenario))
+    return StartedRun(RollingRun(scenario), 0)
 
 
 class Revisions:
@@ -35,6 +42,7 @@ class Revisions:
         self.held: Held | None = None
         self.stream: RunStream | None = None
         self._latest: RunStream | None = None  # stays when it is done, for `extend`
+        self._received: Claim | None = None  # of a run that was forgotten
         self._start = start
         self._simulate = simulate
 
@@ -61,7 +69,7 @@ class Revisions:
         if until <= before.until:
             return
         if self._latest is None:
-            self._begin(self.scenario, self.held, None)
+            self._begin(self.scenario, self.held, self._received)
         else:
             self._latest.until = until
             self.stream = self._latest
@@ -79,6 +87,8 @@ class Revisions:
 
     def forget(self) -> None:
         """Forget the run, to save memory: the next command has it simulated again."""
+        if self._latest:
+            self._received = self._latest.received
         self.stream = self._latest = self.run = self.held = None
 
     def _opened(self) -> Scenario:
@@ -92,7 +102,7 @@ class Revisions:
             self._begin(scenario, self.held, None)
 
     def _begin(self, scenario: Scenario, base: Held | None, claim: Claim | None) -> None:
-        before, start = self.run, branch_or_start if scenario.live else self._start
+        before, start = self.run, _start_live if scenario.live else self._start
 
         def started() -> StartedRun:
             if before is not None and before.scenario == scenario:
@@ -102,4 +112,4 @@ class Revisions:
         self.scenario = scenario
         self.revision += 1
         self.stream = RunStream(self.revision, started, base, claim, simulate=self._simulate)
-        self._latest = self.stream
+        self._latest, self._received = self.stream, None

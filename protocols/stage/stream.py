@@ -14,6 +14,7 @@ from protocols.kernel.reporting.storyboard_ticks import storyboard_ticks, view_h
 from protocols.kernel.run import Run
 from protocols.stage.diff import Claim, Entry, Held, RunDiff
 from protocols.stage.digests import continued_digest
+from protocols.stage.rolling_run import RollingRun
 
 FIRST_EVENTS: Final = 64
 """events in the first frame of a run, few so that it is shown soon"""
@@ -84,13 +85,18 @@ class RunStream:
         self.opened = False
         self.done = False
         self.until = 0  # the tick to which the next turn extends a live run
-        self.volume = 0  # bytes of the events of `held`
+        self.volume = 0  # bytes of the events of `held` that its run keeps
         self._digest = sha256()
 
     @property
     def held(self) -> Held | None:
         """What the client has by now: the old list until the first frame has been sent."""
         return Held(self.run, self.sent) if self.run and self.opened else self.base
+
+    @property
+    def received(self) -> Claim:
+        """What the client would claim once it has read all frames so far."""
+        return Claim(self.sent, self._digest.hexdigest())
 
     @property
     def extending(self) -> bool:
@@ -104,6 +110,8 @@ class RunStream:
             self.run, common = self.begin()
             self.begin = None  # it holds the old run
             self._settle_base(self.run, common)
+        if isinstance(self.run, RollingRun):
+            self._forget_received(self.run)
         if self.extending:
             self.run.raise_until(self.until)
         if not self.opened and not self.claim:
@@ -111,7 +119,16 @@ class RunStream:
         self._simulate(self.run, count)
         if self.claim and not self._claim_settled(self.run):
             return None
+        assert self.diff
+        if not self.opened and self.diff.common < self.run.forgotten:  # the client lacks these
+            self.run = RollingRun(self.run.scenario)
+            self._differ(self.run, 0)
+            return self.turn(count)
         return self._frame(self.run, count)
+
+    def _forget_received(self, run: RollingRun) -> None:
+        """Before a turn, not after it: its frame is lost if a newer command replaces the stream."""
+        run.forget(min(self.claim.have, len(run.events)) if self.claim else self.sent)
 
     def _settle_base(self, run: Run, common: int) -> None:
         """A claim that is true of the old list becomes the new base. Any other is checked against
@@ -143,7 +160,7 @@ class RunStream:
         have = self.claim.have
         if len(run.events) < have and not run.done:
             return False
-        whole = len(run.events) >= have and run.digest(have) == self.claim.digest
+        whole = Held(run, len(run.events)).has(self.claim)
         self.base, self.claim = Held(run, have) if whole else None, None
         self._differ(run, have)
         return True
@@ -171,6 +188,10 @@ class RunStream:
 
     def _hash(self, run: Run, upto: int) -> None:
         """Continue the digest, frame by frame: `run.digest` would begin anew each time."""
+        if isinstance(run, RollingRun):
+            self._digest = run.hash_of(upto)
+            self.volume = sum(map(len, run.lines[run.forgotten : upto]))
+            return
         start = self.sent if self.opened else 0
         self._digest = continued_digest(self._digest, run, start, upto)
         self.volume += sum(map(len, run.lines[start:upto]))

@@ -9,7 +9,7 @@ It is computed on demand and is no part of the event.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from copy import copy
 from typing import Any, Final, Self
 
@@ -23,12 +23,14 @@ from protocols.kernel.reporting.view_changes import ViewChanges
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.views.default_view import views_of
 from protocols.kernel.views.palette import Palette
-from protocols.kernel.views.past import Past, concerns_node
+from protocols.kernel.views.past import Past, Replay, concerns_node
 from protocols.kernel.views.tracker import ViewTracker
 from protocols.kernel.views.view_state import ShownCell, ViewState
 
 NUMBERS: Final = re.compile(r"\d+")
 CHECKPOINT_EVENTS: Final = 512
+ARROWS_MAX: Final = 256
+"""looks of arrows in the cache of one run"""
 Shown = dict[str, Any]
 NOTHING: Final[Shown] = {"waits": None, "status": None}
 
@@ -36,13 +38,16 @@ NOTHING: Final[Shown] = {"waits": None, "status": None}
 class Annotations:
     """Reads the events of one run, from the first one to the last that was asked for."""
 
-    def __init__(self, machine: StateMachine, events: Sequence[Event]) -> None:
-        """`events` may still grow."""
+    def __init__(
+        self, machine: StateMachine, events: Sequence[Event], replay: Replay | None = None
+    ) -> None:
+        """`events` may still grow. For `replay`, see Past."""
+        self._replay = replay
         self._machine = machine
         self._events = events
         self._news: list[Shown] = []
         self._reader: _Reader | None = None
-        self._checkpoints: list[_Reader] = []  # after 0, 1, 2, … times CHECKPOINT_EVENTS events
+        self._checkpoints: dict[int, _Reader] = {}  # by the number of events that they have read
 
     def beside(self, number: int) -> Shown:
         """The annotations of the event with that number. The caller must not change them."""
@@ -50,8 +55,8 @@ class Annotations:
         while (count := len(self._news)) <= number:
             reader = self._reader or self._reader_after(count)
             self._reader = None  # if reading raises, the next call starts from a checkpoint
-            if count == len(self._checkpoints) * CHECKPOINT_EVENTS:
-                self._checkpoints.append(reader.copy())
+            if count % CHECKPOINT_EVENTS == 0:
+                self._checkpoints[count] = reader.copy()
             self._news.append(reader.read(self._events, count))
             self._reader = reader
         return self._news[number]
@@ -64,12 +69,23 @@ class Annotations:
     def adopt(self, other: Annotations, count: int) -> None:
         """Takes over what another run knows about the first `count` events, which both share."""
         self._news = other._news[:count]
-        self._checkpoints = other._checkpoints[: len(self._news) // CHECKPOINT_EVENTS + 1]
+        self._checkpoints = {at: one for at, one in other._checkpoints.items() if at <= count}
+
+    def checkpoint(self) -> None:
+        """Lets a branch go on after the last annotated event without reading an earlier one."""
+        count = len(self._news)
+        self._checkpoints[count] = (self._reader or self._reader_after(count)).copy()
+
+    def forget(self, start: int, stop: int, kept: Container[int]) -> None:
+        """Frees the annotations of these events, and all checkpoints but those in `kept`."""
+        self._news[start:stop] = [NOTHING] * (stop - start)
+        self._checkpoints = {at: one for at, one in self._checkpoints.items() if at in kept}
 
     def _reader_after(self, count: int) -> _Reader:
-        usable = self._checkpoints[: count // CHECKPOINT_EVENTS + 1]
-        reader = usable[-1].copy() if usable else _Reader(self._machine)
-        for number in range(max(0, len(usable) - 1) * CHECKPOINT_EVENTS, count):
+        start = max((at for at in self._checkpoints if at <= count), default=0)
+        reader = self._checkpoints[start].copy() if start else _Reader(self._machine)
+        reader.replay_with(self._replay)
+        for number in range(start, count):
             reader.read(self._events, number)
         return reader
 
@@ -98,6 +114,9 @@ class _Reader:
         made._past, made._now, made._arrows = self._past.copy(), dict(self._now), {}
         made.views = [view.copy(made._past) for view in self.views]
         return made
+
+    def replay_with(self, replay: Replay | None) -> None:
+        self._past.replay = replay
 
     def read(self, events: Sequence[Event], number: int) -> Shown:
         event = events[number]
@@ -145,6 +164,8 @@ class _Reader:
         key = (message, event.sender or "", event.receiver or "", cause)
         shown = self._arrows.get(key)
         if shown is None:
+            if len(self._arrows) >= ARROWS_MAX:
+                self._arrows.clear()
             arrow = message.drawn_as(Sending(*key[1:], self._past.titles.__getitem__))
             colour = str(arrow.colour or (message.kind if self._by_kind else ""))
             shown = self._arrows[key] = {

@@ -125,3 +125,9 @@ class Channels(dict[Pair, tuple[int, int]]):
 def numbered(base: str, k: int) -> str:
     """The name of the k-th such thing; the first has no number."""
     return base if k == 1 else f"{base}.{k}"
+
+
+def name_parts(name: str) -> tuple[str, str, int]:
+    """The channel or node, the kind and the number in the name of a message, timer or choice."""
+    owner, kind, *number = name.partition("*")[0].split(".")
+    return owner, kind, int(number[0]) if number else 1

@@ -17,7 +17,7 @@ from typing import Final
 from protocols.kernel.authoring.node_status import Status
 from protocols.kernel.common.errors import ProtocolBug
 from protocols.kernel.simulation.event import Event
-from protocols.kernel.simulation.live_run import LiveRun
+from protocols.kernel.simulation.live_run import LiveRun, name_parts
 from protocols.kernel.simulation.world_state import World
 
 # Limits for a copy that never repeats itself, as with sequence numbers.
@@ -118,10 +118,10 @@ def _distance_to_named(copy: LiveRun) -> int:
     """How many more messages, timers and choices it takes to reach those in interventions."""
     world, distance = copy.world, 0
     for name in copy.schedule.touched() | copy.schedule.choices.keys():
-        owner, kind, *number = name.partition("*")[0].split(".")
+        owner, kind, number = name_parts(name)
         counts = world.coins if name in copy.schedule.choices else world.settings
         count = world.numbers.get(f"{owner}.{kind}") or counts.get((owner, kind), 0)
-        distance += max(0, int(number[0] if number else 1) - count)
+        distance += max(0, number - count)
     return distance
 
 

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterator, Sequence
 from copy import copy
+from itertools import islice
 from typing import Self
 
 from protocols.kernel.authoring.message import Message
@@ -12,9 +14,15 @@ from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.views.palette import palette_of
 
+Replay = Callable[[], Iterator[Event]]
+"""Simulates the events of a run again."""
+
 
 class Past:
-    """Reads events in order. It never sees a later one, so nothing drawn from it reveals one."""
+    """Reads events in order. It never sees a later one, so nothing drawn from it reveals one.
+
+    With `replay`, messages are kept only once a view has asked for some: a live run has many.
+    """
 
     def __init__(self, machine: StateMachine) -> None:
         self.machine = machine
@@ -23,7 +31,10 @@ class Past:
         self.states = {node: place.fresh() for node, place in machine.places.items()}
         self.statuses: dict[str, Status | None] = dict.fromkeys(self.states)
         self.down = self.paused = self.traitors = self.faulty = frozenset[str]()
-        self.transfers: dict[tuple[str, str], list[Transfer]] = {}  # by kind of event and node
+        self.replay: Replay | None = None
+        self._skipped = 0  # events whose messages were not kept
+        self._asked = False
+        self._transfers: dict[tuple[str, str], list[Transfer]] = {}  # by kind of event and node
         self._honest: dict[str, Message] = {}
 
     def copy(self) -> Self:
@@ -31,19 +42,20 @@ class Past:
         made = copy(self)
         made.palette, made._honest = copy(self.palette), dict(self._honest)
         made.states, made.statuses = dict(self.states), dict(self.statuses)
-        made.transfers = {key: list(messages) for key, messages in self.transfers.items()}
+        made._transfers = {key: list(messages) for key, messages in self._transfers.items()}
         return made
 
     def read(self, event: Event) -> None:
         """Reads the next event."""
+        if self.replay and not self._asked:
+            self._skipped += 1
+        else:
+            self._keep_transfer(event)
         node = event.node
         if node is None:
             return
-        if event.body is not None:
-            transfer = Transfer(event.at, event.sender or "", event.receiver or "", event.body)
-            self.transfers.setdefault((event.kind, node), []).append(transfer)
-            if event.honest is not None:
-                self._honest[event.message or ""] = event.honest
+        if event.body is not None and event.honest is not None:
+            self._honest[event.message or ""] = event.honest
         if concerns_node(event):
             self._read_fault(event.kind, node)
             numbers = self.machine.places[node].seat.role.field_numbers
@@ -54,6 +66,14 @@ class Past:
             up = node not in self.down
             self.statuses[node] = self.machine.status(node, self.states[node]) if up else None
 
+    def transfers(self, kind: str, node: str) -> Sequence[Transfer]:
+        """The messages of this kind of event at the node."""
+        if self.replay and not self._asked:
+            self._asked = True
+            for event in islice(self.replay(), self._skipped):
+                self._keep_transfer(event)
+        return self._transfers.get((kind, node), ())
+
     def honest_version(self, event: Event) -> Message | None:
         """What the sender should have sent, if the event's message, or its original, is a lie."""
         return self._honest.get((event.message or "").partition("*")[0])
@@ -63,6 +83,11 @@ class Past:
         if node in self.down:
             return "down"
         return "traitor" if node in self.traitors else "paused" if node in self.paused else ""
+
+    def _keep_transfer(self, event: Event) -> None:
+        if event.node is not None and event.body is not None:
+            transfer = Transfer(event.at, event.sender or "", event.receiver or "", event.body)
+            self._transfers.setdefault((event.kind, event.node), []).append(transfer)
 
     def _read_fault(self, kind: str, node: str) -> None:
         match kind:

@@ -110,7 +110,7 @@ class ViewTracker:
 
     def _transfers(self, kind: str, node: str) -> Sequence[Transfer]:
         self._transfers_read.add((kind, node))
-        return self._past.transfers.get((kind, node), ())
+        return self._past.transfers(kind, node)
 
     def _note(self, content: Content, key: Any) -> str:
         status = self._past.statuses.get(key)

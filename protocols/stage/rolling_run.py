@@ -1,0 +1,137 @@
+"""A live run for one client, which forgets the events that the client has had for a while.
+
+Of its past it keeps a few snapshots, so a change there simulates only from the nearest one.
+"""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from hashlib import sha256
+from itertools import pairwise, starmap, takewhile
+from operator import eq
+from typing import Final
+
+from protocols.kernel.run import Run, changed_interventions
+from protocols.kernel.scenario import intervention as do
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.simulation.event import Event
+from protocols.kernel.simulation.live_run import name_parts
+from protocols.kernel.simulation.property_check import is_idle
+from protocols.kernel.simulation.simulation import Simulation
+from protocols.kernel.simulation.world_state import World
+from protocols.stage.digests import Hash, continued_digest
+
+KEPT_EVENTS: Final = 256
+"""events that stay at least, which is more than a page has ahead of its playhead"""
+RECENT_SPACING: Final = 96
+"""events between two snapshots"""
+FORGOTTEN_SPACING: Final = 2_048
+"""events between two snapshots that stay when their events are forgotten"""
+
+
+class RollingRun(Run):
+    """The first `forgotten` events, lines and annotations are placeholders.
+
+    Each snapshot has a checkpoint of the annotations and a digest at the same event.
+    """
+
+    def __init__(self, scenario: Scenario) -> None:
+        """Simulates nothing yet."""
+        super().__init__(scenario)
+        self._snapshots.append((0, self._simulation.snapshot()))
+        self._hashes: dict[int, Hash] = {0: sha256()}
+
+    def hash_of(self, count: int) -> Hash:
+        """Goes on from the nearest snapshot; `count` must not be below `forgotten`."""
+        start = max(at for at in self._hashes if at <= count)
+        return continued_digest(self._hashes[start], self, start, count)
+
+    def forget(self, received: int) -> None:
+        """Forgets all but the latest of the first `received` events."""
+        start = self.forgotten
+        stop = max(at for at in self._hashes if at <= max(start, received - KEPT_EVENTS))
+        if stop == start:
+            return
+        kept = self._snapshots[:1]
+        for count, world in self._snapshots[1:]:
+            if count >= min(stop, kept[-1][0] + FORGOTTEN_SPACING):
+                kept.append((count, world))
+        for first, last in pairwise(at for at in self._hashes if start <= at <= stop):
+            self.events[first:last] = _thinned(self.events[first:last])
+        self._snapshots, self._hashes = kept, {count: self._hashes[count] for count, _ in kept}
+        self._lines[start:stop] = [b""] * (stop - start)
+        self._ends[start:stop] = [0] * (stop - start)
+        self._annotations.forget(start, stop, self._hashes)
+        self.forgotten = stop
+
+    def branch(self, other: Scenario) -> tuple[Run, int]:
+        """As in Run, but the snapshots themselves show which of them a change leaves valid."""
+        mine = self.scenario
+        if mine._replace(do=(), until=1) != other._replace(do=(), until=1):
+            return (RollingRun(other) if other.live else Run(other)), 0
+        changed = changed_interventions(mine, other)
+        stop = len(self.events)
+        for count, world in reversed(self._snapshots):
+            if world.now <= other.until and all(_is_ahead(one, world) for one in changed):
+                break
+            stop = count
+        made = self._resumed(other, [one for one in self._snapshots if one[0] <= count])
+        made._hashes = {at: self._hashes[at] for at, _ in made._snapshots}
+        made.forgotten = min(self.forgotten, count)
+        made.extend(stop - count)
+        old = self._events_between(count, stop, world)
+        pairs = zip(old, made.events[count:], strict=False)
+        return made, count + sum(takewhile(bool, starmap(eq, pairs)))
+
+    def _events_between(self, start: int, stop: int, world: World) -> list[Event]:
+        """`world` is the snapshot at `start`."""
+        if start >= self.forgotten:
+            return self.events[start:stop]
+        again = Simulation(self.scenario, self.machine, world)
+        while len(again.events) < stop - start and again.advance():
+            pass
+        return again.events
+
+    def _remember(self) -> None:
+        if is_idle(self._simulation.live):  # then verdicts depend on what is planned for later
+            return
+        count = len(self.events)
+        self.beside(count - 1)
+        self._annotations.checkpoint()
+        self._hashes[count] = self.hash_of(count)
+        self._snapshots.append((count, self._simulation.snapshot()))
+        self._snapshot_due = count + RECENT_SPACING
+
+
+def _thinned(events: list[Event]) -> list[Event]:
+    """Only what later annotations refer to: each event's node, and each field's last change."""
+    changes = {(one.node, field): at for at, one in enumerate(events) for field, _ in one.state}
+    kept = set(changes.values())
+    return [one if at in kept else _placeholder(one.node) for at, one in enumerate(events)]
+
+
+@lru_cache(1_024)
+def _placeholder(node: str | None) -> Event:
+    return Event(-1, "forgotten", node)
+
+
+def _is_ahead(one: do.Intervention, world: World) -> bool:
+    """Whether the run up to this state is the same with and without the intervention."""
+    match one:
+        case do.Drop(name):
+            return name in world.flights or _is_unsent(name, world)
+        case do.Delay(name, _) | do.Deliver(name, _) | do.Copy(name, _) | do.Say(name, _):
+            return _is_unsent(name, world)
+        case do.Crash(_, _, after) if after:
+            return _is_unsent(after, world)
+        case do.Fire(name, _) | do.Choose(name, _):
+            node, kind, number = name_parts(name)
+            counts = world.settings if isinstance(one, do.Fire) else world.coins
+            return counts.get((node, kind), 0) < number
+        case _:
+            return world.now < one.at
+
+
+def _is_unsent(message: str, world: World) -> bool:
+    channel, kind, number = name_parts(message)
+    return world.numbers.get(f"{channel}.{kind}", 0) < number
