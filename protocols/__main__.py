@@ -196,7 +196,8 @@ def _run(options: argparse.Namespace, plain: list[str]) -> int:
 
 
 def _measure(options: argparse.Namespace, plain: list[str]) -> int:
-    scenario, seeds = protocols.parse(scenario_text(options, plain)), seeds_of(options.seeds)
+    scenario = protocols.parse(scenario_text(options, plain)).with_ending()
+    seeds = seeds_of(options.seeds)
     if options.sweep is None and options.format in ("svg", "lines"):
         raise protocols.Refused(f"{options.format} shows a sweep.", "Say --sweep n=3..15, say.")
     formula = formula_of(scenario, options.formula)

@@ -27,7 +27,7 @@ def lines(command: dict[str, Any]) -> Iterator[dict[str, Any]]:
     if job == "find":
         yield from search_output.lines_of(search_for(options, scenario), monotonic)
     elif job == "measure":
-        seeds = measure_output.seeds_of(options.seeds)
+        scenario, seeds = scenario.with_ending(), measure_output.seeds_of(options.seeds)
         formula = measure_output.formula_of(scenario, options.formula)
         yield from map(json.loads, measure_output.lines_of(scenario, seeds, options.sweep, formula))
     else:

@@ -24,7 +24,7 @@ USAGE: Final = {
     "list": "list [--format text|json]",
     "show": "show SLUG [--format text|json]",
     "run": "run SLUG [name=value …] [--preset NAME] [--seed N] [--net LO-HI] [--loss P]"
-    " [--fifo 0|1] [--do INTERVENTION …] [--until TICKS]"
+    " [--fifo 0|1] [--do INTERVENTION …] [--until TICKS] [--live 0|1]"
     " [--format text|json|url|svg|png|gif|mermaid] [--output FILE] [--theme light|dark|print]"
     " [--ticks FROM-TO] [--events N] [--storyboard] [--panels TICK,…] [--view NAME]",
     "measure": "measure SLUG [name=value …] [--seeds K] [--sweep NAME=FROM..TO[/STEP]]"
@@ -45,7 +45,7 @@ FORMATS: Final = {
     "shrink": ["text", "json", "url"],
 }
 FILE_HELP: Final = "For a protocol of your own, write FILE.py in place of SLUG, or before a link."
-KEYS: Final = ("seed", "net", "loss", "fifo", "until")
+KEYS: Final = ("seed", "net", "loss", "fifo", "until", "live")
 WITHIN: Final = "10s"  # a search, where nobody says how long
 WIDTH_MIN: Final = 40
 WIDTH_MAX: Final = 1_000
@@ -124,6 +124,7 @@ def _add_bounds(parser: Parser, several: dict[str, Any]) -> None:
 
 def search_for(options: argparse.Namespace, scenario: protocols.Scenario) -> Search:
     """The search that the options of `find` describe."""
+    scenario = scenario.with_ending()
     usual = setting_for(scenario)
     if not (options.property or usual.properties):
         said = "This protocol has no property that a run could violate."

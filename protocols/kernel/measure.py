@@ -67,7 +67,7 @@ def runs(
 ) -> Iterator[Run]:
     """The finished runs, one after the other."""
     for seed in range(scenario.seed, scenario.seed + seeds):
-        yield Run(staged(scenario._replace(seed=seed))).finish()
+        yield Run(staged(scenario.with_ending()._replace(seed=seed))).finish()
 
 
 def readings(run: Run) -> dict[tuple[str, str], int]:

@@ -106,7 +106,8 @@ class Scenario(NamedTuple):
         if not self.live:
             return self
         last = max((getattr(one, "at", 0) for one in self.do), default=0)
-        until = max(self.until if self.do else 0, last + self.protocol.horizon)
+        horizon = self.protocol.horizon
+        until = max(horizon, last + horizon // 2, self.until if self.do else 0)
         return self._replace(live=False, until=min(until, ticks_max))
 
     def extended(self, until: int) -> Scenario:

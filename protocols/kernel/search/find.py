@@ -93,6 +93,7 @@ def find(
     returns None to skip it. The search ends when the generator is closed, or when `stop` returns
     True.
     """
+    scenario = scenario.with_ending()
     names = tuple(
         scenario.protocol.properties[i].name for i in property_numbers(scenario, properties)
     )

@@ -57,6 +57,7 @@ def test_commands_are_read(frame: str) -> None:
         '{"id":"c1"}',
         '{"id":"c1","ping":false}',
         '{"id":"c1","ping":1}',
+        '{"id":"c1","extend":0}',
         '{"id":"c1","ping":true,"add":"x"}',
         '{"id":"c1","ping":true,"more":1}',
         '{"id":"","ping":true}',
@@ -114,7 +115,9 @@ JSON = st.recursive(
     ),
     max_leaves=12,
 )
-KEYS = st.sampled_from(["id", "open", "add", "remove", "ping", "scenario", "have", "digest", "x"])
+KEYS = st.sampled_from(
+    ["id", "open", "add", "remove", "extend", "ping", "scenario", "have", "digest", "x"]
+)
 OBJECTS = st.dictionaries(KEYS, JSON | st.dictionaries(KEYS, JSON, max_size=3), max_size=4)
 
 
@@ -162,6 +165,7 @@ def recorded() -> dict[str, Any]:
         {"id": "c3", "add": "drop:9~3.Order"},
         {"id": "c4", "remove": "drop:1~2.Order"},
         {"id": "c5", "ping": True},
+        {"id": "c6", "extend": 60},
     ]
     for command in commands:
         talk.frames.append(talk.send(command))
