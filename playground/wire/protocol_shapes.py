@@ -161,6 +161,7 @@ class Preset(TypedDict):
     name: str
     title: str
     text: str
+    group: Literal["normal", "tolerated", "beyond", "bug"]
     hint: str
     beside: str
     at: int
@@ -203,7 +204,8 @@ class Description(TypedDict):
     """Everything about a protocol that does not depend on the run.
 
     `tolerates`: what it tolerates with default parameters, such as "1 traitor of 4"; `budget`: the
-    same by kinds of fault, each a number of nodes or "any".
+    same by kinds of fault, each a number of nodes or "any". `free_play`: the canonical text of its
+    normal case; `default_strategy`: what the traitor switch applies, empty without traitors.
     """
 
     slug: str
@@ -224,10 +226,12 @@ class Description(TypedDict):
     layout: Layout
     messages: list[MessageDescription]
     strategies: list[StrategyDescription]
+    default_strategy: str
     properties: list[PropertyDescription]
     views: list[ViewDescription]
     formulas: list[FormulaDescription]
     mutations: list[MutationDescription]
+    free_play: str
     presets: list[Preset]
     challenges: list[Challenge]
     compare: list[str]

@@ -8,7 +8,14 @@ from __future__ import annotations
 
 from typing import Any, Literal, NotRequired, TypedDict
 
-from playground.wire.view_shapes import ArrowLook, CellMark, Hue, ViewChange
+from playground.wire.view_shapes import (
+    ArrowLook,
+    CellMark,
+    Countdown,
+    Hue,
+    RequestButton,
+    ViewChange,
+)
 
 WIRE_VERSION = 1
 
@@ -79,6 +86,8 @@ WireEvent = TypedDict(
         "arrow": NotRequired[ArrowLook],
         "views": NotRequired[dict[str, ViewChange]],
         "marks": NotRequired[list[CellMark]],
+        "button": NotRequired[RequestButton],
+        "countdown": NotRequired[Countdown],
         "text": str,
     },
 )

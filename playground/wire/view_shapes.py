@@ -1,4 +1,4 @@
-"""What the browser is told about state views, and about the looks of arrows and marks.
+"""What the browser is told about state views, the looks of arrows and marks, and live controls.
 
 Lengths are in px. A hue is the number of a token `--hue-N`; null is grey.
 """
@@ -89,3 +89,22 @@ class ViewDescription(TypedDict):
     name: str
     question: str
     per: str
+
+
+class RequestButton(TypedDict):
+    """The button for the usual request, from this event on.
+
+    `do`: the interventions of the next clicks, without their ticks. If it is empty, `why_not` says
+    why the request is not possible now.
+    """
+
+    label: str
+    do: list[str]
+    why_not: str
+
+
+class Countdown(TypedDict):
+    """A timer's own `deadline`, whatever an intervention plans, and its `longest` time in ticks."""
+
+    deadline: int
+    longest: int

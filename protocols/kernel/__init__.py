@@ -3,6 +3,7 @@
 from protocols.kernel.authoring.challenge import Challenge, Level
 from protocols.kernel.authoring.fault import Budget, Fault, Timing, faults
 from protocols.kernel.authoring.formula import Formula, formula
+from protocols.kernel.authoring.free_play import FreePlay, usual_request
 from protocols.kernel.authoring.handler import on_round, recovered, request, started, timeout, upon
 from protocols.kernel.authoring.message import Arrow, Message, Sending, among, signed, whole
 from protocols.kernel.authoring.mutation import Mutation
@@ -46,6 +47,7 @@ __all__ = [
     "Challenge",
     "Fault",
     "Formula",
+    "FreePlay",
     "Grid",
     "Intervals",
     "Lasting",
@@ -93,6 +95,7 @@ __all__ = [
     "switch",
     "timeout",
     "upon",
+    "usual_request",
     "whole",
     "witness",
 ]

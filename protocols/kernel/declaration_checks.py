@@ -13,16 +13,17 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from inspect import isfunction, unwrap
 from string import Formatter
 from types import ModuleType
-from typing import Any, Final
+from typing import Any, Final, get_args
 
 from protocols.kernel.authoring.challenge import Challenge
 from protocols.kernel.authoring.fault import Budget, Fault, Timing
+from protocols.kernel.authoring.free_play import FreePlay, UsualRequest
 from protocols.kernel.authoring.handler import MARK
 from protocols.kernel.authoring.message import Domain, Message
 from protocols.kernel.authoring.mutation import Mutation
 from protocols.kernel.authoring.node import CONTEXT, Durable, Ghost, Node
 from protocols.kernel.authoring.parameter import Parameter
-from protocols.kernel.authoring.preset import Accident, Preset
+from protocols.kernel.authoring.preset import Accident, Group, Preset
 from protocols.kernel.authoring.protocol import Network, Protocol
 from protocols.kernel.authoring.seat import Seat
 from protocols.kernel.authoring.strategy import Strategy
@@ -77,7 +78,7 @@ def check(protocol: Kind, known: Iterable[str]) -> None:
     """Raises Misdeclared for the first mistake. `known` lists the slugs of all protocols."""
     for look in (
         _attributes, _properties, _missing, _parameters, _messages, _fields, _handlers, _signatures,
-        _narrations, _calls, _seats, _names, _default_run,
+        _narrations, _calls, _seats, _names, _default_run, _free_play, _usual_requests,
     ):  # fmt: skip
         for wrong in look(protocol):
             raise wrong
@@ -231,6 +232,9 @@ def _names(protocol: Kind) -> Wrong:
                 f"The preset “{preset.name}” stands beside “{preset.beside}”, which is no preset."
             )
             yield Misdeclared(said, protocol, "presets", preset.beside)
+        if preset.group and preset.group not in get_args(Group):
+            said = f"There is no group “{preset.group}”. {_known(get_args(Group))}"
+            yield Misdeclared(said, protocol, "presets", preset.group)
     properties = {one.name for one in protocol.properties}
     for name, mutation in protocol.mutations.items():
         for broken in mutation.breaks:
@@ -485,6 +489,36 @@ def _default_run(protocol: Kind) -> Wrong:
     except Refused as refused:
         said = f"{protocol.__name__} cannot run with its default parameters: {refused}"
         yield _reason(refused, said, protocol)
+
+
+def _free_play(protocol: Kind) -> Wrong:
+    for name, one in vars(protocol).items():
+        if not isinstance(one, FreePlay):
+            continue
+        if (strategies := protocol.strategies()) and one.strategy not in strategies:
+            said = f"There is no strategy “{one.strategy}”. {_known(strategies)}"
+            yield Misdeclared(said, protocol, name)
+        try:
+            parse_scenario(f"{protocol.slug()}/?{one.query}", lambda _: protocol)
+        except Refused as refused:
+            said = f"The query of free play is not a scenario: {refused}"
+            yield _reason(refused, said, protocol, name)
+
+
+def _usual_requests(protocol: Kind) -> Wrong:
+    args = {r.name: r.args for role in protocol.roles for r in role.handlers.requests.values()}
+    for name, one in vars(protocol).items():
+        if not isinstance(one, UsualRequest):
+            continue
+        if one.request not in args:
+            said = f"No role has the request “{one.request}”. {_known(args)}"
+            yield Misdeclared(said, protocol, name)
+        for unknown in sorted(one.choices.keys() - args[one.request].keys()):
+            said = f"The request “{one.request}” has no argument “{unknown}”."
+            yield Misdeclared(f"{said} {_known(args[one.request])}", protocol, name)
+        if not _takes(one.recipients, 1):
+            said = f"`{name}` must take the view. Write `def {name}(self, view)`."
+            yield Misdeclared(said, protocol, name)
 
 
 def _seat(protocol: Kind, seat: Seat) -> Wrong:

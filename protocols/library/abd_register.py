@@ -83,6 +83,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Intervals,
     Lasting,
     Message,
@@ -112,6 +113,7 @@ from protocols.kernel import (
     switch,
     timeout,
     upon,
+    usual_request,
 )
 from protocols.services import quorums
 from protocols.services.shared_accidents import accidents_of
@@ -240,7 +242,7 @@ class Client(Node["AbdRegister"]):
         if len(self.answers) >= self.protocol.quorum:
             self._finish()
 
-    @timeout("again", title="retry timeout")
+    @timeout("again", title="retry timeout", countdown=True)
     def repeat_request(self) -> None:
         """{self} repeats its request to the servers that have not answered."""
         silent = [one for one in self.protocol.servers if one not in self.answers]
@@ -521,6 +523,11 @@ class AbdRegister(Protocol):
         stored = f"Value {value} (timestamp {stamp[0]}) is on {servers}."
         return f"{listed(ends)}. {stored}" if ends else stored
 
+    @usual_request("write", "Write a value")
+    def idle_writers(self, view: View) -> list[Client] | str:
+        writers = view.each(Client) if self.many else [view.get("c1", Client)]
+        return [one for one in writers if one.phase == IDLE] or "Every writer is still busy."
+
     @state_view("Can a later read return an older value?", final="a quorum has answered")
     def history(self, view: Scene) -> Intervals:
         """The phases of each request above the values of the servers."""
@@ -592,6 +599,7 @@ class AbdRegister(Protocol):
         ]
         return f"{', and '.join(late)}." if late else None
 
+    free_play = FreePlay("do=request:c1:write:value=a@0&do=request:c2:read@4")
     presets = (
         Preset(
             "half-written", "A write-back completes an unfinished write",

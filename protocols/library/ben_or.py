@@ -83,6 +83,7 @@ from protocols.kernel import (
     Cell,
     CellState,
     Fault,
+    FreePlay,
     Grid,
     Lie,
     Message,
@@ -528,6 +529,7 @@ class BenOr(Protocol):
             "may still need its messages in the next phase, and wait for ever.", ("decided",)),
     }  # fmt: skip
 
+    free_play = FreePlay()
     presets = (
         Preset(
             "three-coins", "Coin tosses let the minority's value win", "seed=236",

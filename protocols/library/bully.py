@@ -87,6 +87,7 @@ from protocols.kernel import (
     Arrow,
     Budget,
     Fault,
+    FreePlay,
     Intervals,
     Lasting,
     Message,
@@ -115,6 +116,7 @@ from protocols.kernel import (
     switch,
     timeout,
     upon,
+    usual_request,
     witness,
 )
 from protocols.services.election_result import LEADING, election_result, role_intervals
@@ -231,13 +233,13 @@ class Peer(Node["Bully"]):
         else:
             self._go_on(f"does not follow {other}, which has a lower id,")
 
-    @timeout("answer", title="Ok timeout")
+    @timeout("answer", title="Ok timeout", countdown=True)
     def win(self) -> None:
         """{self} has received no Ok and becomes the leader."""
         silent = listed([self.name_of(one) for one in self.above])
         self._lead(f"{silent} did not answer before the Ok timeout")
 
-    @timeout("coordinator", title="Coordinator timeout")
+    @timeout("coordinator", title="Coordinator timeout", countdown=True)
     def begin_again(self) -> None:
         """{self} has received no Coordinator message and holds a new election."""
         self._hold(f"{self.title} received an Ok, but no Coordinator message before the timeout")
@@ -343,6 +345,11 @@ class Bully(Protocol):
         """Which node leads, and whether the others follow it."""
         return election_result(view, _leaders(view))
 
+    @usual_request("elect", "Start an election")
+    def idle_followers(self, view: View) -> list[Peer] | str:
+        ready = [one for one in view.each(Peer) if one.electing == NOTHING and one.leader != one.id]
+        return ready or "An election is running."
+
     @state_view("Who follows whom?", final="considers itself the leader", missing="knows no leader")
     def leaders(self, view: Scene) -> Intervals:
         """A colour stands for the node that leads or tries to."""
@@ -420,6 +427,7 @@ class Bully(Protocol):
         leaders = _leaders(view)
         return _both(leaders) if len(leaders) > 1 else None
 
+    free_play = FreePlay("do=request:2:elect@0")
     presets = (
         Preset(
             "happy", "The leader crashes, and the next highest wins",
@@ -547,6 +555,7 @@ class Bully(Protocol):
             "again, and all nodes follow Node 5.",
             action=Action("Switch on “Announce to all nodes”", "&tell_all=1",
                 ("all_follow", "1.leader=5")),
+            group="beyond",
         ),
     )  # fmt: skip
 

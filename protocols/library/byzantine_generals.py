@@ -101,6 +101,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lie,
     Message,
@@ -480,6 +481,7 @@ class ByzantineGenerals(GeneralsProtocol):
     ic2 = generals.ic2
     decided = generals.decided
 
+    free_play = FreePlay()
     presets = (
         Preset(
             "one-liar", "A lying lieutenant is outvoted", "n=4&m=1&do=traitor:3:always_retreat",

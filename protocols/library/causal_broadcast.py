@@ -96,6 +96,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Message,
@@ -119,6 +120,7 @@ from protocols.kernel import (
     safety,
     state_view,
     upon,
+    usual_request,
     witness,
 )
 from protocols.services.shortened_lists import nodes_with_verb
@@ -346,6 +348,10 @@ class CausalBroadcast(Protocol):
         """Holding back a broadcast costs no messages."""
         return (asked["write"] + asked["note"]) * (self.n - 1)
 
+    @usual_request("write", "Broadcast a message", "from {node}")
+    def senders(self, view: View) -> list[Peer]:
+        return list(view.each(Peer))
+
     @state_view(
         "What is held back?", columns="order", colour="from Node {}", final="delivered",
         held="held back",
@@ -438,6 +444,7 @@ class CausalBroadcast(Protocol):
         ),
     }
 
+    free_play = FreePlay("do=request:0:write:text=question@0&do=request:1:write:text=answer@4")
     presets = (
         Preset(
             "ill-hooray", "FIFO order alone breaks causal order",

@@ -76,6 +76,7 @@ from protocols.kernel import (
     Arrow,
     Budget,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Message,
@@ -105,6 +106,7 @@ from protocols.kernel import (
     state_view,
     timeout,
     upon,
+    usual_request,
 )
 from protocols.services.client_updates import (
     CONFIRMED,
@@ -233,7 +235,7 @@ class Master(Node["ChainReplication"]):
         if sender in self.chain:
             self._watch(sender)
 
-    @timeout(*SERVER_TIMERS, title=SERVER_TIMER_TITLE)
+    @timeout(*SERVER_TIMERS, title=SERVER_TIMER_TITLE, countdown=True)
     def take_out(self, timer: str) -> None:
         """{self} removes a server without a heartbeat from the chain."""
         server = f"s{timer.partition('_')[2]}"
@@ -453,7 +455,7 @@ class Client(Node["ChainReplication"]):
                 old = self.name_of(before)
                 self._ask(f"{old} has left the chain and may not have handled the request")
 
-    @timeout("again", title="reply timeout")
+    @timeout("again", title="reply timeout", countdown=True)
     def repeat_request(self) -> None:
         """{self} has received no reply and sends its request again."""
         self._ask(f"{self.title} has received no reply within {self._reply_timeout()} ticks")
@@ -595,6 +597,11 @@ class ChainReplication(Protocol):
         removed = (one.title for one in view.each(Server) if one.id not in master.chain)
         return f"{said} The Master has removed {listed(removed)}."
 
+    @usual_request("update", "Send an update", "from {node}")
+    def idle_clients(self, view: View) -> list[Client] | str:
+        ready = [one for one in view.each(Client) if not one.doing]
+        return ready or "Every client still waits for a reply."
+
     @state_view(
         "How far has each update travelled?", columns="request", held="applied",
         final="client was told", missing="missing",
@@ -694,6 +701,7 @@ class ChainReplication(Protocol):
             return f"{' and '.join(busy)} still wait{_s(busy)} for an Ack or for the new chain."
         return None
 
+    free_play = FreePlay("do=request:c1:update:value=a@0")
     presets = (
         Preset(
             "middle", "A middle server crashes, and the chain is repaired",

@@ -83,6 +83,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Lasting,
     Ledger,
     Message,
@@ -110,6 +111,7 @@ from protocols.kernel import (
     state_view,
     timeout,
     upon,
+    usual_request,
     witness,
 )
 from protocols.services.verb_agreement import with_verb
@@ -304,6 +306,11 @@ class ChandyLamport(Protocol):
         channels = self.n * (self.n - 1) if self.channels == ALL else self.n
         return asked["pay"] + (channels if asked["snapshot"] else 0)
 
+    @usual_request("pay", "Send 10 coins", "from {node}", amount=("10",))
+    def payers(self, view: View) -> list[Bank] | str:
+        ready = [one for one in view.each(Bank) if one.money >= 10]
+        return ready or "No bank has 10 coins."
+
     @state_view("Does the snapshot add up?", final="recorded", held="still recording")
     def snapshot_total(self, view: Scene) -> Ledger:
         """Each bank's account, and the sum of its incoming channels."""
@@ -402,6 +409,7 @@ class ChandyLamport(Protocol):
         ),
     }
 
+    free_play = FreePlay("do=request:0:snapshot@1&do=request:1:pay:to=0,amount=10@1")
     presets = (
         Preset(
             "where", "A snapshot without channels misses 20 coins",
@@ -465,6 +473,7 @@ class ChandyLamport(Protocol):
             action=Action("Switch on “First in, first out”",
                 "do=request:0:pay:to=1,amount=10@0&do=request:0:snapshot@1&do=delay:0~1.Transfer:4",
                 ("adds_up", "total")),
+            group="beyond",
         ),
         Preset(
             "marker-lost", "A lost Marker leaves the snapshot incomplete",

@@ -86,6 +86,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Lasting,
     Ledger,
     Message,
@@ -223,7 +224,7 @@ class Sender(Node["Choreography"]):
             self.cancel_timer("again", why=f"all messages of {self.title} are acknowledged")
 
     @recovered
-    @timeout("again", title="resend timer")
+    @timeout("again", title="resend timer", countdown=True)
     def send_again(self) -> None:
         """{self} sends every unacknowledged message again."""
         if not self.outbox:  # only after a restart: the timer runs as long as there is a message
@@ -619,6 +620,7 @@ class Choreography(Protocol):
 
     accidents = accidents_of("choreography")
 
+    free_play = FreePlay("redelivery=1&dedup=1&compensation=1", button=False)
     presets = (
         Preset(
             "lost-event", "A lost event: paid, but never shipped",
@@ -666,6 +668,7 @@ class Choreography(Protocol):
             "Turn on “Compensation”: the Payment Service refunds the customer.",
             action=Action("Turn on “Compensation”", "&compensation=1",
                 ("ends_well", "payment.refunded=1")),
+            group="beyond",
         ),
         Preset(
             "out-of-stock-refunded", "Out of stock with compensation: refund",

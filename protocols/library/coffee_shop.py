@@ -82,6 +82,7 @@ from collections.abc import Sequence
 from protocols.kernel import (
     Action,
     Fault,
+    FreePlay,
     Lasting,
     Ledger,
     Message,
@@ -102,6 +103,7 @@ from protocols.kernel import (
     switch,
     timeout,
     upon,
+    usual_request,
     witness,
 )
 from protocols.kernel import Status as NodeStatus  # Status is a message of this protocol
@@ -429,6 +431,10 @@ class CoffeeShop(WorkflowProtocol):
         discarded = view.get("barista", Barista).discarded
         return f"{said} The coffee is discarded. {paid}" if discarded else f"{said} {paid}"
 
+    @usual_request("ask", "Ask for the status", "")
+    def customers(self, view: View) -> list[Customer]:
+        return list(view.each(Customer))
+
     @state_view("Was one coffee paid for and served?")
     def history(self, view: Scene) -> Ledger:
         """The server's history, above what the services have really done."""
@@ -490,6 +496,7 @@ class CoffeeShop(WorkflowProtocol):
         coffees = quantity_or_no(barista.discarded, "coffee")
         return f"The shop has refunded {payments} and discarded {coffees}."
 
+    free_play = FreePlay()
     presets = (
         Preset(
             "lost-payment-result", "No idempotency keys: the customer pays twice",

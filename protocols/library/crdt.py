@@ -78,6 +78,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Message,
     Mutation,
@@ -107,6 +108,7 @@ from protocols.kernel import (
     state_view,
     timeout,
     upon,
+    usual_request,
 )
 from protocols.services.verb_agreement import quantity_with_verb
 
@@ -444,6 +446,14 @@ class Crdt(Protocol):
         once = self.start == APART and self.every // self.n > self.network.hi
         return self.n * (self.n - 1) if once else None
 
+    @usual_request("increment", "Count up", by=("1",))
+    def counter_replicas(self, view: View) -> list[GCounter]:
+        return list(view.each(GCounter))
+
+    @usual_request("add", "Add an item")
+    def set_replicas(self, view: View) -> list[ORSet]:
+        return list(view.each(ORSet))
+
     @state_view(
         "Have the replicas converged?", colour="Replica {}", final="converged",
         missing="missing here", gone="removed",
@@ -521,6 +531,7 @@ class Crdt(Protocol):
             ("right_value", "same_value")),
     }  # fmt: skip
 
+    free_play = FreePlay()
     presets = (
         Preset("add-wins", "OR-Set: an add wins over a concurrent remove",
             "data=or-set&start=alike&do=request:a:remove:item=milk@3&do=request:b:add:item=milk@5",

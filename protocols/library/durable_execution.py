@@ -102,6 +102,7 @@ from collections.abc import Sequence
 from protocols.kernel import (
     Action,
     Fault,
+    FreePlay,
     Lasting,
     Ledger,
     Message,
@@ -427,6 +428,7 @@ class DurableExecution(WorkflowProtocol):
     compare = ("choreography",)
     accidents = accidents_of("durable-execution")
 
+    free_play = FreePlay(button=False)
     presets = (
         Preset(
             "worker-dies", "Replay: the worker crashes after the payment",

@@ -75,6 +75,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Message,
@@ -100,6 +101,7 @@ from protocols.kernel import (
     switch,
     timeout,
     upon,
+    usual_request,
 )
 from protocols.services import message_broker, publish_subscribe
 from protocols.services.message_broker import Worker
@@ -556,6 +558,10 @@ class EventDriven(Protocol):
             return f"{said} Subscribers have ignored {quantity(ignored, 'duplicate')}."
         return f"{said} All events are processed." if expected else said
 
+    @usual_request("want", "Send a command", "", user=("bob",))
+    def command_senders(self, view: View) -> list[Client]:
+        return list(view.each(Client))
+
     @state_view("Was each event applied once?")
     def events(self, view: Scene) -> Grid:
         """A column for each command of the client follows its event down to the subscribers."""
@@ -678,6 +684,7 @@ class EventDriven(Protocol):
         dead = left[0] in view.get("broker", Broker).dead
         return f"{said}, which is in the dead-letter queue." if dead else f"{said}."
 
+    free_play = FreePlay()
     presets = (
         Preset(
             "dual-write",
@@ -894,6 +901,7 @@ class EventDriven(Protocol):
                 "&consumers=2",
                 ("notes.known~ann", "broker.dead~null", "sent=24"),
             ),
+            group="beyond",
         ),
         Preset(
             "thrown-away",

@@ -98,6 +98,7 @@ from protocols.kernel import (
     Cell,
     Fault,
     Formula,
+    FreePlay,
     Grid,
     Message,
     Node,
@@ -126,6 +127,7 @@ from protocols.kernel import (
     state_view,
     timeout,
     upon,
+    usual_request,
     witness,
 )
 
@@ -587,6 +589,10 @@ class Gossip(Protocol):
 
     pushes, pulls, both = rounds_of(PUSH), rounds_of(PULL), rounds_of(PUSH_PULL)
 
+    @usual_request("call", "Make a call", "from {node}")
+    def callers(self, view: View) -> list[Person]:
+        return list(view.each(Person))
+
     @state_view("Who knows whose secret?", columns="secret", missing="not known")
     def known_secrets(self, view: Scene) -> Grid | None:
         """For the telephone problem."""
@@ -678,6 +684,7 @@ class Gossip(Protocol):
         different = len({_age(one)[1] for one in held}) > 1
         return f"Different nodes hold different versions: {_named(held)}." if different else None
 
+    free_play = FreePlay("n=6")
     presets = (
         Preset(
             "half-a-call",

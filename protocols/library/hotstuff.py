@@ -85,6 +85,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Lie,
@@ -248,7 +249,7 @@ class Replica(Executor["HotStuff"]):
         self.high = max(self.high, message.certified, key=view_of)
         self._end(self._count_new_view(sender, message.view))
 
-    @timeout("view", title="view timeout")
+    @timeout("view", title="view timeout", countdown=True)
     def time_out(self) -> None:
         """{self} times out and moves to the next view."""
         failed = f"view {self.now_in} has made no progress before the view timeout"
@@ -620,13 +621,15 @@ class HotStuff(Protocol):
             "view may both get a quorum certificate.", ("one_certificate",)),
     }  # fmt: skip
 
+    free_play = FreePlay("views=14")
     presets = (
         Preset("dead-leader", "One crash among four replicas stops all commits",
             "views=7&do=crash:0@0",
             "Replica 0 has crashed. A block is executed only after four working leaders in a row, "
             "but every fourth leader is Replica 0. No block is executed.",
             "Set “Replicas” to 5: four leaders in a row then work, and block 1a is executed.",
-            action=Action("Add a fifth replica", "&n=5", ("progress", "1.executed~1a"))),
+            action=Action("Add a fifth replica", "&n=5", ("progress", "1.executed~1a")),
+            group="beyond"),
         Preset("steady", "Three-chain rule: three certificates commit a block", "",
             "Each leader proposes a block on top of the previous block. The replicas execute block "
             "1a in view 4, when block 1a and the next two blocks have quorum certificates.",

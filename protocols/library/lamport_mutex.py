@@ -75,6 +75,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Mutation,
     Network,
@@ -359,6 +360,7 @@ class LamportMutex(MutualExclusionWithN):
         ),
     }
 
+    free_play = FreePlay("do=request:1:want@0&do=request:2:want@1")
     presets = (
         Preset("overtaken", "Without FIFO, an Ack overtakes a request",
             "n=2&fifo=0&do=request:0:want@0&do=request:1:want@0&do=delay:0~1.Request:9",
@@ -367,7 +369,8 @@ class LamportMutex(MutualExclusionWithN):
             "Switch on “First in, first out”: Node 1 then enters only after Node 0 has left.",
             action=Action("Switch on “First in, first out”",
                 "n=2&do=request:0:want@0&do=request:1:want@0&do=delay:0~1.Request:9",
-                ("mutual_exclusion", "everyone_enters"))),
+                ("mutual_exclusion", "everyone_enters")),
+            group="beyond"),
         Preset("three-at-once", "Three requests at once: the lowest id goes first",
             "do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",
             "All three requests have timestamp 1, so the lower id goes first: Node 0, then Node 1, "

@@ -61,6 +61,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Intervals,
     Lasting,
     Message,
@@ -88,6 +89,7 @@ from protocols.kernel import (
     state_view,
     timeout,
     upon,
+    usual_request,
     witness,
 )
 from protocols.services.shared_accidents import accidents_of
@@ -267,7 +269,7 @@ class LockService(Node["Lease"]):
             over = f"the lease of {self.name_of(sender)} is already over"
             self.narrate(f"{self.title} ignores the release, because {over}.")
 
-    @timeout("expiry", title="lease timeout")
+    @timeout("expiry", title="lease timeout", countdown=True)
     def expire(self) -> None:
         """{self} takes the lock back, because the lease has expired."""
         time = quantity(self.protocol.lease, "tick")
@@ -405,6 +407,11 @@ class Lease(Protocol):
         busy = [one.title for one in view.up(Client) if one.phase != IDLE]
         return f"{said} {with_verb(busy)} not finished." if busy else said
 
+    @usual_request("change", "Change the file", "from {node}")
+    def idle_clients(self, view: View) -> list[Client] | str:
+        ready = [one for one in view.each(Client) if one.phase == IDLE]
+        return ready or "Every client is still busy with a change."
+
     @state_view(
         "Who believes it holds the lock?", colour="token {}", final="believes it holds the lock"
     )
@@ -501,6 +508,7 @@ class Lease(Protocol):
             else None
         )
 
+    free_play = FreePlay("do=request:c1:change:value=a@0")
     presets = (
         Preset("sleeper", "A lease expires while its holder is paused",
             "do=request:c1:change:value=a@0&do=pause:c1@3-20&do=request:c2:change:value=b@4",

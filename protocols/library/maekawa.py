@@ -86,6 +86,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Message,
     Mutation,
@@ -491,6 +492,7 @@ class Maekawa(MutualExclusionProtocol):
         ),
     }
 
+    free_play = FreePlay("do=request:1:want@0&do=request:2:want@1")
     presets = (
         Preset("three-at-once", "The earliest request does not enter first",
             "do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",
@@ -539,7 +541,8 @@ class Maekawa(MutualExclusionProtocol):
             "enter.",
             action=Action("Switch on “First in, first out”",
                 "k=3&do=request:1:want@0&do=delay:1~2.Request:1&do=request:2:want@1"
-                "&do=request:4:want@1&do=delay:5~4.Locked:1", ("everyone_enters",))),
+                "&do=request:4:want@1&do=delay:5~4.Locked:1", ("everyone_enters",)),
+            group="beyond"),
         Preset("never-inquires", "Deadlock: no node asks for a lock back",
             "mutation=never-inquires&do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",
             "Here no node asks for a lock back. Each of three nodes has its own lock and needs "

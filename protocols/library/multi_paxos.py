@@ -88,6 +88,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Message,
@@ -117,6 +118,7 @@ from protocols.kernel import (
     switch,
     timeout,
     upon,
+    usual_request,
 )
 from protocols.services import paxos_ballots, quorums
 from protocols.services.paxos_acceptors import (
@@ -300,7 +302,7 @@ class Replica(SlotReplica):
             self.narrate(f"{self.title} restarts and {forgotten}.")
             self.promised = 0
 
-    @request("Submit a command", command=("a", "b", "c", "d", "e"))
+    @request("Submit a command", command=tuple("abcdefghijklmnopqrstuvwxyz"))
     def submit(self, command: str) -> None:
         """{self} keeps command {command} until it is the leader."""
         if self.phase == LEADING:
@@ -410,7 +412,7 @@ class Replica(SlotReplica):
         self.because(why_abandon(rival, nack.promised, self.title, self.ballot), ABANDON)
         self._retire(self.everyone[(nack.promised - 1) % self.protocol.n])
 
-    @timeout("retry", title="retry timer")
+    @timeout("retry", title="retry timer", countdown=True)
     def try_again(self) -> None:
         """{self} repeats its proposals that no majority has accepted yet."""
         if self.phase == ASKING:
@@ -612,6 +614,15 @@ class MultiPaxos(Protocol):
         who = all_or_named([one for one in up if one.executed == most], self.n, "replica")
         return f"{leads} {who} executed {listed_or_counted(most, 'command')}."
 
+    @usual_request("submit", "Send a command", "to {node}")
+    def command_takers(self, view: View) -> list[Replica] | str:
+        """The proposer with the highest ballot, or else a replica that would become one."""
+        running = view.up(Replica)
+        if active := [one for one in running if one.phase != IDLE]:
+            return [max(active, key=lambda one: one.ballot)]
+        willing = [one for one in running if one.leader in (None, one.id)]
+        return willing[:1] or "There is no leader. Select a replica and let it take over."
+
     @state_view(
         "Which slots are chosen?", columns="slot", colour="ballot {}", final="chosen",
         held="accepted, outcome not known here", missing="hole",
@@ -675,6 +686,7 @@ class MultiPaxos(Protocol):
         command = f"command {leader.asking_for[missing[0]]} in slot {missing[0]}"
         return f"{leader.title}, the leader, has proposed {command} but has not executed it yet."
 
+    free_play = FreePlay("do=request:r1:submit:command=a@0")
     presets = (
         Preset(
             "hole", "A new leader fills a hole in the log",

@@ -81,6 +81,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Lasting,
     Message,
     Mutation,
@@ -650,6 +651,7 @@ class Nakamoto(Protocol):
             "goods one confirmation too early.", ("confirmed",)),
     }  # fmt: skip
 
+    free_play = FreePlay("interval=15&seed=10")
     presets = (
         Preset("twice-spent", "Double spend: a secret chain undoes a payment",
             "attack=double-spend&seed=11",

@@ -80,6 +80,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Message,
@@ -344,14 +345,14 @@ class Order(Orchestrator):
             self.send("gateway", reply, f"order {wanted.key} is already {reply.status}", ONCE)
 
     @recovered
-    @timeout(*CLIENTS, title="answer timeout (order {timer})")
+    @timeout(*CLIENTS, title="answer timeout (order {timer})", countdown=True)
     def late(self, client: str = "") -> None:
         """{self} restarts and continues its unfinished orders."""
         if client:
             self.narrate(f"{self.title} has received no answer for order {client} in time.")
         self.continue_sagas(client)
 
-    @timeout("user", "product", "payment", title="breaker timer ({timer} service)")
+    @timeout("user", "product", "payment", title="breaker timer ({timer} service)", countdown=True)
     def rested(self, service: str) -> None:
         """{self} may make a test call."""
         whom = self.name_of(service)
@@ -849,6 +850,7 @@ class Orders(Protocol):
     def confirmed(self, view: View) -> list[str]:
         return [one for one, end in view.get("order", Order).status.items() if end == CONFIRMED]
 
+    free_play = FreePlay()
     presets = (
         Preset(
             "four-gone",

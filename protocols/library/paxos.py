@@ -79,6 +79,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Network,
@@ -106,6 +107,7 @@ from protocols.kernel import (
     switch,
     timeout,
     upon,
+    usual_request,
 )
 from protocols.services import paxos_ballots, quorums
 from protocols.services.paxos_acceptors import (
@@ -195,7 +197,7 @@ class Proposer(Node["Paxos"]):
             self.ballot = 0
             self.narrate(f"{self.title} restarts and has forgotten its ballot numbers.")
 
-    @timeout("retry", title="retry timer")
+    @timeout("retry", title="retry timer", countdown=True)
     def try_again(self) -> None:
         """{self} tries again with ballot {ballot}."""
         refused = f"an acceptor refused ballot {self.ballot} of {self.title}"
@@ -458,6 +460,11 @@ class Paxos(AcceptorProtocol):
         """Random waiting times have ended a duel by then, if they can end it at all."""
         return 10 * (self.wait + self.backoff)
 
+    @usual_request("propose", "Propose a value")
+    def idle_proposers(self, view: View) -> list[Proposer] | str:
+        ready = [one for one in view.each(Proposer) if one.wish is None]
+        return ready or "Every proposer has already proposed a value."
+
     @state_view("Which value is chosen?", keep=True, held="accepted", final="accepted and chosen")
     def ballots(self, view: Scene) -> Grid:
         """An acceptor stores only its latest promise; the view keeps the earlier ones."""
@@ -544,6 +551,7 @@ class Paxos(AcceptorProtocol):
         """Every value that a majority has accepted in one ballot, at any time."""
         return paxos_ballots.chosen_votes((one.votes for one in view.each(Acceptor)), self.majority)
 
+    free_play = FreePlay("do=request:p1:propose:value=x@0")
     presets = (
         Preset(
             "duel", "Duelling proposers: no value is chosen",

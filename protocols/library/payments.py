@@ -97,6 +97,7 @@ from protocols.kernel import (
     Cell,
     CellState,
     Fault,
+    FreePlay,
     Lasting,
     Ledger,
     Message,
@@ -492,7 +493,7 @@ class Gateway(NodeWithBreakers["Payments"]):
         late = f"{self.title} stops waiting if {whom} does not answer"
         self.set_timer("silence", self.protocol.timeout, why=late)
 
-    @timeout("silence", title="provider timeout")
+    @timeout("silence", title="provider timeout", countdown=True)
     def silence(self) -> None:
         """{self} gets no answer."""
         whom = self.name_of(self.provider)
@@ -571,7 +572,7 @@ class Gateway(NodeWithBreakers["Payments"]):
         self.amounts = {key: amount for key, amount in self.amounts.items() if key in self.open}
         self.because(f"the last payment ended {KEY_LIFETIME} ticks ago", PRUNED)
 
-    @timeout("p1", "p2", title="breaker timer ({timer})")
+    @timeout("p1", "p2", title="breaker timer ({timer})", countdown=True)
     def rested(self, provider: str) -> None:
         """{self} may send a charge again."""
         whom = self.name_of(provider)
@@ -916,6 +917,7 @@ class Payments(ServiceCalls):
         ),
     }
 
+    free_play = FreePlay(button=False)
     presets = (
         Preset(
             "failover",

@@ -67,7 +67,7 @@ view starts again at sequence number 1.
 from __future__ import annotations
 
 from collections.abc import Callable
-from itertools import combinations
+from itertools import combinations, pairwise
 from typing import Any
 
 from protocols.kernel import (
@@ -78,6 +78,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Lie,
@@ -99,6 +100,7 @@ from protocols.kernel import (
     strategy,
     timeout,
     upon,
+    usual_request,
     whole,
 )
 from protocols.services import byzantine_replication, quorums
@@ -123,7 +125,7 @@ NEW_VIEW = f"{PAPER}, §4.4: a new view begins when 2f + 1 replicas have asked f
 JOINED = f"{PAPER}, §4.5.2: a replica asks for a new view if f + 1 replicas ask for one"
 ALONE = "".join(f"&do=drop:{one}.Commit" for one in ("0~2", "0~3", "1~2", "1~3")) + "&do=crash:0@6"
 NULL = "null"  # fills a sequence number for which no replica can have executed an operation
-NUMBER_MAX = 9  # the paper's high watermark: a traitor cannot use up all sequence numbers
+NUMBER_MAX = 9  # beyond the last commit (high watermark): a traitor cannot use up all numbers
 PREPARE, COMMIT = "prepare", "commit"
 Certificates = tuple[tuple[int, int, str], ...]  # sequence number, view, operation
 
@@ -225,6 +227,7 @@ class Replica(Executor["PBFT"]):
     def accept(self, sender: str, message: PrePrepare) -> None:
         """{self} accepts operation {op} for sequence number {number} from {sender}."""
         place = (message.view, message.number)
+        watermark = max(self.committed, default=0) + NUMBER_MAX
         if not self.view == self.entered == message.view:
             self._ignore(message, self._where())
         elif sender != self.primary(self.view):
@@ -232,8 +235,8 @@ class Replica(Executor["PBFT"]):
         elif place in self.accepted:
             held = f"operation {self.accepted[place]} for sequence number {message.number}"
             self._ignore(message, f"{self.title} has already accepted {held}")
-        elif not 0 < message.number <= NUMBER_MAX:
-            self._ignore(message, f"sequence numbers go from 1 to {NUMBER_MAX}")
+        elif not 0 < message.number <= watermark:
+            self._ignore(message, f"sequence numbers go from 1 to {watermark}")
         else:
             self._expect_execution(message.op)
             self._prepare(message.number, message.op)
@@ -251,7 +254,7 @@ class Replica(Executor["PBFT"]):
         """{self} receives a Commit for operation {op} from {sender}."""
         self._count(COMMIT, sender, message)
 
-    @timeout("patience", title="view timeout")
+    @timeout("patience", title="view timeout", countdown=True)
     def time_out(self) -> None:
         """{self} times out and asks for the next view."""
         late = f"operation {self.pending[0]} was not executed" if self.pending else ""
@@ -510,7 +513,7 @@ def equivocate(lie: Lie) -> Message | None:
     """A lying primary sends the last replica a different operation, and then sends nothing more."""
     if not isinstance(lie.message, PrePrepare):
         return None
-    other = OPERATIONS[(OPERATIONS.index(lie.message.op) + 1) % len(OPERATIONS)]
+    other = dict(pairwise(OPERATIONS)).get(lie.message.op, OPERATIONS[0])
     return lie.message.but(op=other) if lie.to == lie.node.everyone[-1] else lie.message
 
 
@@ -548,6 +551,10 @@ class PBFT(byzantine_replication.ReplicatedService):
             return executed
         primary = newest.name_of(newest.primary(newest.entered))
         return f"{primary} took over. {executed}"
+
+    @usual_request("submit", "Request an operation", "")
+    def clients(self, view: View) -> list[Client]:
+        return list(view.each(Client))
 
     @state_view("Who has a quorum?", held="voter", final="quorum reached")
     def quorum_votes(self, view: Scene) -> Tally:
@@ -615,6 +622,7 @@ class PBFT(byzantine_replication.ReplicatedService):
             ("same_order",)),
     }  # fmt: skip
 
+    free_play = FreePlay()
     presets = (
         Preset("equivocate", "The primary equivocates and is replaced", "do=traitor:0:equivocate",
             "Replica 0, the primary, sends operation a to Replicas 1 and 2, but operation b to "

@@ -83,6 +83,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Message,
@@ -366,6 +367,7 @@ class PetersonRing(Protocol):
             ("highest",)),
     }  # fmt: skip
 
+    free_play = FreePlay()
     presets = (
         Preset("rising", "Best case: one phase is enough", "",
             "The numbers rise in the direction of travel, so only the number of Node 8 is a local "
@@ -398,7 +400,8 @@ class PetersonRing(Protocol):
             "Switch on “First in, first out”: number 3 then waits for number 2, and only Node 4 is "
             "elected.",
             action=Action("Switch on “First in, first out”",
-                "n=4&order=falling&do=delay:2~1.Number:2", ("one_leader", "4.mode=leader"))),
+                "n=4&order=falling&do=delay:2~1.Number:2", ("one_leader", "4.mode=leader")),
+            group="beyond"),
         Preset("keeps-its-number", "Without adopting numbers, the lowest node wins",
             "n=3&mutation=keeps-its-number",
             "Node 1 should adopt number 3 after phase 1. Here, Node 1 keeps number 1 and sends it "

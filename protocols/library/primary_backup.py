@@ -69,6 +69,7 @@ from protocols.kernel import (
     Action,
     Budget,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Mutation,
@@ -93,6 +94,7 @@ from protocols.kernel import (
     state_view,
     timeout,
     upon,
+    usual_request,
 )
 from protocols.kernel import request as asked_for
 from protocols.services.client_updates import (
@@ -176,7 +178,7 @@ class Client(Node["PrimaryBackup"]):
             self.narrate(f"{self.title} learns that its update {value} is done.")
             self.cancel_timer("answer", why=f"{self.title} has received its reply")
 
-    @timeout("answer", title="reply timeout")
+    @timeout("answer", title="reply timeout", countdown=True)
     def ask_other_server(self) -> None:
         """{self} has received no reply and sends the update to the other server."""
         if self.tried == 2:
@@ -263,7 +265,7 @@ class Server(Node["PrimaryBackup"]):
                 client_of(ack.what), Done(ack.what), "both servers have applied the update", SAFE
             )
 
-    @timeout("ack", title="Ack timeout")
+    @timeout("ack", title="Ack timeout", countdown=True)
     def go_on_alone(self) -> None:
         """{self} has received no Ack from the backup and continues as the only server."""
         self.because(f"the backup sent no Ack within {self.protocol.silence} ticks")
@@ -366,6 +368,11 @@ class PrimaryBackup(Protocol):
         """Update, Copy, Ack, Done."""
         return 4 * asked["update"]
 
+    @usual_request("update", "Send an update", "from {node}")
+    def idle_clients(self, view: View) -> list[Client] | str:
+        ready = [one for one in view.each(Client) if not one.doing]
+        return ready or "Every client still waits for a reply."
+
     @state_view(
         "Does the backup have every confirmed update?", columns="request", held="applied",
         final="client was told", missing="missing",
@@ -421,6 +428,7 @@ class PrimaryBackup(Protocol):
         ]
         return f"{waiting[0]}." if waiting else None
 
+    free_play = FreePlay("do=request:c1:update:value=a@0")
     presets = (
         Preset("dies", "Failover: the backup takes over after a crash",
             "do=request:c1:update:value=a@0&do=request:c1:update:value=b@6&do=crash:p@8",

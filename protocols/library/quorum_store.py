@@ -69,6 +69,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Intervals,
     Lasting,
     Message,
@@ -95,6 +96,7 @@ from protocols.kernel import (
     safety,
     state_view,
     upon,
+    usual_request,
 )
 from protocols.services.shared_accidents import accidents_of
 
@@ -373,6 +375,11 @@ class QuorumStore(Protocol):
         """The client asks all servers, and all servers answer, whatever W and R are."""
         return 2 * self.n * asked.total()
 
+    @usual_request("write", "Write a value", "")
+    def idle_clients(self, view: View) -> list[Client] | str:
+        ready = [one for one in view.each(Client) if one.phase == IDLE]
+        return ready or "The client is still busy."
+
     @state_view("Did the read see the last write?", final="finished request")
     def history(self, view: Scene) -> Intervals:
         """The requests, each under its position in `done`, above the values of the servers."""
@@ -418,6 +425,7 @@ class QuorumStore(Protocol):
         what = "write" if busy == [WRITING] else "read"
         return f"The client has started a {what} that has not ended yet." if busy else None
 
+    free_play = FreePlay("do=request:c:write:value=a@0&do=request:c:read@4")
     presets = (
         Preset("gone", "Stale read: R + W is not greater than N",
             "r=1&do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"

@@ -126,6 +126,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Message,
@@ -160,6 +161,7 @@ from protocols.kernel import (
     state_view,
     timeout,
     upon,
+    usual_request,
     witness,
 )
 from protocols.services import quorums
@@ -406,7 +408,7 @@ class Voter(Replica):
             self.voted_for = None
         self._wait_for_leader()
 
-    @timeout("election", title="election timeout")
+    @timeout("election", title="election timeout", countdown=True)
     def start_election(self) -> None:
         """{self} hears from no leader and becomes a candidate in term {term}."""
         before, again = self.term, self.role == CANDIDATE
@@ -560,7 +562,7 @@ class Server(Voter):
     next_index: dict[str, int] = {}
     match_index: dict[str, int] = {}
 
-    @request("Submit a command", command=("a", "b", "c", "d", "e"))
+    @request("Submit a command", command=tuple("abcdefghijklmnopqrstuvwxyz"))
     def submit(self, command: str) -> None:
         """{self}, the leader, appends command {command} to its log."""
         if self.role != LEADER:
@@ -940,6 +942,11 @@ class Raft(Protocol):
         terms = listed_or_counted([str(one) for one in range(first, term)], "term")
         return f"{terms.capitalize()} had no leader."
 
+    @usual_request("submit", "Send a command", "to {node}")
+    def command_takers(self, view: View) -> list[Server] | str:
+        leader = _newest_leader(view.up(Server))
+        return [leader] if leader else "There is no leader."
+
     @state_view(
         "What is in each log?", columns="index", colour="term {}", final="committed",
         held="not committed here",
@@ -1064,6 +1071,7 @@ class Raft(Protocol):
         """Violates nothing: the next election timeout starts a new term."""
         return _split_vote(list(view.each(Server)), view.up(Server), self.majority)
 
+    free_play = FreePlay("n=5&t=6&h=3&seed=8")  # one candidate, at tick 6
     presets = (
         Preset(
             "only-copy", "The leader crashes, but its entry survives",

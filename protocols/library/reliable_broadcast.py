@@ -72,6 +72,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Lasting,
     Lie,
     Message,
@@ -445,6 +446,7 @@ class ReliableBroadcast(Protocol):
             ("consistency",)),
     }  # fmt: skip
 
+    free_play = FreePlay()
     presets = (
         Preset(
             "two-values", "The sender equivocates, but all deliver one value",

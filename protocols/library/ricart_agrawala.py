@@ -74,6 +74,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Mutation,
     Preset,
@@ -344,6 +345,7 @@ class RicartAgrawala(MutualExclusionWithN):
         ),
     }
 
+    free_play = FreePlay("do=request:1:want@0&do=request:2:want@1")
     presets = (
         Preset("three-at-once", "Three requests at once: the lowest id goes first",
             "do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",

@@ -94,6 +94,7 @@ from protocols.kernel import (
     Action,
     Budget,
     Fault,
+    FreePlay,
     Intervals,
     Lasting,
     Message,
@@ -538,6 +539,7 @@ class RingElection(Protocol):
             "The numbers of the remaining candidates then cannot pass this node.", ("known",)),
     }  # fmt: skip
 
+    free_play = FreePlay(button=False)
     presets = (
         Preset("falling", "Chang-Roberts, worst case: falling numbers", "order=falling",
             "The numbers fall in the direction of travel, so each number travels far before a "

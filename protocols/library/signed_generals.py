@@ -72,6 +72,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lie,
     Message,
@@ -397,6 +398,7 @@ class SignedGenerals(GeneralsProtocol):
         held = "holds two different orders signed by the loyal commander"
         return f"{misled.title} {held}." if misled else None
 
+    free_play = FreePlay(button=False)
     presets = (
         Preset(
             "two-orders", "Three generals expose a lying commander",

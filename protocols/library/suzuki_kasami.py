@@ -65,6 +65,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Mutation,
@@ -388,6 +389,7 @@ class SuzukiKasami(MutualExclusionWithN):
         ),
     }
 
+    free_play = FreePlay("do=request:1:want@0&do=request:2:want@1")
     presets = (
         Preset("scan-order", "The earlier request is served second",
             "do=request:0:want@0&do=request:2:want@1&do=request:1:want@2",

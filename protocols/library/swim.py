@@ -74,6 +74,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Message,
@@ -271,7 +272,7 @@ class Member(Node["Swim"]):
             why = f"{name} should answer within {period // 4} ticks"
             self.set_timer("wait", period // 4, why=why)
 
-    @timeout("wait", title="Ack timeout")
+    @timeout("wait", title="Ack timeout", countdown=True)
     def ask_helpers(self) -> None:
         """{self} receives no Ack and knows no member that could help."""
         target = self.target or ""
@@ -674,6 +675,7 @@ class Swim(Protocol):
         ),
     }
 
+    free_play = FreePlay()
     presets = (
         Preset(
             "rumour", "A suspected member refutes the suspicion",

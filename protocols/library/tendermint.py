@@ -70,6 +70,7 @@ from protocols.kernel import (
     Cell,
     CellState,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Lie,
@@ -262,7 +263,7 @@ class Validator(Node["Tendermint"]):
             self.precommits[commit.round] = {commit.value: list(commit.voters)}
             self._go_on()
 
-    @timeout(PROPOSE, PREVOTE, PRECOMMIT, ROUND, title="{timer} timeout")
+    @timeout(PROPOSE, PREVOTE, PRECOMMIT, ROUND, title="{timer} timeout", countdown=True)
     def stop_waiting(self, timer: str) -> None:
         """{self} stops waiting."""
         if timer == PREVOTE:
@@ -627,6 +628,7 @@ class Tendermint(Protocol):
             ("agreement",), "last=1", (Fault.TRAITOR, *(Fault.DUPLICATE,) * 20)),
     }  # fmt: skip
 
+    free_play = FreePlay()
     presets = (
         Preset(
             "one-locked", "A validator locks value a, but decides value b", ONE,

@@ -84,6 +84,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Lasting,
     Message,
@@ -243,7 +244,7 @@ class Leader(Site["ThreePhaseCommit"]):
         if self.state == PRE and not self.awaited and self.followers:
             self._finish(COMMITTED, everyone, FINAL)
 
-    @timeout("acks", title="Ack timeout")
+    @timeout("acks", title="Ack timeout", countdown=True)
     def stop_counting(self) -> None:
         """{self} stops waiting for Acks and decides."""
         why = f"{with_verb([self.name_of(one) for one in self.awaited])} not sent an Ack in time"
@@ -345,7 +346,7 @@ class Coordinator(Leader):
             self.cancel_timer("votes", why=why)
             self._inform(list(self.others), f"{why}, and every participant must know this", BUFFER)
 
-    @timeout("votes", title="vote timeout")
+    @timeout("votes", title="vote timeout", countdown=True)
     def give_up(self) -> None:
         """{self} stops waiting for votes and aborts."""
         self.followers = list(self.others)
@@ -403,7 +404,7 @@ class Participant(Leader):
             self.because(why, VOTING)
             self._settle(ABORTED)
 
-    @timeout("vote", title="CanCommit timeout")
+    @timeout("vote", title="CanCommit timeout", countdown=True)
     def time_out(self) -> None:
         """{self} has not received CanCommit in time and aborts."""
         self.because(f"{self.title} has not voted yet, so no node can have committed", ALONE)
@@ -421,7 +422,7 @@ class Participant(Leader):
         self.send(sender, Ack(), why, BUFFER)
         self._watch()
 
-    @timeout("lead", title="takeover timeout")
+    @timeout("lead", title="takeover timeout", countdown=True)
     def take_over(self) -> None:
         """{self} takes over as the new coordinator and asks the others for their states."""
         if self.mutated("timers-alone"):
@@ -475,7 +476,7 @@ class Participant(Leader):
                 self.cancel_timer("states", why="all other participants have answered")
                 self.conclude()
 
-    @timeout("states", title="state timeout")
+    @timeout("states", title="state timeout", countdown=True)
     def conclude(self) -> None:
         """{self} stops waiting for answers and applies the termination protocol."""
         self.awaited = []
@@ -581,6 +582,7 @@ class ThreePhaseCommit(Commitment):
 
     accidents = atomic_commitment.accidents("PreCommit")
 
+    free_play = FreePlay(button=False)
     presets = (
         Preset("cut", "A network partition breaks agreement",
             "do=crash:c@c~p1.PreCommit&do=cut:p1/p2,p3@5",

@@ -72,6 +72,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Intervals,
     Message,
     Node,
@@ -100,6 +101,7 @@ from protocols.kernel import (
     switch,
     timeout,
     upon,
+    usual_request,
     witness,
 )
 from protocols.services.critical_section import (
@@ -282,7 +284,7 @@ class Station(Node["TokenRing"]):
         self.send("resource", Write(number), why, CARRY)
         self._pass_on(f"{self.title} has left the critical section")
 
-    @timeout("ack", title="acknowledgement timeout")
+    @timeout("ack", title="acknowledgement timeout", countdown=True)
     def skip(self) -> None:
         """{self} receives no acknowledgement in time and skips the silent node."""
         pending, self.unacked = self.unacked, []
@@ -294,7 +296,7 @@ class Station(Node["TokenRing"]):
             why = f"{silent}, so {self.title} skips {self.name_of(target)}"
             self._send_on(number_after(number, -self._distance(target)), target, why, SKIP)
 
-    @timeout("silence", title="token timeout")
+    @timeout("silence", title="token timeout", countdown=True)
     def regenerate(self) -> None:
         """{self} has waited too long for the token and creates a new token."""
         number = f"{number_parts(self.seen)[0] + 1}.{self.id}.0"
@@ -539,6 +541,11 @@ class TokenRing(Protocol):
         rejected = len(resource.ledger) - len(writers)
         return f"{said} It rejected {quantity(rejected, 'write')}." if rejected else said
 
+    @usual_request("want", "Request entry", "for {node}")
+    def nodes_outside(self, view: View) -> list[Station] | str:
+        ready = [one for one in view.each(Station) if one.section == OUTSIDE]
+        return ready or "Every node has already requested the critical section."
+
     @state_view("Who holds a token?", final="holds a token")
     def tokens(self, view: Scene) -> Intervals:
         """Under the nodes stands the latest write that the resource has accepted."""
@@ -642,6 +649,7 @@ class TokenRing(Protocol):
         twice = any(sum(one > asked for one in each) > 1 for asked in since for each in entries)
         return "One node has entered twice while another node was waiting." if twice else None
 
+    free_play = FreePlay("do=request:1:want@0&do=request:3:want@0")
     presets = (
         Preset("lost-ack", "A lost Ack duplicates the token",
             "ack=1&remember=0&seqs=0&do=request:3:want@3&do=request:4:want@3&do=drop:2~1.Ack",
@@ -677,7 +685,8 @@ class TokenRing(Protocol):
             "Switch on “Regenerate the token”: Node 0 then creates a new token, and both nodes "
             "enter.",
             action=Action("Switch on “Regenerate the token”", "&regeneration=1",
-                ("everyone_enters", "0.entries~2.0.0"))),
+                ("everyone_enters", "0.entries~2.0.0")),
+            group="beyond"),
         Preset("regenerated", "A lost token is regenerated",
             "regeneration=1&do=request:1:want@0&do=request:3:want@0&do=request:0:want@6"
             "&do=drop:2~3.Token",
@@ -727,7 +736,8 @@ class TokenRing(Protocol):
             "token is lost, so Node 3 waits forever.",
             "Switch on “Acknowledge the token”: Node 1 then skips Node 2, and Node 3 enters.",
             action=Action("Switch on “Acknowledge the token”", "&ack=1",
-                ("everyone_enters", "1.dead~2"))),
+                ("everyone_enters", "1.dead~2")),
+            group="beyond"),
         Preset("skipped", "A crashed node is skipped and rejoins",
             "n=6&ack=1&do=crash:3@0&do=recover:3@16&do=request:5:want@0&do=request:3:want@17",
             "Node 3 is down. Node 2 gets no Ack, skips Node 3 and remembers the failure. Node 3 "

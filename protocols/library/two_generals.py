@@ -80,6 +80,7 @@ from protocols.kernel import (
     Budget,
     Cell,
     Fault,
+    FreePlay,
     Grid,
     Message,
     Network,
@@ -518,6 +519,7 @@ class TwoGenerals(Protocol):
         found = wanted and len(timid) == 2
         return "General A and General B do not attack." if found else None
 
+    free_play = FreePlay()
     presets = (
         Preset("last-lost", "The last Ack is lost: General A attacks alone", "r=3&do=drop:a~b.Ack",
             "General A receives Ack 1 and attacks. General B waits in vain for Ack 2, which is "
@@ -587,7 +589,8 @@ class TwoGenerals(Protocol):
             "Ack 2 is delayed and arrives after dawn. General B has not received Ack 2 in time, so "
             "General A attacks alone.",
             "Delay Ack 2 by 1 tick instead of 9 ticks: both generals then attack.",
-            action=Action("Shorten the delay to 1 tick", "r=3&do=delay:a~b.Ack:1", ("victory",))),
+            action=Action("Shorten the delay to 1 tick", "r=3&do=delay:a~b.Ack:1", ("victory",)),
+            group="beyond"),
         Preset("copied", "Duplicated messages change nothing",
             "r=3&do=copy:a~b.Attack:2&do=copy:b~a.Ack",
             "The network duplicates the order and Ack 1. The copies change nothing, and both "

@@ -89,6 +89,7 @@ from protocols.kernel import (
     Arrow,
     Budget,
     Fault,
+    FreePlay,
     Grid,
     Message,
     Mutation,
@@ -225,7 +226,7 @@ class Coordinator(Site["TwoPhaseCommit"]):
             received = f"has received only {len(self.votes)} of {len(self.others)} votes"
             self.because(f"{self.title} {received} and cannot decide yet", DECIDING)
 
-    @timeout("votes", title="vote timeout")
+    @timeout("votes", title="vote timeout", countdown=True)
     def give_up(self) -> None:
         """{self} stops waiting for votes and decides."""
         missing = [self.name_of(one) for one in self.others if one not in self.votes]
@@ -385,7 +386,7 @@ class Participant(Site["TwoPhaseCommit"]):
             self.send(sender, Vote(NO), why, REFUSING)
             self._abort(why, REFUSING)
 
-    @timeout("prepare", title="Prepare timeout")
+    @timeout("prepare", title="Prepare timeout", countdown=True)
     def time_out(self) -> None:
         """{self} has not received Prepare in time and aborts."""
         self._abort(f"{self.title} has not voted, so it has not promised to commit", ALONE)
@@ -407,7 +408,7 @@ class Participant(Site["TwoPhaseCommit"]):
             why = f"the log of {self.title} contains the decision to {VERB[self.state]}"
             self.send(sender, Ack(), why, LOGGING)
 
-    @timeout("decision", title="decision timeout")
+    @timeout("decision", title="decision timeout", countdown=True)
     def ask_for_decision(self) -> None:
         """{self} has voted yes, receives no decision, and asks the other nodes."""
         why = f"{self.title} has voted yes, but no decision has arrived before the timeout"
@@ -526,6 +527,7 @@ class TwoPhaseCommit(Commitment):
 
     accidents = atomic_commitment.accidents("Decision")
 
+    free_play = FreePlay(button=False)
     presets = (
         Preset("blocked", "Blocking: the coordinator crashes before deciding", "do=crash:c@2",
             "All three participants vote yes, but the Coordinator crashes before it decides. The "
@@ -533,7 +535,8 @@ class TwoPhaseCommit(Commitment):
             "Restart the Coordinator at tick 17: it finds no decision in its log, and all nodes "
             "abort.",
             action=Action("Restart the Coordinator", "&do=recover:c@17",
-                ("everybody_learns", "c.state=aborted"))),
+                ("everybody_learns", "c.state=aborted")),
+            group="beyond"),
         Preset("commit", "All vote yes, and the transaction commits", "",
             "Each participant receives Prepare, votes yes, receives the decision and sends an Ack. "
             "The commit takes 12 messages.",
@@ -568,7 +571,8 @@ class TwoPhaseCommit(Commitment):
             "blocked, although Site 1 has committed.",
             "Restart Site 1 at tick 16: Site 1 then tells Sites 2 and 3 to commit.",
             action=Action("Restart Site 1", "&do=recover:p1@16",
-                ("everybody_learns", "p2.state=committed"))),
+                ("everybody_learns", "p2.state=committed")),
+            group="beyond"),
         Preset("not-yet-voted", "A site that has not voted lets the others abort",
             "do=crash:c@c~p2.Prepare",
             "The Coordinator crashes before it sends Prepare to Site 3. Site 3 has not voted and "

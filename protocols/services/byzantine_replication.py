@@ -21,6 +21,7 @@ from protocols.kernel import (
     liveness,
     param,
     quantity,
+    request,
     safety,
     started,
     timeout,
@@ -39,6 +40,12 @@ ASK_PRIMARY: Final = f"{CLIENT_RULES}: the client sends a request to the primary
 ASK_ALL: Final = f"{CLIENT_RULES}: without a result in time, the client asks all replicas"
 ACCEPT: Final = f"{CLIENT_RULES}: the client accepts a result that f + 1 replicas report"
 TRIES: Final = 2  # how often the client repeats a request
+
+
+def _operation(number: int) -> str:
+    """The name of the client's operation, counted from 0: a to z, then a2 to z2, and so on."""
+    lap, letter = divmod(number, 26)
+    return chr(ord("a") + letter) + (str(lap + 1) if lap else "")
 
 
 class Request(Message, label="Request {op}", tint="op", says="Please execute operation {op}"):
@@ -102,21 +109,37 @@ class Client(Node[P]):
     """Requests one operation after the other."""
 
     chips: ClassVar[tuple[str, ...]] = ("results",)
-    asking: str = ""
+    asking: str = ""  # the current operation, then those that wait for it: "b c d"
     view: int = 0
     tries: int = 0
     replies: dict[str, int] = {}
     results: dict[str, int] = {}
+
+    @property
+    def _current(self) -> str:
+        return self.asking.partition(" ")[0]
 
     @started
     def begin(self) -> None:
         """{self} requests operation {asking}."""
         self._ask(OPERATIONS[0])
 
+    @request("Request an operation")
+    def submit(self) -> None:
+        """{self} requests operation {asking}."""
+        done = len(self.results)
+        if not self.asking:
+            self._ask(_operation(done))
+            return
+        new = max(done + len(self.asking.split()), self.protocol.requests)
+        self.asking = " ".join(map(_operation, range(done, new + 1)))
+        later = f"operation {_operation(new)} after operation {_operation(new - 1)}"
+        self.narrate(f"{self.title} will request {later}.")
+
     @upon(Reply)
     def hear(self, sender: str, reply: Reply) -> None:
         """{self} receives result {result} for operation {op} from {sender}."""
-        if reply.op != self.asking:
+        if reply.op != self._current:
             self.because(f"{self.title} is not waiting for a result of operation {reply.op}")
             return
         self.replies[sender] = reply.result
@@ -128,49 +151,54 @@ class Client(Node[P]):
         if equal >= need:
             self._believe(reply.result)
 
-    @timeout("retry", title="retry timeout")
+    @timeout("retry", title="retry timeout", countdown=True)
     def ask_all(self) -> None:
-        """{self} times out and sends the request for operation {asking} to all replicas."""
+        """{self} times out and sends its request to all replicas."""
+        again = f"sends the request for operation {self._current} to all replicas"
+        self.narrate(f"{self.title} times out and {again}.")
         self.tries += 1
         need = f"{quorums.one_honest(self.protocol.f)} equal replies"
-        why = f"{self.title} has not received {need} for operation {self.asking} in time"
-        self.send(self.others, Request(self.asking), why, ASK_ALL)
+        why = f"{self.title} has not received {need} for operation {self._current} in time"
+        self.send(self.others, Request(self._current), why, ASK_ALL)
         self._wait()
 
     def shown_as(self) -> Status:
         """The operation whose result the client waits for; a restarted client requests nothing."""
-        if not self.asking:
+        if not self._current:
             return Status("done" if self.results else "idle")
         reason = f"needs {quorums.one_honest(self.protocol.f)} equal replies"
-        return Status("waiting", f"operation {self.asking}", Lasting.WAITING, reason)
+        return Status("waiting", f"operation {self._current}", Lasting.WAITING, reason)
 
     def waits_for(self) -> Waits | None:
         """For enough equal replies."""
         silent = tuple(one for one in self.others if one not in self.replies)
         need = quorums.one_honest(self.protocol.f)
-        return Waits(f"{need} equal replies", silent) if self.asking else None
+        return Waits(f"{need} equal replies", silent) if self._current else None
 
     def _believe(self, result: int) -> None:
-        self.results[self.asking] = result
-        self.narrate(f"{self.title} accepts result {result} for operation {self.asking}.")
-        done = f"{self.title} has accepted a result for operation {self.asking}"
+        self.results[self._current] = result
+        self.narrate(f"{self.title} accepts result {result} for operation {self._current}.")
+        done = f"{self.title} has accepted a result for operation {self._current}"
+        waiting = self.asking.partition(" ")[2]
         self.asking, self.replies, self.tries = "", {}, 0
         self.cancel_timer("retry", why=done)
-        if len(self.results) < self.protocol.requests:
+        if waiting:
+            self._ask(waiting)
+        elif len(self.results) < self.protocol.requests:
             self._ask(OPERATIONS[len(self.results)])
 
-    def _ask(self, op: str) -> None:
-        self.asking = op
+    def _ask(self, operations: str) -> None:
+        self.asking = operations
         primary = self.others[self.view % len(self.others)]
         why = f"{self.name_of(primary)} is the primary of view {self.view}"
-        self.send(primary, Request(op), why, ASK_PRIMARY)
+        self.send(primary, Request(self._current), why, ASK_PRIMARY)
         self._wait()
 
     def _wait(self) -> None:
         """Longer every time, and only a few times, so that every run ends."""
         if self.tries < TRIES:
             ticks = self.protocol.patience * 2 ** (self.tries + 1)
-            why = f"a faulty primary may ignore the request for operation {self.asking}"
+            why = f"a faulty primary may ignore the request for operation {self._current}"
             self.set_timer("retry", ticks, why=why)
 
 
@@ -230,5 +258,5 @@ def answered(protocol: Any, view: View) -> str | None:
     """
     waiting = view.up(Client)
     got = sum(len(one.results) for one in waiting)
-    done = not waiting or got == protocol.requests
-    return None if done else f"The client has no result for operation {OPERATIONS[got]}."
+    done = not waiting or (got >= protocol.requests and not any(one.asking for one in waiting))
+    return None if done else f"The client has no result for operation {_operation(got)}."

@@ -29,6 +29,7 @@ from protocols.kernel import (
     request,
     safety,
     timeout,
+    usual_request,
 )
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
@@ -285,6 +286,12 @@ class MutualExclusionProtocol(Protocol):
             or self.past_entries(view)
             or "No two nodes were in the critical section together. No node waits."
         )
+
+    @usual_request("want", "Request entry", "for {node}")
+    def nodes_outside(self, view: View) -> list[Requester] | str:
+        """The nodes that neither wait nor are inside."""
+        ready = [one for one in view.each(Requester) if one.section == OUTSIDE]
+        return ready or "Every node has already requested the critical section."
 
     def past_entries(self, view: View) -> str:
         """The result while no node waits or is inside; empty if the state records no entry."""

@@ -50,7 +50,7 @@ class Worker(Node[Any]):
 def overdue(consumer: str) -> Callable[[Broker], None]:
     """The handler of the broker's Ack timeout for this consumer, which the protocol names."""
 
-    @timeout(consumer, title=f"Ack timeout ({consumer})")
+    @timeout(consumer, title=f"Ack timeout ({consumer})", countdown=True)
     def late(self: Broker) -> None:
         """{self} has received no Ack in time."""
         whom = self.name_of(consumer)

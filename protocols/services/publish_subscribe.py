@@ -202,7 +202,7 @@ class Publisher(Node[Any]):
             self._call()
 
     @upon(Nack)
-    @timeout("silence", title="call timeout")
+    @timeout("silence", title="call timeout", countdown=True)
     def give_up(self, *_: object) -> None:
         """{self} gives up, because a service that it called has not processed the event."""
         self.cancel_timer("silence")

@@ -52,7 +52,7 @@ class Client(Node[Any]):
 
     @started
     @recovered
-    @timeout("again", title="resend timer")
+    @timeout("again", title="resend timer", countdown=True)
     def place(self) -> None:
         """{self} asks the server to process an order."""
         if self.accepted:

@@ -95,7 +95,7 @@ class Server(Node[Any]):
             self.because(mismatch_in_words(failed.problem), SAME)
             self.set_timer("task", TASK_TIMEOUT, why="the worker may receive the right code later")
 
-    @timeout("task", title="workflow task timeout")
+    @timeout("task", title="workflow task timeout", countdown=True)
     def give_up_task(self) -> None:
         """{self} sends the workflow task to the worker again."""
         why = f"the worker has not answered workflow task {self.task} in time"
@@ -114,8 +114,8 @@ class Server(Node[Any]):
         if self._is_current(failed):
             self._attempt_over(failed.error, Kind.ACTIVITY_FAILED, retryable=failed.retryable)
 
-    @timeout("attempt", title="activity timeout")
-    @timeout("heartbeat", title="heartbeat timeout")
+    @timeout("attempt", title="activity timeout", countdown=True)
+    @timeout("heartbeat", title="heartbeat timeout", countdown=True)
     def time_out_attempt(self) -> None:
         """{self} stops waiting for an attempt."""
         self.narrate(f"{self.title} stops waiting for attempt {self.attempt} of {self.pending}.")
@@ -137,14 +137,14 @@ class Server(Node[Any]):
         else:
             self._ignore("no workflow is running")
 
-    @timeout("timer", title="workflow timer")
+    @timeout("timer", title="workflow timer", countdown=True)
     def fire_timer(self) -> None:
         """{self} records that a timer of the workflow has fired."""
         fired, self.timer = self.timer or "", None
         self.narrate(f"{self.title} records that the {fired} timer of the workflow has fired.")
         self._record(HistoryEvent(Kind.TIMER_FIRED, fired))
 
-    @timeout("retry", title="retry timer")
+    @timeout("retry", title="retry timer", countdown=True)
     def try_again(self) -> None:
         """{self} starts attempt {attempt} of {pending}."""
         self._try()

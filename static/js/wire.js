@@ -224,6 +224,26 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * The button for the usual request, from this event on.
+ *
+ * `do`: the interventions of the next clicks, without their ticks. If it is empty, `why_not` says
+ * why the request is not possible now.
+ *
+ * @typedef {object} RequestButton
+ * @property {string} label
+ * @property {string[]} do
+ * @property {string} why_not
+ */
+
+/**
+ * A timer's own `deadline`, whatever an intervention plans, and its `longest` time in ticks.
+ *
+ * @typedef {object} Countdown
+ * @property {number} deadline
+ * @property {number} longest
+ */
+
+/**
  * What a node waits for, from whom, and since which tick.
  *
  * @typedef {object} Waiting
@@ -291,6 +311,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {ArrowLook} [arrow]
  * @property {Record<string, ViewChange>} [views]
  * @property {CellMark[]} [marks]
+ * @property {RequestButton} [button]
+ * @property {Countdown} [countdown]
  * @property {string} text
  */
 
@@ -599,6 +621,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} name
  * @property {string} title
  * @property {string} text
+ * @property {"normal"|"tolerated"|"beyond"|"bug"} group
  * @property {string} hint
  * @property {string} beside
  * @property {number} at
@@ -641,7 +664,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * Everything about a protocol that does not depend on the run.
  *
  * `tolerates`: what it tolerates with default parameters, such as "1 traitor of 4"; `budget`: the
- * same by kinds of fault, each a number of nodes or "any".
+ * same by kinds of fault, each a number of nodes or "any". `free_play`: the canonical text of its
+ * normal case; `default_strategy`: what the traitor switch applies, empty without traitors.
  *
  * @typedef {object} Description
  * @property {string} slug
@@ -662,10 +686,12 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Layout} layout
  * @property {MessageDescription[]} messages
  * @property {StrategyDescription[]} strategies
+ * @property {string} default_strategy
  * @property {PropertyDescription[]} properties
  * @property {ViewDescription[]} views
  * @property {FormulaDescription[]} formulas
  * @property {MutationDescription[]} mutations
+ * @property {string} free_play
  * @property {Preset[]} presets
  * @property {Challenge[]} challenges
  * @property {string[]} compare

@@ -62,7 +62,7 @@ class TraceClient:
 def digest_of(events: list[dict[str, Any]]) -> str:
     """The digest as anybody can compute it from what is on the wire."""
     beside = {"text", "status", "waits", "recalls", "between", "why", "rule", "reason"}
-    beside |= {"arrow", "views", "marks"}
+    beside |= {"arrow", "views", "marks", "button", "countdown"}
     bare = [{key: value for key, value in one.items() if key not in beside} for one in events]
     lines = [
         json.dumps(one, sort_keys=True, separators=(",", ":"), ensure_ascii=False) for one in bare

@@ -72,6 +72,7 @@ class Handlers(NamedTuple):
     rounds: dict[int, Callable[..., None]]
     requests: dict[str, Request]
     timer_titles: dict[str, str]
+    countdowns: dict[str, bool]
 
 
 def _marker(*mark: Any) -> Callable[[Method], Method]:
@@ -103,15 +104,16 @@ def upon(*kinds: type[Message]) -> Callable[[Method], Method]:
     return _marker("upon", kinds)
 
 
-def timeout(*names: str, title: str = "") -> Callable[[Method], Method]:
+def timeout(*names: str, title: str = "", countdown: bool = False) -> Callable[[Method], Method]:
     """Runs when the timer of that name fires. With several names, the method is told which one.
 
     `title` is the timer's name in sentences, such as “election timeout”; `{timer}` in it stands for
-    the name. Without a title the name is “{timer} timer”.
+    the name. Without a title the name is “{timer} timer”. With `countdown`, the page shows how the
+    timer runs down.
     """
     if not names or not all(isinstance(name, str) for name in names):
         raise Misdeclared('@timeout needs the name of a timer. Write `@timeout("answer")`.')
-    return _marker("timeout", names, title or "{timer} timer")
+    return _marker("timeout", names, title or "{timer} timer", countdown)
 
 
 def on_round(number: int = 0) -> Callable[[Method], Method]:
@@ -133,7 +135,7 @@ def request(label: str, **args: Choices) -> Callable[[Method], Method]:
 
 def collect(role: type) -> Handlers:
     """The handlers declared by `role` and its bases; the most derived method wins."""
-    found = Handlers(None, None, {}, {}, {}, {}, {})
+    found = Handlers(None, None, {}, {}, {}, {}, {}, {})
     for cls in reversed(role.__mro__):
         for name, method in vars(cls).items():
             for mark in getattr(method, MARK, ()):
@@ -154,6 +156,7 @@ def _entered(found: Handlers, name: str, method: Any, event: str, *mark: Any) ->
             found.timers.update({n: _told(method, n) if several else method for n in mark[0]})
             titles = {n: mark[1].format(timer=n.replace("_", " ")) for n in mark[0]}
             found.timer_titles.update(titles)
+            found.countdowns.update(dict.fromkeys(mark[0], mark[2]))
         case "round":
             found.rounds[mark[0]] = method
         case _:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from typing import Literal, NamedTuple
+
+Group = Literal["normal", "tolerated", "beyond", "bug"]
 
 
 class Action(NamedTuple):
@@ -33,7 +35,8 @@ class Preset(NamedTuple):
     its id in links and on the command line. `beside` names a preset of the same protocol to compare
     with: the page shows that run as the original, and which nodes cannot distinguish the two. `at`
     is the tick at whose end the preset opens; without it, the page opens at the first violation or
-    at the end of the run.
+    at the end of the run. `group` is needed only where the faults in the query do not tell whether
+    the run is "normal", has "tolerated" faults, or is "beyond" the protocol's limits.
     """
 
     name: str
@@ -44,6 +47,7 @@ class Preset(NamedTuple):
     beside: str = ""
     at: int = 0
     action: Action | None = None
+    group: Group | None = None
 
     def changed_query(self) -> str:
         """The query of the run that the suggested change leads to; without one, its own."""

@@ -19,6 +19,7 @@ from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import Violation
 from protocols.kernel.authoring.state_view import MISSING
 from protocols.kernel.execution.state_machine import StateMachine
+from protocols.kernel.reporting.request_button import request_button
 from protocols.kernel.reporting.view_changes import ViewChanges
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.views.default_view import views_of
@@ -97,6 +98,7 @@ class _Reader:
         protocol = machine.protocol
         self._past = Past(machine)
         self._now = dict.fromkeys(machine.places, NOTHING)
+        self._button = request_button(protocol)
         self._delivery: Event | None = None
         self._arrows: dict[tuple[Message, str, str, Message | None], Shown] = {}
         # Where colour has no other meaning, it tells the kinds of message apart.
@@ -112,6 +114,7 @@ class _Reader:
     def copy(self) -> Self:
         made = copy(self)
         made._past, made._now, made._arrows = self._past.copy(), dict(self._now), {}
+        made._button = self._button.copy() if self._button else None
         made.views = [view.copy(made._past) for view in self.views]
         return made
 
@@ -123,6 +126,7 @@ class _Reader:
         kind, node = event.kind, event.node
         self._past.read(event)
         news = self._node_news(node, event.at) if node and concerns_node(event) else {}
+        news |= self._controls(event)
         if kind == "message-delivered":
             self._delivery = event
         elif kind == "message-duplicated":
@@ -143,6 +147,14 @@ class _Reader:
                 between = news.get("between", ())
                 if cells and (marks := list(_marks(cells, events, number, between))):
                     news.setdefault("marks", []).extend(marks)
+        return news
+
+    def _controls(self, event: Event) -> Shown:
+        """The button for the usual request, if it has changed, and the countdown of a timer."""
+        button = self._button.read(event, self._past) if self._button else None
+        news: Shown = {"button": button} if button else {}
+        if event.countdown:
+            news["countdown"] = {"deadline": event.countdown[0], "longest": event.countdown[1]}
         return news
 
     def _node_news(self, node: str, now: int) -> Shown:

@@ -17,6 +17,8 @@ from protocols.kernel.authoring.seat import Place
 from protocols.kernel.authoring.strategy import Strategy
 from protocols.kernel.common.errors import Misdeclared
 from protocols.kernel.common.values import plain
+from protocols.kernel.reporting.free_play import default_strategy, free_play_scenario
+from protocols.kernel.reporting.preset_groups import group_of
 from protocols.kernel.reporting.sentences import intervention_sentence
 from protocols.kernel.reporting.tolerance_phrase import tolerance
 from protocols.kernel.scenario.intervention import kind_of
@@ -53,6 +55,7 @@ def describe(
         "layout": layout(protocol),
         "messages": [_message(kind) for kind in protocol.messages],
         "strategies": [_strategy(one) for one in protocol.strategies().values()],
+        "default_strategy": default_strategy(protocol),
         "properties": [
             {
                 "name": one.name,
@@ -80,6 +83,7 @@ def describe(
             {"name": name, "label": one.label, "sentence": one.sentence, "breaks": list(one.breaks)}
             for name, one in protocol.mutations.items()
         ],
+        "free_play": free_play_scenario(protocol).text,
         "presets": [_preset(protocol, one, find) for one in protocol.presets],
         "challenges": [_challenge(protocol, one, find) for one in challenges],
         "compare": list(protocol.compare),
@@ -183,6 +187,7 @@ def _preset(protocol: type[Protocol], one: Preset, find: Find) -> dict[str, Any]
         "name": one.name,
         "title": one.title,
         "text": one.text,
+        "group": one.group or group_of(scenario),
         "hint": one.hint,
         "beside": one.beside,
         "at": one.at,

@@ -44,7 +44,8 @@ class Event(NamedTuple):
     traitor should have sent. `by` says why a message was dropped (you, partition, crash, loss,
     late). `cause` names the event that caused this one. `state` holds the changed fields. `more`
     holds what only this kind has (timer, due, round, request, …). `text` is the author's sentence.
-    `text`, `why`, `rule` and a property's `reason` are not part of the digest.
+    `text`, `why`, `rule` and a property's `reason` are not part of the digest. Nor is
+    `countdown`: the own deadline and the longest duration of a timer that the page shows.
     """
 
     at: int
@@ -62,6 +63,7 @@ class Event(NamedTuple):
     rule: str = ""
     more: tuple[tuple[str, Any], ...] = ()
     text: str = ""
+    countdown: tuple[int, int] | None = None
 
     @property
     def name(self) -> str | None:

@@ -82,7 +82,7 @@ def _deliver_to_node(live: LiveRun, flight: Flight) -> None:
         live.events,
         (
             world.now, "message-delivered", receiver, name, sender, receiver, message, None, None,
-            f"sent {name}", changed, why, rule, (), text,
+            f"sent {name}", changed, why, rule, (), text, None,
         ),
     )  # fmt: skip
     if effects:

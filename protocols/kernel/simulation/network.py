@@ -41,7 +41,7 @@ def send_message(live: LiveRun, node: str, send: Send, cause: str) -> str:
         live.events,
         (
             world.now, "message-sent", node, name, node, receiver, message, honest, None, cause,
-            (), why, rule, (), "",
+            (), why, rule, (), "", None,
         ),
     )  # fmt: skip
     number, channel_hash = live.channels[pair]

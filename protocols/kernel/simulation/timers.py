@@ -29,6 +29,8 @@ def set_timer(live: LiveRun, node: str, timer: SetTimer, cause: str) -> None:
     rest, dice = f"{node}\x1f{timer.name}\x1f{k}", live.timeouts
     wait = dice.until(timer.odds, rest) if timer.odds else dice.between(timer.lo, timer.hi, rest)
     due = world.now + wait
+    shown = live.places[node].seat.role.handlers.countdowns[timer.name] and not timer.odds
+    countdown = (due, timer.hi) if shown else None
     if name in live.schedule.fires:
         live.world.effective.add(f"fire:{name}@{live.schedule.fires[name]}")
         live.count_fault(Fault.TIMER)
@@ -41,7 +43,7 @@ def set_timer(live: LiveRun, node: str, timer: SetTimer, cause: str) -> None:
         live.events,
         (
             world.now, "timer-set", node, None, None, None, None, None, None,
-            cause, (), timer.why, "", more, "",
+            cause, (), timer.why, "", more, "", countdown,
         ),
     )  # fmt: skip
 

@@ -183,9 +183,9 @@ def test_the_sentence_of_a_violation_is_a_sentence():
     assert said.subjects == ("1.decision",)
 
 
-def test_a_role_without_a_status_gets_only_arrows_and_the_default_view():
+def test_a_role_without_a_status_gets_only_arrows_and_the_default_view_and_button():
     run = office("request:1:nudge:to=2@5")
-    assert all(run.beside(n).keys() <= {"arrow", "views"} for n in range(len(run.events)))
+    assert all(run.beside(n).keys() <= {"arrow", "views", "button"} for n in range(len(run.events)))
 
 
 def test_a_fault_in_it_is_ours_and_names_the_scenario(monkeypatch: pytest.MonkeyPatch):

@@ -1,0 +1,32 @@
+"""The group under which the list of scenarios shows a preset.
+
+It is read from the link, because simulating all presets would delay the first page by a second.
+Where only the run shows the group, the preset declares it. A test compares both with the runs.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from protocols.kernel.authoring.fault import Fault
+from protocols.kernel.authoring.mutation import NONE
+from protocols.kernel.authoring.preset import Group
+from protocols.kernel.scenario.intervention import Crash, Delay, Traitor, kind_of
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.scenario.validation import MENU
+
+
+def group_of(scenario: Scenario) -> Group:
+    """Compares the faults that the link names with the protocol's budget."""
+    if scenario.protocol.mutation != NONE:
+        return "bug"
+    budget, network = scenario.protocol.budget(), scenario.network
+    used = Counter(MENU[kind] for kind in map(kind_of, scenario.do) if kind in MENU)
+    used[Fault.DROP] += network.loss != "0"
+    disturbed = any(used.values())
+    extra = max((one.ticks for one in scenario.do if isinstance(one, Delay)), default=0)
+    used[Fault.DELAY] = budget.delay is not None and network.hi + extra > budget.delay
+    faulty = {one.node for one in scenario.do if isinstance(one, (Crash, Traitor))}
+    if budget.broken(used, sorted(faulty)):
+        return "beyond"
+    return "tolerated" if disturbed else "normal"
