@@ -29,6 +29,7 @@ class RunSocket(SocketConsumer):
         """Accept first, also when the server is full: else a browser is not told the close code."""
         self.session = Session()
         self.gate = RateLimit(monotonic())
+        self.pace = Pace()
         self.streaming: asyncio.Task[None] | None = None
         RunSocket.sockets += 1
         await self.accept()
@@ -66,10 +67,11 @@ class RunSocket(SocketConsumer):
     async def _stream(self) -> None:
         """Simulate and send turn by turn. A newer command replaces the run that is being sent."""
         try:
-            pace = Pace()
             while (stream := self.session.stream) and not self.gone:
-                outcome, seconds = await perform(attempt, stream, pace.count)
-                pace.took(seconds)
+                if stream.run is None:  # a new revision; an extension keeps its pace
+                    self.pace = Pace()
+                outcome, seconds = await perform(attempt, stream, self.pace.count)
+                self.pace.took(seconds)
                 frame = self.session.settle(stream, outcome)
                 await self._make_room()
                 if frame:

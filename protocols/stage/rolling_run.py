@@ -56,9 +56,10 @@ class RollingRun(Run):
         for count, world in self._snapshots[1:]:
             if count >= min(stop, kept[-1][0] + FORGOTTEN_SPACING):
                 kept.append((count, world))
-        for first, last in pairwise(at for at in self._hashes if start <= at <= stop):
-            self.events[first:last] = _thinned(self.events[first:last])
         self._snapshots, self._hashes = kept, {count: self._hashes[count] for count, _ in kept}
+        for first, last in pairwise(self._hashes):
+            if start < last <= stop:
+                _thin_out(self.events, first, last)
         self._lines[start:stop] = [b""] * (stop - start)
         self._ends[start:stop] = [0] * (stop - start)
         self._annotations.forget(start, stop, self._hashes)
@@ -103,11 +104,12 @@ class RollingRun(Run):
         self._snapshot_due = count + RECENT_SPACING
 
 
-def _thinned(events: list[Event]) -> list[Event]:
-    """Only what later annotations refer to: each event's node, and each field's last change."""
-    changes = {(one.node, field): at for at, one in enumerate(events) for field, _ in one.state}
-    kept = set(changes.values())
-    return [one if at in kept else _placeholder(one.node) for at, one in enumerate(events)]
+def _thin_out(events: list[Event], start: int, stop: int) -> None:
+    """Leaves what later annotations refer to: each event's node, and each field's last change."""
+    left = {at: one for at, one in enumerate(events[start:stop], start) if one.at >= 0}
+    changes = {(one.node, field): at for at, one in left.items() for field, _ in one.state}
+    for at in left.keys() - changes.values():
+        events[at] = _placeholder(left[at].node)
 
 
 @lru_cache(1_024)

@@ -117,12 +117,14 @@ def weight(value: Any) -> int:
 def plain(value: Any) -> Any:
     """The value as JSON: lists, objects with text keys, texts, numbers."""
     kind = type(value)
+    if kind in ATOMS:
+        return value
     if kind is FrozenDict:
         return {text(key): plain(item) for key, item in value}
     if kind is frozenset:
         return [plain(item) for item in sorted(value, key=order)]
     if kind is FrozenList or kind is tuple:
-        return [plain(item) for item in value]
+        return list(value if ATOMS.issuperset(map(type, value)) else map(plain, value))
     body = getattr(value, "body", None)
     return body() if body else value
 

@@ -1,0 +1,150 @@
+"""What free play costs a worker: `python -m benchmarks.free_play [--visitors N] [--speed TIMES]`.
+
+First one visitor acts in a short and in a long live run; the times are those of the socket, without
+drawing. Then many visitors play a different Raft each. With `--speed` they play the same ticks
+faster, and the worker's CPU time is still divided by the time at normal speed. Needs Linux.
+"""
+
+from __future__ import annotations
+
+import argparse
+import asyncio
+import json
+import os
+from pathlib import Path
+from random import Random
+from statistics import median, quantiles
+from tempfile import TemporaryDirectory
+from time import perf_counter
+from typing import Any, Final
+
+from websockets.asyncio.client import ClientConnection, connect
+
+from playground import socket_limits
+from tests.serving import Site, static_root
+
+TICKS_PER_S: Final = 4
+STEP_TICKS: Final = 20
+"""by which a page extends its run"""
+COMMAND_TICKS: Final = 50
+"""between two commands of the single visitor"""
+CROWD_COMMAND_TICKS: Final = 30 * TICKS_PER_S
+SAMPLES: Final = 40
+CLICK_MAX_MS: Final = 100
+VISITORS: Final = 300
+CORES_MAX: Final = 0.5
+MEMORY_MAX_MB: Final = 500
+
+
+class Visitor:
+    """Plays a five-server Raft, and sends commands to its leader."""
+
+    def __init__(self, socket: ClientConnection, seed: int, command_ticks: int) -> None:
+        self.command_ticks = command_ticks
+        self.socket, self.seed, self.dice = socket, seed, Random(seed)
+        self.until, self.leader = 0, "s1"
+        self.asked = self.commands = self.bytes = 0
+
+    async def ask(self, **command: Any) -> float:
+        """The milliseconds until the last frame of the answer."""
+        await asyncio.sleep(1 / socket_limits.commands_per_second)
+        self.asked += 1
+        began = perf_counter()
+        await self.socket.send(json.dumps({"id": str(self.asked), **command}))
+        while True:
+            text = await self.socket.recv()
+            self.bytes += len(text)
+            frame = json.loads(text)
+            if "refusal" in frame or "error" in frame:
+                raise RuntimeError(text)
+            trace = frame.get("trace", {})
+            for event in trace.get("events", ()):
+                if isinstance(event, dict) and event.get("state", {}).get("role") == "leader":
+                    self.leader = event["node"]
+            if trace.get("done"):
+                self.until = trace["until"]
+                return 1000 * (perf_counter() - began)
+
+    def request(self, ticks_ago: int) -> str:
+        command = self.dice.choice("abcde")
+        return f"request:{self.leader}:submit:command={command}@{self.until - ticks_ago}"
+
+    async def play(self, until: int, step_s: float = 0) -> None:
+        if not self.until:
+            await self.ask(open={"scenario": f"raft/?n=5&seed={self.seed}&live=1"})
+        due = perf_counter() + self.dice.random() * step_s
+        while self.until < until:
+            await asyncio.sleep(due - perf_counter())
+            due += step_s
+            await self.ask(extend=self.until + STEP_TICKS)
+            if self.commands < self.until // self.command_ticks:
+                self.commands += 1
+                await self.ask(add=self.request(STEP_TICKS))
+
+
+def cpu_s(site: Site) -> float:
+    fields = Path(f"/proc/{site.pid}/stat").read_text().rpartition(")")[2].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
+def memory_mb(site: Site) -> float:
+    pages = int(Path(f"/proc/{site.pid}/statm").read_text().split()[1])
+    return pages * os.sysconf("SC_PAGE_SIZE") / 1e6
+
+
+async def one_visitor(site: Site, tick: int) -> bool:
+    async with connect(site.socket_url, origin=site.url.rstrip("/")) as socket:
+        visitor = Visitor(socket, 1, COMMAND_TICKS)
+        await visitor.play(tick)
+        cpu, clicks = cpu_s(site), []
+        for number in range(SAMPLES // 2):
+            crash = f"crash:{visitor.leader}@{visitor.until - number}"
+            change = visitor.request(number) if number % 2 else crash
+            clicks += [await visitor.ask(add=change), await visitor.ask(remove=change)]
+        slow = quantiles(clicks, n=20)[-1]
+        print(f"At tick {tick:,} with {visitor.commands} commands")
+        used = 1000 * (cpu_s(site) - cpu) / SAMPLES
+        print(f"  action: p95 {slow:.0f} ms (at most {CLICK_MAX_MS}), {used:.1f} ms of CPU")
+        cpu, size = cpu_s(site), visitor.bytes
+        steps = [await visitor.ask(extend=visitor.until + STEP_TICKS) for _ in range(SAMPLES)]
+        used, size = 1000 * (cpu_s(site) - cpu) / SAMPLES, (visitor.bytes - size) // SAMPLES
+        print(f"  extension: median {median(steps):.0f} ms, {used:.1f} ms of CPU, {size:,} bytes")
+    return slow <= CLICK_MAX_MS
+
+
+async def many_visitors(site: Site, count: int, seconds: int, speed: float, idle_mb: float) -> bool:
+    sockets = [await connect(site.socket_url, origin=site.url.rstrip("/")) for _ in range(count)]
+    visitors = [
+        Visitor(socket, seed, CROWD_COMMAND_TICKS) for seed, socket in enumerate(sockets, 2)
+    ]
+    cpu, step_s = cpu_s(site), STEP_TICKS / TICKS_PER_S / speed
+    print(f"{count} visitors")
+    for played in (seconds // 2, seconds):
+        await asyncio.gather(*(one.play(played * TICKS_PER_S, step_s) for one in visitors))
+        cores, memory = (cpu_s(site) - cpu) / played, memory_mb(site) - idle_mb
+        print(f"  after {played} s: {cores:.3f} cores, {memory:.0f} MB more than an idle worker")
+    await asyncio.gather(*(socket.close() for socket in sockets))
+    print(f"  {VISITORS} visitors may use {CORES_MAX} cores and {MEMORY_MAX_MB} MB")
+    return cores * VISITORS / count <= CORES_MAX and memory <= MEMORY_MAX_MB
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--visitors", type=int, default=VISITORS)
+    parser.add_argument("--seconds", type=int, default=600, help="of play at normal speed")
+    parser.add_argument("--speed", type=float, default=1)
+    options = parser.parse_args()
+    with TemporaryDirectory() as folder:
+        site = Site(static_root(Path(folder, "static")), Path(folder, "log"))
+        try:
+            idle_mb = memory_mb(site)
+            passed = [asyncio.run(one_visitor(site, tick)) for tick in (100, 5_000)]
+            crowd = many_visitors(site, options.visitors, options.seconds, options.speed, idle_mb)
+            passed.append(asyncio.run(crowd))
+        finally:
+            site.stop()
+    return int(not all(passed))
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())
