@@ -128,12 +128,13 @@ def walk_to(stage: Stage, name: str) -> None:
     pytest.fail(f"the arrow keys do not reach {name}")
 
 
-def test_why_is_in_sight_where_it_breaks(person: Page):
-    """What holds is folded to one line, so that the reason stands above the fold."""
+def test_the_broken_property_and_its_cells_are_in_sight(person: Page):
+    """What holds is folded to one line, which leaves space for the violation."""
     stage = Stage(person).open(f"/{BROKEN}")
     kinds = [event.kind for event in promised(stage.text()).events]
     stage.seek(kinds.index("property-violated") + 1)
-    expect(stage.page.locator("#why .because")).to_be_in_viewport(ratio=1)
+    for part in (".broken-card h3", "[aria-label*='breaks a property']"):
+        expect(person.locator(part).first).to_be_in_viewport(ratio=0.99)
     validity = person.locator(".property", has_text=VALIDITY)
     expect(validity).to_be_hidden()
     unfold(person, "#properties-fold")

@@ -26,6 +26,7 @@ def stage(page: Page) -> Stage:
 
 
 def test_a_step_of_the_chain_leads_there(stage: Stage):
+    stage.page.click("#why-fold > summary")
     steps = stage.page.locator("#why .step")
     assert steps.count() > 4
     steps.nth(1).click()

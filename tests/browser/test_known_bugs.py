@@ -29,5 +29,6 @@ def test_known_bugs_are_red_on_the_stage(stride: int, person: Callable[..., Page
         before = stage.page.locator(".broken-card").count()
         stage.seek(last["seq"] + 1)
         expect(stage.page.locator(".broken-card"), bug.name).to_have_count(before + 1)
-        reasons = " ".join(stage.page.locator(".broken-card .reason").all_inner_texts())
-        assert last["text"].partition(" This violates")[0] in reasons, bug.name
+        stage.page.locator(f'[data-key="broken {bug.breaks}"]').click()
+        reason = last["text"].partition(" This violates")[0]
+        expect(stage.page.locator("#selected"), bug.name).to_contain_text(reason)

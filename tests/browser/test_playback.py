@@ -160,7 +160,8 @@ def test_a_click_counts_though_the_run_goes_on_meanwhile(stage: Stage, by: str):
         "key": (lambda: page.keyboard.down("Space"), lambda: page.keyboard.up("Space")),
     }[by]
     stage.seek(20)
-    why = page.locator("#why")
+    page.click("#why-fold > summary")
+    why = page.locator("#why-causes")
     step = why.locator(".step").first
     step.hover()
     step.focus()

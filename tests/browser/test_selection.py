@@ -12,7 +12,7 @@ def test_a_refused_vote_names_its_reason_its_rule_and_its_cause(page):
     stage = Stage(page).open(SPLIT)
     stage.grasp(REFUSAL)
     expect(page.locator("#selected-kind")).to_have_text("Message, tick 15 to 16")
-    why = page.locator("#selected-why")
+    why = page.locator("#selected")
     expect(why).to_contain_text("S4 has already voted for S2 in term 1.")
     expect(why.locator("cite")).to_contain_text("§5.2")
     expect(why.locator(".cause")).to_contain_text("S4 votes for S2")

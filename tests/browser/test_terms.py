@@ -6,7 +6,7 @@ from typing import Any
 from playwright.sync_api import Locator, Page, expect
 
 from protocols import glossary
-from tests.browser.stage import Stage, choose
+from tests.browser.stage import Stage, choose, unfold
 
 DUEL = "/paxos/"
 DESK: dict[str, Any] = {"viewport": {"width": 1366, "height": 768}, "reduced_motion": "reduce"}
@@ -28,6 +28,8 @@ def desk(person: Callable[..., Page], path: str = DUEL) -> Stage:
 
 
 def term(page: Page, part: str, word: str = "ballot") -> Locator:
+    if part == "#scenario-text":
+        unfold(page, "#scenario-fold")
     return page.locator(f"{part} .term").get_by_text(word, exact=True).first
 
 

@@ -25,8 +25,9 @@ export function connectViews(store, diagram, loadWhole) {
     crowded() {
       const { selection, story, count, aim, whatif } = store.get();
       const place = document.body.dataset.views;
-      if (place === "projector" || story.violations.some(({ seq }) => seq < count)) return true;
-      return place === "panel" && Boolean(selection || aim || whatif.result);
+      const broken = story.violations.some(({ seq }) => seq < count);
+      if (place === "panel") return broken || Boolean(selection || aim || whatif.result);
+      return place === "projector" || (place === "below" && broken);
     },
   });
   store.watch(["hovered"], ({ hovered }) => {

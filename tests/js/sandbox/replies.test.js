@@ -45,3 +45,15 @@ test("a frame must continue the run", () => {
   assert.equal(next({ events: [...sent, ...delivered, ...sent] }).events.length, 1201);
   assert.throws(() => next({ events: [...sent, ...sent] }), /messages in flight/);
 });
+
+test("the shapes of views are limited at once, per frame and per run", () => {
+  const group = { at: [0, 0], shapes: { lines: Array(3999).fill([]) } };
+  const drawing = (key) => ({ at: 0, views: { log: { groups: { [key]: group } } } });
+  const begin = (events, before = emptyTrace(), revision = 1) =>
+    continuedTrace(before, { revision, keep: 0, events, done: false, header: { nodes: [] } }, revision);
+  const redrawn = begin(Array(30).fill(drawing("a")));
+  assert.throws(() => begin([..."abcdefgh"].map(drawing)), /shapes at once/);
+  assert.throws(() => begin(Array(40).fill(drawing("a"))), /shapes in one frame/);
+  assert.throws(() => begin(Array(9).fill([0, 30]), redrawn, 2), /shapes in one run/);
+  assert.throws(() => begin([{ at: 0, marks: [{ seq: 1 }] }]), /unknown event/);
+});

@@ -1,0 +1,95 @@
+"""State views follow the playhead and lead to events, wherever a run is shown."""
+
+import re
+
+from playwright.sync_api import expect
+
+from tests.browser.lesson import begin
+from tests.browser.stage import Stage, choose
+from tests.browser.test_editor_page import TEMPLATE, opened, write
+
+GENERALS = "/byzantine-generals/?n=4&m=1"
+LONG_LOG = "/raft/?n=3&do=request:s1:campaign@0" + "".join(
+    f"&do=request:s1:submit@{tick}" for tick in range(4, 16)
+)
+
+
+def cell(page, name):
+    return page.locator("#state-views").get_by_role("button", name=re.compile(name))
+
+
+def test_a_cell_leads_to_its_message_and_shows_what_dropping_it_changes(person, accessible):
+    stage = Stage(person(viewport={"width": 1366, "height": 768})).open(GENERALS)
+    page, at = stage.page, stage.at()
+    report = page.locator('[data-group="cell 2/1"]')
+    report.hover()
+    expect(stage.arrow("2~1.Order")).to_have_attribute("data-hover", "true")
+    page.locator('[data-group="cell 2/3"]').press("ArrowLeft")
+    expect(report).to_be_focused()
+    page.keyboard.press("Enter")
+    expect(stage.arrow("2~1.Order")).to_have_attribute("data-chosen", "true")
+    expect(report).to_have_attribute("data-linked", "true")
+    assert stage.at() == at
+    for part in (report, stage.action("drop")):
+        expect(part).to_be_in_viewport(ratio=0.99)
+    accessible(page)
+
+    stage.after(stage.action("drop").click)
+    page.keyboard.press("End")
+    expect(cell(page, "In the original run: .*attack")).to_have_attribute("data-group", "cell 2/1")
+    expect(page.locator("#marks .storyboard")).to_have_attribute("d", re.compile("M"))
+    choose(page, "#future")
+    expect(page.locator(".sv-differs, #marks path")).to_have_count(0)
+    stage.seek(0)
+    expect(cell(page, "attack")).to_have_count(0)
+
+
+def test_a_phone_reaches_the_commit_and_the_whole_log_and_collapses_the_view(person):
+    page = person(viewport={"width": 390, "height": 844}, has_touch=True)
+    Stage(page).open(LONG_LOG)
+    cell(page, "Show the whole view").first.tap()
+    expect(page.locator(".whole-view text", has_text=re.compile("^1a$"))).to_have_count(3)
+    page.get_by_role("button", name="Close", exact=True).tap()
+    cell(page, ", committed").first.tap()
+    written = page.locator("#selected-kind").text_content()
+    cell(page, "Final at tick").tap()
+    expect(page.locator("#selected-kind")).not_to_have_text(written)
+    page.locator("#sheet-close").tap()
+    page.get_by_role("button", name="State view").tap()
+    expect(cell(page, ", committed")).to_have_count(0)
+
+
+def test_a_class_sees_the_view_at_the_hosts_playhead(profile):
+    lesson = begin(profile, count=1)
+    pages = [lesson.screen().page, lesson.phone().page]
+    for page in pages:
+        expect(page.locator(".state-view > svg")).to_be_in_viewport()
+        expect(cell(page, "attack")).to_have_count(0)
+    lesson.host.page.keyboard.press("End")
+    for page in pages:
+        expect(cell(page, "attack").first).to_be_in_viewport()
+
+
+def test_a_visitors_view_is_text_and_its_mistake_does_not_stop_the_run(python_page):
+    page = opened(python_page, "/new/")
+    view = """
+    from protocols.kernel import state_view
+
+    @state_view("Which <i>tags</i>?")
+    def tags(self, view):
+        from protocols.kernel import Cell, Grid
+        return Grid({"row": {n: Cell("<b>") for n in range(30)}})
+
+    n: int"""
+    code = TEMPLATE.replace("\n    n: int", view, 1)
+    write(page, code)
+    expect(page.get_by_role("heading", name="Which <i>tags</i>?")).to_be_visible()
+    cell(page, "Show the whole view").first.click()
+    expect(page.locator(".whole-view text", has_text="<b>")).to_have_count(30)
+    page.keyboard.press("Escape")
+
+    write(page, code.replace("range(30)", "range(1 // 0)"))
+    line = code.partition("range(30)")[0].count("\n") + 1
+    for place in (".sv-stopped:visible", "#source-status"):
+        expect(page.locator(place)).to_contain_text(f"line {line}:")
+    expect(page.locator("#narration[data-prefix]")).to_have_count(0)
