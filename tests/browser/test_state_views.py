@@ -9,8 +9,8 @@ from tests.browser.stage import Stage, choose
 from tests.browser.test_editor_page import TEMPLATE, opened, write
 
 GENERALS = "/byzantine-generals/?n=4&m=1"
-LONG_LOG = "/raft/?n=3&do=request:s1:campaign@0" + "".join(
-    f"&do=request:s1:submit@{tick}" for tick in range(4, 16)
+LONG_LOG = "/raft/?n=3&do=fire:s1.election@1" + "".join(
+    f"&do=request:s1:submit:command=a@{tick}" for tick in range(6, 18)
 )
 
 
@@ -48,7 +48,7 @@ def test_a_phone_reaches_the_commit_and_the_whole_log_and_collapses_the_view(per
     page = person(viewport={"width": 390, "height": 844}, has_touch=True)
     Stage(page).open(LONG_LOG)
     cell(page, "Show the whole view").first.tap()
-    expect(page.locator(".whole-view text", has_text=re.compile("^1a$"))).to_have_count(3)
+    expect(page.locator(".whole-view text", has_text=re.compile("^1a$"))).to_have_count(36)
     page.get_by_role("button", name="Close", exact=True).tap()
     cell(page, ", committed").first.tap()
     written = page.locator("#selected-kind").text_content()

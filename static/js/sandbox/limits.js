@@ -23,7 +23,7 @@ export const MESSAGES_PER_SECOND = 20;
 export const EVENTS_MAX = 60_000;
 /** Messages of the protocol that are in flight at once. Drawing more would block the page. */
 export const IN_FLIGHT_MAX = 600;
-/** Shapes of all state views. A grid of 64 by 64 cells has about 12,000. */
+/** Shapes of all state views. A grid of 64 by 64 cells must fit. */
 export const SHAPES_AT_ONCE_MAX = 30_000;
 export const SHAPES_PER_FRAME_MAX = 150_000;
 export const SHAPES_PER_RUN_MAX = 1_000_000;
