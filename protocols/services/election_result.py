@@ -27,7 +27,8 @@ LEADING: Final = Status("leader", lasts=Lasting.HOLDING, reason="considers itsel
 def role_intervals(view: Scene) -> Intervals:
     """The status of each node over time. A status without a colour is dotted."""
     down = dict.fromkeys(view.down, ("down", Cell("down", state=GONE)))
-    return Intervals(view.by_node(Node, _role_interval) | down, notes=dict.fromkeys(view.nodes, ""))
+    rows = {**view.by_node(Node, _role_interval), **down}
+    return Intervals(rows, notes=dict.fromkeys(view.nodes, ""))
 
 
 def _role_interval(node: Node[Any]) -> tuple[str, Cell] | None:
