@@ -29,6 +29,7 @@ GAP: Final = 22
 HEADING_HEIGHT: Final = 32
 SPACE: Final = 8  # around a caption
 SENTENCE_GAP: Final = 3
+SCALE_ENOUGH: Final = 1.2  # from here on, one row is better than two with larger views
 SCALE_MAX: Final = 1.6
 CAPTION_HEIGHT_SHARE: Final = 0.45  # of a panel, at most, below a view
 CAPTION_WIDTH_SHARE: Final = 0.33  # at least, beside a view
@@ -59,7 +60,7 @@ def storyboard_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     theme = THEMES[options.theme]
     panels, remark = _without_common_remark(read_panels(run, options))
     bodies = list(_bodies(panels))
-    arrangement = max(_arrangements(panels, bodies), key=lambda one: one.scale)
+    arrangement = max(_arrangements(panels, bodies), key=lambda one: min(one.scale, SCALE_ENOUGH))
     title, subtitle = _titles(run, options, panels)
     shapes = [
         *_head(title, subtitle, options.origin.partition("://")[2] or "Parley", theme),
@@ -113,7 +114,7 @@ def _arrangements(panels: list[Panel], bodies: list[Body]) -> Iterator[Arrangeme
         width = (ROOM + GAP) / columns - GAP
         height = PANELS_BOTTOM - PANELS_TOP - len(rows) * (HEADING_HEIGHT + SPACE)
         views = [max(bodies[n].height for n in row) for row in rows]
-        size = 13 if len(rows) > 1 else 15 if width < ROOM / 4 else 17
+        size = (15 if len(rows) == 1 else 13) + (2 if width > ROOM / 3 else 0)
 
         limit = CAPTION_HEIGHT_SHARE * height / len(rows)
         captions = [_caption(one.caption, width, limit, size) for one in panels]
@@ -134,12 +135,15 @@ def _arrangements(panels: list[Panel], bodies: list[Body]) -> Iterator[Arrangeme
 def _caption(caption: Caption, width: float, height: float, size: int) -> Group:
     """The most important sentences that fit the height, in their order."""
     pitch = size * LINE_HEIGHT_EM
-    free, kept = int((height - SENTENCE_GAP * len(caption)) / pitch), {}
+    kept: dict[str, list[str]] = {}
     for text, topic in sorted(caption.items(), key=lambda one: one[1]):
-        lines_max = free if topic <= Topic.REASON or not kept else free + 1
+        free = int(height / pitch)
+        may_shorten = all(caption[other] is Topic.VIOLATION for other in kept)
+        lines_max = free if may_shorten else free + 1
         lines = wrap(text, width, size, topic is Topic.VIOLATION, lines_max)
         if len(lines) <= free:
-            kept[text], free = lines, free - len(lines)
+            kept[text] = lines
+            height -= pitch * len(lines) + SENTENCE_GAP
     texts: list[Text] = []
     y = 0.0
     for text in filter(kept.get, caption):

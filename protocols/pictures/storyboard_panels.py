@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from enum import IntEnum, auto
 from typing import Final, NamedTuple
 
@@ -65,26 +65,36 @@ def read_panels(run: Run, options: PictureOptions) -> list[Panel]:
         state = run.views_at(stop - 1).get(view.id)
         remark = state.content.caption if state else view.stopped or "The view is empty."
         caption = {str(remark): Topic.VIEW} if remark else {}
-        caption.update(_sentences(run, view, range(start, stop)))
+        caption.update(_sentences(run, view, state, range(start, stop)))
         panels.append(Panel(tick, stop - 1, state, caption))
         start = stop
     return panels
 
 
-def _is_lie_or_drop(event: Event) -> bool:
-    return event.honest is not None or (event.kind, event.by) == ("message-dropped", "you")
+def _faults(events: Sequence[Event]) -> list[int]:
+    """The numbers of the faults worth a sentence. Those of lies and drops are long, so only the
+    first lie counts, and a drop only if it is the first fault.
+    """
+    lies = [n for n, one in enumerate(events) if one.honest is not None]
+    faults = sorted([*lies[:1], *(n for n, one in enumerate(events) if one.kind in FAULTS)])
+    before = enumerate(events[: faults[0]] if faults else events)
+    return [n for n, one in before if (one.kind, one.by) == ("message-dropped", "you")][:1] + faults
 
 
-def _sentences(run: Run, view: ViewHistory, numbers: range) -> Iterator[tuple[str, Topic]]:
+def _sentences(
+    run: Run, view: ViewHistory, state: ViewState | None, numbers: range
+) -> Iterator[tuple[str, Topic]]:
     events = run.events
     writes = [n for n in view.writes if n in numbers]
     writes = [n for n in writes if events[n].text] or writes  # the author's sentences say more
     violations = [n for n in numbers if events[n].kind == "property-violated"]
     moments = [n for n in writes if "marks" in run.beside(n)]
-    # Lies and drops are often many and have long sentences, so only the first of a run is told.
-    tampered = [n for n in range(numbers.stop) if _is_lie_or_drop(events[n])][:1]
-    faults = [n for n in numbers if events[n].kind in FAULTS or n in tampered][-1:]
-    topics = dict.fromkeys(writes[:1], Topic.FIRST_WRITE) | dict.fromkeys(faults, Topic.FAULT)
+    faults = [n for n in _faults(events[: numbers.stop]) if n in numbers][-1:]
+    shown = (
+        {one.wrote for row in state.rows.values() for one in row.cells.values()} if state else ()
+    )
+    first = [n for n in writes if n in shown][:1] or writes[:1]
+    topics = dict.fromkeys(first, Topic.FIRST_WRITE) | dict.fromkeys(faults, Topic.FAULT)
     if violations:
         topics |= dict.fromkeys(violations, Topic.VIOLATION)
     elif moments:

@@ -102,7 +102,6 @@ def test_a_storyboard_takes_other_ticks_and_is_not_offered_without_the_future(
     ticks = page.get_by_label("Ticks of up to six panels")
     expect(ticks).to_have_value("8, 17, 26, 44, 57, 61")
     accessible(page, "#share-dialog")
-    page.screenshot(path="/tmp/w/exports-d.png")
     ticks.fill("17, 999")
     expect(page.locator(".share-preview")).to_contain_text("not 999")
     ticks.fill("17, 30")

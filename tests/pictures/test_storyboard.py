@@ -53,6 +53,7 @@ def test_figure_8_has_the_logs_of_the_papers_panels():
 def test_captions_tell_writes_crashes_lies_and_violations():
     captions = panels(storyboard_svg(run_of(FIGURE_8)))
     assert "appends command c to its log. S5 crashes." in " ".join(captions[26])
+    assert "S1, the leader, appends command b" in " ".join(captions[17])
     assert "Entry 2b at log index 2 was committed" in " ".join(captions[57])
     assert "Replica 0 lies to Replica 3" in words(storyboard_svg(run_of("pbft/equivocate")))
 
@@ -80,6 +81,11 @@ def test_the_default_view_is_the_first_that_changes():
     assert "Who has a majority?" in words(storyboard_svg(election))
     logs = words(storyboard_svg(election, PictureOptions(view="log_entries")))
     assert "What is in each log?" in logs and "No cell has changed." in logs
+
+
+def test_the_panels_of_a_steady_run_are_spread():
+    ticks = list(panels(storyboard_svg(run_of("gossip/?n=16"))))
+    assert ticks[1] < ticks[-1] / 2 < ticks[-2]
 
 
 def test_chosen_ticks_are_sorted_and_may_have_a_hidden_view():

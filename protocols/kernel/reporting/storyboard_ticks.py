@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
-from itertools import pairwise
 from typing import Any, Final
 
 from protocols.kernel.authoring.protocol import Protocol
@@ -57,10 +56,19 @@ def view_histories(
 def storyboard_ticks(events: Sequence[Event], view: ViewHistory, first: int = 0) -> list[int]:
     """One to PANELS_MAX ticks from `first` on: the violations, or else the last change of the view,
     and the earlier changes after which the view stays the same for longest.
+
+    Among equal pauses it spreads the ticks, or a steady run would show only its end.
     """
     violations = {one.at for one in events if one.kind == "property-violated" and one.at >= first}
     end = max(violations, default=events[-1].at)
     changes = {events[number].at for number in view.writes}
     listed = sorted(tick for tick in changes | violations if first <= tick <= end) or [end]
-    ranked = sorted((tick in violations, later - tick, tick) for tick, later in pairwise(listed))
-    return [*sorted(tick for *_, tick in ranked[1 - PANELS_MAX :]), listed[-1]]
+    chosen = [len(listed) - 1]
+
+    def rank(place: int) -> tuple[int, ...]:
+        tick, distance = listed[place], min(abs(place - other) for other in (-1, *chosen))
+        return distance > 0, tick in violations, listed[place + 1] - tick, distance, tick
+
+    while len(chosen) < min(PANELS_MAX, len(listed)):
+        chosen.append(max(range(len(listed) - 1), key=rank))
+    return sorted(listed[place] for place in chosen)
