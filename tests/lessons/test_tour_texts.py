@@ -4,6 +4,7 @@ The reader of lessons decides each question whose options link to goals. These t
 answers that are marked with [x], and claims in the explanations.
 """
 
+import re
 from functools import cache
 from pathlib import Path
 
@@ -60,7 +61,9 @@ def what_a_knows(step, run):
     other = run_of(step["moment"]["versus"])
     assert state(run, "b")["decision"] != state(other, "b")["decision"]
     assert protocols.same_view(run.events, other.events, "a").whole
-    return "He cannot tell them apart"
+    longer = [run_of(one.scenario.text.replace("r=3", "r=4")).events for one in (run, other)]
+    assert not protocols.same_view(*longer, "a").whole
+    return "Another message from B"
 
 
 def fatal_losses(step, run):
@@ -146,11 +149,11 @@ def end_of_duel(step, run):
     return "No value is chosen"
 
 
-def first_to_apply(_step, run):
+def when_followers_apply(_step, run):
     assert cells_at(run, 8) == {"s1": ["1a final"], "s2": ["1a"], "s3": ["1a"]}
-    one_answer = run_of(f"{run.scenario}&do=drop:s2~s1.AppendReply.2")
-    assert cells_at(one_answer, 8) == cells_at(run, 8)
-    return "S1, after one answer"
+    assert cells_at(run, 11) == cells_at(run, 8)
+    assert cells_at(run, 12)["s2"] == cells_at(run, 12)["s3"] == ["1a final"]
+    return "After the next message from S1"
 
 
 def log_of_old_leader(_step, run):
@@ -191,7 +194,7 @@ def proposal_of_new_primary(step, run):
 
 
 MARKED = {
-    ("raft-log", "One command, three logs"): first_to_apply,
+    ("raft-log", "One command, three logs"): when_followers_apply,
     ("raft-log", "Two entries for one index"): log_of_old_leader,
     ("raft-log", "Three copies of five"): entry_on_a_majority,
     ("raft-log", "S5 tries again"): voters_in_term_five,
@@ -250,6 +253,19 @@ def test_asking_and_voiding_prevent_the_second_charge():
     [voided] = detours(steps["Is asking enough?"])
     assert state(voided, "p1")["charges"] == {"order-1": "voided"}
     assert not violated(voided)
+
+
+@pytest.mark.parametrize("tour", SOURCES)
+def test_quoted_views_and_arrow_labels_exist(tour):
+    sections = SOURCES[tour].split("\n## ")[1:]
+    for section, step in zip(sections, steps_of(tour).values(), strict=True):
+        text, scenario = " ".join(section.split()), step["moment"]["scenario"]
+        views = protocols.describe(scenario.partition("/")[0])["views"]
+        assert set(re.findall(r"“(\w+ [^”]+\?)”", text)) <= {view["question"] for view in views}
+        for label, message in re.findall(r"\[“([^”]+)”\]\(#(\S+~\S+?)\)", text):
+            run = run_of(scenario)
+            sent = [event.as_dict().get("message") for event in run.events].index(message)
+            assert run.beside(sent)["arrow"]["label"].startswith(label)
 
 
 @pytest.mark.parametrize("tour", SOURCES)
