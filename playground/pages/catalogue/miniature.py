@@ -85,7 +85,7 @@ def _line(start: Point, end: Point, spacing: int, *, dropped: bool) -> dict[str,
         "start": start,
         "end": _towards(end, start, DROPPED_GAP_PX) if dropped else end,
         "angle": _angle(start, end),
-        "label_at": _towards(right, left, spacing * 2 // 5),
+        "label_at": _towards(right, left, spacing // 2),
         "label_angle": _angle(left, right),
         "dropped": dropped,
     }

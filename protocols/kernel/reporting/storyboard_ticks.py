@@ -57,7 +57,8 @@ def storyboard_ticks(events: Sequence[Event], view: ViewHistory, first: int = 0)
     """One to PANELS_MAX ticks from `first` on: the violations, or else the last change of the view,
     and the earlier changes after which the view stays the same for longest.
 
-    Among equal pauses it spreads the ticks, or a steady run would show only its end.
+    A pause counts more if many changes lie between it and the nearest chosen tick. Otherwise a
+    steady run would show only its end.
     """
     violations = {one.at for one in events if one.kind == "property-violated" and one.at >= first}
     end = max(violations, default=events[-1].at)
@@ -67,7 +68,7 @@ def storyboard_ticks(events: Sequence[Event], view: ViewHistory, first: int = 0)
 
     def rank(place: int) -> tuple[int, ...]:
         tick, distance = listed[place], min(abs(place - other) for other in (-1, *chosen))
-        return distance > 0, tick in violations, listed[place + 1] - tick, distance, tick
+        return distance > 0, tick in violations, (listed[place + 1] - tick) * distance, tick
 
     while len(chosen) < min(PANELS_MAX, len(listed)):
         chosen.append(max(range(len(listed) - 1), key=rank))

@@ -25,7 +25,7 @@ def test_the_arrows_of_a_first_preset_fit(slug: str) -> None:
 def test_it_shows_labels_dropped_messages_and_crashes() -> None:
     picture = drawn(preset("two-phase-commit", "blocked"))
     arrows = [(arrow["label"], arrow["dropped"]) for arrow in picture["arrows"]]
-    assert arrows == [("", False), ("", False), ("Prepare", False)] + [("yes", True)] * 3
+    assert arrows == [("", False), ("", False), ("Prepare", False)] + [("vote yes", True)] * 3
     assert [lane["title"] for lane in picture["lanes"] if lane["crash_y"]] == ["Coordinator"]
 
 
