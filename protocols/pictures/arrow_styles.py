@@ -10,7 +10,7 @@ from protocols.kernel.graphics.shapes import Line, Shape, Symbol
 from protocols.pictures.themes import PRINT, Theme
 from protocols.pictures.timeline import ArrowLook, Timeline
 
-WIDTHS_PX: Final = {"request": 1.7, "reply": 1.1, "quiet": 0.7}
+WIDTHS_PX: Final = {"request": 1.7, "reply": 1.1, "quiet": 0.9}
 TRIANGLE: Final = "M0 0L-8 3.2V-3.2Z"
 DIAMOND: Final = "M0 0L-6 3.4L-12 0L-6 -3.4Z"
 DOUBLE: Final = "M0 0L-7 3.2V-3.2ZM-7 0L-14 3.2V-3.2Z"
@@ -53,7 +53,7 @@ def arrow_styles(timeline: Timeline, theme: Theme) -> list[ArrowStyle]:
 
     def style(look: ArrowLook) -> ArrowStyle:
         if look.weight == "quiet":
-            return ArrowStyle(look.label, theme.edge, weight="quiet")
+            return ArrowStyle(look.label, theme.lane, weight="quiet")
         name = look.colour if heads else ""
         return ArrowStyle(name, theme.hue(look.hue), heads.get(name, 0), look.weight)
 

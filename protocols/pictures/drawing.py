@@ -136,7 +136,7 @@ def _violations(run: Run, options: PictureOptions, title: str) -> Iterator[str]:
             more = dict(event.more)
             reason = "" if more["reason"] == title else f" {more['reason']}"
             required = f"It requires: “{sentences[more['property']]}.”"
-            yield f"{caption_of(protocol, event)} at tick {event.at}.{reason} {required}"
+            yield f"{caption_of(protocol, event)}, at tick {event.at}.{reason} {required}"
 
 
 def _omissions(timeline: Timeline, options: PictureOptions) -> Iterator[str]:

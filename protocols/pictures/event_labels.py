@@ -154,6 +154,6 @@ def caption_of(protocol: Protocol, event: Event) -> str:
             return "The network heals"
         case "property-violated":
             broken = next(one for one in protocol.properties if one.name == more["property"])
-            return f"{broken.title} is broken"
+            return f"Broken: {broken.title}"
         case _:
             return ""

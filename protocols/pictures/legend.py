@@ -49,7 +49,7 @@ def _entries(
         if style.name and style.weight != "quiet":
             yield style._replace(weight="request"), "delivered", ""
     if quiet := dict.fromkeys(style.name for style in styles if style.weight == "quiet"):
-        yield ArrowStyle(", ".join(quiet), theme.edge, weight="quiet"), "delivered", ""
+        yield ArrowStyle(", ".join(quiet), theme.lane, weight="quiet"), "delivered", ""
     for arrow in timeline.arrows:
         if arrow.lie or arrow.copy:
             name = "lie" if arrow.lie else "copy"

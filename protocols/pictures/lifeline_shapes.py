@@ -59,7 +59,7 @@ def draw_bar(
         "traitor": [(theme.traitor, 2.5, "")],
         "paused": [(theme.muted, 12, "4 6")],
         "down": [(theme.panel, 9, ""), (theme.lane, 10, "1.5 3")],
-        "cut": [(theme.muted, 2, "8 5")],
+        "cut": [(theme.warn, 2, "8 5")],
         "held": [(theme.muted, 2, "2 4")],
     }
     return [Line(x, top, x, bottom, *stroke) for stroke in strokes[kind]]

@@ -88,7 +88,7 @@ def _sentences(
     writes = [n for n in view.writes if n in numbers]
     writes = [n for n in writes if events[n].text] or writes  # the author's sentences say more
     violations = [n for n in numbers if events[n].kind == "property-violated"]
-    moments = [n for n in writes if "marks" in run.beside(n)]
+    moments = [n for n in numbers if "marks" in run.beside(n)]
     faults = [n for n in _faults(events[: numbers.stop]) if n in numbers][-1:]
     shown = (
         {one.wrote for row in state.rows.values() for one in row.cells.values()} if state else ()

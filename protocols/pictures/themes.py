@@ -17,11 +17,9 @@ class Theme:
     lane: str
     text: str
     muted: str
-    good: str
     bad: str
     traitor: str
     warn: str
-    warn_wash: str
     raised: str
     hover: str
     edge: str
@@ -49,17 +47,15 @@ LIGHT: Final = Theme(
     lane="#b9b3a3",
     text="#171c28",
     muted="#5b6272",
-    good="#17724a",
     bad="#c0202c",
     traitor="#b0104a",
     warn="#8a5300",
-    warn_wash="#fbf1dc",
     raised="#f7f6f1",
     hover="#ecebe3",
     edge="#8f8a7b",
     accent="#1f55c4",
     washes=("#f8efe8", "#e8f2f5", "#f3ecfb", "#f0f2e8", "#f7ebf6", "#eceff8"),
-    hues=("#ad5200", "#00738c", "#7a2fd0", "#586a00", "#a3219c", "#2f49b5", "#6b5844", "#0c4b47"),
+    hues=("#ad5200", "#00738c", "#7a2fd0", "#586a00", "#a3219c", "#2f49b5"),
 )
 DARK: Final = Theme(
     bg="#0c101a",
@@ -69,17 +65,15 @@ DARK: Final = Theme(
     lane="#46536f",
     text="#eaeef7",
     muted="#98a3bb",
-    good="#4cc38a",
     bad="#ff6b6b",
     traitor="#ff5f8f",
     warn="#f0b54a",
-    warn_wash="#2a2213",
     raised="#0f1420",
     hover="#1d2537",
     edge="#6a7793",
     accent="#6ea8ff",
     washes=("#332f2c", "#1c3240", "#2b2d46", "#2b332f", "#352d34", "#262f46"),
-    hues=("#f2ad43", "#4fc8d2", "#b8a1ff", "#b5cc5c", "#ffa37c", "#93adff", "#d8bd92", "#7fd6b4"),
+    hues=("#f2ad43", "#4fc8d2", "#b8a1ff", "#b5cc5c", "#ffa37c", "#93adff"),
 )
 # Only greys. The head of an arrow tells what its colour would.
 PRINT: Final = Theme(
@@ -90,16 +84,14 @@ PRINT: Final = Theme(
     lane="#999999",
     text="#000000",
     muted="#555555",
-    good="#000000",
     bad="#000000",
     traitor="#000000",
     warn="#444444",
-    warn_wash="#e4e4e4",
     raised="#f4f4f4",
     hover="#e4e4e4",
     edge="#777777",
     accent="#000000",
     washes=("#f4f4f4",) * 6,
-    hues=("#222222",) * 8,
+    hues=("#222222",) * 6,
 )
 THEMES: Final = {"light": LIGHT, "dark": DARK, "print": PRINT}

@@ -118,7 +118,7 @@ def test_every_preset_is_legible_as_chromium_measures_it():
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
-        (BLOCKED, ["✕ crashes", "in doubt", "waits for the decision", "Termination is broken"]),
+        (BLOCKED, ["✕ crashes", "in doubt", "waits for the decision", "Broken: Termination"]),
         ("byzantine-generals/one-liar", ["traitor", "(lie) retreat", "Round 2", "attacks"]),
         ("two-generals/late", ["(late) Ack 2: Ack 1 arrived"]),
         ("two-generals/copied", ["copy"]),
@@ -164,7 +164,7 @@ def test_arrows_have_the_labels_colours_and_weights_that_the_page_gets(name):
     }
     for look, line in zip(looks, arrows(picture), strict=True):
         quiet = look["weight"] == "quiet"
-        colour = theme.edge if quiet else theme.hue(look["hue"])
+        colour = theme.lane if quiet else theme.hue(look["hue"])
         assert line.get("stroke") == colour
         assert float(line.get("stroke-width")) == arrow_styles.WIDTHS_PX[look["weight"]]
         assert quiet or (look["label"], colour, look["weight"] == "request") in labels
