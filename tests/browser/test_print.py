@@ -46,6 +46,8 @@ def test_the_pdf_has_every_message_wherever_the_playhead_is(slug: str, page: Pag
     events = promised(stage.text()).events
     labels = Counter(page.evaluate(LABELS, [frame_of(stage.text()), describe(slug)]))
     assert labels.total() == sum(event.kind == "message-sent" for event in events)
+    if "heartbeat" in labels:
+        labels["heartbeat"] = 1  # only the legend names quiet messages
     page.evaluate(WITHOUT_OUTLINES)
     for count in (0, len(events) // 2, len(events)):
         stage.seek(count)

@@ -129,7 +129,7 @@ def test_a_changed_decision_has_the_original_one_beside_it(stage: Stage):
 
 
 def test_the_chosen_value_is_marked_and_the_bar_has_left_phase_1(stage: Stage):
-    page = stage.open("/paxos/?do=request:p1.propose:value=x@0").page
+    page = stage.open(f"/{preset('paxos', 'one-proposer')}").page
     choose(page, "#future")
     cell = page.locator('.dg-mark[data-kind="cell"]')
     seek_end_of(stage, 1)

@@ -98,9 +98,12 @@ const said = new WeakMap();
  * @param {string|null} chosen */
 export function drawFlights({ lines, dots }, view, places, flights, chosen) {
   const { description, count } = view;
-  const loud = flights.filter((flight) => !isQuiet(flight));
+  // Equal messages of one sender share a label; among many nodes, those of all senders do.
+  const contentOf = (/** @type {Flight} */ { message }) =>
+    `${places.nodes === "compact" ? "" : message.from} ${labelOf(message, description)}`;
+  const labelled = new Set(new Map(flights.filter((one) => !isQuiet(one)).map((one) => [contentOf(one), one])).values());
   const labelIn = (/** @type {Flight} */ flight) =>
-    ((loud.length <= WORDS && !isQuiet(flight)) || flight.key === chosen ? labelOf(flight.message, description) : "");
+    ((labelled.size <= WORDS && labelled.has(flight)) || flight.key === chosen ? labelOf(flight.message, description) : "");
   const shares = sharesOf(flights, labelIn, places, said.get(lines) ?? new Map());
   said.set(lines, shares);
   const look = (/** @type {Flight} */ flight) => {

@@ -12,7 +12,7 @@
 
 import { TEXT_LINE_PX } from "../layout/label-placement.js";
 import { laneEnd } from "../layout/rounds-and-faults.js";
-import { barsIn, barTitle, labelsOf, linesOf, piecesOf } from "../layout/status-bars.js";
+import { barsIn, barTitle, inRetrospect, labelsOf, linesOf, piecesOf } from "../layout/status-bars.js";
 import { periodAt } from "../../run/lasting-statuses.js";
 import { reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
@@ -34,14 +34,15 @@ export function drawStatusBars({ layers }, marks, { count, spoilers }, from, to,
     write(path.children[0], barTitle(known));
   });
   const isPast = (/** @type {BarLabel} */ { bar, box }) => bar.period.from < count && box.y - box.h / 2 <= now;
-  /** While its status lasts, a label gives the reason at the playhead; otherwise the one at its own height.
+  /** While its status lasts, a label gives the reason at the playhead; otherwise only a reason that held throughout.
    * @param {BarLabel} label */
   function written(label) {
     const { bar: { period }, box } = label;
     const seen = isPast(label) ? count : Infinity;
     const above = (period.changes.findLast(({ seq }) => marks.scale.y[seq] <= box.y)?.seq ?? period.from) + 1;
     const known = periodAt(period, marks.events, seen);
-    const { status } = isPast(label) && !known.over ? known : periodAt(period, marks.events, above);
+    const status = isPast(label) && !known.over ? known.status
+      : inRetrospect(period, periodAt(period, marks.events, above).status);
     return { ...label, hue: status.hue, lines: linesOf(marks, label, { ...known, status }) };
   }
   const labels = bars.flatMap((bar) => labelsOf(marks, bar, from, to))

@@ -20,7 +20,7 @@ const WIDEST = 380;
 /** From this distance of the lifelines on, a status has room on one line. */
 const WIDE_HEADS_PX = 180;
 /** Lifelines stand up to so much closer if that brings all of them into sight. */
-const SQUEEZE_PX = 10;
+const SQUEEZE_PX = 12;
 
 /** @param {string[]} ids @param {number} width of what is in sight
  * @param {number} title width of the longest title @param {number} narrowest between neighbours

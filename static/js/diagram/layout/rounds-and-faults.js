@@ -90,13 +90,11 @@ const violations = (marks, story) => story.violations.map(({ property, seq }) =>
   const text = violationTitle(marks.settings.description, property);
   const y = placeOf(marks, seq);
   const lifelines = conflictingEvents(story, seq).flatMap((at) => marks.lanes.x.get(story.events[at].node ?? "") ?? []);
-  const xs = [...new Set(lifelines)].sort((a, b) => a - b);
-  const words = plateOf(marks, xs, y, widthOf(marks, text) + 2 * PLATE_PX.padding);
-  const cells = (story.events[seq].marks ?? []).map((cell) => marks.lanes.x.get(story.events[cell.seq]?.node ?? ""));
-  return {
-    key: `violation ${seq}`, kind: "violation", text, seq, words, y0: y, y1: y,
-    xs: xs.filter((x) => !cells.includes(x)), hasCells: cells.length > 0,
-  };
+  const cells = (story.events[seq].marks ?? []).toSorted((a, b) => a.seq - b.seq)
+    .flatMap((cell) => marks.lanes.x.get(story.events[cell.seq]?.node ?? "") ?? []);
+  const xs = [...new Set(lifelines)].filter((x) => !cells.includes(x)).sort((a, b) => a - b);
+  const words = plateOf(marks, xs.length > 0 ? xs : cells.slice(-1), y, widthOf(marks, text) + 2 * PLATE_PX.padding);
+  return { key: `violation ${seq}`, kind: "violation", text, seq, xs, words, y0: y, y1: y, hasCells: cells.length > 0 };
 });
 
 /** A plate stands in sight and covers none of the nodes concerned: between two of them, else beside

@@ -53,6 +53,11 @@ const FORMS = [
   (known) => [nameOf(known)],
 ];
 
+/** The status without its reason, unless that held for the whole period.
+ * @param {Period} period @param {Known["status"]} status */
+export const inRetrospect = ({ changes }, status) =>
+  (changes.every((change) => change.status.reason === status.reason) ? status : { ...status, reason: "" });
+
 /** All that a bar says, on one line. @param {Known} known */
 export const barTitle = (known) => FORMS[0](known).filter(Boolean).join(": ");
 
@@ -147,7 +152,8 @@ const heightsBetween = (from, to) =>
  * @param {Marks} marks @param {Period} period @param {Form} form @param {number} room */
 function sizeOf(marks, period, form, room) {
   const { ticks } = periodAt(period, marks.events, Infinity);
-  const texts = period.changes.map(({ status }) => linesOf(marks, { form, room }, { status, ticks, over: false }));
+  const texts = period.changes.flatMap(({ status }) => [...new Set([status, inRetrospect(period, status)])])
+    .map((status) => linesOf(marks, { form, room }, { status, ticks, over: false }));
   return {
     w: Math.max(...texts.flat().map(({ text }) => marks.settings.measure(text) * SMALLER)),
     h: Math.max(...texts.map(({ length }) => length)) * TEXT_LINE_PX,
