@@ -163,7 +163,7 @@ def _headings(corner: str, columns: tuple[Column, ...], left: int) -> tuple[Grou
     for column in columns:
         lines, middle = _heading_lines(column), column.x + column.width / 2
         half = widest(lines) / 2
-        if middle - half >= free and middle + half <= parts.WIDTH_PX:
+        if middle - half >= free and middle + half <= max(parts.WIDTH_PX, column.x + column.width):
             blocks.append((small(middle, 0, ""), list(lines)))
             free = middle + half + (1 if 2 * half <= column.width else 5)
     height = LINE_PX * max(len(lines) for _, lines in blocks)

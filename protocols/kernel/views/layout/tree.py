@@ -43,7 +43,10 @@ def lay_out(state: ViewState, tree: Tree, whole: bool) -> Body:
         levels[depth].append(rows[key])
 
     def width_of(level: Any) -> int:
-        return FOLD_PX if level is FOLD else max(map(_width, levels[level])) + EDGE_PX
+        if level is FOLD:
+            return FOLD_PX
+        heading = ceil(widest(tree.headings[level : level + 1]))
+        return max(heading, *map(_width, levels[level])) + EDGE_PX
 
     shown: list[Any] = list(range(len(levels)))
     if not whole and FOLD in parts.folded(shown, (), RIGHT_PX, width_of):
@@ -56,7 +59,7 @@ def lay_out(state: ViewState, tree: Tree, whole: bool) -> Body:
     branching = {parent for key, parent in parents.items() if lines[key] != lines[parent]}
     for key, line in lines.items():
         below = LINE_PX * len(_note_lines(rows[key])) - CELL_PX * (key in branching)
-        heights[line] = max(heights[line], CELL_PX + 6 + below)
+        heights[line] = max(heights[line], CELL_PX + 10 + below if below else 0)
     ys = list(accumulate(heights, initial=22 if tree.headings else 8))
 
     places = {**xs, len(levels): end}
