@@ -48,12 +48,15 @@ def history_ledger(view: Scene, effects: Mapping[str, str]) -> Ledger:
         headings=("history: latest event of each step" if server.history else "", ""),
         caption="" if server.history else "The history is empty.",
     )
-    for sent in reversed(view.sent("worker")):
-        if isinstance(answer := sent.message, TaskCompleted | TaskFailed):
-            tasks = (one.message for one in reversed(view.received("worker")))
-            task = next(t for t in tasks if isinstance(t, WorkflowTask) and t.task == answer.task)
-            return _with_replay(ledger, task, answer)
-    return ledger
+    received = (one.message for one in reversed(view.received("worker")))
+    task = next((one for one in received if isinstance(one, WorkflowTask)), None)
+    if task is None:
+        return ledger
+    line = max(number for number in ledger.rows if number <= task.length)
+    for *_, answer in reversed(view.sent("worker")):
+        if isinstance(answer, TaskCompleted | TaskFailed) and answer.task == task.task:
+            return _with_replay(ledger, line, task, answer)
+    return replace(ledger, cursor=(line, f"Worker replays events 1 to {task.length}"))
 
 
 def wrong_effects(
@@ -85,9 +88,10 @@ def _line(event: HistoryEvent, attempt: int) -> tuple[str, Cell]:
     return text, Cell(_DETAILS.get(event.detail, word), event.name, state, note)
 
 
-def _with_replay(ledger: Ledger, task: WorkflowTask, answer: TaskCompleted | TaskFailed) -> Ledger:
+def _with_replay(
+    ledger: Ledger, line: int, task: WorkflowTask, answer: TaskCompleted | TaskFailed
+) -> Ledger:
     """Every step has a replay; the diagram marks only one that follows an interruption."""
-    line = max(number for number in ledger.rows if number <= task.length)
     if isinstance(answer, TaskFailed):
         return replace(
             ledger,
