@@ -21,7 +21,7 @@ EMPTY_DESCRIPTION: Final[dict[str, Any]] = {
     "slug": "",
     "title": "Protocol",
     **dict.fromkeys(("parameters", "presets", "properties", "messages", "roles", "menu"), ()),
-    **dict.fromkeys(("essay", "sources", "strategies", "formulas", "mutations"), ()),
+    **dict.fromkeys(("essay", "sources", "strategies", "formulas", "mutations", "views"), ()),
 }
 """what the page shows until the browser has loaded the code"""
 

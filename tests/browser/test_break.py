@@ -22,8 +22,8 @@ def falls(stage: Stage) -> None:
     assert stage.text() == BROKEN
     assert stage.digest() == promised(BROKEN).digest()
     card = stage.card(AGREEMENT)
-    expect(card.locator(".reason")).to_have_text(SENTENCE)
-    red, plain = (colour(card.locator(part)) for part in ("h3", ".reason"))
+    expect(stage.page.locator("#narration")).to_contain_text(SENTENCE)
+    red, plain = (colour(card.locator(part)) for part in ("h3", "p"))
     assert red != plain
     expect(stage.page.locator("#budget .budget-word")).to_contain_text("does not tolerate")
 
@@ -45,7 +45,8 @@ def opens_alike(link: str, mine: Stage, other: BrowserContext) -> None:
     assert theirs.digest() == mine.digest() == promised(BROKEN).digest()
     assert theirs.at() == mine.at()
     assert theirs.verdicts() == mine.verdicts()
-    expect(theirs.card(AGREEMENT).locator(".reason")).to_have_text(SENTENCE)
+    expect(theirs.card(AGREEMENT)).to_be_visible()
+    expect(theirs.page.locator("#narration")).to_contain_text(SENTENCE)
     expect(theirs.rows()).to_have_count(2)
     expect(theirs.page.locator("#toasts > *")).to_have_count(0)
 

@@ -161,7 +161,7 @@ def test_a_click_counts_though_the_run_goes_on_meanwhile(stage: Stage, by: str):
     }[by]
     stage.seek(20)
     page.click("#why-fold > summary")
-    why = page.locator("#why-causes")
+    why = page.locator("#why")
     step = why.locator(".step").first
     step.hover()
     step.focus()

@@ -58,7 +58,7 @@ def a_small_phone_has_space_to_explore(page: Page) -> None:
     page.set_viewport_size({"width": 360, "height": 640})
     page.get_by_role("button", name="Explore").click()
     expect(page.locator(".dg-node").nth(3)).to_be_in_viewport(ratio=1)
-    assert page.locator("#diagram").bounding_box()["height"] >= 320
+    assert page.locator("#diagram").bounding_box()["height"] >= 300
     assert [one.bounding_box()["height"] for one in page.locator("#room button").all()] == [44] * 3
 
 

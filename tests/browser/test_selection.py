@@ -16,7 +16,7 @@ def test_a_refused_vote_names_its_reason_its_rule_and_its_cause(page):
     expect(why).to_contain_text("S4 has already voted for S2 in term 1.")
     expect(why.locator("cite")).to_contain_text("§5.2")
     expect(why.locator(".cause")).to_contain_text("S4 votes for S2")
-    parts = (page.locator("#selected-title"), why, stage.action("drop"))
+    parts = (page.locator("#selected-title"), why.locator(".because"), stage.action("drop"))
     tops = [part.bounding_box()["y"] for part in parts]
     assert tops == sorted(tops)
     expect(stage.action("drop")).to_be_in_viewport(ratio=1)

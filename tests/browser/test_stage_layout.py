@@ -29,7 +29,7 @@ def test_the_diagram_has_most_of_every_window(person, link):
         for control in ("#play", "#undo", "#scrubber", "[data-menu=more-menu]"):
             expect(page.locator(control)).to_be_in_viewport(ratio=0.99)
         if width < height and page.locator("#state-views svg").first.is_visible():
-            page.click("#view-toggle")
+            page.press("#view-toggle", "Enter")
         return page.locator("#diagram").bounding_box()
 
     for width, height in ((1366, 768), (1920, 1080), (3840, 2160), (1024, 768), (768, 1024)):

@@ -13,7 +13,7 @@ import { lexiconOf, piecesOf } from "./find-terms.js";
 /** In each of these a term is marked once. */
 const BLOCKS = [
   ...["#about > .lead", "#about > .facts", "#about > section", "#scenario-text", "#scenario-hint", ".broken-card"],
-  ...["#why-reason", "#why-causes", "#selected-title", "#selected-what", "#selected-why", "#selected-more", "#budget", "#whatif-outcome", "#challenge"],
+  ...["#why", "#selected-title", "#selected-what", "#selected-why", "#selected-more", "#budget", "#whatif-outcome", "#challenge"],
   ...["#look", "#differs .more", "#tour-text", "#tour-reply"],
 ].join();
 /** What is pressed for another reason, names and titles, and what is laid out piece by piece. */

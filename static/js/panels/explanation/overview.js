@@ -24,6 +24,7 @@ import { button, byId, el, fill, icon, setText, show } from "../../ui/dom.js";
 /** @param {Store} store @param {Hands} hands */
 export function createOverview(store, hands) {
   let drawnVerdicts = "";
+  let causesOpen = false;
 
   /** Most steps change no verdict, and then nothing is drawn. @param {State} state */
   function drawProperties(state) {
@@ -50,9 +51,9 @@ export function createOverview(store, hands) {
       showPast: () => store.set({ causality: true }),
     });
     const [reason, rule] = event ? reasonOf(event) : [];
-    fill(byId("why-reason"), event && el("h3", {}, `Why, at tick ${event.at}`), reason);
-    fill(byId("why-causes"), rule, chain);
-    show(byId("why-fold"), Boolean(rule || chain));
+    causesOpen = byId("why").querySelector("details")?.open ?? causesOpen;
+    fill(byId("why"), event && el("h3", {}, `Why, at tick ${event.at}`), reason, (rule || chain) && el("details",
+      { id: "why-fold", class: "earlier", open: causesOpen }, el("summary", { "data-key": "causes" }, "What led to this"), rule, chain));
   }
 
   store.watch(["trace", "count"], drawProperties);
