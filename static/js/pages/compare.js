@@ -93,6 +93,7 @@ listenForImports(document);
 printWhole(window, draw, link, SIDES.map((side) => byId(`${side}-picture`)));
 lockScrolling(panes.map(({ scroller }) => scroller));
 for (const side of SIDES) byId(`${side}-fold`).addEventListener("click", toggleViews);
+if (matchMedia("(max-height: 27rem)").matches) toggleViews();
 settle();
 
 /** Hides or shows the state views of both runs, so that the diagrams stay aligned. */
