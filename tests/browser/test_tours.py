@@ -63,6 +63,14 @@ def intervene(stage: Stage, intervention: str) -> None:
             act_on_message(stage, message, "drop")
         case ["crash", _, message] if "~" in message:
             act_on_message(stage, message, "crash-after")
+        case ["crash" | "recover" as action, node, _]:
+            stage.seize(node)
+            stage.action(action).click()
+        case ["request", node, name, argument, _]:
+            stage.seize(node)
+            stage.action(f"request-{name}").click()
+            stage.menu.locator("select").select_option(argument.partition("=")[2])
+            stage.menu.locator("[type=submit]").click()
         case ["delay", message, ticks]:
             act_on_message(stage, message, "delay")
             stage.menu.get_by_label("Extra delay in ticks").fill(ticks)
