@@ -533,7 +533,9 @@ class AbdRegister(Protocol):
         oldest, newest = _stamped(servers[self.quorum - 1]), _stamped(servers[-1])
         caption = f"Every quorum now includes a server with value {newest}."
         if oldest != newest:
-            caption = f"A quorum can still miss value {newest} and return {oldest}."
+            caption = (
+                f"A quorum of {self.quorum} can still miss value {newest} and return {oldest}."
+            )
         return Intervals(rows, results, caption=f"{caption} Timestamps are in brackets.")
 
     @safety("A majority of the servers has the value of every finished request, or a newer one",

@@ -451,7 +451,7 @@ class ByzantineGenerals(GeneralsProtocol):
         if self.n > 5:
             rows = {key: {to: _initial(c) for to, c in row.items()} for key, row in rows.items()}
         columns = {one.id: f"to Lt {one.id}" for one in lieutenants}
-        caption = "A missing message counts as retreat." if assumed else ""
+        caption = "After its round, a missing message counts as retreat." if assumed else ""
         return Grid(rows, columns, DECISION, caption=caption)
 
     @state_view("How does {node} decide?", per=Lieutenant, missing="not known yet")

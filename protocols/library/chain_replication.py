@@ -597,7 +597,7 @@ class ChainReplication(Protocol):
 
     @state_view(
         "How far has each update travelled?", columns="request", held="applied",
-        final="client was told", missing="missing",
+        final="a client was told or has read it", missing="missing",
     )  # fmt: skip
     def updates(self, view: Scene) -> Grid:
         """The servers from head to tail, with their places in the master's latest chain."""

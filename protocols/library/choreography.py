@@ -552,7 +552,7 @@ class Choreography(Protocol):
         for node, cell in cells.items():
             note = self._undelivered(view, node) or _unsent(view, node)
             rows[node] = (view.nodes[node].title, cell._replace(note=note or cell.note))
-            cursor = (node, f"Last step: {rows[node][0]}") if note else cursor
+            cursor = (node, f"Latest step: {rows[node][0]}") if note else cursor
         kept = sorted({sent.kind for one in view.each(Sender) for _, sent in one.outbox})
         caption = f"Repeated until acknowledged: {', '.join(kept)}." if kept else ""
         return Ledger(rows, cursor, caption=caption)

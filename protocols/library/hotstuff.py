@@ -554,7 +554,7 @@ class HotStuff(Protocol):
                 state = FINAL
             rows[chain] = (chain[:-1], Cell(chain[-1], chain[-1][-1], state), ())
         caption = (
-            "Committed: executed by an honest replica. Block 1a is from view 1, with command a."
+            "1a means view 1, command a. A block is committed once an honest replica executes it."
         )
         return Tree(rows, caption=caption)
 

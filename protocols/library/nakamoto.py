@@ -557,7 +557,9 @@ class Nakamoto(Protocol):
                 rows.setdefault(
                     first, (GENESIS, Cell(first, _side(first), GONE, "payment lost"), ())
                 )
-        return Tree(rows, caption="Under a block: the nodes whose chain ends there.")
+        return Tree(
+            rows, caption="Nodes should follow the chain with most work; each is named at its tip."
+        )
 
     @formula(
         "paid", "1 − Σ P(k)·(1 − (q/p)ᶻ⁻ᵏ), k = 0 … z", unit="share breaking",

@@ -566,7 +566,7 @@ class Tendermint(Protocol):
         """Under each lock stands the round in which it was taken."""
         locks, decisions = {}, {}
         for one in view.each(Validator):
-            locks[one.id] = _value_cell(one.lock, note=f"round {one.lock_round}")
+            locks[one.id] = _value_cell(one.lock, note=f"since round {one.lock_round}")
             decisions[one.id] = _value_cell(one.decision, FINAL)
         return Grid({"Locked on": locks, DECIDED: decisions}, result=DECIDED)
 

@@ -447,7 +447,7 @@ class TwoGenerals(Protocol):
                 f"Did {_name(number)} arrive?": {one.id: _arrival_cell(one, number) for one in both}
                 for number in range(1, last + 1)
             }
-            caption = "Only an answer tells the sender that a message has arrived."
+            caption = ""
         else:
             random = list(view.each(RandomGeneral))
             rows = {

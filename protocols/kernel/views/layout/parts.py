@@ -109,7 +109,8 @@ def cell_shapes(
         stroke, dashes = "traitor", "4 2"
     radius = min(radius, height / 4) if height < LINE_PX and radius < y else radius
     boxes = [Box(x, y, width, height, fill, stroke, 0, radius, 2 if look.lie else 1, dashes)]
-    dx, dy = round(width * 0.3), round(height * 0.3)  # the stroke leaves the text free
+    reach = 0.3 if look.text else 0.5  # the stroke leaves the text free
+    dx, dy = round(width * reach), round(height * reach)
     strike = [
         Line(width - 2, 2, width - dx, dy, "edge"),
         Line(dx, height - dy, 2, height - 2, "edge"),
