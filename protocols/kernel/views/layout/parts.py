@@ -13,7 +13,7 @@ from protocols.kernel.authoring.state_view import FINAL, GONE, MISSING, CellStat
 from protocols.kernel.common.values import text
 from protocols.kernel.graphics import text_width
 from protocols.kernel.graphics.shapes import Box, Line, Text
-from protocols.kernel.views.view_state import CellKey, ShownCell, ShownRow, ViewState, short_title
+from protocols.kernel.views.view_state import CellKey, ShownCell, ShownRow, ViewState
 
 WIDTH_PX: Final = 290
 RIGHT_PX: Final = WIDTH_PX - 6  # leaves room for the mark of a violation
