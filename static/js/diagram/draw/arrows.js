@@ -154,7 +154,7 @@ function cell({ x, y, w, text, title, caption, cell: marked }) {
   }, [line]));
   const body = [outline("dg-cell", 0), svg("text", { class: "dg-chip", dy: "0.34em" }, [text])];
   return [svg("title", {}, [title]), ...lines ?? [],
-    ...(marked?.broken ? [outline("dg-cell-ring", ring), ...body, tag("!", w / 2 + 2, -height / 2, 14)] : body)];
+    ...(marked?.broken ? [outline("dg-cell-ring", ring), ...body, tag("!", w / 2 + ring, ring - height / 2, 14)] : body)];
 }
 
 /** @param {Mark} mark */
