@@ -47,7 +47,9 @@ def test_a_challenge_is_solved_by_hand(page: Page, accessible: Callable[..., Non
     expect(said).to_have_text("Solved with 1 fault: no solution needs fewer.")
     accessible(page)
     page.reload()
-    expect(page.locator("#challenges a[data-solved]")).to_have_text("One attacks alone (solved)")
+    expect(page.locator("#challenges a[data-solved]")).to_have_text(
+        "Make one general attack alone (solved)"
+    )
     page.goto("/challenges/")
     expect(page.locator("#solved-count")).to_contain_text("1 of ")
     accessible(page)
