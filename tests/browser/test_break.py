@@ -22,8 +22,8 @@ def falls(stage: Stage) -> None:
     assert stage.text() == BROKEN
     assert stage.digest() == promised(BROKEN).digest()
     card = stage.card(AGREEMENT)
-    expect(card.locator(".reason")).to_have_text(SENTENCE)
-    red, plain = (colour(card.locator(part)) for part in ("h3", ".reason"))
+    expect(stage.page.locator("#narration")).to_contain_text(SENTENCE)
+    red, plain = (colour(card.locator(part)) for part in ("h3", "p"))
     assert red != plain
     expect(stage.page.locator("#budget .budget-word")).to_contain_text("does not tolerate")
 
@@ -45,7 +45,8 @@ def opens_alike(link: str, mine: Stage, other: BrowserContext) -> None:
     assert theirs.digest() == mine.digest() == promised(BROKEN).digest()
     assert theirs.at() == mine.at()
     assert theirs.verdicts() == mine.verdicts()
-    expect(theirs.card(AGREEMENT).locator(".reason")).to_have_text(SENTENCE)
+    expect(theirs.card(AGREEMENT)).to_be_visible()
+    expect(theirs.page.locator("#narration")).to_contain_text(SENTENCE)
     expect(theirs.rows()).to_have_count(2)
     expect(theirs.page.locator("#toasts > *")).to_have_count(0)
 
@@ -128,12 +129,13 @@ def walk_to(stage: Stage, name: str) -> None:
     pytest.fail(f"the arrow keys do not reach {name}")
 
 
-def test_why_is_in_sight_where_it_breaks(person: Page):
-    """What holds is folded to one line, so that the reason stands above the fold."""
+def test_the_broken_property_and_its_cells_are_in_sight(person: Page):
+    """What holds is folded to one line, which leaves space for the violation."""
     stage = Stage(person).open(f"/{BROKEN}")
     kinds = [event.kind for event in promised(stage.text()).events]
     stage.seek(kinds.index("property-violated") + 1)
-    expect(stage.page.locator("#why .because")).to_be_in_viewport(ratio=1)
+    for part in (".broken-card h3", "[aria-label*='breaks a property']"):
+        expect(person.locator(part).first).to_be_in_viewport(ratio=0.99)
     validity = person.locator(".property", has_text=VALIDITY)
     expect(validity).to_be_hidden()
     unfold(person, "#properties-fold")

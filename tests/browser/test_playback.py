@@ -160,6 +160,7 @@ def test_a_click_counts_though_the_run_goes_on_meanwhile(stage: Stage, by: str):
         "key": (lambda: page.keyboard.down("Space"), lambda: page.keyboard.up("Space")),
     }[by]
     stage.seek(20)
+    page.click("#why-fold > summary")
     why = page.locator("#why")
     step = why.locator(".step").first
     step.hover()
