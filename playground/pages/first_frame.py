@@ -1,7 +1,7 @@
-"""Puts the run of a preset into its page, so that it is shown before the socket is open.
+"""Puts a preset or free play into its page, so that it is shown before the socket is open.
 
-The socket, which opens a moment later, then has nothing to add. Only our own presets are simulated
-for a page, never a visitor's run.
+The socket, which opens a moment later, then has nothing to add. Only these runs are simulated for a
+page, never a visitor's run.
 """
 
 from __future__ import annotations
@@ -22,9 +22,10 @@ EVENTS_MAX: Final = 400
 
 
 def first_frame(text: str) -> dict[str, Any] | None:
-    """The frame that a socket would send of this run; None if the run is not a preset."""
-    presets = description(text.partition("/")[0])["presets"]
-    return _frame(text) if any(preset["query"] == text for preset in presets) else None
+    """The frame that a socket would send of this run; None unless it is a preset or free play."""
+    about = description(text.partition("/")[0])
+    offered = (about["free_play"], *(preset["query"] for preset in about["presets"]))
+    return _frame(text) if text in offered else None
 
 
 @cache

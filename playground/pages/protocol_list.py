@@ -54,17 +54,17 @@ def first_scenario(slug: str) -> str:
 
 @cache
 def linked_scenarios(slug: str) -> frozenset[str]:
-    """The scenarios of a protocol that Parley's own pages link to: presets and challenges."""
+    """The scenarios that Parley's own pages link to: free play, presets and challenges."""
     about = description(slug)
     presets = (preset["query"] for preset in about["presets"])
     challenges = (challenge["link"].partition("#")[0] for challenge in about["challenges"])
-    return frozenset({first_scenario(slug), *presets, *challenges})
+    return frozenset({first_scenario(slug), about["free_play"], *presets, *challenges})
 
 
 def _card(slug: str) -> dict[str, str]:
     about = description(slug)
     return {
         **{key: about[key] for key in ("slug", "title", "subtitle", "family", "tolerates")},
-        "href": f"/{first_scenario(slug)}",
+        "href": f"/{about['free_play']}",
         "timing": about["timing"].replace("-", " "),
     }

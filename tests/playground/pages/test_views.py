@@ -99,7 +99,7 @@ def test_no_page_has_inline_code_or_style(address: str, web: Client) -> None:
 def test_the_catalogue_leads_to_every_protocol(web: Client) -> None:
     page = web.get("/").content.decode()
     for slug in catalogue():
-        assert html.escape(f"/{first_scenario(slug)}") in page
+        assert html.escape(protocol_list.description(slug)["free_play"]) in page
 
 
 def test_every_challenge_is_a_link_on_its_page_and_beside_its_stage(web: Client) -> None:
