@@ -83,13 +83,15 @@ Asked = Iterator[Question | None]
 def questions(run: Run, count: int) -> list[Question]:
     """Some questions about what follows the first `count` events; none if nothing does.
 
-    The run is simulated to its end.
+    The run is simulated to its end. Of a live run that goes on, only what happens next is asked.
     """
     divided = DividedRun(run, count)
     if divided.over:
         return []
-    found = [one for kind in KINDS for one in kind(divided) if one is not None]
-    return found[:QUESTIONS_MAX]
+    ends = run.events[-1].kind == "run-ended"
+    kinds = KINDS if ends else (_arrives, _acts, _lost, _first, _holds)
+    found = [one for kind in kinds for one in kind(divided) if one is not None]
+    return [one for one in found if ends or one.seq != divided.last][:QUESTIONS_MAX]
 
 
 def _question(

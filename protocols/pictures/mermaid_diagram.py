@@ -103,7 +103,7 @@ class _Writer:
                 yield from ((event.at, line) for line in lines)
         for sent in self.in_transit.values():
             yield events[-1].at, self._arrow(sent, "--)", f"in transit since tick {sent.at}")
-        if len(events) == len(self.run.events):
+        if events and events[-1].kind == "run-ended":
             yield events[-1].at, self.note(self.run.tell(len(events) - 1))
 
     def note(self, words: str, node: str | None = None) -> str:

@@ -7,6 +7,8 @@ from collections import Counter
 import pytest
 
 from protocols import Run, errors, header, limits, parse
+from protocols.browser import stage_commands
+from protocols.classroom.quiz import questions
 from protocols.kernel import switch
 from protocols.kernel.measure import measure
 from protocols.kernel.scenario.link_parser import parse_scenario
@@ -71,6 +73,22 @@ def test_searches_and_measurements_use_the_run_that_ends() -> None:
     assert measure(parse(f"{RAFT}&live=1&until=900"), 2) == measure(parse(RAFT), 2)
     *_, finding = find(toys.parse("office/?live=1&do=request:1:tell:to=2,text=green@1"))
     assert not finding.found.scenario.live
+
+
+def test_no_question_is_about_the_end_of_a_run_that_goes_on() -> None:
+    names = {one.name for one in questions(toys.run(f"{RAFT}&live=1"), 6)}
+    assert names
+    assert not names & {"ends", "sends"}
+
+
+def test_python_in_the_browser_extends_a_run_also_after_a_restart() -> None:
+    opened = stage_commands.command(77, {"extend": 50}, 3, f"{RAFT}&live=1")
+    while stage_commands.turn(77, 500):
+        pass
+    assert stage_commands.command(77, {"extend": 70}, **opened)["revision"] == 4
+    frame = stage_commands.turn(77, 500)
+    stage_commands.close(77)
+    assert (frame["until"], frame["digest"]) == (70, toys.run(f"{RAFT}&live=1&until=70").digest())
 
 
 def test_withheld_messages_are_not_counted_as_sent() -> None:

@@ -43,6 +43,11 @@ def test_what_a_browser_really_sends() -> None:
     assert shown(answer) == parse(f"{ORDERS}/?n=5&net=1-3&fifo=1").text
 
 
+def test_the_form_switches_a_live_run_on_and_off() -> None:
+    assert shown(ask("live=0&live=1&until=60")).endswith("&live=1&until=60")
+    assert "live" not in shown(ask("live=0&until=60"))
+
+
 def test_absent_fields_keep_their_defaults() -> None:
     assert shown(ask("n=5")) == parse(f"{ORDERS}/?n=5").text
 
