@@ -35,8 +35,9 @@ const SECONDS = 10;
  * @param {import("../connection/lab-socket.js").Connect} stage.connect
  * @param {(text: string) => void} stage.open shows another run
  * @param {(tab: string) => void} stage.openTab of the side panel
+ * @param {{update: (view: {faults: string[] | null}) => void}} stage.diagram
  */
-export function createChallenge({ store, session, connect, open, openTab }) {
+export function createChallenge({ store, session, connect, open, openTab, diagram }) {
   const { description } = store.get();
   const body = byId("stage").ownerDocument.body;
   /** @type {Held | null} */
@@ -57,6 +58,7 @@ export function createChallenge({ store, session, connect, open, openTab }) {
     lab.stop();
     held = then = null;
     set(body, { "data-locked": null });
+    diagram.update({ faults: null });
     markCurrent(byId("challenges"), `${scenario}#${aim}`);
     if (!aim) return panel.end();
     openTab("tab-why");
@@ -74,6 +76,7 @@ export function createChallenge({ store, session, connect, open, openTab }) {
       answer: null, steps: null, hints: 0, shown: "", done: false,
     };
     set(body, { "data-locked": locked });
+    diagram.update({ faults: Object.keys(challenge.allowed).filter((kind) => challenge.allowed[kind] > 0) });
     panel.begin({
       head: `Challenge${known ? ` · ${known.level}` : ""}${isSolved(held.link) ? " · solved before" : ""}`,
       title: known?.title ?? goalText(challenge.goal, description.properties), text: known?.text ?? "",

@@ -18,6 +18,7 @@
  * @property {(from: number) => void} [onFold] a stretch is to be folded or unfolded
  * @property {(selection: Selection|null) => void} [onSelect]
  * @property {(selection: Selection, anchor: DOMRect) => void} [onOpen]
+ * @property {(change: import("../interventions/intervention.js").Change) => void} [onChange] without it there are no controls
  * @property {(message: string|null) => void} [onHover]
  * @property {(count: number, y: number) => void} [onScrub]
  * @property {(left: string, right: string, at: number, anchor: DOMRect) => void} [onGap]
@@ -29,15 +30,18 @@
  * @property {boolean} [led] it does not scroll by itself: something else does that for it
  */
 
+import { createMessageControls } from "./controls/message-controls.js";
+import { createNodeControls } from "./controls/node-controls.js";
 import { drawCausality } from "./draw/causality.js";
 import { drawView, movingParts } from "./draw/draw.js";
 import { animateEvents } from "./draw/event-animations.js";
 import { listenToFolds } from "./draw/folds.js";
 import { currentEvent } from "./draw/highlights.js";
 import { createLayers } from "./draw/layers.js";
-import { paperHeight, sizePaper } from "./draw/paper.js";
+import { placeOnHead, roomInHeads } from "./draw/lifeline-heads.js";
+import { drawPaper, paperHeight, sizePaper } from "./draw/paper.js";
 import { createPlayheadAnimation } from "./draw/playhead-animation.js";
-import { listenToPointer } from "./input/click-and-scrub.js";
+import { listenToPointer, messageAt } from "./input/click-and-scrub.js";
 import { drawHandles } from "./input/drag-handles.js";
 import { createDragging } from "./input/drag.js";
 import { layout, nowAt } from "./layout/layout.js";
@@ -45,12 +49,15 @@ import { blankView } from "./layout/view.js";
 import { anchorOf, elementOf, nearest } from "./lookup.js";
 import { isPrinted } from "./before-and-after-print.js";
 import { createViewport } from "./scrolling.js";
+import { hasNodeControls } from "../interventions/quick-actions.js";
 import { countAt } from "../player/playback.js";
 import { shiftOf } from "../run/causal-steps.js";
 import { stateAt } from "../run/messages-and-faults.js";
-import { textMeasure } from "../ui/svg.js";
+import { setAttributes, textMeasure } from "../ui/svg.js";
 
 const FONT = "600 13px system-ui, sans-serif";
+/** A phone on its side, where diagram.css makes the heads lower. */
+const LOW_WINDOW = "(max-height: 27rem) and (pointer: coarse)";
 
 /** @param {HTMLElement} root @param {Callbacks} callbacks */
 export function createDiagram(root, callbacks = {}) {
@@ -67,12 +74,21 @@ export function createDiagram(root, callbacks = {}) {
   const now = () => view.spot?.place ?? nowAt(marks.scale.times, view.count, view.fraction);
   const present = () => (view.rate > 0 ? motion.present() : now());
   const anchor = (/** @type {Selection} */ selection) => anchorOf(frame, selection);
+  /** @param {number} x @param {number} y */
+  const nearestShown = (x, y) => nearest(marks, x, y, view.spoilers ? Infinity : view.count);
+  const lowWindow = matchMedia(LOW_WINDOW);
+  const messageControls = createMessageControls(root, view, {
+    ...callbacks, focus, highlight: hover, signal: ended.signal,
+    messageAt: (event) => messageAt(event, frame.paper, { nearest: nearestShown }),
+  });
+  const nodeControls = createNodeControls(root, frame.nodes, view, callbacks.onChange);
 
   function measureUp() {
     const printed = isPrinted(root);
     const width = printed ? frame.scroller.clientWidth || marks.settings.width : eye.width();
     const settings = { ...view, width, printed, measure, narrowest: callbacks.narrowest };
     marks = layout(view.trace, view.story, settings, marks);
+    makeRoomInHeads();
   }
 
   /** @param {number} at where the playhead is */
@@ -80,20 +96,35 @@ export function createDiagram(root, callbacks = {}) {
     if (marks.settings.printed) return drawForPrint(at);
     const range = eye.range();
     const sight = eye.sight();
+    drawHeads();
     drawView(frame, marks, view, range, {
       pinned: messageOf(view.selection), cause: messageOf(view.cause), hovered: view.hovered, now: at,
       focused: messageOf(focusing) ?? focused(), current: marks.events[currentEvent(view)]?.message ?? null,
       jumping: eye.isJumping(), sight: { ...sight, left: sight.left + marks.lanes.axis },
-    });
+    }, nodeControls.legend());
     if (callbacks.onAim) drawHandles(frame, marks, view, range);
     drawCausality(frame, marks, view, view.hovered, range);
     move(at);
+    messageControls.draw();
+  }
+
+  function drawHeads() {
+    const state = stateAt(view.trace, view.count);
+    drawPaper(frame, marks, view, state);
+    nodeControls.draw(state, (overlay, id) => placeOnHead(overlay, id, marks.lanes));
+  }
+
+  /** The controls can make the heads taller, so this comes before any scrolling. */
+  function makeRoomInHeads() {
+    const { rings, controls } = roomInHeads(marks, lowWindow.matches);
+    setAttributes(root, { "data-rings": rings, "data-controls": callbacks.onChange && hasNodeControls(view) && controls });
   }
 
   /** Paper shows the finished run, unless the future is hidden. @param {number} at */
   function drawForPrint(at) {
     const range = { from: 0, to: paperHeight(marks, view) };
     const shown = view.spoilers && !view.spot ? { ...view, count: marks.events.length } : view;
+    drawPaper(frame, marks, shown, stateAt(shown.trace, shown.count));
     drawView(frame, marks, shown, range, {
       pinned: null, cause: null, hovered: null, focused: null, current: null, now: at,
       sight: { ...range, left: marks.lanes.axis, right: marks.lanes.width },
@@ -101,8 +132,11 @@ export function createDiagram(root, callbacks = {}) {
     drawCausality(frame, marks, view, null, range);
   }
 
-  const move = (/** @type {number} */ at) =>
+  /** @param {number} at */
+  function move(at) {
     motion.place(movingParts(frame, marks, view.count), at, view.rate);
+    nodeControls.move();
+  }
 
   /** @param {Partial<View>} next */
   function update(next) {
@@ -118,9 +152,10 @@ export function createDiagram(root, callbacks = {}) {
     if (turned || next.trace || next.story || next.description || next.ruler || next.unfolded || next.curtain) {
       measureUp();
     }
+    if ("controls" in next || "faults" in next) makeRoomInHeads();
     if (view.count !== before) {
       sizePaper(frame, marks, view);
-      eye.reveal(now(), view.rate); // now, or all would be drawn where nobody looks
+      eye.reveal(now(), view.rate, marks.live); // now, or all would be drawn where nobody looks
     }
     draw();
     if (turned) eye.shift(shiftOf(times, marks.scale.times, view.count, eye.sight()));
@@ -134,7 +169,7 @@ export function createDiagram(root, callbacks = {}) {
     const shifted = spot?.place !== view.spot?.place;
     Object.assign(view, { count, fraction, rate, spot: spot ?? null });
     // Scrolling comes first, or a jump would draw the old place and then the new one.
-    if (turned || shifted || rate > 0) eye.reveal(now(), rate);
+    if (turned || shifted || rate > 0) eye.reveal(now(), rate, marks.live);
     (turned ? draw : move)(now());
     animateEvents(frame, marks, before, count);
   }
@@ -175,7 +210,7 @@ export function createDiagram(root, callbacks = {}) {
 
   listenToFolds(frame.folds, (from) => callbacks.onFold?.(from), ended.signal);
   listenToPointer(frame, {
-    drag, anchor, rove, hover, selectTick,
+    drag, anchor, rove, selectTick,
     selectViolation: (seq) => callbacks.onSelect?.({ type: "property", name: marks.events[seq].property ?? "" }),
     movesFocus: () => focusing !== null,
     band: (seq, rect) => callbacks.onBand?.(seq, rect),
@@ -183,7 +218,7 @@ export function createDiagram(root, callbacks = {}) {
     open: (selection, rect) => callbacks.onOpen?.(selection, rect),
     part: (left, right, rect) => callbacks.onGap?.(left, right, currentTick(view), rect),
     scrub: (y) => callbacks.onScrub?.(countAt(marks.scale.times, y), y),
-    nearest: (x, y) => nearest(marks, x, y),
+    nearest: nearestShown,
   }, ended.signal);
 
   return {
@@ -193,6 +228,7 @@ export function createDiagram(root, callbacks = {}) {
     focus, anchor,
     showEvent: (/** @type {number} */ seq) => eye.show(marks.scale.y[seq]),
     destroy() {
+      messageControls.hide();
       ended.abort();
       eye.close();
       motion.stop();

@@ -13,11 +13,12 @@ import { elementByKey } from "../ui/svg.js";
 const REACH = 14;
 
 /** The message whose arrow is nearest to a place on the paper.
- * @param {Marks} marks @param {number} x @param {number} y @returns {string|null} */
-export function nearest(marks, x, y) {
+ * @param {Marks} marks @param {number} x @param {number} y
+ * @param {number} [known] how many events are shown @returns {string|null} */
+export function nearest(marks, x, y, known = Infinity) {
   let best = { name: /** @type {string|null} */ (null), away: REACH };
-  for (const thing of marks.shelves.find(y - REACH, y + REACH)) {
-    if (thing.type !== "arrow") continue;
+  for (const thing of [...marks.shelves.find(y - REACH, y + REACH), ...marks.open]) {
+    if (thing.type !== "arrow" || thing.seq >= known) continue;
     const away = distance(thing.way, x, y);
     if (away < best.away) best = { name: thing.message.name, away };
   }

@@ -18,6 +18,8 @@ const SLIGHT = 12;
 const SETTLED_MS = 150;
 /** The flag of the playhead reaches so far below it. */
 const FLAG_PX = 20;
+/** Scrolling takes a moving playhead from one share of the height to another. Below a live one is nothing to see. */
+const TURN = { usual: { from: 0.82, to: 0.3 }, live: { from: 0.92, to: 0.65 } };
 
 /** @param {Frame} frame @param {() => void} redraw @param {() => void} remeasure on a new width
  * @param {boolean} [led] something else brings the playhead into sight */
@@ -95,17 +97,22 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     look();
     // The legend and the labels at the edges depend on exactly what is in sight.
     clearTimeout(scrolling);
-    scrolling = setTimeout(redraw, SETTLED_MS);
+    scrolling = setTimeout(() => {
+      scrolling = undefined;
+      redraw();
+    }, SETTLED_MS);
   });
   for (const hand of ["wheel", "touchmove", "leaf"]) on(hand, () => { follows = false; });
 
-  /** @param {number} now @param {number} rate */
-  function reveal(now, rate) {
+  /** @param {number} now @param {number} rate @param {boolean} live */
+  function reveal(now, rate, live) {
     const y = now - top();
-    if (rate === 0) follows = true;
+    // A live run never pauses by itself, so scrolling back to its playhead follows it again.
+    if (rate === 0 || (live && !scrolling && y > 0 && y < high())) follows = true;
     if (!follows || led) return;
+    const { from, to } = live ? TURN.live : TURN.usual;
     if (rate > FAST) scrollTo(now - high() * 0.6, false);
-    else if (rate > 0 && (y < 0 || y > high() * 0.82)) scrollTo(now - high() * 0.3, true);
+    else if (rate > 0 && (y < 0 || y > high() * from)) scrollTo(now - high() * to, true);
     // At rest the user reads what led to the playhead, so most of the window shows the past.
     else if (y < 0 || y > high() - FLAG_PX) scrollTo(now - high() * 0.8, false);
   }

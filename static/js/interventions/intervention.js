@@ -60,19 +60,11 @@ export function whyNoSuchFault(description, fault) {
   return description.menu.includes(fault) ? undefined : MISSING.get(fault);
 }
 
-/** Why nothing can happen any more at the playhead's next tick.
- * @param {View} view @returns {string | undefined} */
-export function whyRunIsOver({ trace, next }) {
-  const until = trace.header?.until;
-  const ended = until !== undefined && next > until;
-  return ended ? `the run stops at tick ${until}; step back first` : undefined;
-}
-
 /** Whether all that happens has happened before a change at the playhead would take effect.
  * @param {View} view */
 function isLate({ trace, next }) {
   const last = trace.events.findLast((event) => event.kind !== "run-ended")?.at ?? 0;
-  return trace.done && next > last;
+  return trace.done && !trace.header?.live && next > last;
 }
 
 /** When a change at the playhead takes effect. @param {View} view */

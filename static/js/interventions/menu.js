@@ -28,7 +28,7 @@ export function createMenu(root, view, { act, back }) {
     const { title, text } = describeSelected(held, view());
     const list = el("div");
     fill(root, el("h2", { id: "menu-title", tabindex: -1 }, title),
-      text && el("p", { class: "small muted" }, text), list);
+      text && el("p", { class: "small muted menu-about" }, text), list);
     const actions = actionsFor(held, view()).filter((one) => !one.opens);
     drawActions(list, actions, { choose, settle }, opened);
     showOnTop(root);

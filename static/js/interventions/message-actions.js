@@ -33,7 +33,7 @@ function gone(message) {
 }
 
 /** @param {StoryMessage} message @param {View} view @returns {Action[]} */
-function drop(message, { trace, description }) {
+export function drop(message, { trace, description }) {
   const text = `drop:${message.name}`;
   if (inForce(trace, text).includes(text)) {
     return [{ ...undoAction("drop", "Undo drop", [text]), key: "D" }];

@@ -1,7 +1,6 @@
 // What can be done to a node.
 import {
-  additionOf, inForce, isDuring, lateHelp, tooLate, undoAction, whyNoSuchFault, whyRunIsOver,
-  withUndo,
+  additionOf, inForce, isDuring, lateHelp, tooLate, undoAction, whyNoSuchFault, withUndo,
 } from "./intervention.js";
 import { isolate } from "./partition-actions.js";
 import { formatValue, nodeTitle } from "../text/format.js";
@@ -19,7 +18,10 @@ const SHOWN_TIMERS = 4;
 /** @param {string} id @param {View} view @returns {Action[]} */
 export function nodeActions(id, view) {
   const all = [requests, coins, crash, recover, traitor, desk, pause, isolate, timers];
-  return all.flatMap((make) => make(id, view));
+  const actions = all.flatMap((make) => make(id, view));
+  // These come last, so that “Undo restart” never stands where “Restart” stood a moment ago.
+  const isUndo = (/** @type {Action} */ action) => /^undo-(crash|recover|pause|heal)$/.test(action.id);
+  return [...actions.filter((one) => !isUndo(one)), ...actions.filter(isUndo)];
 }
 
 /** Since when the node is down or paused at the playhead, if it is.
@@ -31,10 +33,9 @@ function since(id, { trace, story, count }, type) {
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */
-function crash(id, view) {
+export function crash(id, view) {
   const text = `crash:${id}@${view.next}`;
-  const reason = whyNoSuchFault(view.description, "crash") ?? since(id, view, "down") ?? whyRunIsOver(view)
-    ?? tooLate(view);
+  const reason = whyNoSuchFault(view.description, "crash") ?? since(id, view, "down") ?? tooLate(view);
   const key = since(id, view, "down") ? undefined : "X";
   const action = { id: "crash", label: "Crash", key, reason, help: lateHelp(view),
     change: additionOf(text) };
@@ -42,10 +43,10 @@ function crash(id, view) {
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */
-function recover(id, view) {
+export function recover(id, view) {
   const isDown = since(id, view, "down");
   const up = isDown ? undefined : `${nodeTitle(view.trace, id)} is up`;
-  const reason = whyNoSuchFault(view.description, "recover") ?? up ?? whyRunIsOver(view);
+  const reason = whyNoSuchFault(view.description, "recover") ?? up;
   const text = `recover:${id}@${view.next}`;
   const key = isDown ? "X" : undefined;
   const action = { id: "recover", label: "Restart", key, reason, change: additionOf(text) };
@@ -59,7 +60,7 @@ function pause(id, view) {
   /** @type {Action} */
   const action = {
     id: "pause", label: "Pause",
-    reason: whyNoSuchFault(description, "pause") ?? asleep ?? whyRunIsOver(view) ?? tooLate(view),
+    reason: whyNoSuchFault(description, "pause") ?? asleep ?? tooLate(view),
     help: lateHelp(view),
     fields: [{ name: "ticks", label: "For how many ticks", type: "ticks", value: "10" }],
     change: ({ ticks }) => mergedPause(trace, id, next, next + Number(ticks)),
@@ -86,7 +87,7 @@ function traitor(id, { trace, description, next }) {
     id: "traitor", label: held.length ? "Choose another strategy" : "Make it lie",
     key: held.length ? undefined : "T",
     reason: whyNoSuchFault(description, "traitor"),
-    fields: [strategyField(description.strategies ?? []), whenField(next)],
+    fields: [strategyField(description), whenField(next)],
     change: ({ strategy, when }) => ({ add: `${start}${strategy}${when}`, remove: held }),
   };
   return withUndo(action, "Make it honest again", held);
@@ -102,11 +103,11 @@ function desk(id, { trace, description }) {
   }];
 }
 
-/** @param {{name: string, doc: string}[]} strategies @returns {Field} */
-function strategyField(strategies) {
+/** @param {View["description"]} description @returns {Field} */
+function strategyField({ strategies = [], default_strategy: usual }) {
   const choices = strategies.map(({ name, doc }) =>
     ({ value: name, label: name.replaceAll("_", " "), note: doc }));
-  const value = choices[0]?.value ?? "";
+  const value = usual || (choices[0]?.value ?? "");
   return { name: "strategy", label: "Strategy", type: "choice", value, choices };
 }
 
@@ -137,7 +138,7 @@ function ask(id, { name, label, args }, view) {
   const fields = args.map(argumentField);
   return {
     id: `request-${name}`, label,
-    reason: since(id, view, "down") ?? whyRunIsOver(view),
+    reason: since(id, view, "down"),
     fields: fields.length ? fields : undefined,
     change: (values) => {
       const said = args.map((arg) => `${arg.name}=${values[arg.name]}`).join(",");

@@ -1,8 +1,7 @@
 // What can be done to the network: partition it between two nodes, isolate a node, heal or change a
 // partition.
 import {
-  additionOf, inForce, isDuring, lateHelp, tooLate, undoAction, whyNoSuchFault, whyRunIsOver,
-  withUndo,
+  additionOf, inForce, isDuring, lateHelp, tooLate, undoAction, whyNoSuchFault, withUndo,
 } from "./intervention.js";
 
 /** @typedef {import("./intervention.js").Action} Action */
@@ -13,7 +12,9 @@ import {
 
 /** @param {string} id @param {View} view @returns {Action[]} */
 export function isolate(id, view) {
-  return [partition([id], "Isolate this node", view), ...heal(view)];
+  const custom = partition([id], "Partition the network", view);
+  const change = () => custom.change({ side: id, kind: "cut", way: "/" });
+  return [{ id: "isolate", label: "Isolate this node", reason: custom.reason, change }, custom, ...heal(view)];
 }
 
 /** @param {string[]} side @param {View} view @returns {Action[]} */
@@ -34,7 +35,7 @@ function partition(side, label, view) {
   const ids = nodes.map((node) => node.id);
   return {
     id: "cut", label, key: "P",
-    reason: whyNoSuchFault(view.description, "partition") ?? whyRunIsOver(view) ?? tooLate(view),
+    reason: whyNoSuchFault(view.description, "partition") ?? tooLate(view),
     help: lateHelp(view),
     fields: [
       { name: "side", label: "On one side", type: "nodes", value: side.join(","), choices },
@@ -63,10 +64,10 @@ function parting({ side, kind, way, until }, ids, at) {
 }
 
 /** @param {View} view @returns {Action[]} */
-function heal(view) {
+export function heal(view) {
   if (whyNoSuchFault(view.description, "partition")) return [];
   const open = view.story.partitions.some((one) => isDuring(one, view.count));
-  const reason = open ? whyRunIsOver(view) : "the network is not partitioned at this tick";
+  const reason = open ? undefined : "the network is not partitioned at this tick";
   const change = additionOf(`heal@${view.next}`);
   const action = { id: "heal", label: "Heal the network", reason, change };
   return withUndo(action, "Undo heal", inForce(view.trace, "heal@"));

@@ -33,30 +33,23 @@ export function createMapLayers(root) {
   const nodes = html("div", { class: "mp-nodes", role: "group", "aria-label": "Nodes" });
   const dots = html("div", { class: "mp-dots", role: "group", "aria-label": "Messages in flight" });
   const more = html("p", { class: "mp-more" });
+  const legend = html("p", { class: "mp-key", "aria-hidden": "true" });
   root.classList.add("mp");
-  root.replaceChildren(ground, lines, nodes, dots, more);
-  return { ground, channels, walls, lines, nodes, dots, more };
+  root.replaceChildren(ground, lines, nodes, dots, more, legend);
+  return { ground, channels, walls, lines, nodes, dots, more, legend };
 }
 
-/** Who speaks to whom, and the walls between them. @param {Frame} frame @param {View} view
+/** Who has spoken to whom, and the walls between them. @param {Frame} frame @param {View} view
  * @param {Places} places */
 export function drawGround({ channels, walls }, view, places) {
-  const { story, count, spoilers } = view;
-  const until = spoilers ? story.length : count;
+  const { story, count } = view;
   const cuts = story.partitions.filter(({ fromSeq, toSeq }) =>
     fromSeq < count && (toSeq === null || toSeq >= count));
-  const same = drawn.get(channels);
-  if (same?.story !== story || same.places !== places || same.until !== until) {
-    drawn.set(channels, { story, places, until });
-    setAttributes(channels, { d: channelsOf(story, places, until) });
-  }
+  setAttributes(channels, { d: channelsOf(story, places, count) });
   reconcile(walls, cuts, ({ kind, fromSeq }) => `${kind} ${fromSeq}`,
     ({ kind, groups }) => makeWall(kind, partitionLine(places, groups)), () => {},
     () => `${places.width} ${places.height} ${places.at.size}`);
 }
-
-/** @type {WeakMap<Element, {story: object, places: object, until: number}>} */
-const drawn = new WeakMap();
 
 /** @param {string} kind @param {import("./partitions.js").Wall} wall */
 const makeWall = (kind, { d, top }) => svg("g", { class: "mp-wall", "data-kind": kind }, [
@@ -123,7 +116,7 @@ export function drawFlights({ lines, dots }, view, places, flights, chosen) {
       "data-hue": hue, "data-lie": flight.message.lie, "data-stage": flight.stage,
       "data-weight": flight.message.look?.weight, "data-chosen": picked, title: label,
       tabindex: flight === tabbed ? 0 : -1,
-      "aria-label": messageName(flight.message, label, count),
+      "aria-label": messageName(flight.message, label, count).replace(/in flight.*$/, "in flight"),
     });
   });
 }

@@ -10,8 +10,12 @@ import { box, meet } from "../diagram/layout/boxes.js";
 
 /** Shares of the line to try, the middle first. */
 const SHARES = [0.5, 0.36, 0.64, 0.24, 0.76, 0.43, 0.57, 0.3, 0.7];
-const LETTER = 7.2;
-const HIGH = 16;
+/** The size of a letter, in shares of the font size. */
+const LETTER = 0.6;
+const HIGH = 4 / 3;
+
+/** The font size in px of the words on a map with discs of this radius. @param {number} r */
+export const fontSize = (r) => Math.max(Math.round(r * 0.46), 12);
 
 /** @param {Flight} flight @param {number} share @returns {Point} */
 const pointOf = ({ path: { x0, y0 }, to }, share) =>
@@ -25,7 +29,7 @@ export function sharesOf(flights, said, { at, r }, before) {
   const taken = [...at.values()].map(({ x, y }) => box(x, y, 2 * r, 2 * r));
   const boxOf = (/** @type {Flight} */ flight, /** @type {number} */ share) => {
     const { x, y } = pointOf(flight, share);
-    return box(x, y, said(flight).length * LETTER, HIGH);
+    return box(x, y, said(flight).length * LETTER * fontSize(r), HIGH * fontSize(r));
   };
   const known = (/** @type {Flight} */ { key }) => before.has(key);
   const inOrder = [...flights.filter(known), ...flights.filter((one) => !known(one))];

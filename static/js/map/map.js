@@ -6,12 +6,17 @@
  * @typedef {import("./draw.js").View} View
  * @typedef {import("./messages.js").Flight} Flight
  * @typedef {{onSelect: (selection: Selection|null) => void,
- *   onOpen: (selection: Selection, anchor: DOMRect) => void}} Callbacks
+ *   onOpen: (selection: Selection, anchor: DOMRect) => void,
+ *   onChange?: import("../diagram/diagram.js").Callbacks["onChange"]}} Callbacks
  */
 
+import { createMessageControls } from "../diagram/controls/message-controls.js";
+import { createNodeControls } from "../diagram/controls/node-controls.js";
+import { drawLegend } from "../diagram/draw/legend.js";
 import { createPlayheadAnimation } from "../diagram/draw/playhead-animation.js";
 import { nowAt } from "../diagram/layout/time-scale.js";
 import { createMapLayers, drawFlights, drawGround, drawNodes } from "./draw.js";
+import { fontSize } from "./labels.js";
 import { flightsAt } from "./messages.js";
 import { nodePositions } from "./node-positions.js";
 import { stateAt } from "../run/messages-and-faults.js";
@@ -19,6 +24,8 @@ import { elementByKey, setAttributes, write } from "../ui/svg.js";
 
 /** So many messages under way are drawn singly. */
 const FLIGHTS = 120;
+/** The room that a control needs beside its disc. */
+const CONTROL_PX = 100;
 const KEYS = new Map([["ArrowDown", 1], ["ArrowUp", -1]]);
 
 /** @param {HTMLElement} root @param {View} first @param {Callbacks} callbacks */
@@ -31,31 +38,57 @@ export function createMap(root, first, callbacks) {
   let flights = [];
 
   const now = () => nowAt(view.times, view.count, view.fraction);
-  const move = () => motion.place(moversOf(), now(), view.rate);
+  const focus = (/** @type {Selection} */ selection) => elementOf(selection)?.focus();
+  const messageControls = createMessageControls(root, view, {
+    ...callbacks, focus,
+    highlight: (hovered) => hovered !== view.hovered && update({ hovered }),
+    messageAt: ({ target }) => /** @type {Element} */ (target).closest("[data-name]")?.getAttribute("data-name") ?? null,
+  });
+  const nodeControls = createNodeControls(root, frame.nodes, view, callbacks.onChange);
+
+  function move() {
+    motion.place(moversOf(), now(), view.rate);
+    nodeControls.move();
+  }
+
+  /** @param {HTMLElement} overlay @param {string} id */
+  function placeOnDisc(overlay, id) {
+    const { x, y } = places.at.get(id) ?? { x: 0, y: 0 };
+    overlay.style.translate = `${x.toFixed(1)}px ${y.toFixed(1)}px`;
+    // The control stands on the outer side, where no line passes, if there is room.
+    const outside = Math.min(x, places.width - x) > places.r + CONTROL_PX;
+    setAttributes(overlay, { "data-side": (x < places.width / 2 - 1) === outside ? "left" : "right" });
+  }
 
   function settle() {
     const size = { width: root.clientWidth, height: root.clientHeight };
     const nodes = view.trace.header?.nodes ?? [];
     places = nodePositions(nodes, view.description?.layout, size);
-    setAttributes(root, { "data-nodes": places.nodes, "data-shape": places.shape });
+    setAttributes(root, {
+      "data-nodes": places.nodes, "data-shape": places.shape, "data-controls": places.roomy ? "beside" : "selected",
+    });
     root.style.setProperty("--r", `${places.r}px`);
+    root.style.fontSize = `${fontSize(places.r)}px`;
     for (const sheet of [frame.ground, frame.lines]) setAttributes(sheet, size);
     draw();
   }
 
   function draw() {
     const state = stateAt(view.trace, view.count);
-    const chosen = view.selection?.type === "message" ? view.selection.name : null;
+    const chosen = view.selection?.type === "message" ? view.selection.name : view.hovered;
     const scene = { story: view.story, places, count: view.count, inFlight: state.inFlight };
     const all = flightsAt(scene, view.times, chosen);
     flights = all.slice(0, FLIGHTS);
     drawGround(frame, view, places);
     drawNodes(frame, view, places, state);
+    nodeControls.draw(state, placeOnDisc);
+    drawLegend(frame.legend, nodeControls.legend());
     drawFlights(frame, view, places, flights, chosen);
     write(frame.more, all.length > FLIGHTS
       ? `${(all.length - FLIGHTS).toLocaleString("en")} more messages in flight are not drawn`
       : "");
     move();
+    messageControls.draw();
   }
 
   const moversOf = () => flights.flatMap(({ key, path, stage }) => {
@@ -86,8 +119,7 @@ export function createMap(root, first, callbacks) {
   new ResizeObserver(settle).observe(root);
   takeHold(root, frame, callbacks);
   return {
-    update, move: advance,
-    focus: (/** @type {Selection} */ selection) => elementOf(selection)?.focus(),
+    update, move: advance, focus,
     anchor: (/** @type {Selection} */ selection) =>
       elementOf(selection)?.getBoundingClientRect() ?? null,
   };

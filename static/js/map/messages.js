@@ -117,16 +117,24 @@ function shareOf(message, partitions, places, { from, to }) {
   return share;
 }
 
-/** Who has spoken to whom, as one line for each pair: all of the run, or what has been seen of it.
+/** @type {WeakMap<StoryMessage[], {read: number, pairs: Map<string, StoryMessage>}>} */
+const readings = new WeakMap();
+
+/** The first message between each two nodes. It reads on as the list grows. @param {StoryMessage[]} messages */
+function firstMessages(messages) {
+  const { read, pairs } = readings.get(messages) ?? { read: 0, pairs: new Map() };
+  for (const message of messages.slice(read)) {
+    const pair = [message.from, message.to].sort().join(" ");
+    if (message.from !== message.to && !pairs.has(pair)) pairs.set(pair, message);
+  }
+  readings.set(messages, { read: messages.length, pairs });
+  return [...pairs.values()];
+}
+
+/** Who has spoken to whom before the playhead, as one line for each pair.
  * @param {Story} story @param {Places} places @param {number} count @returns {string} */
 export function channelsOf(story, places, count) {
-  /** @type {Map<string, string[]>} */
-  const pairs = new Map();
-  for (const { from, to, sent } of story.messages) {
-    if (sent >= count) break;
-    if (from !== to) pairs.set(from < to ? `${from} ${to}` : `${to} ${from}`, [from, to]);
-  }
-  return [...pairs.values()].map(([a, b]) => {
+  return firstMessages(story.messages).filter(({ sent }) => sent < count).map(({ from: a, to: b }) => {
     const one = places.at.get(a);
     const other = places.at.get(b);
     return one && other

@@ -9,6 +9,7 @@
  * @property {Map<string, Point>} at
  * @property {number} r radius of a node's disc
  * @property {"wide"|"compact"} nodes whether there is room for words under each disc
+ * @property {boolean} roomy whether there is room for a control beside each disc
  * @property {number} middle words stand above the discs above it, below the others: none on a line
  * @property {string} shape
  * @property {number} width
@@ -16,8 +17,12 @@
  */
 
 /** Nodes keep away from the edge, more where their words stand. */
-const EDGE = { x: 64, top: 76, bottom: 76 };
+const EDGE = { x: 64, y: 84 };
 const LARGEST = 24;
+/** On a map larger than this, a few nodes grow with the map, and their words with them. */
+const USUAL = { width: 600, height: 380, nodes: 9 };
+/** From this distance between two discs on there is room for a control. */
+const CONTROL_PX = 120;
 const SMALLEST = 12;
 /** From this distance between neighbours on there is room for words. */
 const WORDS = 96;
@@ -50,16 +55,18 @@ function packed(roles) {
  * @param {{width: number, height: number}} size @returns {Places} */
 export function nodePositions(nodes, declared, { width, height }) {
   const { shape, rows } = shapeFor(declared, nodes);
+  const zoom = nodes.length > USUAL.nodes ? 1 : Math.max(Math.min(width / USUAL.width, height / USUAL.height), 1);
   const room = {
-    x: width / 2, y: (EDGE.top + height - EDGE.bottom) / 2,
-    rx: Math.max(width / 2 - EDGE.x, 40), ry: Math.max((height - EDGE.top - EDGE.bottom) / 2, 40),
+    x: width / 2, y: height / 2,
+    rx: Math.max(width / 2 - EDGE.x * zoom, 40), ry: Math.max(height / 2 - EDGE.y * zoom, 40),
   };
   const found = shape === "layers" ? inRows(nodes, rows, room) : around(nodes, shape, rows, room);
   const at = new Map(nodes.map(({ id }, index) => [id, found[index]]));
   const away = nearest(found);
-  const r = Math.round(Math.min(LARGEST, Math.max(SMALLEST, away * 0.36)));
+  const r = Math.round(Math.max(SMALLEST, Math.min(LARGEST, away * 0.36), Math.min(LARGEST * zoom, away * 0.22)));
   return {
     at, r, middle: room.y - r, nodes: away >= WORDS ? "wide" : "compact", shape, width, height,
+    roomy: width >= USUAL.width && away - 2 * r >= CONTROL_PX,
   };
 }
 

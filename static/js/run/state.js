@@ -4,7 +4,8 @@
  *
  * @typedef {import("../types.js").Trace} Trace
  * @typedef {import("../types.js").WireEvent} WireEvent
- * @typedef {{name: string, due: number}} Timer `due`: the tick at which it fires
+ * @typedef {{name: string, due: number, countdown?: import("../wire.js").Countdown}} Timer
+ *   `due`: the tick at which it fires
  * @typedef {{state: {[field: string]: any}, timers: readonly Timer[],
  *   started: boolean, up: boolean, paused: boolean,
  *   downSince?: number, traitor: string|null, waits?: import("../wire.js").Waiting|null,
@@ -113,8 +114,8 @@ const withoutTimer = (timers, timer) =>
   timers.filter(({ name }) => name.split(".")[1] !== timer.split(".")[1]);
 
 /** @type {Step} */
-function setTimer(_, { timer = "", due = 0 }, node) {
-  node.timers = [...withoutTimer(node.timers, timer), { name: timer, due }];
+function setTimer(_, { timer = "", due = 0, countdown }, node) {
+  node.timers = [...withoutTimer(node.timers, timer), { name: timer, due, ...countdown && { countdown } }];
 }
 
 /** @type {Step} */
@@ -125,7 +126,7 @@ function endTimer(_, { timer = "" }, node) {
 /** A timer that is due during a pause fires when the pause ends. @type {Step} */
 function pause(_, { until = 0 }, node) {
   node.paused = true;
-  node.timers = node.timers.map(({ name, due }) => ({ name, due: Math.max(due, until) }));
+  node.timers = node.timers.map((timer) => ({ ...timer, due: Math.max(timer.due, until) }));
 }
 
 /** @type {{[kind: string]: Step}} */

@@ -62,7 +62,9 @@ export function createTour(stage, tour, tab) {
     const view = { number, isLast: number === steps.length, step: step(), attempt: attempt(), away, notice };
     drawAttempt(view, actions);
     mark(namesShown(view));
-    set(tab.document.body, { "data-predicting": step().question !== null && !attempt().done });
+    const predicting = step().question !== null && !attempt().done;
+    set(tab.document.body, { "data-predicting": predicting });
+    stage.diagram.update({ countdowns: !predicting, controls: !predicting });
     set(byId("diagram"), { "aria-busy": String(moments.isLoading()) });
   }
 

@@ -72,7 +72,9 @@ function ended(name, mine, theirs) {
   if (mine.fate === "dropped" && theirs.fate !== "dropped") return `${name} is dropped`;
   if (theirs.fate === "dropped" && mine.fate !== "dropped") return `${name} is no longer dropped`;
   if (mine.endAt === null) return `${name} is still on its way`;
-  if (theirs.endAt === null || mine.endAt === theirs.endAt) return `${name} ends otherwise`;
+  if (theirs.endAt === null) return `${name} arrives`;
+  if (mine.fate === "dropped") return `${name} is dropped ${mine.by === theirs.by ? "at another moment" : "for another reason"}`;
+  if (mine.endAt === theirs.endAt) return `${name} arrives in a different order`;
   return `${name} arrives ${sooner(mine.endAt, theirs.endAt)}`;
 }
 

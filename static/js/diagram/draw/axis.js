@@ -28,7 +28,8 @@ export function drawAxis({ ticks, pointer }, marks, view, from, to, flag) {
     (tick) => `${tick.y} ${tick.from} ${tick.quiet} ${axis} ${!marks.scale.steps}`);
   // The flag takes over the number that it covers. At the end of a run it covers none.
   const atEnd = view.trace.done && view.count >= marks.events.length - 1 && !view.spot && !marks.scale.steps;
-  write(pointer, atEnd && !shown.some(isCovered) ? "now" : String(flagOf(marks, view)));
+  const running = marks.live && view.rate > 0 && !view.spot && !marks.scale.steps;
+  write(pointer, running || (atEnd && !shown.some(isCovered)) ? "now" : String(flagOf(marks, view)));
 }
 
 /** @param {TickMark} tick @param {number} axis its width @param {boolean} selectable */

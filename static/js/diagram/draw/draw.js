@@ -19,7 +19,6 @@ import { drawGhosts } from "./ghosts.js";
 import { drawHighlights } from "./highlights.js";
 import { drawLegend } from "./legend.js";
 import { isDrawn } from "./skip-unchanged.js";
-import { drawPaper } from "./paper.js";
 import { drawStatusBars } from "./status-bars.js";
 import { bandsIn, laneEnd } from "../layout/rounds-and-faults.js";
 import { legendOf } from "../layout/legend.js";
@@ -34,12 +33,12 @@ const SETTLE = 5;
 const BEYOND_PX = 300;
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view
- * @param {{from: number, to: number}} range @param {Eyes} eyes */
-export function drawView(frame, marks, view, range, eyes) {
+ * @param {{from: number, to: number}} range @param {Eyes} eyes
+ * @param {import("../layout/legend.js").Entry[]} [moreLegend] */
+export function drawView(frame, marks, view, range, eyes, moreLegend = []) {
   const hiddenFrom = view.spoilers ? Infinity : eyes.now + SETTLE;
   const to = Math.min(range.to, hiddenFrom);
   const { arrows, crowd, beyond, small } = visibleMarks(marks, range.from, to, view, eyes);
-  drawPaper(frame, marks, view);
   paintBands(frame, marks, view, range.from, to);
   if (!isDrawn(frame.layers.lanes, marks.lanes, laneEnd(marks))) paintLanes(frame, marks);
   paintCrowd(frame, crowd, beyond);
@@ -48,7 +47,7 @@ export function drawView(frame, marks, view, range, eyes) {
   // While the paper moves, labels at its edge would jump from place to place.
   const sight = view.rate > 0 || eyes.jumping ? { ...eyes.sight, from: range.from - BEYOND_PX, to: range.to + BEYOND_PX } : eyes.sight;
   paintLabels(frame, visibleLabels(marks, arrows, sight, hiddenFrom, [eyes.pinned, eyes.hovered, eyes.cause]), view, eyes);
-  drawLegend(frame.legend, legendOf(marks, view, arrows, eyes.sight));
+  drawLegend(frame.legend, [...moreLegend, ...legendOf(marks, view, arrows, eyes.sight)]);
   paintMarks(frame, small, view);
   drawStatusBars(frame, marks, view, range.from, to, eyes.now);
   drawHighlights(frame, marks, view);

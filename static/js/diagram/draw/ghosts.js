@@ -25,7 +25,7 @@ export function drawGhosts({ layers }, marks, { previousRun: previous, count, sp
   reconcile(layers.originals, chips.filter(({ seq }) => spoilers || seq < count), ({ key }) => key, makeMark,
     (element, chip) => setAttributes(element, { "data-original": true, "data-stage": stageOf(chip, count) }),
     ({ x, y, text }) => `${x} ${y} ${text}`);
-  paintSplit(layers.split, marks, spoilers || (here?.split?.seq ?? 0) <= count ? here : null);
+  paintSplit(layers.split, marks, spoilers || (here?.split?.seq ?? 0) < count ? here : null);
   paintView(layers.view, marks, here);
 }
 

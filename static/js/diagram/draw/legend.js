@@ -4,6 +4,7 @@ import { html, reconcile, svg } from "../../ui/svg.js";
 /** The width and the path of each sign, 14 px high. @type {{[sign: string]: [number, string]}} */
 const SIGNS = {
   colour: [16, "M3 7H13"],
+  countdown: [14, "M7 2A5 5 0 1 1 2 7"],
   lie: [22, "M0 7H22"],
   waiting: [9, "M1 1H8V13H1Z"],
   holding: [9, "M1 1H8V13H1Z"],

@@ -11,6 +11,7 @@
  */
 
 import { isDrawn } from "./skip-unchanged.js";
+import { PHONE_PX } from "../layout/lifelines.js";
 import { waitsWord } from "../../node-state/waiting.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
@@ -24,6 +25,26 @@ const SHARE = 0.8;
 /** The width of a title in a narrow head, against that of a label. */
 const TIGHT = 0.82;
 const GAP_WIDTH = 24;
+/** What a ring and a control take of the title's line. */
+const CONTROL_PX = 96;
+/** Where lifelines are closer, only the selected head shows its control. */
+const CROWDED_PX = 96;
+
+/** @param {Lanes} lanes */
+const headWidth = ({ gap, heads }) => Math.min(gap - MARGIN[heads], Math.max(USUAL_PX, Math.round(gap * SHARE)));
+
+/** @param {Element} element @param {string} id @param {Lanes} lanes */
+export const placeOnHead = (element, id, lanes) =>
+  across(element, (lanes.x.get(id) ?? 0) - headWidth(lanes) / 2, headWidth(lanes));
+
+/** Where the heads have room for their controls, and for which rings.
+ * @param {import("../layout/layout-types.js").Marks} marks @param {boolean} low whether the window is */
+export function roomInHeads({ lanes, nodes, settings }, low) {
+  const rings = low || lanes.gap < STACKED_PX ? "small" : "large";
+  if (low || settings.width < PHONE_PX || lanes.gap < CROWDED_PX) return { rings, controls: "selected" };
+  const fits = nodes.every(({ title }) => settings.measure(title) + CONTROL_PX <= headWidth(lanes));
+  return { rings, controls: fits && lanes.heads === "wide" ? "beside" : "below" };
+}
 
 /** The status of a node in words, never by colour alone.
  * @param {import("../../run/state.js").NodeState|undefined} node */
@@ -77,7 +98,7 @@ const makeHead = (head) => html("button", {
 function updateHead(element, head, lanes, chosen, measure) {
   if (isDrawn(element, lanes, chosen === head.id, ...Object.values(head))) return;
   const [title, status] = element.children;
-  const width = Math.min(lanes.gap - MARGIN[lanes.heads], Math.max(USUAL_PX, Math.round(lanes.gap * SHARE)));
+  const width = headWidth(lanes);
   write(title, head.title);
   const line = statusLine(head);
   const stacked = head.status === "down" ? head.word : `${head.word}\n${head.detail}`.trim();
@@ -89,7 +110,7 @@ function updateHead(element, head, lanes, chosen, measure) {
     "aria-label": `${head.title}, node ${head.id}, ${line}`,
     title: [`${head.title}: ${line}`, head.waits].filter(Boolean).join("\n"),
   });
-  across(element, (lanes.x.get(head.id) ?? 0) - width / 2, width);
+  placeOnHead(element, head.id, lanes);
 }
 
 /** @param {Element} element @param {number} left @param {number} width */

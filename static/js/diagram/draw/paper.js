@@ -4,18 +4,18 @@
  * @typedef {import("./layers.js").Frame} Frame
  * @typedef {import("../layout/layout-types.js").Marks} Marks
  * @typedef {import("../layout/view.js").View} View
+ * @typedef {import("../../run/state.js").State} State
  */
 
 import { drawHeads, headsOf } from "./lifeline-heads.js";
 import { isDrawn } from "./skip-unchanged.js";
 import { layoutGhosts } from "../layout/ghosts.js";
-import { stateAt } from "../../run/messages-and-faults.js";
 import { setAttributes } from "../../ui/svg.js";
 
-/** @param {Frame} frame @param {Marks} marks @param {View} view */
-export function drawPaper(frame, marks, view) {
+/** @param {Frame} frame @param {Marks} marks @param {View} view @param {State} state */
+export function drawPaper(frame, marks, view, state) {
   sizePaper(frame, marks, view);
-  paintHeads(frame, marks, view);
+  paintHeads(frame, marks, view, state);
 }
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view */
@@ -34,9 +34,8 @@ export function sizePaper({ root, paper, sheet, front, heads, axis, ticks }, mar
   });
 }
 
-/** @param {Frame} frame @param {Marks} marks @param {View} view */
-function paintHeads(frame, marks, view) {
-  const state = stateAt(view.trace, view.count);
+/** @param {Frame} frame @param {Marks} marks @param {View} view @param {State} state */
+function paintHeads(frame, marks, view, state) {
   const chosen = view.selection?.type === "node" ? view.selection.id : null;
   drawHeads(frame, headsOf(view.trace.header?.nodes ?? [], state), marks.lanes, chosen, marks.settings.measure);
 }

@@ -27,6 +27,9 @@ export function positionAt(way, now) {
 /** @param {{x: number, y: number}} point */
 const css = ({ x, y }) => `translate(${x.toFixed(2)}px, ${y.toFixed(2)}px)`;
 
+/** @param {Way|null} way */
+const endOf = (way) => (way ? `${way.x1} ${way.y1} ${way.t1}` : "");
+
 const clock = () => Number(document.timeline?.currentTime ?? 0);
 
 /**
@@ -36,6 +39,8 @@ const clock = () => Number(document.timeline?.currentTime ?? 0);
 export function createPlayheadAnimation() {
   /** @type {Map<HTMLElement, Animation>} */
   const running = new Map();
+  /** A message that is dropped in flight gets another end. @type {WeakMap<HTMLElement, string>} */
+  const ends = new WeakMap();
   let anchor = { now: 0, time: 0, rate: 0 };
 
   /** @param {HTMLElement} element */
@@ -47,6 +52,7 @@ export function createPlayheadAnimation() {
   /** @param {Mover} mover @param {number} now @param {number} rate */
   function launch({ element, way }, now, rate) {
     halt(element);
+    ends.set(element, endOf(way));
     const until = way ? way.t1 ?? way.y1 : now + LONG * rate;
     const ms = Math.max(until - now, 0) / rate;
     running.set(element, element.animate(
@@ -84,7 +90,9 @@ export function createPlayheadAnimation() {
       anchor = { now, time: clock(), rate };
     }
     if (rate === 0) return;
-    for (const mover of movers) if (!running.has(mover.element)) launch(mover, now, rate);
+    for (const mover of movers) {
+      if (!running.has(mover.element) || ends.get(mover.element) !== endOf(mover.way)) launch(mover, now, rate);
+    }
   }
 
   return { place, stop: () => forget([]), present };

@@ -15,7 +15,6 @@
  * @property {(x: number, y: number) => string|null} nearest the message under a place on the paper
  * @property {(selection: Selection) => DOMRect|null} anchor where a menu for it belongs
  * @property {(step: number) => void} rove to the next or the previous message
- * @property {(name: string|null) => void} hover
  * @property {(seq: number, anchor: DOMRect) => void} band
  * @property {ReturnType<typeof import("./drag.js").createDragging>} drag
  */
@@ -41,7 +40,7 @@ function place(event, paper) {
 const point = (event) => new DOMRect(event.clientX, event.clientY, 0, 0);
 
 /** What lies under a pointer event: the nearest message there, or a node's head.
- * @param {PointerEvent|MouseEvent} event @param {Element} paper @param {Hands} hands
+ * @param {PointerEvent|MouseEvent} event @param {Element} paper @param {Pick<Hands, "nearest">} hands
  * @returns {Selection|null} */
 function under(event, paper, hands) {
   const head = inside(event.target, ".dg-node");
@@ -78,13 +77,9 @@ export function listenToPointer({ root, paper }, hands, signal) {
     press.start(event, taken);
     if (!taken) startScrub(event, root, paper, hands);
   });
-  on("pointermove", (event) => {
-    press.move(event);
-    hover(event, paper, hands);
-  });
+  on("pointermove", press.move);
   on("pointerup", press.stop);
   on("pointercancel", press.stop);
-  on("pointerleave", () => hands.hover(null));
   on("contextmenu", (event) => (press.used() || drag.busy()) && event.preventDefault());
   on("keydown", (event) => key(event, hands));
   // An element keeps the focus while its window is in the background; the return selects nothing.
@@ -188,11 +183,10 @@ function startScrub(event, root, paper, hands) {
   move(event);
 }
 
-/** @param {PointerEvent} event @param {Element} paper @param {Hands} hands */
-function hover(event, paper, hands) {
-  if (event.pointerType === "touch" || event.buttons) return;
-  const selection = inside(event.target, MESSAGE) ? under(event, paper, hands) : null;
-  hands.hover(selection?.type === "message" ? selection.name : null);
+/** @param {MouseEvent} event @param {Element} paper @param {Pick<Hands, "nearest">} hands */
+export function messageAt(event, paper, hands) {
+  const selection = under(event, paper, hands);
+  return selection?.type === "message" ? selection.name : null;
 }
 
 /** @param {KeyboardEvent} event @param {Hands} hands */

@@ -1,6 +1,6 @@
 /**
  * Decides which stretches of a run are folded: all repetitions that nobody has unfolded. Only
- * once the whole run has arrived, so that the diagram does not jump while it grows.
+ * once the whole run has arrived, so that the diagram does not jump while it grows. A live run always grows.
  *
  * @typedef {import("../../run/repetitions.js").Stretch} Stretch
  * @typedef {import("../../types.js").Trace} Trace
@@ -22,7 +22,7 @@ export const NO_FOLDS = { all: [], closed: [] };
 /** @param {Trace} trace @param {Description|null} description
  * @param {ReadonlySet<number>} [unfolded] by the first event of each @returns {Folds} */
 export function foldsOf(trace, description, unfolded = new Set()) {
-  if (!trace.done || !description) return NO_FOLDS;
+  if (!trace.done || trace.header?.live || !description) return NO_FOLDS;
   const { all } = readAll(trace, description);
   return { all, closed: all.filter(({ from }) => !unfolded.has(from)) };
 }

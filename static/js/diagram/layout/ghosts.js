@@ -26,7 +26,7 @@
 
 import { wayOf } from "./arrows.js";
 import { box } from "./boxes.js";
-import { avoiding, isFree, occupy, placeLabel } from "./label-placement.js";
+import { avoiding, cheapest, isFree, occupy, placeLabel } from "./label-placement.js";
 import { chipHeight } from "./lifeline-marks.js";
 import { groundWithBars } from "./status-bars.js";
 import { emptyScale, extendScale } from "./time-scale.js";
@@ -189,8 +189,8 @@ function between({ events, times: y }, at) {
   return y[next - 1] + (y[next] - y[next - 1]) * share;
 }
 
-/** The line of the first divergence: just above its event; its words where they lie on no others,
- * as near and as far to the left as may be. Without room there is no plate.
+/** The line of the first divergence: just above its event; its words where they lie on no others
+ * and on no arrow, as near and as far to the left as may be. Without room there is no plate.
  * @param {Marks} marks @param {number} seq @param {string} text */
 export function layoutDifference(marks, seq, text) {
   const { scale, lanes, settings } = marks;
@@ -198,10 +198,10 @@ export function layoutDifference(marks, seq, text) {
   const y = Math.max(here - Math.min(Math.max((here - (scale.times[seq - 1] ?? 0)) / 2, 8), 14), 13);
   const w = settings.measure(text) * 0.94 + 18;
   const ground = groundWithBars(marks, y - REACH_PX, y + REACH_PX);
-  for (const middle of [y, y - 10, y + 10, y - 20, y + 20].filter((one) => one >= PLATE_HEIGHT_PX / 2)) {
+  for (const middle of [y, y - 10, y + 10, y - 20, y + 20, y - 30, y - 40].filter((one) => one >= PLATE_HEIGHT_PX / 2)) {
     for (let x = lanes.axis + 8; x + w < Math.min(lanes.width, settings.width); x += 24) {
       const plate = box(x + w / 2, middle, w, PLATE_HEIGHT_PX);
-      if (isFree(ground, plate)) return { y, plate };
+      if (cheapest(ground, [{ box: plate, cost: 0 }], null, 0).cost < Infinity) return { y, plate };
     }
   }
   return { y, plate: null };

@@ -22,6 +22,7 @@
  * @property {import("./lifelines.js").Lanes} lanes
  * @property {import("./scale-types.js").Scale} scale
  * @property {number} height
+ * @property {boolean} live
  * @property {boolean} done whether the run was complete
  * @property {Map<string, Thing>} byKey
  * @property {import("./height-index.js").Shelves<Thing>} shelves

@@ -54,7 +54,9 @@ export function layout(trace, story, view, previous) {
     : foldsOf(trace, settings.description, settings.unfolded);
   const known = previous && [previous, wholes.get(trace.events)].find((one) =>
     one && sameGround(one, trace, settings) && sameFolds(one.folds, folds));
-  const afresh = trace.done && !known?.done && trace.events.length <= SHORT_RUN;
+  const live = Boolean(trace.header?.live);
+  const ended = trace.done && (!live || trace.events.at(-1)?.kind === "run-ended");
+  const afresh = ended && !live && !known?.done && trace.events.length <= SHORT_RUN;
   const marks = known && !afresh ? { ...known } : blank(trace, settings, folds);
   const fields = chipFields(settings.description, trace.header);
   extendScale(marks.scale, (event) => chipTexts(event, fields).length > 0);
@@ -62,8 +64,8 @@ export function layout(trace, story, view, previous) {
   marks.height = bottom(marks.scale);
   reserveBandTexts(marks, story, marks.marked);
   const added = addMarks(marks, fields);
-  settle(marks, story, trace.done);
-  addArrows(marks, story, trace.done);
+  settle(marks, story, ended);
+  addArrows(marks, story, ended);
   placeCellLabels(marks, added);
   // Where room is short, a message needs its label more than a timeout, which has its symbol.
   placeNotes(marks, added.filter(({ kind }) => kind !== "timer-fired"));
@@ -109,7 +111,7 @@ function blank(trace, settings, folds) {
     },
     height: 0, done: false, folds, lateCells: markedCells(trace.events).late,
     byKey: new Map(), shelves, open: new Set(), unlabelled: [], read: 0, marked: 0, settings,
-    rounds: trace.header?.rounds ?? 0, nodes: trace.header?.nodes ?? [],
+    live: Boolean(trace.header?.live), rounds: trace.header?.rounds ?? 0, nodes: trace.header?.nodes ?? [],
     ways, ground: { boxes: createHeightIndex(64), lanes, lines: ways.at },
   };
 }

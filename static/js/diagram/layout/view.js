@@ -20,6 +20,9 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {string|null} hovered the message under the pointer, or the one that wrote the cell under it
  * @property {"ticks"|"events"} rows what has a line of its own
  * @property {boolean} spoilers whether the future shows, ghosted
+ * @property {boolean} controls whether the viewer may change the run
+ * @property {string[]|null} faults the kinds of fault that have a control; null: all of the protocol's
+ * @property {boolean} countdowns whether timeouts have rings
  * @property {number|null} [curtain] a room sends only so many events, so labels do not wait for more
  * @property {ReadonlySet<number>} unfolded stretches that are not folded, by their first event
  * @property {import("./ghosts.js").PreviousRun|null} previousRun what the run before had otherwise
@@ -39,5 +42,6 @@ export function blankView() {
     trace, story: readStory(trace), description: null, count: 0, fraction: 0, rate: 0,
     selection: null, spoilers: true, unfolded: new Set(), previousRun: null, causality: false,
     clocks: "none", steps: false, ruler: null, spot: null, cause: null, hovered: null, rows: "ticks",
+    controls: true, faults: null, countdowns: true,
   };
 }

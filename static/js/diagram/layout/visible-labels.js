@@ -61,7 +61,7 @@ export function visibleLabels(marks, arrows, viewport, hiddenFrom, pointedAt) {
     if (carrier?.type !== "arrow" || !carrier.label || carrier.label.tight) continue;
     const { label } = carrier;
     const { seq } = equal[0];
-    const allowed = equal.includes(carrier) && label.y + halfHeight(label) <= hiddenFrom + TEXT_LINE_PX;
+    const allowed = equal.includes(carrier) && label.y + halfHeight(label) <= hiddenFrom;
     const longest = allowed && isInSight(label, sight) ? undefined : longestPart(equal, sight);
     if (longest && moves < MOST_MOVED) {
       moves += 1;

@@ -64,6 +64,8 @@ export function createSelectedPanel(store, hands) {
     const { selection, trace, story } = state;
     const subject = subjectOf(state);
     const another = selection !== drawn;
+    // While the run plays, a button must neither move nor be replaced under the pointer.
+    if (!another && subject && state.playing && list.matches(":hover")) return;
     drawn = selection;
     show(root, subject !== null);
     show(byId("overview"), subject === null);

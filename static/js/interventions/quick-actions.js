@@ -1,0 +1,54 @@
+/**
+ * The actions that take one click in the diagram and on the map.
+ *
+ * @typedef {import("../diagram/layout/view.js").View} DiagramView
+ * @typedef {import("./intervention.js").Action} Action
+ * @typedef {import("./intervention.js").View} View
+ */
+
+import { additionOf, inForce, nextTick } from "./intervention.js";
+import { drop } from "./message-actions.js";
+import { crash, recover } from "./node-actions.js";
+import { heal } from "./partition-actions.js";
+import { stateAt } from "../run/state.js";
+
+/** @param {DiagramView} view */
+const allowedFaults = ({ description, controls, faults }) =>
+  (description?.menu ?? []).filter((fault) => controls && (faults?.includes(fault) ?? true));
+
+/** @param {DiagramView} view */
+export const hasNodeControls = (view) =>
+  allowedFaults(view).some((fault) => ["traitor", "crash", "recover"].includes(fault));
+
+/** What actions are judged by, with only the faults that the viewer may add; null if they may change nothing.
+ * @param {DiagramView} view @returns {View | null} */
+export function actionView(view, now = stateAt(view.trace, view.count)) {
+  const { trace, story, description, count } = view;
+  const menu = allowedFaults(view);
+  if (!description || menu.length === 0) return null;
+  return { trace, story, description: { ...description, menu }, count, now, next: nextTick(count, now) };
+}
+
+/** The traitor switch where there may be traitors, else Crash. A node that is down has Restart.
+ * @param {string} id @param {View} view @returns {Action & {checked?: boolean} | null} */
+export function nodeControl(id, view) {
+  const { menu, default_strategy: strategy } = view.description;
+  const down = view.now.nodes[id]?.up === false;
+  if (down && menu.includes("recover")) return recover(id, view)[0];
+  if (!menu.includes("traitor") || !strategy) return !down && menu.includes("crash") ? crash(id, view)[0] : null;
+  const turned = inForce(view.trace, `traitor:${id}:`);
+  if (turned.length === 0) {
+    return { id: "traitor", label: "Traitor?", checked: false, change: additionOf(`traitor:${id}:${strategy}`) };
+  }
+  const remove = [...turned, ...inForce(view.trace, `say:${id}~`)];
+  return { id: "traitor", label: "Traitor", checked: true, change: () => ({ add: null, remove }) };
+}
+
+/** @param {string} name @param {View} view @returns {Action | null} */
+export function messageControl(name, view) {
+  const message = view.story.byName.get(name);
+  return message && view.description.menu.includes("drop") ? drop(message, view)[0] : null;
+}
+
+/** @param {View} view @returns {Action | null} */
+export const healControl = (view) => heal(view).find(({ id, reason }) => id === "heal" && !reason) ?? null;
