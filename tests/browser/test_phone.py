@@ -107,7 +107,7 @@ def test_a_long_press_takes_hold(stage: Stage):
     assert len(stage.changes()) == 2
 
 
-def test_a_tap_on_a_message_opens_its_menu(stage: Stage):
+def test_a_tap_on_a_message_and_on_more_opens_its_menu(stage: Stage):
     stage.page.keyboard.press("End")
     spot = stage.arrow("1~2.Order").locator(".dg-line").evaluate(
         """line => {
@@ -118,6 +118,7 @@ def test_a_tap_on_a_message_opens_its_menu(stage: Stage):
         }"""
     )  # fmt: skip
     stage.page.touchscreen.tap(*spot)
+    stage.page.get_by_role("button", name="More…").tap()
     expect(stage.menu).to_be_visible()
     expect(stage.page.locator("#selected")).to_contain_text("Lieutenant 1 → Lieutenant 2")
 

@@ -16,7 +16,6 @@ def test_the_other_servers_elect_a_new_leader_when_the_leader_is_isolated(page: 
     page.keyboard.press("End")
     expect(stage.head("s1")).to_contain_text("leader, term 1")
     stage.seize("s1")
-    stage.action("cut").click()
     stage.after(stage.menu.get_by_role("button", name="Isolate this node", exact=True).click)
     page.keyboard.press("End")
     others = stage.head("s2").or_(stage.head("s3"))

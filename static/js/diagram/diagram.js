@@ -26,6 +26,7 @@
  * @property {(grip: import("../interventions/drag-actions.js").Grip, want: Want) => Aim|null} [onAim] what a drag would do
  * @property {(aim: Aim) => void} [onDrop]
  * @property {() => void} [onDrag] a drag begins
+ * @property {boolean} [alwaysShowControls] even in narrow heads
  * @property {number} [narrowest] distance of two lifelines
  * @property {boolean} [led] it does not scroll by itself: something else does that for it
  */
@@ -116,7 +117,7 @@ export function createDiagram(root, callbacks = {}) {
 
   /** The controls can make the heads taller, so this comes before any scrolling. */
   function makeRoomInHeads() {
-    const { rings, controls } = roomInHeads(marks, lowWindow.matches);
+    const { rings, controls } = roomInHeads(marks, lowWindow.matches, callbacks.alwaysShowControls);
     setAttributes(root, { "data-rings": rings, "data-controls": callbacks.onChange && hasNodeControls(view) && controls });
   }
 

@@ -22,14 +22,18 @@ const pointOf = ({ path: { x0, y0 }, to }, share) =>
   ({ x: x0 + (to.x - x0) * share, y: y0 + (to.y - y0) * share });
 
 /** @param {Flight[]} flights @param {(flight: Flight) => string} said
- * @param {import("./node-positions.js").Places} places no word stands on a disc
+ * @param {import("./node-positions.js").Places} places no word stands on a disc or on its words
  * @param {ReadonlyMap<string, number>} before the shares of the last time
  * @returns {Map<string, number>} the share of its line at which each stands */
-export function sharesOf(flights, said, { at, r }, before) {
+export function sharesOf(flights, said, { at, r, middle, nodes }, before) {
   const taken = [...at.values()].map(({ x, y }) => box(x, y, 2 * r, 2 * r));
+  const em = fontSize(r);
+  for (const { x, y } of nodes === "wide" ? at.values() : []) {
+    taken.push(box(x, y + (y < middle ? -1 : 1) * (r + 2 * em), 5 * em, 3 * em));
+  }
   const boxOf = (/** @type {Flight} */ flight, /** @type {number} */ share) => {
     const { x, y } = pointOf(flight, share);
-    return box(x, y, said(flight).length * LETTER * fontSize(r), HIGH * fontSize(r));
+    return box(x, y, said(flight).length * LETTER * em, HIGH * em);
   };
   const known = (/** @type {Flight} */ { key }) => before.has(key);
   const inOrder = [...flights.filter(known), ...flights.filter((one) => !known(one))];

@@ -22,7 +22,7 @@ const LARGEST = 24;
 /** On a map larger than this, a few nodes grow with the map, and their words with them. */
 const USUAL = { width: 600, height: 380, nodes: 9 };
 /** From this distance between two discs on there is room for a control. */
-const CONTROL_PX = 120;
+const CONTROL_PX = 84;
 const SMALLEST = 12;
 /** From this distance between neighbours on there is room for words. */
 const WORDS = 96;

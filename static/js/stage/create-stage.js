@@ -97,6 +97,7 @@ export function createStage(options = {}) {
     onBand: (seq) => selectPartition(seq),
     onAim: (grip, want) => dragAction(grip, want, viewOf(store)),
     onDrop: (aim) => hands.drop(aim),
+    onChange: (change) => session.act(change),
     onDrag: () => playback.pause(),
   });
   diagram.update({ description });

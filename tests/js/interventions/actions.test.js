@@ -92,7 +92,7 @@ test("nothing that has been seen changes: a change begins at the next tick", () 
   assert.match(find(node("1"), viewAt(END), "crash").help ?? "", /at tick 8/);
   assert.equal(find(node("1"), viewAt(8), "crash").help, undefined);
   assert.equal(describeSelected(node("1"), viewAt(8)).text, "Takes effect at tick 3.");
-  assert.match(find(node("1"), viewAt(END, [], {}, 7), "crash").reason ?? "", /stops at tick 7/);
+  assert.equal(find(node("1"), viewAt(END, [], {}, 7), "crash").reason, undefined);
 });
 
 test("where nothing can follow, a fault that only disturbs says to go back", () => {

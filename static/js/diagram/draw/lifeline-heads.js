@@ -38,10 +38,12 @@ export const placeOnHead = (element, id, lanes) =>
   across(element, (lanes.x.get(id) ?? 0) - headWidth(lanes) / 2, headWidth(lanes));
 
 /** Where the heads have room for their controls, and for which rings.
- * @param {import("../layout/layout-types.js").Marks} marks @param {boolean} low whether the window is */
-export function roomInHeads({ lanes, nodes, settings }, low) {
+ * @param {import("../layout/layout-types.js").Marks} marks @param {boolean} low whether the window is low
+ * @param {boolean} [always] even narrow heads show their controls */
+export function roomInHeads({ lanes, nodes, settings }, low, always) {
   const rings = low || lanes.gap < STACKED_PX ? "small" : "large";
-  if (low || settings.width < PHONE_PX || lanes.gap < CROWDED_PX) return { rings, controls: "selected" };
+  const crowded = low || settings.width < PHONE_PX || lanes.gap < CROWDED_PX;
+  if (crowded && !always) return { rings, controls: "selected" };
   const fits = nodes.every(({ title }) => settings.measure(title) + CONTROL_PX <= headWidth(lanes));
   return { rings, controls: fits && lanes.heads === "wide" ? "beside" : "below" };
 }
