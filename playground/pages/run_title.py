@@ -19,7 +19,8 @@ def title_of_run(head: dict[str, Any]) -> str:
     """
     about = description(head["slug"])
     found = (one["title"] for one in about["presets"] if one["query"] == head["text"])
-    return f"{next(found, '') or _changes(head)} · {about['title']} · Parley"
+    name = "Free play" if head.get("live") else next(found, "") or _changes(head)
+    return f"{name} · {about['title']} · Parley"
 
 
 def _changes(head: dict[str, Any]) -> str:

@@ -1,6 +1,7 @@
 // The runs that were made from one starting point, in the menu “Compare”, and the key that switches
 // between the last two.
 import { included, removed, startAt, validBranches, visit } from "./remembered-runs.js";
+import { isLive } from "../player/live.js";
 import { branchName, differences } from "../text/run-names.js";
 import { button, byId, el, fill, icon, recallInTab, rememberInTab, show } from "../ui/dom.js";
 
@@ -24,9 +25,9 @@ export function createRunList(store, { go, parted, toast }) {
   /** @param {Branches} branches */
   function put(branches) {
     const { root, current, texts } = branches;
-    const { compared, branches: before } = store.get();
+    const { compared, branches: before, trace } = store.get();
     const goesOn = compared && root === before.root && texts.length > 1;
-    store.set({ branches, compared: current !== root || goesOn });
+    store.set({ branches, compared: !isLive(trace) && (current !== root || goesOn) });
     rememberInTab(KEY, JSON.stringify(branches));
   }
 
@@ -35,12 +36,8 @@ export function createRunList(store, { go, parted, toast }) {
   function turned(text, original, other) {
     const known = [store.get().branches, restored].find((one) => one?.root === original);
     restored = null;
-    const { branches, dropped } = visit(known ?? startAt(original), text);
+    const { branches } = visit(known ?? startAt(original), text);
     put(other === null ? branches : included(branches, other));
-    const { presets } = store.get().description;
-    for (const old of dropped) {
-      toast(`“${branchName(old, branches.root, presets)}” was removed from the list of runs, which is full.`);
-    }
   }
 
   function flip() {

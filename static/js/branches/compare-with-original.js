@@ -1,6 +1,7 @@
 /**
  * Compares the run that is shown with the original, the run that was opened: each time the run
- * changes, finds what the changes did, and gives it to the diagram and the panel.
+ * changes, finds what the changes did, and gives it to the diagram and the panel. A live run is
+ * compared only when the user asks for it.
  *
  * @typedef {import("../types.js").Past} Past
  * @typedef {import("../store.js").Store} Store
@@ -19,7 +20,7 @@
  */
 
 import { compareRuns } from "./diff/diff.js";
-import { comparableStart } from "../text/run-names.js";
+import { isLive, sameSettings, untilOf, withoutUntil, withUntil } from "../player/live.js";
 
 /** @type {Comparison} */
 export const NO_COMPARISON = { other: null, past: null, result: null, ghosts: true, node: null };
@@ -46,12 +47,15 @@ export function createComparison(parts) {
   const put = (/** @type {Partial<Comparison>} */ patch) =>
     store.set({ whatif: { ...store.get().whatif, ...patch } });
 
+  /** A live run stays the same run as it grows. @param {string} text */
+  const identity = (text) => (isLive(store.get().trace) ? withoutUntil(text) : text);
+
   /** @param {State} state */
   function heard({ trace, story }) {
     const text = trace.header?.text;
     if (text === undefined) return;
-    if (text !== shown) turned(text);
-    if (trace.done) memory.keep(text, { trace, story });
+    if (identity(text) !== shown) turned(identity(text));
+    if (trace.done && !isLive(trace)) memory.keep(text, { trace, story });
     if (pending) return;
     pending = true;
     queueMicrotask(settle);
@@ -59,15 +63,16 @@ export function createComparison(parts) {
 
   /** The stage shows another run. @param {string} text */
   function turned(text) {
-    const related = store.get().branches.texts.includes(text)
-      || comparableStart(text) === comparableStart(shown);
-    if (announced !== undefined || !related) original = announced ?? text;
+    const related = store.get().branches.texts.includes(text) || sameSettings(text, shown);
+    // Only a link names a live original with its length.
+    const linked = announced && untilOf(announced) > 0 ? announced : null;
+    if (announced !== undefined || !related) original = identity(announced ?? text);
     announced = undefined;
     shown = text;
     if (beforeEdit?.text !== text) beforeEdit = null;
     originals.set(text, original);
     const usual = text === original ? parts.sibling(text) : original;
-    const other = beforeEdit ? null : usual;
+    const other = beforeEdit ? null : isLive(store.get().trace) ? linked : usual;
     put({ ...NO_COMPARISON, ghosts: store.get().whatif.ghosts, other });
     parts.turned(text, original, other);
   }
@@ -75,8 +80,8 @@ export function createComparison(parts) {
   /** @param {string} text the run that comes @param {string | null} its original */
   function announce(text, its) {
     announced = its;
-    if (text !== shown) return;
-    turned(text);
+    if (identity(text) !== shown) return;
+    turned(shown);
     settle();
   }
 
@@ -126,21 +131,28 @@ export function createComparison(parts) {
     draw();
   }
 
+  function toggle() {
+    const { trace, scenario, whatif } = store.get();
+    if (!isLive(trace)) return change({ ghosts: !whatif.ghosts });
+    put({ ...NO_COMPARISON, other: whatif.other || shown === original ? null : withUntil(original, untilOf(scenario)) });
+    return settle();
+  }
+
   store.watch(["trace"], heard);
   return {
     announce,
     /** @param {string} text a change of the original */
     changing: (text) => announce(text, original),
     /** @param {string} text a run that Undo or Redo returns to */
-    returning: (text) => announce(text, originals.get(text) ?? null),
+    returning: (text) => announce(text, originals.get(text) ?? originals.get(withoutUntil(text)) ?? null),
     /** @param {string} text the run that comes @param {Past | null} past the run before the edit */
     edited: (text, past) => {
-      beforeEdit = past && { text, past };
-      if (text !== shown) announced = null;
+      beforeEdit = past && !isLive(past.trace) ? { text, past } : null;
+      if (identity(text) !== shown) announced = null;
       if (past || !store.get().whatif.other) change({ other: null, past: null, result: null });
     },
     dismiss: () => change({ ...NO_COMPARISON, ghosts: store.get().whatif.ghosts }),
-    toggle: () => change({ ghosts: !store.get().whatif.ghosts }),
+    toggle,
     /** @param {string} node */
     look: (node) => change({ node: store.get().whatif.node === node ? null : node }),
   };

@@ -28,7 +28,7 @@ export function createWhatChangedPanel(store, hands) {
 function draw(state, hands) {
   const { result, ghosts } = state.whatif;
   show(byId("whatif"), result !== null);
-  set(byId("ghosts"), { "aria-pressed": String(ghosts) });
+  set(byId("ghosts"), { "aria-pressed": String(ghosts && (!state.trace.header?.live || result !== null)) });
   show(byId("differences"), result !== null);
   if (!result) return;
   const { branches, description, whatif: { other } } = state;

@@ -4,7 +4,7 @@ import { createReconnectingSocket } from "./reconnecting-socket.js";
 import { openConnection } from "./transport.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
-/** @typedef {{code: string, sentence: string, hint: string}} Refusal */
+/** @typedef {{code: string, sentence: string, hint: string, full?: boolean}} Refusal */
 /** @typedef {{revision: number, sentence: string, scenario: string}} ServerFault */
 /** @typedef {{scenario: string, have: number, digest: string}} Opening */
 /** @typedef {import("./reconnecting-socket.js").Command} Command */
@@ -45,6 +45,7 @@ export function createStageSocket(options) {
     reopen: () => line.command({ open: options.opening() }),
     add: (/** @type {string} */ add) => line.command({ add }),
     remove: (/** @type {string} */ remove) => line.command({ remove }),
+    extend: (/** @type {number} */ extend) => line.command({ extend }),
     retry: line.retry,
     rest: line.rest,
     pending: () => line.client.pending.length,

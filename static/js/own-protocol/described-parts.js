@@ -1,7 +1,7 @@
 // Draws the parts of the stage that the server renders for a protocol of the library: title,
 // scenarios and About. Here they follow the description, which changes with the code.
 import { addressOf } from "../player/undo-history.js";
-import { byId, el, fill, setText } from "../ui/dom.js";
+import { byId, el, fill, set, setText } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").Description} Description */
 
@@ -15,10 +15,13 @@ const inWords = (/** @type {string} */ name) => WORDS.get(name) ?? name;
 export function followDescription({ store }, address = addressOf) {
   store.watch(["description"], ({ description, branches }) => {
     for (const title of document.querySelectorAll("[data-protocol-title], #about-title")) setText(title, description.title);
-    fill(byId("presets"), ...description.presets.map(({ name, title, text, query }) => el("li", {},
-      el("a", { href: address(query, null, ""), "data-preset": name, "aria-current": query === branches.root && "true" },
-        el("strong", {}, title), el("span", {}, text)))),
-    description.presets.length === 0 && el("li", { class: "small muted" }, "This protocol has no presets."));
+    set(byId("free-play"), { href: address(description.free_play, null, "") });
+    for (const list of byId("presets").querySelectorAll("[data-group]")) {
+      const presets = description.presets.filter(({ group }) => group === list.getAttribute("data-group"));
+      fill(list, ...presets.map(({ name, title, text, query }) => el("li", {},
+        el("a", { href: address(query, null, ""), "data-preset": name, "aria-current": query === branches.root && "true" },
+          el("strong", {}, title), el("span", {}, text)))));
+    }
     const about = byId("about");
     fill(about, about.firstElementChild, ...aboutSections(description), about.lastElementChild);
     fill(byId("print-messages"), ...definitions(description.messages.map(({ kind, doc }) => [kind, doc])));

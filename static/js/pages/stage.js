@@ -4,5 +4,5 @@ import { createStage } from "../stage/create-stage.js";
 import { addServerFeatures } from "../stage/server-features.js";
 
 const stage = createStage();
-createParameterForm(stage.store, (text) => stage.openChanged(text, false));
+createParameterForm(stage.store, stage.openWithParameters);
 addServerFeatures(stage);

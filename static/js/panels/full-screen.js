@@ -1,5 +1,6 @@
 // Full screen, for a projector: shows only the diagram and the narration, and can hide the future
 // of the run. Escape leaves full screen; hiding the future lasts as long as the tab.
+import { isLive } from "../player/live.js";
 import { byId, inputById, recall, recallInTab, remember, rememberInTab, set } from "../ui/dom.js";
 
 const FUTURE = "parley.future";
@@ -52,9 +53,16 @@ export function createFullScreen(store, tell, entered) {
   const key = FUTURE + (byId("stage").dataset.code ?? "");
   const future = () => store.set({ spoilers: !store.get().spoilers });
   byId("future").addEventListener("click", future);
-  store.set({ spoilers: recallInTab(key, "shown") === "shown" });
-  store.watch(["spoilers"], ({ spoilers }) => {
-    rememberInTab(key, spoilers ? "shown" : "hidden");
+  const restore = () => store.set({ spoilers: recallInTab(key, "shown") === "shown" });
+  restore();
+  // The same holds for a live run.
+  let wasLive = false;
+  store.watch(["trace"], ({ trace }) => {
+    if (wasLive && !isLive(trace) && key === FUTURE) restore();
+    wasLive = isLive(trace);
+  });
+  store.watch(["spoilers"], ({ spoilers, trace }) => {
+    if (!isLive(trace)) rememberInTab(key, spoilers ? "shown" : "hidden");
     set(body, { "data-future": spoilers ? null : "hidden" });
     set(byId("future"), { "aria-pressed": String(!spoilers) });
     tell({ spoilers });

@@ -1,6 +1,7 @@
 // The narration: one large sentence about the event at the playhead, with a word for its kind.
+import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
-import { byId, el, fill, setText, show } from "../ui/dom.js";
+import { button, byId, el, fill, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 /** @typedef {import("../store.js").Store} Store */
@@ -33,13 +34,13 @@ export function toneOf(event) {
 
 const START = "Nothing has happened yet. Press Play, or step forward.";
 
-/** @param {Store} store */
-export function createNarration(store) {
-  store.watch(["trace", "count", "whatif"], draw);
+/** @param {Store} store @param {() => void} [startAgain] offered at the limits of a live run */
+export function createNarration(store, startAgain) {
+  store.watch(["trace", "count", "whatif", "playing"], draw);
   store.watch(["playing"], ({ playing }) => {
     byId("narration").setAttribute("aria-live", playing ? "off" : "polite");
   });
-  store.watch(["trace"], drawCut);
+  store.watch(["trace", "count", "full"], (state) => (isLive(state.trace) ? drawLiveLimit(state, startAgain) : drawCut(state)));
 }
 
 /** What happened, without the word that its tag already says. @param {WireEvent} event */
@@ -63,6 +64,16 @@ export function narratedEvent(events, count) {
   return deed?.at === here.at ? deed : here;
 }
 
+/** The last event that is not routine, such as a heartbeat and its timer. @param {State} state */
+function latestNews({ trace: { events }, story, count }) {
+  for (let seq = count - 1; seq >= 0; seq -= 1) {
+    const { kind, message = "", by } = events[seq];
+    const sending = events[kind === "timer-fired" ? seq + 1 : story.byName.get(message)?.sent ?? seq];
+    if (by === "you" || !(KEPT.has(kind) || kind === "property-pending" || sending?.arrow?.weight === "quiet")) return events[seq];
+  }
+  return undefined;
+}
+
 /** What the run has led to, once the playhead stands at its end. @param {State} state */
 function resultAt(state) {
   const result = state.trace.report?.result;
@@ -74,6 +85,7 @@ function draw(state) {
   const { trace, count, whatif } = state;
   const root = byId("narration");
   const result = resultAt(state);
+  if (!result && state.playing && isLive(trace)) return narrate(root, latestNews(state), "\u00a0");
   if (!result) {
     return narrate(root, narratedEvent(trace.events, count), trace.events.length ? START : "\u00a0");
   }
@@ -110,10 +122,21 @@ const LIMITS = new Map([
   ["in_flight_max", "too many messages were on their way at once"],
 ]);
 
+/** @param {State} state @param {() => void} [startAgain] */
+function drawLiveLimit(state, startAgain) {
+  const notice = byId("cut");
+  const limit = isAtEnd(state) ? limitOf(state.trace) : undefined;
+  show(notice, state.full || limit !== undefined);
+  const text = limit ? `This run has stopped after ${state.trace.events.length.toLocaleString("en")} events: ${LIMITS.get(limit) ?? limit}. `
+    : "This run has reached the limit of what a link can hold. ";
+  if (notice.hidden || notice.textContent?.startsWith(text)) return;
+  fill(notice, text, startAgain && button({ class: "button button-small" }, startAgain, "Start again"));
+}
+
 /** A run that met a limit says so: what is seen is its beginning.
  * @param {State} state */
 function drawCut({ trace }) {
-  const limit = /^limit:(.+)$/.exec(trace.report?.end?.reason ?? "")?.[1];
+  const limit = limitOf(trace);
   show(byId("cut"), limit !== undefined);
   if (!limit) return;
   const length = trace.events.length.toLocaleString("en");

@@ -1,4 +1,5 @@
 // The parameter form in the drawer.
+import { withoutUntil } from "../player/live.js";
 import { byId, el, set } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").Store} Store */
@@ -33,6 +34,8 @@ export function drawForm({ trace }) {
   const form = /** @type {HTMLFormElement} */ (byId("parameters"));
   const { header } = trace;
   if (!header || form.dataset.scenario === header.text) return;
+  // A live run that only grows must not overwrite what the user is typing.
+  if (header.live && withoutUntil(form.dataset.scenario ?? "") === withoutUntil(header.text)) return;
   form.dataset.scenario = header.text;
   for (const old of form.querySelectorAll('input[name="do"]')) old.remove();
   const texts = header.do.map((/** @type {{text: string}} */ one) => one.text);
@@ -40,7 +43,7 @@ export function drawForm({ trace }) {
   const { lo, hi, loss, fifo } = header.network;
   const net = lo === hi ? String(lo) : `${lo}-${hi}`;
   const world = { seed: header.seed, net, loss, fifo, until: header.until };
-  const all = { ...header.parameters, ...world };
+  const all = { live: header.live, ...header.parameters, ...world };
   for (const [name, value] of Object.entries(all)) write(form, name, value);
 }
 

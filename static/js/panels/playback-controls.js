@@ -1,4 +1,5 @@
 // The playback controls: buttons, speed, and the slider with marks at the storyboard's ticks.
+import { isLive } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
 import { markPaths } from "../run/key-events.js";
 import { positionText } from "../text/format.js";
@@ -19,7 +20,7 @@ import { svg } from "../ui/svg.js";
 export function createPlaybackControls(store, player) {
   listenToControls(player);
   store.watch(["trace", "spoilers"], drawMarks);
-  store.watch(["trace", "count"], drawPlace);
+  store.watch(["trace", "count", "tick", "playing"], drawPlace);
   store.watch(["playing", "trace", "count"], (state) => drawPlay(state.playing, isAtEnd(state)));
   store.watch(["speed"], (state) => void (inputById("speed").value = String(state.speed)));
 }
@@ -50,9 +51,11 @@ function drawMarks({ trace, spoilers }) {
 }
 
 /** @param {State} state */
-function drawPlace({ trace, count }) {
+function drawPlace({ trace, count, tick, playing }) {
   const last = trace.events.at(-1)?.at ?? 0;
-  const text = `Tick ${trace.events[count - 1]?.at ?? 0}${trace.done ? ` of ${last}` : ""}`;
+  const activity = !playing ? "paused" : isAtEnd({ trace, count }) ? "waiting" : "running";
+  const text = isLive(trace) ? `Tick ${tick}, ${activity}`
+    : `Tick ${trace.events[count - 1]?.at ?? 0}${trace.done ? ` of ${last}` : ""}`;
   drawPosition({ count, length: trace.events.length }, text, positionText(trace, count));
 }
 

@@ -13,6 +13,7 @@ import { keyName } from "../ui/keyboard-layouts.js";
  * @property {(by: number) => void} step
  * @property {(speed: number) => void} speed
  * @property {(key: string) => void} byKey acts on what is selected
+ * @property {() => void} request
  * @property {() => void} undo
  * @property {() => void} redo
  * @property {() => void} full
@@ -80,7 +81,7 @@ const looks = (store, { full, future, map, axis }) => [
 ];
 
 /** @param {Reach} reach */
-function deeds({ byKey, undo, redo, help, release, ghosts, flip }) {
+function deeds({ byKey, request, undo, redo, help, release, ghosts, flip }) {
   const hand = (/** @type {string} */ key) => () => byKey(key);
   return [
     bind("d", "D", "drop the selected message", hand("D")),
@@ -90,6 +91,7 @@ function deeds({ byKey, undo, redo, help, release, ghosts, flip }) {
     bind("x", "X", "crash or restart the selected node", hand("X")),
     bind("t", "T", "make it lie", hand("T")),
     bind("p", "P", "partition the network", hand("P")),
+    bind("r", "R", "in free play, send the usual request", request),
     bind("Ctrl+z", "Ctrl+Z", "undo", undo),
     bind("Ctrl+Shift+z Ctrl+y", "Ctrl+Shift+Z", "redo", redo),
     bind("b", "B", "switch between the last two runs, such as Original and Changed", flip),

@@ -1,6 +1,7 @@
 // The options of the view: ticks or causal steps on the time axis, one line per tick or per event,
 // causes and clocks, and which repetitive stretches of the run are folded.
 import { nextClock } from "../diagram/draw/clock-labels.js";
+import { playbackOptions } from "../player/live.js";
 import { clockWords } from "../run/causal-steps.js";
 import { byId, recallInTab, rememberInTab, set, setText } from "../ui/dom.js";
 
@@ -28,7 +29,7 @@ export function createAxisOption(store, { diagram, playback }) {
     rememberInTab(KEY, axis);
     set(button, { "aria-pressed": String(axis === "steps") });
     diagram.update({ steps: axis === "steps", rows });
-    playback.setTimes(diagram.times(), { open: !trace.done });
+    playback.setTimes(diagram.times(), playbackOptions(trace));
   });
   store.watch(["trace", "count", "axis"], (state) => setText(byId("clock"), clockWords(state)));
   return turn;
@@ -55,7 +56,7 @@ export function createCausalityOptions(store, tell) {
 export function createFoldOption(store, { diagram, playback }) {
   store.watch(["unfolded"], ({ unfolded, trace }) => {
     diagram.update({ unfolded });
-    playback.setTimes(diagram.times(), { open: !trace.done });
+    playback.setTimes(diagram.times(), playbackOptions(trace));
   });
 
   /** @param {number} from the first event of the stretch */

@@ -1,11 +1,13 @@
 // Decides where the playhead stands when a run opens or changes, and reads and writes its place in
 // the address.
+import { countAfterAction } from "./after-change.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 
-/** Where to stand: after so many events, where most is to be seen, where we stood before, or at a message. */
-/** @typedef {number | "best" | Stand | {message: string, arrived?: string}} Wanted */
+/** Where to stand: after so many events, where most is to be seen, where we stood before, after an action, or at a message. */
+/** @typedef {number | "best" | Stand | Action | {message: string, arrived?: string}} Wanted */
 /** @typedef {{events: WireEvent[], count: number, unless?: boolean}} Stand unless something is broken */
+/** @typedef {import("./after-change.js").Position & {added: string[]}} Action */
 
 /** No query is longer: the server would not read it. */
 const LONGEST = 8_000;
@@ -76,6 +78,7 @@ const isViolation = ({ kind }) => kind === "property-violated";
 export function countToShow(wanted, events, asked) {
   if (wanted === "best") return bestCount(events, asked);
   if (typeof wanted === "number") return Math.min(wanted, events.length);
+  if ("added" in wanted) return countAfterAction(wanted, events, wanted.added);
   if ("message" in wanted) {
     const seq = events.findIndex(({ message, kind }) => message === wanted.message && (!wanted.arrived || /delivered|dropped/.test(kind)));
     return seq + 1 || bestCount(events, asked);

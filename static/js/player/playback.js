@@ -3,6 +3,7 @@
  *
  * Each event has a place on the axis of the diagram (see setTimes). The playhead moves along the
  * axis at an even pace, so a time without events that is drawn short is also short to watch.
+ * Only a live run slows down there, so that one sees its timeouts run down.
  */
 
 /** Places on the axis passed in one second at speed 1. */
@@ -11,6 +12,9 @@ export const PACE = 64;
 export const FAST = 0.2;
 /** Between two events what moves moves by itself; so often, in milliseconds, we look all the same. */
 const GLANCE = 200;
+const LIVE_GLANCE = 50;
+/** At speed 1 a tick of a live run takes at least so long; a long time without events is cut short. */
+const LIVE_SECONDS = { tick: 0.25, gap: 2 };
 const FRAME = 17;
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8];
 
@@ -46,6 +50,24 @@ export function fractionAt(times, count, place) {
   return span > 0 ? Math.min(Math.max((place - from) / span, 0), 0.9999) : 0;
 }
 
+/** The tick at the playhead, with its fraction.
+ * @param {{at: number}[]} events @param {number} count @param {number} fraction */
+export function tickAt(events, count, fraction) {
+  const from = events[count - 1]?.at ?? 0;
+  return from + fraction * ((events[count]?.at ?? from) - from);
+}
+
+/** The places of a live run, moved apart where its ticks would pass too fast.
+ * @param {ArrayLike<number>} places @param {{at: number}[]} events */
+function slowedDown(places, events) {
+  let time = 0;
+  return Array.from(places, (place, seq) => {
+    const ticks = events[seq].at - (events[seq - 1]?.at ?? 0);
+    time += Math.max(place - (places[seq - 1] ?? 0), PACE * Math.min(ticks * LIVE_SECONDS.tick, LIVE_SECONDS.gap));
+    return time;
+  });
+}
+
 /** Asks for the next frame once so many milliseconds have passed; answers how to withdraw that.
  * @param {(now: number) => void} callback @param {number} ms @returns {() => void} */
 function frameAfter(callback, ms) {
@@ -58,7 +80,7 @@ function frameAfter(callback, ms) {
   };
 }
 
-const reduced = () =>
+export const reduced = () =>
   globalThis.matchMedia?.("(prefers-reduced-motion: reduce)").matches ?? false;
 
 /** @param {PlaybackOptions} options */
@@ -71,6 +93,9 @@ export function createPlayback({
 }) {
   /** @type {ArrayLike<number>} */
   let times = [];
+  /** The places in the diagram; `times` differs from them in a live run. */
+  let drawn = times;
+  let glance = GLANCE;
   let open = false;
   let count = 0;
   let place = 0;
@@ -85,7 +110,14 @@ export function createPlayback({
 
   function tell() {
     const calm = playing && still();
-    onMove(count, calm ? 0 : fractionAt(times, count, place), calm ? 0 : rate());
+    onMove(count, calm ? 0 : fractionAt(times, count, place), calm ? 0 : drawnRate());
+  }
+
+  /** How fast the playhead moves in the diagram. It stands while it waits for events. */
+  function drawnRate() {
+    if (count >= times.length) return 0;
+    const span = times[count] - start(count);
+    return span > 0 ? rate() * ((drawn[count] - (drawn[count - 1] ?? 0)) / span) : rate();
   }
 
   /** The place moves with the time. @param {number} now */
@@ -98,8 +130,9 @@ export function createPlayback({
 
   /** Until there is something to do: the next event, or a look at where the view is. */
   function rest() {
-    const away = ((times[count] ?? place) - place) / rate();
-    return rate() > FAST ? 0 : Math.min(away, GLANCE);
+    if (count >= times.length) return glance;
+    const away = (times[count] - place) / rate();
+    return rate() > FAST ? 0 : Math.min(away, glance);
   }
 
   /** @param {boolean} next */
@@ -126,6 +159,7 @@ export function createPlayback({
   function seek(n) {
     count = clamp(n);
     place = start(count);
+    last = clock();
     tell();
   }
 
@@ -135,10 +169,12 @@ export function createPlayback({
   }
 
   /** New places after the trace grew or changed; `open` while more is to come.
-   * @param {ArrayLike<number>} next @param {{open?: boolean}} [more] */
+   * @param {ArrayLike<number>} next @param {{open?: boolean, live?: {at: number}[]}} [more] live: the events of a live run */
   function setTimes(next, more = {}) {
     const shift = fractionAt(times, count, place);
-    times = next;
+    drawn = next;
+    times = more.live ? slowedDown(next, more.live) : next;
+    glance = more.live ? LIVE_GLANCE : GLANCE;
     open = more.open ?? false;
     count = clamp(count);
     place = start(count);
@@ -161,6 +197,7 @@ export function createPlayback({
     },
     setTimes,
     destroy: () => become(false),
+    get times() { return times; },
     get count() { return count; },
     get playing() { return playing; },
     get speed() { return speed; },

@@ -1,7 +1,13 @@
 // The run that the stage shows: takes in its frames, keeps the playhead in the right place when the run
 // changes, and does what a person asks for: another moment, a change, another run, the way back.
 import { nextTick } from "../interventions/intervention.js";
+import { tickOf } from "./after-change.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
+import {
+  AHEAD_TICKS, goesOn, isLive, playbackOptions, sameSettings, untilNeeded, untilOf, withoutUntil, withUntil,
+} from "./live.js";
+import { reduced, tickAt } from "./playback.js";
+import { scenariosBetween, takeArrived, withSent } from "./sent-changes.js";
 import { withChanges } from "./undo-history.js";
 import {
   countAfterChange, countToShow, countWhenUntouched, presetTick, readAim, readFragment,
@@ -15,6 +21,8 @@ import { stateAt } from "../run/state.js";
 /** @typedef {import("../interventions/intervention.js").Change} Change */
 /** @typedef {import("./opening-position.js").Wanted} Wanted */
 /** @typedef {import("../store.js").Store} Store */
+/** @typedef {import("./sent-changes.js").SentChange} SentChange */
+/** @typedef {import("../connection/stage-socket.js").Refusal} Refusal */
 
 /**
  * @typedef {object} Parts
@@ -26,6 +34,7 @@ import { stateAt } from "../run/state.js";
  *   times: () => number[]}} diagram
  * @property {import("./run-cache.js").RunCache} memory
  * @property {(text: string) => void} [returning] told before Undo or Redo shows this run
+ * @property {() => boolean} [hasTask] the run is judged, so an action shows its result and keeps `until`
  * @property {() => void} changed told once, when the link's digest is not this run's
  */
 
@@ -38,6 +47,9 @@ import { stateAt } from "../run/state.js";
  * @property {ReturnType<typeof setTimeout> | undefined} timer
  * @property {boolean} follows the run comes by another way than the stage's own socket
  * @property {string} ignoresUntil the command until whose answer nothing the server says is meant for us
+ * @property {SentChange[]} sent
+ * @property {boolean} plays playback is to start when the run is drawn
+ * @property {number} extendsAfter the time in milliseconds before which no extension is asked for
  * @property {() => void} draw
  */
 /** @typedef {Pick<FrameTrace, "header" | "keep">} Beginning of another list of events */
@@ -50,11 +62,17 @@ export function createSession(parts, fragment) {
   const session = {
     parts, wanted, untouched: wanted === "best", digest, timer: undefined,
     trace: parts.store.get().trace, cost: 0, soon: undefined,
+    sent: [], plays: false, extendsAfter: 0,
     follows: false, ignoresUntil: "", draw: () => drawNow(session, () => showEverywhere(session, session.trace)),
   };
+  // A live run goes on from where it was when the page was hidden.
+  globalThis.document?.addEventListener("visibilitychange", () => {
+    const { playback } = parts;
+    if (isLive(session.trace) && playback.playing && !session.follows) playback.seek(playback.count);
+  });
   return {
     hear: (/** @type {FrameTrace} */ frame) => takeFrames(session, frame),
-    moved: (/** @type {number} */ count) => playheadMoved(session, count),
+    moved: (/** @type {number} */ count, fraction = 0) => playheadMoved(session, count, fraction),
     seek: (/** @type {number} */ count) => seek(session, count),
     step: (/** @type {number} */ by) => seek(session, parts.store.get().count + by),
     toggle: () => toggle(session),
@@ -71,27 +89,38 @@ export function createSession(parts, fragment) {
     noted: () => writeAddressSoon(session),
     flip: (/** @type {string} */ text) => flip(session, text),
     understood: (/** @type {{id: string, revision: number}} */ ack) => acknowledged(session, ack),
-    refused: () => refused(session),
-    opening: () => opening(session, parts.store.get().scenario),
-    // A new connection counts its revisions from the start.
-    connected: () => (session.trace = { ...session.trace, revision: 0 }),
+    /** @param {Refusal} [refusal] @param {{id: string}} [command] */
+    refused: (refusal, command) => refused(session, refusal, command),
+    opening: () => opening(session, withSent(parts.store.get().scenario, session.sent.filter((one) => "revision" in one))),
+    connected: () => connected(session),
   };
+}
+
+/** A new connection counts its revisions from the start. @param {Session} session */
+function connected(session) {
+  session.trace = { ...session.trace, revision: 0 };
+  session.extendsAfter = 0;
+  for (const change of session.sent) change.revision &&= 0;
 }
 
 /** @param {Session} session @param {FrameTrace} frame */
 function takeFrames(session, frame) {
   if (session.ignoresUntil || session.follows) return;
+  const changes = frame.header ? takeArrived(session.sent, frame.revision) : [];
+  if (frame.done) session.extendsAfter = 0;
   takeFrame(session, frame, {
-    gap: session.parts.socket.reopen,
-    began: (old) => startRun(session, old, frame),
+    gap: () => request(session, withSent(session.parts.store.get().scenario, [...changes, ...session.sent])),
+    began: (old) => startRun(session, old, frame, changes),
     draw: () => showEverywhere(session, session.trace),
   });
+  // “Start again” may bring the run that is here already, which `takeFrame` does not draw.
+  if (frame.done && session.wanted !== null && isLive(session.trace)) session.draw();
 }
 
 /** Another's run, as far as it has come.
  * @param {Session} session @param {Trace} trace @param {Beginning | null} beginning */
 function showRoomsRun(session, trace, beginning) {
-  Object.assign(session, { follows: true, ignoresUntil: "" });
+  Object.assign(session, { follows: true, ignoresUntil: "", sent: [] });
   session.wanted ??= session.parts.store.get().count;
   const begin = beginning && ((/** @type {Trace} */ old) => startRun(session, old, beginning));
   takeTrace(session, trace, begin, () => showEverywhere(session, session.trace));
@@ -110,42 +139,88 @@ function showEverywhere(session, trace) {
   const { store, diagram, playback } = session.parts;
   const before = store.get();
   const story = readStory(trace, before.story);
+  if (isLive(trace)) prepareLive(session, trace);
   const count = countIn(session, trace, before.count);
   const { selection } = before;
   const lost = selection?.type === "message" && trace.done && !story.byName.has(selection.name);
   const held = lost ? null : selection;
-  store.set({ trace, story, count, now: stateAt(trace, count), selection: held });
-  diagram.update({ trace, story, count, selection: held });
-  playback.setTimes(diagram.times(), { open: !trace.done });
-  if (playback.playing) playheadMoved(session, playback.count);
-  else playback.seek(count);
+  const hidden = isLive(trace) && !isLive(before.trace) && !session.follows && { spoilers: false };
+  store.set({ trace, story, count, now: stateAt(trace, count), selection: held, ...hidden });
+  diagram.update({ trace, story, count, selection: held, ...hidden });
+  playback.setTimes(diagram.times(), playbackOptions(trace));
+  const onlyGrew = isLive(trace) && trace.events === before.trace.events && count === before.count;
+  const moves = playback.playing ? count !== before.count && !session.follows : !onlyGrew;
+  if (moves) playback.seek(count);
+  else if (count !== playback.count) playheadMoved(session, playback.count);
+  if (session.plays && session.wanted === null) {
+    session.plays = false;
+    if (!reduced() && (isLive(trace) || !isAtEnd(store.get()))) playback.play();
+  }
   if (trace.done) compareDigest(session, trace);
   writeAddressSoon(session);
 }
 
+/** A live run's link follows its `until`. Without a position, the run plays from its start.
+ * @param {Session} session @param {Trace} trace */
+function prepareLive(session, trace) {
+  const { store, history } = session.parts;
+  const text = trace.header?.text ?? "";
+  if (withoutUntil(text) === withoutUntil(history.current())) history.settle(text);
+  store.set({ scenario: text });
+  if (session.wanted !== "best" || session.follows || isReplaced(session)) return;
+  Object.assign(session, { wanted: 0, untouched: false, plays: true });
+}
+
+/** Whether another run was asked for; `wanted` is then a position in that run. @param {Session} session */
+const isReplaced = ({ sent }) => sent.some(({ added, removed }) => added.length + removed.length === 0);
+
 /** A new revision: where to stand in it, and the address it has.
- * @param {Session} session @param {Trace} old @param {Beginning} frame */
-function startRun(session, old, { header, keep }) {
+ * @param {Session} session @param {Trace} old @param {Beginning} frame @param {SentChange[]} [changes] */
+function startRun(session, old, { header, keep }, changes = []) {
   const { store, history } = session.parts;
   const text = header?.text ?? store.get().scenario;
-  if (session.wanted === null) {
-    const { count, description } = store.get();
-    const asked = session.untouched ? presetTick(description, old.header?.text) : 0;
-    session.wanted = session.untouched ? countWhenUntouched(old.events, count, asked) : countAfterChange(old.events, keep, count);
-    session.untouched &&= asked === 0;
-  }
-  if (old.header && text !== history.current()) {
+  session.wanted ??= positionAfterAction(session, old, changes) ?? positionInOtherRun(session, old, keep);
+  const same = header?.live ? withoutUntil(text) === withoutUntil(history.current()) : text === history.current();
+  if (old.header && !same) {
     writeAddress(session);
-    history.push(text, session.untouched ? null : store.get().count);
+    for (const one of [...scenariosBetween(text, changes), text]) history.push(one, session.untouched ? null : store.get().count);
   } else history.settle(text);
-  store.set({ scenario: text, canUndo: history.canUndo(), canRedo: history.canRedo() });
+  store.set({ scenario: text, canUndo: history.canUndo(), canRedo: history.canRedo(), full: false });
+}
+
+/** Null if there was no action, or if its result is to be shown: in a task, and when the past of a
+ * paused scenario was edited. @param {Session} session @param {Trace} old @param {SentChange[]} changes */
+function positionAfterAction(session, old, changes) {
+  const { store, hasTask } = session.parts;
+  const { count, tick, playing } = store.get();
+  const added = changes.flatMap((one) => one.added);
+  if (added.length === 0 && changes.every(({ removed }) => removed.length === 0)) return null;
+  if (!isLive(old)) {
+    const isNow = added.some((one) => tickOf(one) === viewOf(store).next);
+    if (hasTask?.() || !(isNow || playing)) return null;
+    session.plays = isAtEnd(store.get());
+  }
+  session.untouched = false;
+  return { events: old.events, count, tick, added };
+}
+
+/** @param {Session} session @param {Trace} old @param {number} keep @returns {Wanted} */
+function positionInOtherRun(session, old, keep) {
+  const { count, description, playing } = session.parts.store.get();
+  if (isLive(old)) return { events: old.events, count };
+  if (playing) return count;
+  if (!session.untouched) return countAfterChange(old.events, keep, count);
+  const asked = presetTick(description, old.header?.text);
+  session.untouched = asked === 0;
+  return countWhenUntouched(old.events, count, asked);
 }
 
 /** @param {Session} session @param {Trace} trace @param {number} count */
 function countIn(session, trace, count) {
   const { wanted } = session;
-  if (wanted === null) return Math.min(count, trace.events.length);
-  const arrived = typeof wanted === "number" && trace.events.length >= wanted;
+  if (wanted === null || (isLive(trace) && isReplaced(session))) return Math.min(count, trace.events.length);
+  const arrived = typeof wanted === "number" ? trace.events.length >= wanted
+    : wanted !== "best" && "added" in wanted && (trace.events.at(-1)?.at ?? 0) > wanted.tick + 1;
   if (arrived || trace.done) session.wanted = null;
   const { description } = session.parts.store.get();
   return countToShow(wanted, trace.events, presetTick(description, trace.header?.text));
@@ -159,22 +234,35 @@ function compareDigest(session, trace) {
 }
 
 /** The playback stands somewhere else. @param {Session} session @param {number} count */
-function playheadMoved(session, count) {
+function playheadMoved(session, count, fraction = 0) {
   const { store } = session.parts;
   const { trace } = store.get();
-  if (count === store.get().count) return;
-  store.set({ count, now: stateAt(trace, count) });
+  const tick = Math.floor(tickAt(trace.events, count, fraction));
+  extendAhead(session, count);
+  if (count === store.get().count) return store.set({ tick });
+  store.set({ count, tick, now: stateAt(trace, count) });
   writeAddressSoon(session);
+}
+
+/** Asks for more of a live run that is being watched. @param {Session} session @param {number} count */
+function extendAhead(session, count) {
+  const { playback, socket } = session.parts;
+  const busy = session.sent.length > 0 || performance.now() < session.extendsAfter;
+  if (!playback.playing || session.follows || busy || globalThis.document?.hidden) return;
+  const until = untilNeeded(session.trace, count, playback.speed);
+  if (until === null) return;
+  session.extendsAfter = Infinity;
+  socket.extend(until);
 }
 
 /** Whether nothing but the end of the run follows the playhead.
  * @param {{trace: Trace, count: number}} state */
-export const isAtEnd = ({ trace, count }) => trace.done && count >= trace.events.length - 1;
+export const isAtEnd = ({ trace, count }) => trace.done && !goesOn(trace) && count >= trace.events.length - 1;
 
 /** What the actions are judged by. @param {Store} store @returns {import("../interventions/intervention.js").View} */
 export function viewOf(store) {
-  const { trace, story, description, count, now } = store.get();
-  return { trace, story, description, count, now, next: nextTick(count, now) };
+  const { trace, story, description, count, now, tick } = store.get();
+  return { trace, story, description, count, now, next: isLive(trace) && count > 0 ? tick + 1 : nextTick(count, now) };
 }
 
 /** A person moved the playhead. @param {Session} session @param {number} count */
@@ -182,6 +270,7 @@ function seek(session, count) {
   const { playback, store } = session.parts;
   session.wanted = null;
   session.untouched = false;
+  session.plays = false;
   playback.pause();
   playback.seek(Math.min(Math.max(count, 0), store.get().trace.events.length));
   writeAddressSoon(session);
@@ -195,39 +284,65 @@ function toggle(session) {
   session.untouched = false;
   session.wanted = null;
   playback.toggle();
+  writeAddressSoon(session);
 }
 
 /** @param {Session} session @param {Change} change */
 function act(session, { add, remove, also = [] }) {
   const { socket, store } = session.parts;
-  const { scenario } = store.get();
   session.digest = "";
   store.set({ fresh: false });
   const added = add === null ? also : [add, ...also];
-  if (added.length === 1 && remove.length === 0) socket.add(added[0]);
-  else if (added.length === 0 && remove.length === 1) socket.remove(remove[0] ?? "");
-  else socket.open(opening(session, withChanges(scenario, remove, added)));
+  const until = untilForAction(session, Math.max(...added.map(tickOf)));
+  const change = { added, removed: remove };
+  if (until === null && added.length + remove.length === 1) {
+    session.sent.push({ ...change, id: added.length ? socket.add(added[0]) : socket.remove(remove[0]) });
+    return;
+  }
+  const changed = withChanges(withSent(store.get().scenario, session.sent), remove, added);
+  const text = until === null ? changed : withUntil(changed, until);
+  session.sent.push({ ...change, text, id: socket.open(opening(session, text)) });
+}
+
+/** An action at the end of a run that is not live gets so many ticks, if it has less than half of them. */
+const AFTER_ACTION_TICKS = 100;
+
+/** The `until` that an action needs; null if the run is long enough.
+ * @param {Session} session @param {number} tick of the action; negative if it has none */
+function untilForAction({ trace, parts: { store, hasTask } }, tick) {
+  const left = (trace.header?.until ?? Infinity) - tick;
+  if (tick < 0) return null;
+  if (isLive(trace)) return left < 1 ? tick + 2 * AHEAD_TICKS : null;
+  const atEnd = isAtEnd(store.get()) && tick >= store.get().tick;
+  return !hasTask?.() && left < (atEnd ? AFTER_ACTION_TICKS / 2 : 1) ? tick + AFTER_ACTION_TICKS : null;
+}
+
+/** Asks for a run in place of all that was asked for. @param {Session} session @param {string} text */
+function request(session, text) {
+  const id = session.parts.socket.open(opening(session, text));
+  session.sent = [{ id, text, added: [], removed: [] }];
+  return id;
 }
 
 /** Another run altogether: a preset, or other parameters.
  * @param {Session} session @param {string} text
  * @param {boolean} atResult whether the playhead goes to where most is to be seen */
 function open(session, text, atResult) {
-  const { socket, store, playback } = session.parts;
+  const { store, playback } = session.parts;
   playback.pause();
   if (atResult) Object.assign(session, { wanted: "best", untouched: true });
   if (atResult) store.set({ fresh: true, selection: null });
-  socket.open(opening(session, text));
+  request(session, text);
 }
 
 /** The protocol's code has changed. A digest does not cover texts, so no event is reused; a new
  * connection has none either. @param {Session} session @param {string} text */
 function rerun(session, text) {
   const { socket, history, memory, playback } = session.parts;
-  playback.pause();
+  if (!isLive(session.trace)) playback.pause();
   memory.clear();
   history.settle(text);
-  Object.assign(session, { trace: { ...session.trace, digest: "" }, ignoresUntil: "" });
+  Object.assign(session, { trace: { ...session.trace, digest: "" }, ignoresUntil: "", sent: [] });
   socket.rest();
   socket.open({ scenario: text, have: 0, digest: "" });
   socket.retry();
@@ -259,9 +374,12 @@ function back(session, state, hash) {
     if (wanted !== "best") seek(session, countToShow(wanted, store.get().trace.events));
     return;
   }
-  Object.assign(session, { wanted, untouched: wanted === "best" });
+  // In a live run only the change is taken back, not the time. A longer run is from before “Start again”.
+  const { trace, scenario } = store.get();
+  const keepsTime = isLive(trace) && sameSettings(text, scenario) && untilOf(text) <= untilOf(scenario);
+  Object.assign(session, keepsTime ? { wanted: null } : { wanted, untouched: wanted === "best" });
   session.parts.returning?.(text);
-  showRun(session, text);
+  showRun(session, keepsTime ? withUntil(text, untilOf(scenario)) : text);
 }
 
 const AGAIN_MS = 1_000;
@@ -276,14 +394,14 @@ function opening({ trace }, scenario) {
  * @param {Session} session @param {string} text
  * @param {boolean} [only] runs that were asked for earlier are not shown meanwhile */
 function showRun(session, text, only = false) {
-  const { socket, store, history, memory } = session.parts;
-  const past = memory.get(text);
+  const { store, history, memory } = session.parts;
+  const past = isLive(session.trace) ? undefined : memory.get(text);
   if (past) {
     session.trace = past.trace;
     store.set({ scenario: text, canUndo: history.canUndo(), canRedo: history.canRedo() });
     session.draw();
   }
-  const id = socket.open(opening(session, text));
+  const id = request(session, text);
   session.ignoresUntil = past || only ? id : "";
 }
 
@@ -301,30 +419,44 @@ export function flip(session, text) {
     writeAddress(session);
     history.push(text, count);
   }
-  showRun(session, text);
+  showRun(session, isLive(trace) ? withUntil(text, untilOf(store.get().scenario)) : text);
 }
 
 /** The server has understood a command. @param {Session} session
  * @param {{id: string, revision: number}} ack */
 export function acknowledged(session, { id, revision }) {
+  const change = session.sent.find((one) => one.id === id);
+  if (change) change.revision = revision;
+  // A command that changes nothing brings no frame.
+  if (change && !change.text && revision === session.trace.revision) takeArrived(session.sent, revision);
   if (id !== session.ignoresUntil) return;
   session.ignoresUntil = "";
   session.trace = { ...session.trace, revision: revision - 0.5 };
 }
 
-/** It would not hear of it now, for haste: again in a moment. @param {Session} session */
-export function refused(session) {
-  const { socket } = session.parts;
+/** The server has refused a command. What the page needs is asked for again in a moment.
+ * @param {Session} session @param {Refusal} [refusal] @param {{id: string}} [command] */
+export function refused(session, refusal, command) {
+  const { socket, store, playback } = session.parts;
   session.wanted = null;
+  session.sent = session.sent.filter(({ id }) => command && id !== command.id);
+  session.extendsAfter = performance.now() + AGAIN_MS;
+  if (refusal?.full && isLive(session.trace)) {
+    playback.pause();
+    store.set({ full: true });
+  }
   if (session.ignoresUntil) setTimeout(() => (session.ignoresUntil = socket.reopen()), AGAIN_MS);
 }
 
 const WRITE_MS = 250;
+const WRITE_WHILE_PLAYING_MS = 1_000;
 
 /** The address follows the playhead, not at every frame. @param {Session} session */
 function writeAddressSoon(session) {
+  const { playing } = session.parts.playback;
+  if (playing && session.timer !== undefined) return;
   clearTimeout(session.timer);
-  session.timer = setTimeout(() => writeAddress(session), WRITE_MS);
+  session.timer = setTimeout(() => writeAddress(session), playing ? WRITE_WHILE_PLAYING_MS : WRITE_MS);
 }
 
 /** @param {Session} session */
@@ -332,6 +464,8 @@ function writeAddress(session) {
   const { history, store } = session.parts;
   const { trace, count, whatif, aim } = store.get();
   clearTimeout(session.timer);
+  session.timer = undefined;
   if (trace.header?.text !== history.current()) return;
-  history.write(session.untouched ? null : count, trace.done ? trace.digest : "", whatif.other, aim);
+  const written = history.write(session.untouched ? null : count, trace.done ? trace.digest : "", whatif.other, aim);
+  if (!written) writeAddressSoon(session);
 }

@@ -32,6 +32,17 @@ export function withChanges(text, remove, add) {
   return kept.length ? `${slug}?${kept.join("&")}` : `${slug}`;
 }
 
+/** Safari refuses more than 100 changes of the history in 30 seconds. @param {() => void} change */
+function allowed(change) {
+  try {
+    change();
+    return true;
+  } catch (error) {
+    if (/** @type {Error} */ (error).name === "SecurityError") return false;
+    throw error;
+  }
+}
+
 /** @param {Browser} browser @param {string} text the scenario the page was opened with
  * @param {typeof addressOf} [address] */
 export function createHistory(browser, text, address = addressOf) {
@@ -41,19 +52,20 @@ export function createHistory(browser, text, address = addressOf) {
   let current = first.text;
 
   /** @param {number | null} count @param {string} digest @param {string | null} [other]
-   * @param {string} [aim] */
+   * @param {string} [aim] @returns {boolean} whether the browser allowed it */
   function write(count, digest, other, aim) {
     const place = address(current, count, digest, other, aim);
-    browser.replaceState({ parley: { index, text: current } }, "", place);
+    return allowed(() => browser.replaceState({ parley: { index, text: current } }, "", place));
   }
 
   /** A new scenario after this one. @param {string} next @param {number | null} count */
   function push(next, count) {
     if (next === current) return;
+    current = next;
+    const entry = { index: index + 1, text: next };
+    if (!allowed(() => browser.pushState({ parley: entry }, "", address(next, count, "")))) return;
     index += 1;
     last = index;
-    current = next;
-    browser.pushState({ parley: { index, text: next } }, "", address(next, count, ""));
   }
 
   /** The canonical spelling of what was pushed. @param {string} text */

@@ -50,12 +50,18 @@ export function applyTrace(trace, frame) {
   return { trace: next(trace, frame, events, former), gap: false };
 }
 
+/** A live run grows without a new header. @param {Trace["header"]} header @param {number} [until] */
+function extendedHeader(header, until) {
+  if (!header || until === undefined || until === header.until) return header;
+  return { ...header, until, text: header.text.replace(/&until=\d+/, `&until=${until}`) };
+}
+
 /** @param {Trace} trace @param {FrameTrace} frame @param {WireEvent[]} events
  * @param {WireEvent[]} former @returns {Trace} */
 function next(trace, frame, events, former) {
   return {
     revision: frame.revision,
-    header: frame.header ?? trace.header,
+    header: frame.header ?? extendedHeader(trace.header, frame.until),
     events,
     former: frame.done ? [] : former,
     digest: frame.digest,

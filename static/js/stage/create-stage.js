@@ -21,6 +21,7 @@ import { createNextStep } from "../panels/suggested-change.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createSelectionActions, isInDiagram } from "../panels/selection-actions.js";
 import { createPrintedParameters } from "../panels/printed-parameters.js";
+import { createRequestButton } from "../panels/request-button.js";
 import { createScenarioList } from "../panels/scenario-list.js";
 import { listenToKeys, stageShortcuts } from "../panels/shortcuts.js";
 import { createSidePanel } from "../panels/side-panel.js";
@@ -28,6 +29,7 @@ import { createTranscript } from "../panels/log.js";
 import { createUndoButtons } from "../panels/undo-buttons.js";
 import { createAxisOption, createCausalityOptions, createFoldOption } from "../panels/view-options.js";
 import { addressOf, createHistory } from "../player/undo-history.js";
+import { isLive, restarted, untilOf, withUntil } from "../player/live.js";
 import { createPlayback } from "../player/playback.js";
 import { readAim } from "../player/opening-position.js";
 import { createRunCache } from "../player/run-cache.js";
@@ -35,7 +37,7 @@ import { createSession, viewOf } from "../player/session.js";
 import { createStageInRoom } from "../room/stage-in-room.js";
 import { createStore } from "../store.js";
 import { fragmentOf } from "../text/link-text.js";
-import { byId } from "../ui/dom.js";
+import { byId, set } from "../ui/dom.js";
 import { createDropDowns } from "../ui/drop-down.js";
 import { createToasts } from "../ui/toast.js";
 
@@ -75,9 +77,9 @@ export function createStage(options = {}) {
     opening: () => session.opening(),
     onTrace: (frame) => session.hear(frame),
     onAck: (ack) => session.understood(ack),
-    onRefusal: ({ sentence, hint }) => {
-      session.refused();
-      toast(sentence, { hint, bad: true });
+    onRefusal: (refusal, command) => {
+      session.refused(refusal, command);
+      toast(refusal.sentence, { hint: refusal.hint, bad: true });
     },
     onFault: options.onFault ?? states.broke,
     onLink: (link, loss) => {
@@ -105,7 +107,7 @@ export function createStage(options = {}) {
 
   const playback = createPlayback({
     onMove: (count, fraction, rate) => {
-      session?.moved(count);
+      session?.moved(count, fraction);
       diagram.move(count, fraction, rate);
     },
     onState: (playing) => store.set({ playing }),
@@ -115,6 +117,7 @@ export function createStage(options = {}) {
   const memory = createRunCache();
   const led = createSession({
     store, socket, playback, diagram, memory, history: browser,
+    hasTask: () => store.get().aim !== "" || document.body.matches(".tour, [data-lesson]"),
     returning: (text) => beside.returning(text),
     changed: () => toast(CHANGED, { hint: "You see the run as it is now.", bad: true }),
   }, fragment);
@@ -134,7 +137,7 @@ export function createStage(options = {}) {
   const presenting = createFullScreen(store, diagram.update, () => side.close());
   const reach = {
     toggle: session.toggle, seek: session.seek, step: session.step, speed: inRoom.hands(setSpeed),
-    byKey: hands.byKey,
+    byKey: hands.byKey, request: createRequestButton(store, session.act),
     undo: browser.undo, redo: browser.redo, full: presenting.toggle, future: presenting.future,
     byKeyEvent: presenting.byKeyEvent, help: () => help.open(), release,
     ghosts: beside.toggle, flip: beside.flip, map: diagram.turn,
@@ -156,7 +159,7 @@ export function createStage(options = {}) {
   });
   const stage = {
     store, session: led, playback, diagram, setSpeed, toast, origin: location.origin, connect, inRoom,
-    own: socket, broke: states.broke, seek: session.seek, open: openRun, openChanged, link,
+    own: socket, broke: states.broke, seek: session.seek, open: openRun, openChanged, openWithParameters, link,
     openTab: side.open, closePanel: side.close, select: hands.select, memory, branches: beside, history: browser,
     closeDrawer: () => drawer.close(),
   };
@@ -164,12 +167,14 @@ export function createStage(options = {}) {
   const drawer = createDrawer(side.close);
   createDropDowns(document.body);
   createPlaybackControls(store, player);
-  createNarration(store);
+  createNarration(store, startAgain);
+  byId("start-again").addEventListener("click", startAgain);
+  store.watch(["trace"], ({ trace }) => set(document.body, { "data-live": isLive(trace) }));
   createScenarioList(store, openRun);
   createPrintedParameters(store);
   createOverview(store, {
     select: hands.take, visit, open: openChanged,
-    remove: (text) => session.act({ add: null, remove: [text] }),
+    remove: (texts) => session.act({ add: null, remove: texts }),
   });
   createNextStep(store, { perform: openChanged, show: session.flip, dismiss: beside.dismiss });
   createUndoButtons(store, { undo: browser.undo, redo: browser.redo });
@@ -205,6 +210,21 @@ export function createStage(options = {}) {
     drawer.close(true);
     if (!inRoom.reins.held) beside.opening(text);
     session.open(text, true);
+  }
+
+  function startAgain() {
+    openRun(restarted(store.get().scenario, store.get().description.free_play));
+  }
+
+  /** Free play starts again, because the user's changes were made for another history.
+   * @param {string} text from the parameter form */
+  function openWithParameters(text) {
+    const { trace, scenario: shown, description: { parameters, free_play } } = store.get();
+    const live = /&live=1(&|$)/.test(text) && !parameters.some(({ name }) => name === "live");
+    if (!live && !isLive(trace)) return openChanged(text, false);
+    const next = !isLive(trace) ? text : live ? restarted(text, free_play) : withUntil(text, untilOf(shown));
+    if (!inRoom.reins.held) beside.opening(next);
+    return session.open(next, true);
   }
 
   /** Shows a change of the original. @param {string} text */

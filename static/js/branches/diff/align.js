@@ -47,7 +47,7 @@ export const changedMessages = (now, before) => before.messages.filter((message)
 const judges = ({ kind }) => kind.startsWith("property-") || kind === "run-ended";
 
 /** The next event that is part of the run itself. @param {WireEvent[]} events @param {number} seq */
-function skip(events, seq) {
+export function skipVerdicts(events, seq) {
   let at = seq;
   while (at < events.length && judges(events[at])) at += 1;
   return at;
@@ -59,10 +59,10 @@ function skip(events, seq) {
  * @returns {{now: number, before: number} | null}
  */
 export function firstDifference(now, before) {
-  let [mine, theirs] = [skip(now, 0), skip(before, 0)];
+  let [mine, theirs] = [skipVerdicts(now, 0), skipVerdicts(before, 0)];
   while (mine < now.length && theirs < before.length && sameEvent(now[mine], before[theirs])) {
-    mine = skip(now, mine + 1);
-    theirs = skip(before, theirs + 1);
+    mine = skipVerdicts(now, mine + 1);
+    theirs = skipVerdicts(before, theirs + 1);
   }
   return mine >= now.length && theirs >= before.length ? null : { now: mine, before: theirs };
 }

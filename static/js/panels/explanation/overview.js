@@ -17,7 +17,7 @@ import { button, byId, el, fill, icon, setText, show } from "../../ui/dom.js";
  * @typedef {object} Hands
  * @property {(selection: Selection) => void} select
  * @property {(seq: number) => void} visit goes to an event and selects it
- * @property {(text: string) => void} remove an intervention
+ * @property {(texts: string[]) => void} remove interventions
  * @property {(text: string) => void} open another run
  */
 
@@ -143,9 +143,9 @@ function drawOthers(others, anyBroken, { select }) {
 function drawFaults({ trace }, { remove }) {
   const changes = trace.header?.do ?? [];
   const idle = new Set((trace.report?.ineffective ?? []).map((/** @type {{text: string}} */ one) => one.text));
-  const takeBack = (/** @type {string} */ text) => {
+  const takeBack = (/** @type {string[]} */ ...texts) => {
     byId("changes-title").parentElement?.focus(); // the pressed button will be gone
-    remove(text);
+    remove(texts);
   };
   setText(byId("changes-title"), `Faults and requests: ${changes.length || "none"}`);
   fill(byId("changes"),
@@ -154,6 +154,8 @@ function drawFaults({ trace }, { remove }) {
         el("p", {}, sentence, idle.has(text) && el("span", { class: "idle-word" }, "This has no effect in this run.")),
         button({ class: "button button-small button-icon button-quiet", "data-key": `remove ${text}`,
           "aria-label": `Remove: ${sentence}` }, () => takeBack(text), icon("close"))))),
+    changes.length > 1 && button({ class: "button button-small", "data-key": "remove all" },
+      () => takeBack(...changes.map(({ text }) => text)), "Remove all"),
     budget(trace));
 }
 

@@ -1,0 +1,53 @@
+// Where the playhead goes after the user has added or removed interventions.
+import { sameValue, skipVerdicts } from "../branches/diff/align.js";
+
+/** @typedef {import("../types.js").WireEvent} WireEvent */
+/** @typedef {{events: WireEvent[], count: number, tick: number}} Position in the run before the change */
+
+/** The event that shows an intervention. @type {{[intervention: string]: string}} */
+const EFFECTS = {
+  crash: "node-crashed", recover: "node-recovered", pause: "node-paused", traitor: "node-turned",
+  cut: "network-cut", hold: "network-held", heal: "network-healed", request: "request-made",
+  fire: "timer-fired", deliver: "message-delivered", drop: "message-dropped",
+};
+/** The events that belong to the step of the event before them. */
+const SAME_STEP = /^(message-(sent|withheld)|timer-(set|cancelled)|coin-tossed)$/;
+/** `due` is not among them: it changes in the past when a message is delayed now. */
+const VISIBLE = /** @type {const} */ (["kind", "at", "node", "message", "body", "args", "outcome", "strategy", "groups"]);
+
+/** @param {string} intervention @returns {number} -1 if it names no tick */
+export const tickOf = (intervention) => Number(/@(\d+)(?![^:+-]*~)/.exec(intervention)?.[1] ?? -1);
+
+/** @param {WireEvent} event @param {string} intervention */
+function shows({ kind, at, node, message, timer }, intervention) {
+  const [name, subject] = intervention.split(/[:@]/);
+  return kind === EFFECTS[name] && [-1, at].includes(tickOf(intervention))
+    && (kind.startsWith("network-") || [node, message, timer].includes(subject));
+}
+
+/** How many events of the new run the user has seen, and whether he has seen others after them.
+ * @param {Position} position @param {WireEvent[]} events */
+function commonPast({ events: before, count }, events) {
+  let seen = 0;
+  for (let old = skipVerdicts(before, 0); old < count; old = skipVerdicts(before, old + 1)) {
+    const seq = skipVerdicts(events, seen);
+    const same = before[old] === events[seq] || VISIBLE.every((field) => sameValue(before[old][field], events[seq]?.[field]));
+    if (!same) return { seen: seq, differs: true };
+    seen = seq + 1;
+  }
+  return { seen, differs: false };
+}
+
+/** Just after the immediate effect of the change; if the past has changed, after the first difference.
+ * @param {Position} position @param {WireEvent[]} events of the new run @param {string[]} added */
+export function countAfterAction(position, events, added) {
+  const { seen, differs } = commonPast(position, events);
+  const latest = differs ? events[seen]?.at : position.tick + 1;
+  let count = differs ? Math.min(seen + 1, events.length) : seen;
+  for (let seq = seen; events[seq]?.at <= latest; seq += 1) {
+    if (added.some((one) => shows(events[seq], one))) count = seq + 1;
+  }
+  if (count === seen) return Math.max(seen, Math.min(position.count, skipVerdicts(events, seen)));
+  while (SAME_STEP.test(events[count]?.kind) && events[count].at === events[count - 1].at) count += 1;
+  return count;
+}

@@ -1,0 +1,54 @@
+// Live runs (`live=1`): they do not end when they have settled, and the page raises their `until` as
+// it plays. A shorter live run is a prefix of the longer one.
+import { withChanges } from "./undo-history.js";
+import { comparableStart, interventionsOf } from "../text/run-names.js";
+
+/** @typedef {import("../types.js").Trace} Trace */
+
+/** At speed 1, a run is extended when fewer ticks are left, and by twice as many. */
+export const AHEAD_TICKS = 10;
+
+/** @param {Trace} trace */
+export const isLive = (trace) => trace.header?.live === true;
+
+/** Whether more happens after the events that have arrived. @param {Trace} trace */
+export const goesOn = (trace) => isLive(trace) && trace.report?.end?.reason === "horizon";
+
+/** The limit that has stopped a run, such as `events_max`. @param {Trace} trace */
+export const limitOf = (trace) => /^limit:(.+)$/.exec(trace.report?.end?.reason ?? "")?.[1];
+
+/** @param {string} text */
+export const withoutUntil = (text) => text.replace(/&until=\d+/, "");
+
+/** @param {string} text @param {number} tick */
+export const withUntil = (text, tick) => withoutUntil(text).replace(/(?=&do=)|$/, `&until=${tick}`);
+
+/** @param {string} text @returns {number} 0 if the text does not say */
+export const untilOf = (text) => Number(/&until=(\d+)/.exec(text)?.[1] ?? 0);
+
+/** Whether two runs differ only in their interventions and their length.
+ * @param {string} one @param {string} other */
+export const sameSettings = (one, other) => comparableStart(withoutUntil(one)) === comparableStart(withoutUntil(other));
+
+/** The options of `playback.setTimes` for a run. @param {Trace} trace */
+export const playbackOptions = (trace) =>
+  ({ open: !trace.done || (isLive(trace) && !limitOf(trace)), live: isLive(trace) ? trace.events : undefined });
+
+/** The tick to which a playing run must be extended now; null if enough of it is here.
+ * @param {Trace} trace @param {number} count @param {number} speed */
+export function untilNeeded(trace, count, speed) {
+  const { events, header, done } = trace;
+  const ahead = Math.ceil(AHEAD_TICKS * Math.max(speed, 1));
+  const last = events.at(-1)?.at ?? 0;
+  if (!header || !done || !goesOn(trace) || last - (events[count - 1]?.at ?? 0) >= ahead) return null;
+  // A long time without events is doubled, so that it takes few requests.
+  return header.until + Math.max(2 * ahead, header.until - last);
+}
+
+/** A live run from its start: with its parameters, and without the user's changes.
+ * @param {string} text @param {string} freePlay the protocol's, whose requests start the normal case */
+export function restarted(text, freePlay) {
+  if (sameSettings(text, freePlay)) return freePlay;
+  const changes = interventionsOf(text).filter((one) => !interventionsOf(freePlay).includes(one));
+  return withoutUntil(withChanges(text, changes, null));
+}
