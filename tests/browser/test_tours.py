@@ -51,7 +51,7 @@ def predict(page: Page, question: LessonQuestion, *, wrong_first: bool) -> None:
         if choice == choices[0]:
             expect(reply).to_be_empty()
             page.locator("#tour-answer").click()
-        expect(reply).to_contain_text("That is right." if choice == right else "No, the answer")
+        expect(reply).to_contain_text("That is right." if choice == right else "is not correct")
         expect(reply).to_contain_text(plain_text(options[choice]["reply"]))
         if outcome := options[choice]["moment"] or question["outcome"]:
             expect_moment(page, outcome)

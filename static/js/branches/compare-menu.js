@@ -36,7 +36,7 @@ export function createRunList(store, { go, parted, toast }) {
   function turned(text, original, other) {
     const known = [store.get().branches, restored].find((one) => one?.root === original);
     restored = null;
-    const { branches } = visit(known ?? startAt(original), text);
+    const branches = visit(known ?? startAt(original), text);
     put(other === null ? branches : included(branches, other));
   }
 

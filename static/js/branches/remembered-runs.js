@@ -17,16 +17,16 @@ export const startAt = (root) => ({ root, texts: [root], current: root, previous
 
 /** Another run is shown; a new one takes its place at the end.
  * @param {Branches} branches @param {string} text
- * @returns {{branches: Branches, dropped: string[]}} */
+ * @returns {Branches} */
 export function visit(branches, text) {
   const { root, texts, current, previous } = branches;
-  if (text === current) return { branches, dropped: [] };
+  if (text === current) return branches;
   const all = texts.includes(text) ? texts : [...texts, text];
   const old = all.filter((one) => ![root, text, current].includes(one));
   const dropped = old.slice(0, Math.max(all.length - MOST_BRANCHES, 0));
   const kept = all.filter((one) => !dropped.includes(one));
   const from = kept.includes(current) ? current : previous;
-  return { branches: { root, texts: kept, current: text, previous: from }, dropped };
+  return { root, texts: kept, current: text, previous: from };
 }
 
 /** The list without a run, unless that is the original or is shown.
@@ -48,7 +48,7 @@ function previousOf({ previous, current }, left) {
 export function included(branches, text) {
   if (branches.texts.includes(text)) return branches;
   const { current } = branches;
-  return { ...visit(visit(branches, text).branches, current).branches, previous: text };
+  return { ...visit(visit(branches, text), current), previous: text };
 }
 
 /** What a tab has stored; null where it is none of ours.

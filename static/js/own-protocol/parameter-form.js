@@ -8,7 +8,7 @@ import { byId, el, fill, set } from "../ui/dom.js";
  * @typedef {(text: string) => Promise<{scenario: string, problems: string[]}>} Nearest */
 
 /** @param {import("../stage/create-stage.js").Stage} stage @param {Nearest} nearest */
-export function createDescribedForm({ store, openChanged }, nearest) {
+export function createDescribedForm({ store, openWithParameters }, nearest) {
   const form = /** @type {HTMLFormElement} */ (byId("parameters"));
   const fields = /** @type {Element} */ (form.querySelector("fieldset"));
   const notice = el("p", { class: "error", role: "alert" });
@@ -25,7 +25,7 @@ export function createDescribedForm({ store, openChanged }, nearest) {
     const plain = await nearest(`${store.get().description.slug}/?${query.join("&")}`);
     if (plain.problems.length > 0) return plain.problems.join(" ");
     const { scenario, problems } = await nearest(withChanges(plain.scenario, [], data.getAll("do").map(String)));
-    if (scenario !== store.get().scenario) openChanged(scenario, false);
+    if (scenario !== store.get().scenario) openWithParameters(scenario);
     return problems.length > 0 ? `Some faults or requests were left out. ${problems.join(" ")}` : "";
   }
 

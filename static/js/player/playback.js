@@ -156,9 +156,9 @@ export function createPlayback({
   }
 
   /** @param {number} n */
-  function seek(n) {
+  function seek(n, fraction = 0) {
     count = clamp(n);
-    place = start(count);
+    place = start(count) + fraction * ((times[count] ?? start(count)) - start(count));
     last = clock();
     tell();
   }
@@ -196,8 +196,14 @@ export function createPlayback({
       if (playing) tell();
     },
     setTimes,
+    /** Moves on as if so many more milliseconds had passed. */
+    skip: (/** @type {number} */ ms) => {
+      last -= ms;
+      advance(clock());
+      tell();
+    },
     destroy: () => become(false),
-    get times() { return times; },
+    get fraction() { return fractionAt(times, count, place); },
     get count() { return count; },
     get playing() { return playing; },
     get speed() { return speed; },

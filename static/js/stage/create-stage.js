@@ -98,6 +98,7 @@ export function createStage(options = {}) {
     onGap: (left) => hands.part(left),
     onBand: (seq) => selectPartition(seq),
     onAim: (grip, want) => dragAction(grip, want, viewOf(store)),
+    onChange: (change) => session.act(change),
     onDrop: (aim) => hands.drop(aim),
     onChange: (change) => session.act(change),
     onDrag: () => playback.pause(),

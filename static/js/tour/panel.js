@@ -142,5 +142,5 @@ function replyParts({ step, attempt, notice }, { detour }) {
 function verdict({ options, right }, choice) {
   if (choice === right) return "That is right.";
   const answer = plainText(options[right].text).replace(/^“(.*)”$|\.$/, "$1");
-  return choice === null ? `The answer is “${answer}”.` : `No, the answer is “${answer}”.`;
+  return choice === null ? `The answer is “${answer}”.` : `That is not correct. The answer is “${answer}”.`;
 }

@@ -18,7 +18,7 @@ const A = `${ROOT}&do=drop:1~3.Order`;
 const B = `${ROOT}&do=crash:2@5&do=drop:1~3.Order`;
 
 /** @param {string[]} texts */
-const walk = (...texts) => texts.reduce((all, text) => visit(all, text).branches, startAt(ROOT));
+const walk = (...texts) => texts.reduce((all, text) => visit(all, text), startAt(ROOT));
 
 test("a run is named by what it has otherwise", () => {
   assert.equal(branchName(ROOT, ROOT), "Original");
@@ -57,9 +57,9 @@ test("every intervention of the grammar has a few words", () => {
 test("the list knows what is shown and what was before it", () => {
   const three = walk(A, B);
   assert.deepEqual(three, { root: ROOT, texts: [ROOT, A, B], current: B, previous: A });
-  const back = visit(three, ROOT).branches;
+  const back = visit(three, ROOT);
   assert.deepEqual([back.texts, back.current, back.previous], [[ROOT, A, B], ROOT, B]);
-  assert.equal(visit(back, ROOT).branches, back);
+  assert.equal(visit(back, ROOT), back);
 });
 
 test("a run goes out of the list, never the one that is shown", () => {
@@ -70,10 +70,10 @@ test("a run goes out of the list, never the one that is shown", () => {
   assert.equal(removed(walk(A, ROOT), A).previous, null);
 });
 
-test("the oldest goes first, and that is told; root, shown and before stay", () => {
+test("the oldest goes first; root, shown and before stay", () => {
   const texts = Array.from({ length: MOST_BRANCHES }, (_, k) => `${ROOT}&do=heal@${k}`);
-  const { branches, dropped } = visit(walk(...texts.slice(0, -1)), texts.at(-1) ?? "");
-  assert.deepEqual(dropped, [texts[0]]);
+  const branches = visit(walk(...texts.slice(0, -1)), texts.at(-1) ?? "");
+  assert.ok(!branches.texts.includes(texts[0]));
   assert.equal(branches.texts.length, MOST_BRANCHES);
   assert.equal(branches.texts[0], ROOT);
   assert.equal(branches.previous, texts.at(-2));
