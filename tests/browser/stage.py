@@ -1,6 +1,7 @@
 """The stage as a person meets it: by what stands on it, and by what came over its socket."""
 
 import json
+import re
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -115,7 +116,8 @@ class Stage:
     def text(self) -> str:
         """The canonical text of the run on the stage, by the server's last word."""
         headers = [trace["header"] for trace in self.traces() if "header" in trace]
-        return headers[-1]["text"]
+        text, until = headers[-1]["text"], self.last().get("until")
+        return re.sub(r"&until=\d+", f"&until={until}", text) if until else text
 
     def changes(self) -> list[str]:
         return sorted(part[3:] for part in self.text().split("&") if part.startswith("do="))

@@ -7,6 +7,7 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
+from tests.browser import live
 from tests.browser.conftest import Watch
 from tests.browser.filtering_proxy import Proxy, filtering_proxy
 from tests.browser.lesson import PHONE, RUN, at, start_class, words
@@ -88,3 +89,12 @@ def test_a_hanging_upgrade_falls_back_until_websockets_work(proxy: Proxy, page: 
     drop(page, "0~1.Order")
     expect(Stage(page).rows()).to_have_count(2)
     assert any("drop:0~1.Order" in str(frame) for frame in frames)
+
+
+def test_free_play_keeps_running_and_takes_a_request(proxy: Proxy, page: Page):
+    live.play(page, proxy.url + live.RAFT)
+    live.reach_tick(page, 50)
+    expect(note(page)).to_be_visible()
+    page.locator("#usual-request").click()
+    expect(Stage(page).rows()).to_have_count(1)
+    live.pause(page)

@@ -20,6 +20,7 @@ from tests.browser.stage import Stage, unfold
 from tests.world_states import Moment, moments
 
 CHANGES_PER_WALK = 30
+CHANGES_PER_LIVE_WALK = 12
 MOVES_MAX = 300
 SOAK_SEEDS = (1, 2)
 
@@ -96,6 +97,18 @@ class RandomUser:
             self.stage.after(self.page.go_forward)
             assert self.stage.text() == link
 
+    def send_request(self) -> None:
+        if button := self.pick(self.page.locator("#usual-request[aria-disabled=false]:visible")):
+            self.submit(button)
+
+    def play_on(self) -> None:
+        """Plays at the end of a live run until the page has extended it."""
+        if self.stage.last()["report"]["end"]["reason"] == "horizon":
+            count = len(expected_run(self.stage.text())[0]["events"])
+            self.stage.seek(count)
+            self.submit(self.page.locator("#play"))
+            self.stage.seek(count - 1)
+
     def reload(self) -> None:
         link, count = self.stage.text(), self.stage.at()
         self.stage.frames.clear()
@@ -143,7 +156,8 @@ def check_page(stage: Stage, rng: Random) -> None:
         )
         node = rng.choice(list(nodes))
         select_node(stage, node)
-        check_panel(page.locator("#node"), nodes[node], ended=count == len(states))
+        ended = run["events"][count - 1]["kind"] == "run-ended"
+        check_panel(page.locator("#node"), nodes[node], ended=ended)
     page.keyboard.press("Escape")
 
 
@@ -173,14 +187,18 @@ def check_panel(panel: Locator, node: dict[str, Any], *, ended: bool) -> None:
             assert shown == str(node["fields"][name]), name
 
 
-def walk(page: Page, slug: str, seed: int) -> None:
+def walk(page: Page, slug: str, seed: int, *, live: bool = False) -> None:
     """Prints each move with its link, which pytest shows if the walk fails."""
     rng = Random(f"{slug} {seed}")
     page.emulate_media(reduced_motion="reduce")
-    stage = Stage(page).open("/" + rng.choice(protocols.describe(slug)["presets"])["query"])
+    about = protocols.describe(slug)
+    start = about["free_play"] if live else rng.choice(about["presets"])["query"]
+    stage = Stage(page).open(f"/{start}")
     user = RandomUser(stage, rng)
     edits = [user.change_node] * 6 + [user.change_message] * 4 + [user.remove_change]
     moves = [*edits, user.undo, user.undo_and_redo, user.scrub, user.reload]
+    if live:
+        moves += [user.send_request, user.play_on] * 2
     stage.seek(1)
     check_page(stage, rng)
     changes = 0
@@ -191,7 +209,7 @@ def walk(page: Page, slug: str, seed: int) -> None:
             move()
             check_page(stage, rng)
             changes += move in edits and stage.text() != link
-            if changes == CHANGES_PER_WALK:
+            if changes == (CHANGES_PER_LIVE_WALK if live else CHANGES_PER_WALK):
                 return
     pytest.fail(f"only {changes} changes in {MOVES_MAX} moves")
 
@@ -201,8 +219,13 @@ def test_the_page_agrees_with_the_command_line_during_a_random_walk(page: Page):
     walk(page, "raft", 0)
 
 
+def test_the_page_agrees_with_the_command_line_in_free_play(page: Page):
+    walk(page, "raft", 0, live=True)
+
+
 @pytest.mark.soak
+@pytest.mark.parametrize("live", [False, True])
 @pytest.mark.parametrize("seed", SOAK_SEEDS)
 @pytest.mark.parametrize("slug", protocols.catalogue())
-def test_the_page_agrees_with_the_command_line_in_every_protocol(page: Page, slug: str, seed: int):
-    walk(page, slug, seed)
+def test_the_page_agrees_with_the_command_line_in_every_protocol(page: Page, slug: str, seed: int, live: bool):
+    walk(page, slug, seed, live=live)

@@ -5,6 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser import live
 from tests.browser.conftest import Profiles, Watch
 from tests.browser.stage import Stage, promised
 from tests.serving import Site
@@ -63,3 +64,18 @@ def test_a_server_killed_while_it_streams(stage: Stage, site: Site):
     expect(stage.scrubber).to_have_attribute("max", str(len(promised(DENSE).events)))
     assert stage.digest() == promised(DENSE).digest()
     expect(stage.page.locator("#connection")).to_be_hidden()
+
+
+def test_free_play_goes_on_after_a_killed_server_and_loses_no_change(stage: Stage, site: Site):
+    page = stage.page
+    live.play(page)
+    live.leader(page)
+    page.keyboard.press("r")
+    site.kill()
+    expect(page.locator("#connection")).to_be_visible()
+    page.keyboard.type("rr")
+    site.start()
+    expect(stage.rows()).to_have_count(3)
+    live.reach_tick(page, stage.last()["until"] + 1)
+    live.pause(page)
+    assert re.findall(r"command=(\w)", page.url) == ["a", "b", "c"]

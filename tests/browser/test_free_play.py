@@ -1,0 +1,152 @@
+"""Free play: the run goes on, and an action takes effect at the playhead."""
+
+import re
+from collections.abc import Callable
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.browser.live import RAFT, changes, leader, pause, play, reach_tick, tick
+from tests.browser.stage import Stage, choose, promised
+
+LECTURE_CLICKS_MAX = 18
+
+
+def test_the_raft_lecture_takes_few_clicks_and_its_link_opens_the_same_history(
+    person: Callable[..., Page],
+):
+    page = person(viewport={"width": 1366, "height": 768})
+    page.add_init_script(
+        "addEventListener('click', () => { sessionStorage.clicks = "
+        "Number(sessionStorage.clicks ?? 0) + 1; }, true)"
+    )
+    stage = Stage(page)
+
+    def click(name: str) -> None:
+        before = stage.rows().count()
+        page.get_by_role("button", name=re.compile(f"^{name}", re.IGNORECASE)).click()
+        expect(stage.rows()).to_have_count(before + 1)
+        expect(page.locator("#state-views")).to_be_in_viewport()
+        expect(page.locator("#diagram .countdown:visible").first).to_be_in_viewport()
+        expect(page.locator("#place")).to_contain_text("running")
+
+    def committed(command: str, servers: int) -> None:
+        cells = page.locator("#state-views").get_by_label(re.compile(rf"\d{command}, committed"))
+        expect(cells).to_have_count(servers)
+
+    page.goto("/")
+    page.locator(".families").get_by_role("link", name="Raft", exact=True).click()
+    expect(page.locator("#place")).to_contain_text("running")
+    page.keyboard.type(">>")
+    first = leader(page)
+    for _ in "abc":
+        click("Send a command")
+    committed("c", 5)
+    click(f"Crash {first}")
+    second = leader(page)
+    for _ in "de":
+        click("Send a command")
+    committed("e", 4)
+    click(f"Restart {first}")
+    committed("e", 5)
+    three = [node for node in ("s1", "s2", "s3", "s4") if node != second][:3]
+    for node in three:
+        click(f"Crash {node}")
+    click("Send a command")
+    reach_tick(page, tick(page) + 15)
+    committed("f", 0)
+    for node in three:
+        click(f"Restart {node}")
+    committed("f", 5)
+    reach_tick(page, tick(page) + 50)
+    click(f"Crash {second}")
+    assert leader(page) != second
+    assert int(page.evaluate("sessionStorage.clicks")) <= LECTURE_CLICKS_MAX
+    expect(page.locator("#toasts > *, .dg-ghost, .versions")).to_have_count(0)
+
+    pause(page)
+    other = Stage(person()).open(page.url)
+    assert f"b={other.digest()[:8]}" in page.url
+    assert (other.at(), other.rows().count()) == (stage.at(), 15)
+
+
+def test_while_paused_an_action_shows_only_its_effect_and_undo_keeps_the_time(page: Page):
+    page.emulate_media(reduced_motion="reduce")
+    stage = Stage(page).open(RAFT)
+    expect(page.locator("#place")).to_have_text("Tick 0, paused")
+    expect(page).to_have_title(re.compile("^Free play"))
+    page.keyboard.press("End")
+    now, first = tick(page), leader(page)
+    page.locator("#usual-request").evaluate("button => { button.click(); button.click(); }")
+    expect(stage.rows()).to_have_count(2)
+    stage.head(first).press("x")
+    expect(stage.head(first)).to_have_attribute("data-status", "down")
+    assert promised(stage.text()).events[stage.at() - 1].kind == "node-crashed"
+    assert tick(page) == now + 2
+    page.keyboard.press("End")
+    end = tick(page)
+    for left in (2, 1):
+        page.locator("#undo").click()
+        expect(stage.rows()).to_have_count(left)
+    assert changes(page) == [f"request:{first}:submit:command=a@{now + 1}"]
+    assert end - 5 < tick(page) <= end
+
+    expect(page.locator("#ghosts")).to_have_attribute("aria-pressed", "false")
+    choose(page, "#ghosts")
+    expect(page.locator("#ghosts")).to_have_attribute("aria-pressed", "true")
+    for _ in range(2):
+        page.keyboard.press("End")
+        page.locator("#start-again").click()
+        expect(page.locator("#place")).to_have_text("Tick 0, paused")
+        expect(stage.rows()).to_have_count(0)
+
+
+def test_an_idle_run_waits_and_replays_a_change_of_its_past(page: Page):
+    stage = Stage(page).open("/byzantine-generals/")
+    page.locator("#scenario-open").click()
+    page.locator("#free-play").click()
+    page.locator("#speed").select_option("4")
+    expect(page.locator("#place")).to_contain_text("waiting")
+    page.locator("#speed").select_option("0.25")
+    page.locator('#diagram .node-control[data-node="2"]').click()
+    expect(page.locator("#place")).to_have_text("Tick 0, running")
+    page.locator("#parameters-open").click()
+    page.locator('#parameters [name="n"]').fill("5")
+    page.keyboard.press("Enter")
+    expect(stage.head("4")).to_be_attached()
+    expect(stage.rows()).to_have_count(0)
+    expect(page.locator("#place")).to_have_text("Tick 0, running")
+
+
+def test_a_hidden_page_does_not_extend_its_run(page: Page):
+    page.add_init_script("Object.defineProperty(document, 'hidden', {get: () => !window.seen})")
+    stage = Stage(page)
+    play(page)
+    expect(page.locator("#step-on")).to_be_disabled()
+    assert stage.last()["until"] == 40
+    page.evaluate("window.seen = true")
+    reach_tick(page, 45)
+
+
+def test_a_full_link_offers_to_start_again(page: Page):
+    play(page, RAFT + "".join(f"&do=heal@{1000 + n}" for n in range(200)))
+    leader(page)
+    page.locator("#usual-request").click()
+    page.locator("#cut").get_by_role("button", name="Start again").click()
+    expect(page.locator("#cut")).to_be_hidden()
+    expect(page.locator("#place")).to_contain_text("running")
+    assert changes(page) == []
+
+
+@pytest.mark.parametrize("motion", ["reduce", "no-preference"])
+def test_an_action_at_the_end_makes_a_scenario_longer(person: Callable[..., Page], motion: str):
+    page = person(reduced_motion=motion)
+    stage = Stage(page).open("/raft/?n=3&until=30&do=crash:s1@1&do=crash:s2@1")
+    page.keyboard.press("End")
+    stage.after(lambda: stage.head("s1").press("x"))
+    assert "until=131" in stage.text()
+    expect(stage.head("s1")).to_have_attribute("data-status", "up")
+    if motion == "reduce":
+        assert tick(page) == 31
+    else:
+        assert leader(page)
