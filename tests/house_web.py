@@ -21,7 +21,7 @@ FOLDERS: dict[str, tuple[str, ...]] = {
     "glossary": ("ui",),
     "state-view": ("ui", "connection", "text"),
     "interventions": ("ui", *READING),
-    "player": ("ui", "connection", "interventions", "diagram/layout", *READING),
+    "player": ("ui", "connection", "interventions", "diagram/layout", "branches/diff", *READING),
     "diagram/draw": ("ui", "diagram/layout", *READING),
     "diagram/input": (
         *("ui", "interventions", "player", "diagram/layout", "diagram/draw"),
@@ -33,6 +33,7 @@ FOLDERS: dict[str, tuple[str, ...]] = {
     "branches": (
         *("ui", "connection", "interventions", "player", "diagram/layout", "branches/diff"),
         *READING,
+        "state-view",
     ),
     "compare": (
         *("ui", "connection", "interventions", "player", "panels", "diagram", "state-view"),

@@ -2,6 +2,8 @@
 import { arrowText } from "./diff/divergence.js";
 import { viewSentence } from "./diff/indistinguishability.js";
 import { fateOf } from "../interventions/actions.js";
+import { differingCells } from "../state-view/differences.js";
+import { viewsAt } from "../state-view/views-at.js";
 import { nodeTitle, plural } from "../text/format.js";
 import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
@@ -17,6 +19,7 @@ import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
 /** The longest list of a kind; the rest is counted. */
 const MOST = 8;
+const MOST_CELLS = 2;
 
 /** @param {Store} store @param {Hands} hands */
 export function createWhatChangedPanel(store, hands) {
@@ -36,7 +39,7 @@ function draw(state, hands) {
   const [name, column] = sibling ? [`“${sibling.title}”`, "There"]
     : other === null ? ["the run before the edit", "Before"] : ["the original run", "Original"];
   setText(byId("whatif-title"), `Compared with ${name}`);
-  const [main, more] = outcomes(result).map((rows) => rows.length > 0 && table(rows, column));
+  const [main, more] = outcomes(result, cellRows(state)).map((rows) => rows.length > 0 && table(rows, column));
   fill(byId("whatif-outcome"), main || el("p", { class: "muted" }, "The outcome is the same."));
   fill(byId("whatif-body"), ...parting(result, hands), ...views(state, result, hands), more, arrows(result));
 }
@@ -52,11 +55,23 @@ function parting({ divergence }, { seek }) {
   ];
 }
 
-/** The rows of two tables: properties and statuses, then fields and counts. @param {WhatIf} result */
-function outcomes({ changes }) {
+/** The first cells of the state views that end differently. @param {State} state */
+function cellRows({ trace, whatif }) {
+  const [now, before] = [trace.events, whatif.past?.trace.events ?? []].map((events) => viewsAt(events, events.length));
+  return [...now.values()].flatMap((view) => {
+    const old = before.get(view.id);
+    return [...differingCells(view, [old])].slice(0, MOST_CELLS).map((key) =>
+      row(view.question, view.groups.get(key)?.name ?? "nothing", old?.groups.get(key)?.name ?? "nothing"));
+  }).slice(0, MOST_CELLS);
+}
+
+/** The rows of two tables: properties (or else cells) and statuses, then fields and counts.
+ * @param {WhatIf} result @param {HTMLElement[]} cells */
+function outcomes({ changes }, cells) {
   const { nodes, properties, counts } = changes;
   const rows = [
     ...properties.map(({ title, sentence, value, was }) => row(title, value, was, sentence)),
+    ...properties.length === 0 ? cells : [],
     ...nodes.flatMap(({ title, status }) => (status ? [row(title, ...status)] : [])),
   ];
   const details = nodes.flatMap(({ title, fields }) => fields.map(({ field, value, was }) =>

@@ -71,7 +71,7 @@ export function stageWire(call, connection) {
       const { revision, scenario } = await call("command", { connection, asked, ...shown });
       shown = { revision, scenario };
       running = true;
-      used = { since: performance.now(), bytes: 0 };
+      used = { since: performance.now(), bytes: "extend" in asked ? used.bytes : 0 };
       emit({ ack: { id: asked.id, revision } });
     } catch (error) {
       emit(refusal(asked.id, error));

@@ -79,7 +79,7 @@ export function createStage(options = {}) {
     onAck: (ack) => session.understood(ack),
     onRefusal: (refusal, command) => {
       session.refused(refusal, command);
-      toast(refusal.sentence, { hint: refusal.hint, bad: true });
+      if (!(refusal.full && store.get().full)) toast(refusal.sentence, { hint: refusal.hint, bad: true });
     },
     onFault: options.onFault ?? states.broke,
     onLink: (link, loss) => {
@@ -100,7 +100,6 @@ export function createStage(options = {}) {
     onAim: (grip, want) => dragAction(grip, want, viewOf(store)),
     onChange: (change) => session.act(change),
     onDrop: (aim) => hands.drop(aim),
-    onChange: (change) => session.act(change),
     onDrag: () => playback.pause(),
   });
   diagram.update({ description });
