@@ -60,6 +60,10 @@ def test_tabs_changes_help_and_keys(python_page: Page, accessible: Callable[...,
     keys.press("Control+End")
     keys.insert_text("from protocols.services import vote_count\n")
     expect(editor.get_by_role("tab", name="vote_count.py")).to_be_attached()
+    for line in ("if True:", "if False: print()"):
+        keys.insert_text(line)
+        keys.press("Enter")
+    assert code.locator(".cm-line").last.text_content() == "    "
     keys.insert_text("vote_count.")
     keys.type("mo")
     editor.get_by_role("option", name="most_votes").click()

@@ -2,7 +2,7 @@
 import {
   acceptCompletion, autocompletion, bracketMatching, closeBrackets, closeBracketsKeymap, defaultKeymap,
   EditorState, EditorView, highlightSpecialChars, history, historyKeymap, indentOnInput, indentUnit,
-  indentWithTab, keymap, lineNumbers, python, search, searchKeymap,
+  indentWithTab, keymap, lineNumbers, python, search, searchKeymap, syntaxTree,
 } from "../../vendor/codemirror/codemirror.js";
 import { completionAndHelp } from "./completion-and-help.js";
 import { mistakeLine, nearestLine } from "./mistake-line.js";
@@ -25,12 +25,27 @@ export function pythonState(text, label, extensions) {
       search({ top: true, scrollToMatch: (match) => EditorView.scrollIntoView(match, { y: "center" }) }),
       EditorView.cursorScrollMargin.of({ x: 0, y: CURSOR_MARGIN_PX }),
       keymap.of([
+        { key: "Enter", run: newLineAfterOneLineBlock },
         ...closeBracketsKeymap, ...searchKeymap, ...defaultKeymap, ...historyKeymap,
         { key: "Tab", run: acceptCompletion }, indentWithTab,
       ]),
       EditorView.contentAttributes.of({ "aria-label": label, "aria-description": KEYS, tabindex: "0" }),
     ],
   });
+}
+
+/** Keeps the indentation after `if done: return`, where CodeMirror would indent.
+ * @param {EditorView} view */
+function newLineAfterOneLineBlock({ state, dispatch }) {
+  const { from } = state.selection.main;
+  const line = state.doc.lineAt(from);
+  let node = syntaxTree(state).resolveInner(from, -1);
+  while (node.parent && node.name !== "Body") node = node.parent;
+  const hasBlock = node.name === "Body" && node.from >= line.from && /^:\s*[^\s#]/.test(state.sliceDoc(node.from, from));
+  if (!hasBlock || from < line.to || state.readOnly) return false;
+  const indentation = line.text.slice(0, line.text.search(/\S/));
+  dispatch(state.replaceSelection(`\n${indentation}`), { scrollIntoView: true, userEvent: "input" });
+  return true;
 }
 
 /** Shows the state in a shadow root of `host`: the Content-Security-Policy forbids the <style>

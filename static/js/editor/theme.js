@@ -23,7 +23,7 @@ const layout = EditorView.theme({
 
   ".cm-content .cm-line[data-mistake]": { background: "var(--bad-wash)", boxShadow: "inset 3px 0 var(--bad)" },
   "[data-mistake]::after": {
-    content: "attr(data-mistake)", display: "block", marginLeft: "calc(4px - var(--hang, 0ch))",
+    content: "attr(data-mistake)", display: "block", marginLeft: "calc(8px - var(--hang, 0ch))",
     paddingBlock: "2px 4px", textIndent: "0", font: PROSE, color: "var(--bad)",
   },
 
