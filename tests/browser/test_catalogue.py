@@ -15,6 +15,34 @@ def heading(page: Page) -> Locator:
     return page.locator("#protocols h2").first
 
 
+def test_the_diagram_plays_and_connects_only_when_the_visitor_acts(page: Page):
+    sockets = []
+    page.on("websocket", lambda socket: sockets.append(socket.url))
+    page.goto("/")
+    demo = page.frame_locator("#demo iframe")
+    expect(demo.locator(".dg-arrow")).not_to_have_count(0)
+    expect(demo.locator("#play")).to_have_text("Pause")
+    assert sockets == []
+    demo.get_by_role("switch", name="Lieutenant 3").click()
+    expect(demo.locator("#open-stage")).to_have_attribute("href", re.compile("do=traitor:3"))
+    assert len(sockets) == 1
+    page.locator("#theme").dblclick()
+    expect(demo.locator("html")).to_have_css("color-scheme", "dark")
+
+
+def test_with_reduced_motion_a_phone_shows_the_whole_run_and_drops_a_message(
+    person: Callable[..., Page],
+):
+    page = person(viewport={"width": 390, "height": 844}, reduced_motion="reduce")
+    page.goto("/")
+    demo = page.frame_locator("#demo iframe")
+    expect(demo.locator(".dg-arrow")).to_have_count(9)
+    expect(demo.locator("#play")).not_to_have_text("Pause")
+    demo.locator(".dg-arrow").last.focus()
+    demo.get_by_role("button", name="Drop").click()
+    expect(demo.locator("#open-stage")).to_have_attribute("href", re.compile("do=drop:"))
+
+
 def test_results_replace_the_families_while_one_types(page: Page):
     page.goto("/")
     page.evaluate("window.same = true")

@@ -10,6 +10,7 @@ from threading import Thread
 import pytest
 from playwright.sync_api import FrameLocator, Page, expect
 
+from protocols import describe
 from tests.browser.conftest import Watch
 from tests.serving import Site
 
@@ -62,6 +63,7 @@ def test_an_embedded_run_plays_and_leaves_its_host_alone(page: Page, host: Host)
     frame.locator(".dg-node").first.click()
     expect(frame.get_by_role("dialog")).to_be_hidden()
     expect(frame.get_by_role("button", name="Reset")).to_be_hidden()
+    expect(frame.locator(".node-control:visible")).to_have_count(0)
     assert [socket.is_closed() for socket in sockets] == [True]
 
 
@@ -71,7 +73,7 @@ def test_a_reader_adds_a_fault_and_resets(page: Page, host: Host):
     entries = page.evaluate("history.length")
     link = frame.get_by_role("link", name="Open in Parley")
     frame.locator(".dg-arrow").first.press("Enter")
-    frame.get_by_role("button", name=re.compile("^Drop")).click()
+    frame.get_by_role("dialog").get_by_role("button", name=re.compile("^Drop")).click()
     expect(link).to_have_attribute("href", re.compile("do=drop:"))
     frame.get_by_role("slider").fill("2")
     frame.get_by_role("button", name="Reset").click()
@@ -79,6 +81,27 @@ def test_a_reader_adds_a_fault_and_resets(page: Page, host: Host):
     assert page.evaluate("history.length") == entries
     assert link.evaluate("() => localStorage.length + sessionStorage.length") == 0
     assert page.context.cookies() == []
+
+
+def test_free_play_runs_only_in_sight_and_takes_requests_and_crashes(page: Page, host: Host):
+    frame = host(f"embed/{describe('raft')['free_play']}#faults=1", above='<hr size="2000">')
+    link, play = frame.locator("#open-stage"), frame.locator("#play")
+    expect(play).to_have_text("Play")
+    page.locator("iframe").scroll_into_view_if_needed()
+    expect(play).to_have_text("Pause")
+    frame.locator("#speed").select_option("8", force=True)
+    expect(link).not_to_have_attribute("href", re.compile("until=40"))
+    expect(frame.locator("#reset")).to_be_disabled()
+
+    frame.get_by_role("button", name="Send a command").click()
+    frame.locator(".dg-node").first.click()
+    frame.get_by_role("button", name="Crash S1").click()
+    expect(link).to_have_attribute("href", re.compile("(?=.*do=request:)(?=.*do=crash:s1)"))
+    frame.get_by_role("button", name="Reset").click()
+    expect(link).not_to_have_attribute("href", re.compile("do="))
+    assert link.evaluate("() => localStorage.length + sessionStorage.length") == 0
+    page.evaluate("scrollTo(0, 0)")
+    expect(play).to_have_text("Play")
 
 
 def test_the_stage_cannot_be_framed(page: Page, host: Host, watch: Watch):

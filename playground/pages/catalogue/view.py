@@ -1,4 +1,4 @@
-"""The front page: a search, a tour to start with, and all protocols by family."""
+"""The front page: a search, a running diagram, a tour to start with, and all protocols by family."""
 
 from __future__ import annotations
 
@@ -6,13 +6,14 @@ from functools import cache
 from typing import Any, Final
 from urllib.parse import urlencode
 
+from csp.constants import SELF
+from csp.decorators import csp_update
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 from django.views.decorators.vary import vary_on_headers
 
-from playground.pages.catalogue.offered_tours import offered_tours
 from playground.pages.catalogue.search import Index, build_index, nearest_searches, search
 from playground.pages.catalogue.stemming import stems
 from playground.pages.catalogue.synonyms import EXAMPLES, REQUIREMENTS
@@ -20,14 +21,17 @@ from playground.pages.compare_link import opens_on, pairs
 from playground.pages.known_results import result_of
 from playground.pages.page_cache import cached_page
 from playground.pages.protocol_list import FAMILIES, cards, description, families
-from protocols import __version__, glossary
+from playground.pages.tour_list import tour_cards
+from protocols import __version__, glossary, own_slugs
 
+DEMO_SLUG: Final = "byzantine-generals"
 QUERY_MAX: Final = 100
 """characters of a query; the rest is ignored"""
 SCENARIOS_PER_PAGE: Final = 12
 """also the most presets that one search simulates"""
 
 
+@csp_update({"frame-src": [SELF]})
 @require_safe
 @vary_on_headers("HX-Request")
 def catalogue(request: HttpRequest) -> HttpResponse:
@@ -57,7 +61,8 @@ def _page_context(query: str, family: str, page_number: str | None) -> dict[str,
     return _results_context(query, family, page_number) | {
         "examples": EXAMPLES,
         "query_max": QUERY_MAX,
-        "tours": offered_tours(),
+        "tours": list(tour_cards().values()),
+        "demo": None if DEMO_SLUG in own_slugs() else cards().get(DEMO_SLUG),
         "version": __version__,
     }
 

@@ -6,6 +6,8 @@ import { showProgress, tourCards } from "../tour/progress.js";
 import { byId, el, inputById, set, setText } from "../ui/dom.js";
 
 const TYPING_PAUSE_MS = 120;
+/** More events than the generals' run has: the diagram is complete and does not play. */
+const AT_THE_END = "&e=999";
 const FAILED = "The search failed. Check your connection, then search again.";
 
 const form = byId("search");
@@ -15,13 +17,15 @@ const script = byId("htmx");
 const touchScreen = matchMedia("(pointer: coarse)");
 
 listenForImports(document);
-void linkToHostedRoom(byId("catalogue"));
+void linkToHostedRoom(byId("opening"));
 // Also when Back restores this page from the browser's cache.
 window.addEventListener("pageshow", () => {
   const cards = tourCards(document);
   const offered = showProgress(cards);
   for (const card of cards) card.hidden = card !== offered;
 });
+// The diagram's scripts are requested only when the catalogue is complete.
+window.addEventListener("load", () => setTimeout(showDemo));
 /** Settles with htmx, or with undefined if it cannot be loaded. @type {Promise<any>} */
 const htmxLoaded = new Promise((resolve) => {
   for (const type of ["load", "error"]) {
@@ -31,6 +35,19 @@ const htmxLoaded = new Promise((resolve) => {
 let requestedSearch = location.search;
 let requests = 0;
 let typingTimer = 0;
+
+function showDemo() {
+  const demo = document.getElementById("demo");
+  if (!demo) return;
+  const root = document.documentElement;
+  const position = matchMedia("(prefers-reduced-motion: reduce)").matches ? AT_THE_END : "";
+  const frame = demo.appendChild(Object.assign(document.createElement("iframe"), {
+    title: "A run of the Byzantine generals", src: `${demo.dataset.src}&theme=${root.dataset.theme}${position}`,
+  }));
+  const copyTheme = () => frame.contentDocument?.documentElement?.setAttribute("data-theme", root.dataset.theme ?? "");
+  frame.addEventListener("load", copyTheme);
+  new MutationObserver(copyTheme).observe(root, { attributeFilter: ["data-theme"] });
+}
 
 /** Visitors who never search do not load htmx. */
 const loadHtmx = () => set(script, { src: script.dataset.src });

@@ -1,5 +1,6 @@
 // The page that other sites show in a frame. Its fragment gives the playhead (`e=12`), the theme
-// (`theme=dark`) and whether the reader may add faults (`faults=1`).
+// (`theme=dark`), whether the reader may add faults (`faults=1`), and whether the state views are
+// left out (`compact=1`).
 import { createStageSocket } from "../connection/stage-socket.js";
 import { createStatus } from "../connection/status.js";
 import { createDiagram } from "../diagram/diagram.js";
@@ -9,8 +10,10 @@ import { connectViews } from "../stage/connect-views.js";
 import { initialState } from "../stage/initial-state.js";
 import { createNarration } from "../panels/narration.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
+import { createRequestButton } from "../panels/request-button.js";
 import { listenToKeys, playbackShortcuts } from "../panels/shortcuts.js";
 import { createFoldOption } from "../panels/view-options.js";
+import { goesOn, isLive, withoutUntil } from "../player/live.js";
 import { readFragment } from "../player/opening-position.js";
 import { createPlayback } from "../player/playback.js";
 import { createRunCache } from "../player/run-cache.js";
@@ -24,8 +27,10 @@ import { createToasts } from "../ui/toast.js";
 const fragment = fragmentOf(location);
 const options = new URLSearchParams(fragment.slice(1));
 const allowsFaults = options.get("faults") === "1";
+const isCompact = options.get("compact") === "1";
 document.documentElement.dataset.theme = options.get("theme") ?? "system";
 byId("embed").toggleAttribute("data-faults", allowsFaults);
+byId("embed").toggleAttribute("data-compact", isCompact);
 show(byId("faults"), allowsFaults);
 
 const original = byId("embed").dataset.scenario ?? "";
@@ -33,16 +38,17 @@ const description = JSON.parse(byId("description").textContent ?? "{}");
 const store = createStore(initialState(description, original));
 const toast = createToasts(byId("toasts"));
 const status = createStatus(toast, () => socket.retry());
-let hasOpenedMenu = false;
+let hasActed = false;
+let resumesInSight = false;
 
 const socket = createStageSocket({
   origin: location.origin, idle: true,
   opening: () => session.opening(),
   onTrace: (frame) => session.hear(frame),
   onAck: (ack) => session.understood(ack),
-  onRefusal: ({ sentence, hint }) => {
-    session.refused();
-    toast(sentence, { hint, bad: true });
+  onRefusal: (refusal, command) => {
+    session.refused(refusal, command);
+    toast(refusal.sentence, { hint: refusal.hint, bad: true });
   },
   onFault: status.broke,
   onLink: (link, loss) => {
@@ -55,16 +61,18 @@ const diagram = createDiagram(byId("diagram"), {
   onSelect: (selection) => store.set({ selection }),
   onHover: (hovered) => store.set({ hovered }),
   onOpen: openMenu,
+  onChange: allowsFaults ? act : undefined,
+  alwaysShowControls: isCompact,
   onGap: (left, _, __, anchor) => openMenu({ type: "gap", side: nodesUpTo(store.get().trace, left) }, anchor),
   onScrub: (count) => session.seek(count),
   onFold: (from) => fold(from),
 });
 diagram.update({ description });
-connectViews(store, diagram);
+if (!isCompact) connectViews(store, diagram);
 
 const playback = createPlayback({
   onMove: (count, fraction, rate) => {
-    session.moved(count);
+    session.moved(count, fraction);
     diagram.move(count, fraction, rate);
   },
   onState: (playing) => store.set({ playing }),
@@ -78,26 +86,41 @@ const session = createSession({
 }, fragment);
 
 const menu = createMenu(byId("menu"), () => viewOf(store), {
-  act: session.act,
+  act,
   back: (held) => (held.type === "node" || held.type === "message") && diagram.focus(held),
 });
 const fold = createFoldOption(store, { diagram, playback });
 const player = { toggle: session.toggle, seek: session.seek, step: session.step, speed: setSpeed };
 createPlaybackControls(store, player);
 createNarration(store);
+createRequestButton(store, act);
 listenToKeys(document, playbackShortcuts(store, player), { single: () => true, busy: () => false });
 
 const forerun = document.getElementById("forerun")?.textContent;
 if (forerun) session.hear(JSON.parse(forerun));
-if (!store.get().trace.done) socket.retry();
 
 // A worker accepts a limited number of sockets. Readers who only watch must not use them up.
-store.watch(["trace"], ({ trace }) => {
-  if (trace.done && !hasOpenedMenu) socket.rest();
+store.watch(["trace", "playing"], ({ trace, playing }) => {
+  if (hasActed) return;
+  if (!trace.done || (playing && goesOn(trace))) socket.retry();
+  else socket.rest();
 });
+const sight = new IntersectionObserver((entries) => {
+  const inSight = entries.at(-1)?.isIntersecting;
+  if (inSight && resumesInSight) playback.play();
+  resumesInSight = !inSight && playback.playing;
+  if (resumesInSight) playback.pause();
+});
+// Playback may also start out of sight. An observer reports at once when it begins.
+store.watch(["playing"], ({ playing }) => {
+  if (!playing) return;
+  sight.disconnect();
+  sight.observe(byId("diagram"));
+});
+store.watch(["trace"], ({ trace }) => store.set({ spoilers: !isLive(trace) }));
 status.follow(store);
-store.watch(["selection"], ({ selection }) => diagram.update({ selection }));
-store.watch(["scenario"], ({ scenario }) => byId("reset").toggleAttribute("disabled", scenario === original));
+store.watch(["selection", "spoilers"], ({ selection, spoilers }) => diagram.update({ selection, spoilers }));
+store.watch(["scenario"], ({ scenario }) => byId("reset").toggleAttribute("disabled", withoutUntil(scenario) === withoutUntil(original)));
 store.watch(["scenario", "trace", "count"], ({ scenario, trace, count }) => {
   if (trace.header) set(byId("open-stage"), { href: addressOf(scenario, count, trace.done ? trace.digest : "") });
 });
@@ -108,10 +131,15 @@ window.addEventListener("hashchange", () => location.reload());
 /** @param {import("../interventions/intervention.js").Held} held @param {DOMRect} anchor */
 function openMenu(held, anchor) {
   if (!allowsFaults) return;
-  hasOpenedMenu = true;
-  socket.retry();
   playback.pause();
   menu.open(held, anchor);
+}
+
+/** @param {import("../interventions/intervention.js").Change} change */
+function act(change) {
+  hasActed = true;
+  socket.retry();
+  session.act(change);
 }
 
 /** Returns to the run and the position that the page opened with. */

@@ -68,7 +68,7 @@ def test_every_answer_is_guarded_and_sets_no_cookie(address: str, web: Client) -
     embed, picture = address.startswith("/embed/"), re.search(r"/(run|preview|qr)\.", address)
     policy = POLICY - {"frame-ancestors 'none'"} if embed else POLICY
     framing = None if embed else "DENY"
-    if WITH_SANDBOX.fullmatch(address):
+    if address == "/" or WITH_SANDBOX.fullmatch(address):
         policy = POLICY | {"frame-src 'self'"}
     elif address == "/sandbox/frame.html":
         policy, framing = FRAME_POLICY, "SAMEORIGIN"

@@ -9,7 +9,6 @@ import pytest
 from django.test import Client
 
 from playground.pages import known_results
-from playground.pages.catalogue.offered_tours import offered_tours
 from playground.pages.catalogue.view import QUERY_MAX, SCENARIOS_PER_PAGE
 from playground.pages.known_results import result_of
 from playground.pages.protocol_list import FAMILIES
@@ -27,7 +26,6 @@ def web() -> Iterator[Client]:
 
 def forget_runs() -> None:
     result_of.cache_clear()
-    offered_tours.cache_clear()
     tour_cards.cache_clear()
 
 
@@ -42,10 +40,10 @@ def test_a_scenario_shows_the_result_of_its_run(web: Client) -> None:
 
 def test_only_the_scenarios_on_the_page_are_simulated_and_only_once(web: Client) -> None:
     web.get("/")
-    assert result_of.cache_info().misses == len(tour_cards())
+    assert result_of.cache_info().misses == 0
     web.get("/?q=raft")
     simulated = result_of.cache_info().misses
-    assert 0 < simulated - len(tour_cards()) <= SCENARIOS_PER_PAGE  # tours show some of them too
+    assert 0 < simulated <= SCENARIOS_PER_PAGE
     web.get("/?q=Raft")  # not from the page cache
     assert result_of.cache_info().misses == simulated
 
@@ -111,6 +109,8 @@ def test_the_page_works_without_the_protocols_of_its_tours(
     web: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("playground.pages.tour_list.catalogue", list)
+    monkeypatch.setattr("playground.pages.catalogue.view.DEMO_SLUG", "removed")
     page = web.get("/")
     assert page.status_code == 200
     assert "Start here" not in page.text
+    assert "/embed" not in page.text
