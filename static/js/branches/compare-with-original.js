@@ -144,7 +144,7 @@ export function createComparison(parts) {
     /** @param {string} text a change of the original */
     changing: (text) => announce(text, original),
     /** @param {string} text a run that Undo or Redo returns to */
-    returning: (text) => announce(text, originals.get(text) ?? originals.get(withoutUntil(text)) ?? null),
+    returning: (text) => announce(text, originals.get(text) ?? (sameSettings(text, original) ? original : null)),
     /** @param {string} text the run that comes @param {Past | null} past the run before the edit */
     edited: (text, past) => {
       beforeEdit = past && !isLive(past.trace) ? { text, past } : null;

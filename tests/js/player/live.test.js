@@ -1,0 +1,47 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { nextRequest } from "../../../static/js/panels/request-button.js";
+import { countAfterAction, tickOf } from "../../../static/js/player/after-change.js";
+import { restarted, untilNeeded, withUntil } from "../../../static/js/player/live.js";
+import { scenariosBetween, takeArrived, withSent } from "../../../static/js/player/sent-changes.js";
+import { delivered, sent } from "../runs.js";
+
+const EVENTS = [sent("1~2.A", 0), delivered("1~2.A", 1), sent("2~1.B", 1), delivered("2~1.B", 30)];
+
+test("a live run is extended only near its horizon", () => {
+  const trace = { events: EVENTS, done: true, header: { live: true, until: 40 }, report: { end: { reason: "horizon" } } };
+  assert.equal(untilNeeded(trace, 2, 1), null);
+  assert.equal(untilNeeded(trace, 2, 4), 120);
+  assert.equal(untilNeeded(trace, 4, 1), 60);
+  assert.equal(untilNeeded({ ...trace, report: { end: { reason: "quiescence" } } }, 4, 1), null);
+  assert.equal(withUntil("a/?seed=1&until=4&do=heal@1", 9), "a/?seed=1&until=9&do=heal@1");
+});
+
+test("starting again keeps the parameters and the requests of the normal case", () => {
+  const freePlay = "a/?n=3&live=1&until=40&do=request:1:go@0";
+  assert.equal(restarted("a/?n=3&live=1&until=80&do=heal@1", freePlay), freePlay);
+  assert.equal(restarted("a/?n=4&live=1&until=80&do=request:1:go@0&do=heal@1", freePlay), "a/?n=4&live=1&do=request:1:go@0");
+});
+
+test("the playhead goes past an action's own step, or back to the first difference", () => {
+  const position = { events: EVENTS, count: 3, tick: 4 };
+  const asked = (at) => EVENTS.toSpliced(3, 0, { kind: "request-made", node: "1", at }, sent("1~2.C", at));
+  assert.equal(countAfterAction(position, asked(5), ["request:1:go@5"]), 5);
+  assert.equal(countAfterAction(position, asked(9), ["request:1:go@9"]), 3);
+  assert.equal(countAfterAction(position, EVENTS.with(1, { ...EVENTS[1], kind: "message-dropped" }).toSpliced(2, 1), ["drop:1~2.A"]), 2);
+  assert.deepEqual(["crash:1@12", "cut:1~2@3-9", "crash:12@12~2.A", "drop:1~2.A"].map(tickOf), [12, 3, -1, -1]);
+});
+
+test("sent changes are kept until their run arrives, and each has its own Undo", () => {
+  const changes = [2, 3, undefined].map((revision, n) => ({ added: [`heal@${n}`], removed: [], revision }));
+  assert.equal(withSent("a/?do=heal@0", changes), "a/?do=heal@0&do=heal@1&do=heal@2");
+  assert.deepEqual(takeArrived(changes, 1), []);
+  assert.deepEqual(scenariosBetween("a/?do=heal@0&do=heal@1", takeArrived(changes, 3)), ["a/?do=heal@0"]);
+  assert.equal(changes.length, 1);
+});
+
+test("each click on the request button adds another request", () => {
+  assert.equal(nextRequest(["a", "b"], 5, ["a@4"], []), "b@5");
+  assert.equal(nextRequest(["a"], 5, ["a@6"], ["a@5"]), "a@7");
+});
