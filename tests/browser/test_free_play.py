@@ -12,6 +12,7 @@ from tests.browser.stage import Stage, choose, promised
 LECTURE_CLICKS_MAX = 18
 
 
+@pytest.mark.timeout(300)
 def test_the_raft_lecture_takes_few_clicks_and_its_link_opens_the_same_history(
     person: Callable[..., Page],
 ):

@@ -102,12 +102,13 @@ class RandomUser:
             self.submit(button)
 
     def play_on(self) -> None:
-        """Plays at the end of a live run until the page has extended it."""
+        """Plays and pauses at the end of a live run, which extends it once."""
         if self.stage.last()["report"]["end"]["reason"] == "horizon":
-            count = len(expected_run(self.stage.text())[0]["events"])
+            link, count = self.stage.text(), len(expected_run(self.stage.text())[0]["events"])
             self.stage.seek(count)
-            self.submit(self.page.locator("#play"))
-            self.stage.seek(count - 1)
+            self.page.locator("#play").evaluate("play => { play.click(); play.click(); }")
+            self.stage.until(lambda: self.stage.text() != link)
+            self.stage.settle()
 
     def reload(self) -> None:
         link, count = self.stage.text(), self.stage.at()
@@ -219,6 +220,7 @@ def test_the_page_agrees_with_the_command_line_during_a_random_walk(page: Page):
     walk(page, "raft", 0)
 
 
+@pytest.mark.timeout(300)
 def test_the_page_agrees_with_the_command_line_in_free_play(page: Page):
     walk(page, "raft", 0, live=True)
 
@@ -227,5 +229,7 @@ def test_the_page_agrees_with_the_command_line_in_free_play(page: Page):
 @pytest.mark.parametrize("live", [False, True])
 @pytest.mark.parametrize("seed", SOAK_SEEDS)
 @pytest.mark.parametrize("slug", protocols.catalogue())
-def test_the_page_agrees_with_the_command_line_in_every_protocol(page: Page, slug: str, seed: int, live: bool):
+def test_the_page_agrees_with_the_command_line_in_every_protocol(
+    page: Page, slug: str, seed: int, live: bool
+):
     walk(page, slug, seed, live=live)

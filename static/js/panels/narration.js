@@ -64,14 +64,14 @@ export function narratedEvent(events, count) {
   return deed?.at === here.at ? deed : here;
 }
 
-/** The last event that is not routine, such as a heartbeat and its timer. @param {State} state */
-function latestNews({ trace: { events }, story, count }) {
+/** The index of the last event that is not routine, such as a heartbeat and its timer. @param {State} state */
+export function latestNews({ trace: { events }, story, count }) {
   for (let seq = count - 1; seq >= 0; seq -= 1) {
     const { kind, message = "", by } = events[seq];
     const sending = events[kind === "timer-fired" ? seq + 1 : story.byName.get(message)?.sent ?? seq];
-    if (by === "you" || !(KEPT.has(kind) || kind === "property-pending" || sending?.arrow?.weight === "quiet")) return events[seq];
+    if (by === "you" || !(KEPT.has(kind) || kind === "property-pending" || sending?.arrow?.weight === "quiet")) return seq;
   }
-  return undefined;
+  return -1;
 }
 
 /** What the run has led to, once the playhead stands at its end. @param {State} state */
@@ -85,7 +85,7 @@ function draw(state) {
   const { trace, count, whatif } = state;
   const root = byId("narration");
   const result = resultAt(state);
-  if (!result && state.playing && isLive(trace)) return narrate(root, latestNews(state), "\u00a0");
+  if (!result && state.playing && isLive(trace)) return narrate(root, trace.events[latestNews(state)], "\u00a0");
   if (!result) {
     return narrate(root, narratedEvent(trace.events, count), trace.events.length ? START : "\u00a0");
   }

@@ -370,7 +370,7 @@ function back(session, state, hash) {
   const aim = readAim(hash);
   store.set({ canUndo: history.canUndo(), canRedo: history.canRedo() });
   if (aim || text !== null) store.set({ aim }); // else a link within the page was followed
-  if (text === null || text === store.get().scenario) {
+  if (text === null || (text === store.get().scenario && !isReplaced(session))) {
     if (wanted !== "best") seek(session, countToShow(wanted, store.get().trace.events));
     return;
   }
@@ -379,7 +379,7 @@ function back(session, state, hash) {
   const keepsTime = isLive(trace) && sameSettings(text, scenario) && untilOf(text) <= untilOf(scenario);
   Object.assign(session, keepsTime ? { wanted: null } : { wanted, untouched: wanted === "best" });
   session.parts.returning?.(text);
-  showRun(session, keepsTime ? withUntil(text, untilOf(scenario)) : text);
+  showRun(session, keepsTime ? withUntil(text, untilOf(scenario)) : text, isLive(trace));
 }
 
 const AGAIN_MS = 1_000;

@@ -1,6 +1,8 @@
 // The side panel below the state views while nothing is selected: what is broken and why, and folded
 // below it the scenario's text, the other properties and the faults.
 import { chainOf, reasonOf } from "./reasons.js";
+import { latestNews } from "../narration.js";
+import { isLive } from "../../player/live.js";
 import { isAtEnd } from "../../player/session.js";
 import { conflictingEvents } from "../../run/causal-cone.js";
 import { faultsWord, plural } from "../../text/format.js";
@@ -42,7 +44,8 @@ export function createOverview(store, hands) {
     if (state.selection !== null) return;
     const { trace: { events }, story, count, playing } = state;
     const violation = story.violations.find(({ seq }) => seq < count);
-    const seq = violation && isAtEnd(state) ? violation.seq : count - 1;
+    const current = playing && isLive(state.trace) ? latestNews(state) : count - 1;
+    const seq = violation && isAtEnd(state) ? violation.seq : current;
     const event = [seq, ...events[seq] ? conflictingEvents(story, seq).toSorted((a, b) => events[b].at - events[a].at) : []]
       .map((one) => events[one]).find((one) => one?.why);
     // Nobody can read a list of causes that changes with every event.
