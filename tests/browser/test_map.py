@@ -56,6 +56,8 @@ def test_the_keyboard_goes_through_nodes_and_messages_under_way(stage: Stage):
     page.keyboard.press("ArrowDown")
     expect(page.locator('.mp-node[data-id="1"]')).to_be_focused()
     page.keyboard.press("Tab")
+    expect(page.get_by_role("switch", name="Traitor: Lieutenant 1")).to_be_focused()
+    page.keyboard.press("Tab")
     dots = page.locator(".mp-dot")
     assert dots.count() > 1
     expect(dots.first).to_be_focused()

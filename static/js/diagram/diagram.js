@@ -57,6 +57,8 @@ import { stateAt } from "../run/messages-and-faults.js";
 import { setAttributes, textMeasure } from "../ui/svg.js";
 
 const FONT = "600 13px system-ui, sans-serif";
+/** A live run is laid out from at least so many events above what is in sight. */
+const PAST_EVENTS = 1_000;
 /** A phone on its side, where diagram.css makes the heads lower. */
 const LOW_WINDOW = "(max-height: 27rem) and (pointer: coarse)";
 
@@ -84,10 +86,17 @@ export function createDiagram(root, callbacks = {}) {
   });
   const nodeControls = createNodeControls(root, frame.nodes, view, callbacks.onChange);
 
+  /** Each change makes a new layout, which would be slow with all the past of a long live run. */
+  function firstNeeded() {
+    if (!view.trace.header?.live) return 0;
+    const top = Math.min(countAt(marks.scale.times, eye.sight().from), view.trace.events.length);
+    return Math.max(Math.floor(top / PAST_EVENTS) - 1, 0) * PAST_EVENTS;
+  }
+
   function measureUp() {
     const printed = isPrinted(root);
     const width = printed ? frame.scroller.clientWidth || marks.settings.width : eye.width();
-    const settings = { ...view, width, printed, measure, narrowest: callbacks.narrowest };
+    const settings = { ...view, width, printed, measure, narrowest: callbacks.narrowest, first: printed ? 0 : firstNeeded() };
     marks = layout(view.trace, view.story, settings, marks);
     makeRoomInHeads();
   }
@@ -95,6 +104,7 @@ export function createDiagram(root, callbacks = {}) {
   /** @param {number} at where the playhead is */
   function draw(at = present()) {
     if (marks.settings.printed) return drawForPrint(at);
+    if (firstNeeded() < (marks.settings.first ?? 0)) measureUp();
     const range = eye.range();
     const sight = eye.sight();
     drawHeads();

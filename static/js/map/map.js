@@ -58,6 +58,8 @@ export function createMap(root, first, callbacks) {
     // The control stands on the outer side, where no line passes, if there is room.
     const outside = Math.min(x, places.width - x) > places.r + CONTROL_PX;
     setAttributes(overlay, { "data-side": (x < places.width / 2 - 1) === outside ? "left" : "right" });
+    // Tab reaches one node of the map, and then only the control of that node.
+    overlay.querySelector("button")?.setAttribute("tabindex", overlay.hasAttribute("data-selected") ? "0" : "-1");
   }
 
   function settle() {

@@ -19,9 +19,3 @@ export function timeLeft({ deadline, longest }, tick) {
   const left = Math.max(deadline - tick, 0);
   return { ticks: Math.ceil(left), share: Math.min(left / Math.max(longest, 1), 1) };
 }
-
-/** @param {{at: number}[]} events @param {number} count @param {number} fraction */
-export function tickAt(events, count, fraction) {
-  const from = events[count - 1]?.at ?? 0;
-  return from + fraction * ((events[count]?.at ?? from) - from);
-}

@@ -9,7 +9,8 @@
  */
 
 import { actionView, healControl, nodeControl } from "../../interventions/quick-actions.js";
-import { countdownsOf, tickAt, timeLeft } from "../../run/countdowns.js";
+import { tickAt } from "../../player/playback.js";
+import { countdownsOf, timeLeft } from "../../run/countdowns.js";
 import { timerTitle } from "../../text/titles.js";
 import { elementByKey, html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 

@@ -46,6 +46,7 @@
  * @property {boolean} [steps] whether the axis goes by causal step
  * @property {"ticks"|"events"} [rows] what has a line of its own
  * @property {boolean} [printed] on paper nothing is folded, left out or labelled together
+ * @property {number} [first] earlier events need a height, but no arrows or marks
  * @property {number | null} [curtain] the number of events that a room lets its class see
  * @property {number} [narrowest] distance of two lifelines
  */

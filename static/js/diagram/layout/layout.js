@@ -81,6 +81,7 @@ export function layout(trace, story, view, previous) {
 /** @param {Marks} marks @param {Trace} trace @param {Settings} settings */
 const sameGround = (marks, trace, settings) =>
   marks.events === trace.events && marks.marked <= trace.events.length
+  && (marks.settings.first ?? 0) <= (settings.first ?? 0)
   && marks.lateCells === markedCells(trace.events).late
   && marks.settings.width === settings.width && marks.settings.description === settings.description
   && marks.settings.ruler === settings.ruler && marks.settings.steps === settings.steps
@@ -110,7 +111,7 @@ function blank(trace, settings, folds) {
       steps: settings.steps && !settings.ruler ? lanes.ids : null, rows: settings.rows ?? "ticks",
     },
     height: 0, done: false, folds, lateCells: markedCells(trace.events).late,
-    byKey: new Map(), shelves, open: new Set(), unlabelled: [], read: 0, marked: 0, settings,
+    byKey: new Map(), shelves, open: new Set(), unlabelled: [], read: 0, marked: settings.first ?? 0, settings,
     live: Boolean(trace.header?.live), rounds: trace.header?.rounds ?? 0, nodes: trace.header?.nodes ?? [],
     ways, ground: { boxes: createHeightIndex(64), lanes, lines: ways.at },
   };
@@ -137,6 +138,7 @@ function addMarks(marks, fields) {
 function addArrows(marks, story, done) {
   for (; marks.read < story.messages.length; marks.read += 1) {
     const message = story.messages[marks.read];
+    if ((message.end ?? Infinity) < (marks.settings.first ?? 0)) continue;
     if (foldOver(marks.folds.closed, message.sent, message.end ?? Infinity)) continue;
     const arrow = arrowOf(marks, story, message, done);
     marks.byKey.set(arrow.key, arrow);
