@@ -88,6 +88,22 @@ def start_class(page: Page) -> None:
     expect(lobby).to_be_hidden()
 
 
+def start_free_play(page: Page, protocol: str, origin: str = "") -> str:
+    """Open a room from the join page, and leave its lobby; the room's code."""
+    page.goto(f"{origin}/join/#start")
+    page.get_by_label("Protocol", exact=True).select_option(label=protocol)
+    page.get_by_role("button", name="Start a class").click()
+    page.locator("#lobby").get_by_role("button", name="Begin").click()
+    expect(page.locator("#lobby")).to_be_hidden()
+    return page.url.split("/")[-2]
+
+
+def play_on(stage: Stage) -> None:
+    """Wait until the playhead has passed all events that the page has now."""
+    known = int(stage.scrubber.get_attribute("max") or 0)
+    stage.until(lambda: int(stage.scrubber.input_value()) > known)
+
+
 def arrived(stage: Stage) -> Stage:
     """All of the run is here, or as much of it as the host lets anybody see."""
     if not re.search("who hides|begins soon", words(stage).inner_text()):

@@ -11,7 +11,8 @@ from playwright.sync_api import expect
 from protocols import catalogue
 from protocols.own_file.template import protocol_text
 from tests.browser.conftest import PYTHON_START_MS
-from tests.browser.stage import choose
+from tests.browser.lesson import play_on
+from tests.browser.stage import Stage, choose
 from tests.browser.test_share_and_import import DROP, saved
 
 TEMPLATE = protocol_text("my_protocol")
@@ -203,3 +204,28 @@ def test_the_search_also_finds_a_violation_of_liveness(python_page):
     page.locator("#source-search").get_by_role("button", name="Find a counterexample").click()
     page.get_by_text("Counterexample found in").wait_for()
     expect(page.locator("#source-search")).to_have_attribute("data-state", "broken")
+
+
+def test_free_play_goes_on_in_the_editor_and_after_an_edit(python_page):
+    page = opened(python_page, "/raft/edit/?n=3&seed=1&live=1")
+    page.locator("#speed").select_option("4")
+    page.locator("#usual-request").click()
+    expect(Stage(page).rows()).to_have_count(1)
+    play_on(Stage(page))
+    page.locator(".cm-content").press("Control+End")
+    page.keyboard.insert_text("print('edited')")
+    expect(page.locator("#output-text")).to_contain_text("edited")
+    wait_for_run(page)
+    play_on(Stage(page))
+    page.locator("#compare-original").click()
+    expect(page.locator("#source-status")).to_contain_text("The edit does not change this run")
+
+
+def test_a_new_protocol_has_free_play(python_page):
+    page = opened(python_page, "/new/")
+    page.locator("#scenario-open").click()
+    page.locator("#free-play").click()
+    expect(page).to_have_url(re.compile("live=1"))
+    page.locator("#speed").select_option("8")
+    expect(page.locator("#place")).to_contain_text("wait")
+    wait_for_run(page)

@@ -132,3 +132,15 @@ def test_a_mistake_that_only_the_open_scenario_reaches(site, stage):
     expect(page.locator("#toasts")).to_contain_text("no longer fit")
     expect(page.locator(".dg-arrow")).to_have_count(4)
     expect(notice).to_be_hidden()
+
+
+def test_free_play_follows_the_file(site, stage):
+    page = stage.page
+    page.locator("#scenario-open").click()
+    page.locator("#free-play").click()
+    expect(page).to_have_url(re.compile("live=1"))
+    page.locator("#speed").select_option("8")
+    site.save(GOOD.replace('"Counter"', '"Saved"'))
+    expect(page.locator("[data-protocol-title]").first).to_have_text("Saved")
+    expect(page.locator("#place")).to_contain_text("wait")
+    expect(page).to_have_url(re.compile("live=1"))

@@ -1,6 +1,7 @@
 // A stage whose protocol runs in this browser. Its page extends templates/sandbox-stage.html.
 import { openConnection } from "../connection/transport.js";
 import { readOther } from "../player/opening-position.js";
+import { sameRun } from "../text/live-text.js";
 import { RUN_SECONDS } from "../sandbox/limits.js";
 import { createSandbox } from "../sandbox/sandbox.js";
 import { createStage } from "../stage/create-stage.js";
@@ -83,7 +84,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
     }
     const description = /** @type {import("../store.js").Description} */ (result.description);
     const state = store.get();
-    const current = state.scenario === postponed.shown ? postponed.wanted : state.scenario;
+    const current = sameRun(state.scenario, postponed.shown) ? postponed.wanted : state.scenario;
     // A link names its run exactly, even if the library has that run as a preset.
     const wanted = text ?? scenarioAfterEdit(current, loaded ? state.description.presets : [], description);
     const { scenario: possible, problems } = await nearest(wanted);
@@ -112,7 +113,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
 
   followDescription(stage, address);
   createDescribedForm(stage, nearest);
-  store.watch(["scenario"], (state) => state.scenario === postponed.shown || show(byId("misfits"), false));
+  store.watch(["scenario"], (state) => sameRun(state.scenario, postponed.shown) || show(byId("misfits"), false));
   store.watch(["trace"], ({ trace }) => {
     if (!trace.done || trace.report === lastGood?.trace.report) return;
     lastGood = shownRun(stage);

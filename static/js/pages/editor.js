@@ -117,7 +117,7 @@ function startEditor({ source, originals, isForeign }) {
   stage.store.watch(["whatif"], (state) => works && status.noErrors(state));
   stage.store.watch(["scenario"], (state) => set(byId("editor-close"), { href: inLibrary ? `/${originalScenario(state)}` : "/" }));
   byId("share").addEventListener("click", share);
-  byId("compare-original").addEventListener("click", () => compareWithOriginal(stage));
+  byId("compare-original").addEventListener("click", () => compareWithOriginal(stage, sandbox));
   byId("download").addEventListener("click", () => download(editor.source()));
   byId("code-or-run").addEventListener("click", () => showCode(byId("source-pane").dataset.shows !== "code"));
   listenForFiles();
@@ -146,11 +146,15 @@ function originalScenario({ scenario, description }) {
   return `${original.slug}/?${pieces.join("&")}`;
 }
 
-/** The server runs the library's code; it receives only the scenario. @param {Stage} stage */
-async function compareWithOriginal(stage) {
+/** The server runs the library's code; it receives only the scenario. @param {Stage} stage
+ * @param {ReturnType<typeof createSandboxStage>["sandbox"]} sandbox */
+async function compareWithOriginal(stage, sandbox) {
   try {
-    const { scenario } = stage.store.get();
-    const past = await loadRun(location.origin, originalScenario(stage.store.get()));
+    const state = stage.store.get();
+    // Only runs with an end are compared.
+    const { scenario } = state.trace.header?.live
+      ? await sandbox.call("nearest", { scenario: state.scenario.replace("&live=1", "") }) : state;
+    const past = await loadRun(location.origin, originalScenario({ ...state, scenario }));
     rerun(stage, stage.store.get().description, scenario, past);
     stage.openTab("tab-why");
   } catch (error) {

@@ -46,6 +46,15 @@ test("a frame must continue the run", () => {
   assert.throws(() => next({ events: [...sent, ...sent] }), /messages in flight/);
 });
 
+test("only a live run goes on after its report", () => {
+  const longer = (live) => {
+    const frame = { revision: 1, keep: 0, events: [{ at: 5 }], done: true, report: {} };
+    return continuedTrace(continuedTrace(emptyTrace(), { ...frame, header: { nodes: [], live } }, 1), { ...frame, keep: 1 }, 1);
+  };
+  assert.equal(longer(true).events.length, 2);
+  assert.throws(() => longer(false), /out of order/);
+});
+
 test("the shapes of views are limited at once, per frame and per run", () => {
   const group = { at: [0, 0], shapes: { lines: Array(3999).fill([]) } };
   const drawing = (key) => ({ at: 0, views: { log: { groups: { [key]: group } } } });
