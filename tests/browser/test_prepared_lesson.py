@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.lesson import Class, Profile, at, begin
+from tests.browser.lesson import Class, Profile, at, begin, confirm
 from tests.browser.stage import Stage, choose
 
 FILE = Path(__file__).parents[1] / "playground/rooms/prepared_lesson.md"
@@ -139,3 +139,22 @@ def test_a_tour_opens_in_a_running_room_and_the_search_solves_its_task(profile: 
         host.page.get_by_role("link", name="Return to your room").click()
     go_on(host, "Next step")
     expect(panel(host)).to_contain_text("Step 4 of")
+
+
+def test_the_host_sees_the_votes_and_students_are_not_told_to_press_play(profile: Profile):
+    host = Stage(profile(viewport={"width": 1366, "height": 768}, **STILL).new_page())
+    host.page.goto("/learn/raft-election/1")
+    expect(host.page.locator("#tour-next")).to_be_enabled()
+    choose(host.page, "#tour-teach")
+    expect(host.page.locator("#lesson-next")).to_have_text("Start the lesson")
+    phone = Class(profile, host, host.page.url.split("/")[-2]).phone(**STILL)
+    host.page.locator("#lobby").get_by_role("button", name="Begin").click()
+    phone.page.get_by_role("radio").first.check()
+    reveal = host.page.locator('#question [data-key="reveal"]')
+    expect(reveal).to_be_in_viewport(ratio=0.99)
+    reveal.click()
+    confirm(host.page, "Reveal")
+    expect(host.page.locator(".histogram")).to_be_in_viewport(ratio=0.99)
+    go_on(host, "Next step")
+    expect(panel(host)).to_contain_text("Press Play, and watch")
+    expect(panel(phone)).to_contain_text("wins. Watch")

@@ -32,7 +32,7 @@ export function toneOf(event) {
   return TONES.get(event.kind) ?? null;
 }
 
-const START = "Nothing has happened yet. Press Play, or step forward.";
+const START = "Nothing has happened yet.";
 
 /** @param {Store} store @param {() => void} [startAgain] offered at the limits of a live run */
 export function createNarration(store, startAgain) {
@@ -87,7 +87,8 @@ function draw(state) {
   const result = resultAt(state);
   if (!result && state.playing && isLive(trace)) return narrate(root, trace.events[latestNews(state)], "\u00a0");
   if (!result) {
-    return narrate(root, narratedEvent(trace.events, count), trace.events.length ? START : "\u00a0");
+    const start = root.closest(".in-room-viewer") ? START : `${START} Press Play, or step forward.`;
+    return narrate(root, narratedEvent(trace.events, count), trace.events.length ? start : "\u00a0");
   }
   const original = whatif.past?.trace.report?.result?.text;
   const edited = whatif.other === null; // then `past` is the run of the earlier code

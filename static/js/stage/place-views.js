@@ -40,7 +40,7 @@ const media = (query) => matchMedia(query).matches;
 function bestPlace() {
   const { body } = document;
   if (body.matches(".in-room-screen")) return "projector";
-  if (body.matches(".tour, .with-source")) return media("(min-width: 75rem)") ? "beside" : "below";
+  if (body.matches(".tour, .with-source, .in-room-host[data-question]:not([data-presenting])")) return media("(min-width: 75rem)") ? "beside" : "below";
   if (body.matches(".stage:not([data-presenting])") && media("(min-width: 54.01rem)")) return "panel";
   return media("(min-width: 40rem) and (orientation: landscape)") ? "beside" : "below";
 }

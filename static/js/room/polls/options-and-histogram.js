@@ -47,7 +47,8 @@ export function createPollPanel(page, choose, reveal, footOf) {
     const reached = root.contains(page.activeElement);
     const { question, voted, here, mode } = asked;
     const now = openVote(question.phase);
-    if (phase !== `${question.number} ${question.phase}`) {
+    const newPhase = phase !== `${question.number} ${question.phase}`;
+    if (newPhase) {
       phase = `${question.number} ${question.phase}`;
       fill(parts.foot, ...footOf(question));
       reveal();
@@ -59,6 +60,7 @@ export function createPollPanel(page, choose, reveal, footOf) {
     const key = JSON.stringify([question, asked.chosen]);
     if (key !== drawn) fill(parts.body, ...bodyOf(asked, choose));
     drawn = key;
+    if (newPhase && mode === "host" && question.phase === "reveal") parts.body.scrollIntoView({ block: "nearest" });
     // The pressed button may be gone: the focus stays here, so the key does not press another one.
     if (reached && !root.contains(page.activeElement)) parts.text.focus();
   }
