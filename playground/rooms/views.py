@@ -19,6 +19,7 @@ from django.views.decorators.http import require_safe
 
 from playground.pages.errors import problem_page
 from playground.pages.page_cache import cached_page
+from playground.pages.protocol_list import families
 from playground.pages.public_origin import public_origin
 from playground.pages.stage import on_stage
 from playground.rendering.qr_code import qr_code
@@ -145,7 +146,9 @@ def _no_way_in(request: HttpRequest, why: errors.Refused, typed: str) -> HttpRes
 
 def _join_page(request: HttpRequest, context: dict[str, Any], status: int = 200) -> HttpResponse:
     form = _form_id(request) or secrets.token_hex(4)
-    return render(request, "join.html", context | {"form": form}, status=status)
+    return render(
+        request, "join.html", context | {"form": form, "families": families()}, status=status
+    )
 
 
 def _form_id(request: HttpRequest) -> str:

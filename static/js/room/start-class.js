@@ -9,9 +9,13 @@ import { openModal } from "../ui/modal.js";
 /** @param {import("../store.js").State} state @param {string} origin
  * @param {import("../ui/toast.js").Toast} toast */
 export async function startClass({ scenario, trace, count, description }, origin, toast) {
-  const start = countAtStart(trace.events, count, presetTick(description, scenario));
-  await openOrReturn(() => openRoom({ scenario, count: start }, origin, toast));
+  const start = trace.header?.live ? count : countAtStart(trace.events, count, presetTick(description, scenario));
+  await startClassAt({ scenario, count: start }, origin, toast);
 }
+
+/** @param {{scenario: string, count: number}} run @param {string} origin
+ * @param {import("../ui/toast.js").Toast} toast */
+export const startClassAt = (run, origin, toast) => openOrReturn(() => openRoom(run, origin, toast));
 
 /** @param {() => void} open opens a new room @param {string} [fragment] for the room that is open */
 export async function openOrReturn(open, fragment = "") {
