@@ -1147,12 +1147,14 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * How many events are shown, whether it plays, how fast, and since when.
  *
  * `at` is the server's time in ms, from which a client works out how far the playhead has come.
+ * `fraction`: in a live run, how far it was on the way to the next event.
  *
  * @typedef {object} Playhead
  * @property {number} count
  * @property {boolean} playing
  * @property {number} speed
  * @property {number} at
+ * @property {number} [fraction]
  */
 
 /**
@@ -1377,19 +1379,25 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * The host's playhead: how many events are shown, whether it plays, how fast.
  *
+ * `fraction`: in a live run, how far it is on the way to the next event.
+ *
  * @typedef {object} PlayheadSet
  * @property {number} count
  * @property {boolean} [playing]
  * @property {number} [speed]
+ * @property {number} [fraction]
  */
 
 /**
  * Show another scenario to everybody, with the playhead there. `found`: a student found it.
  *
+ * `longer`: the host has done nothing, but its live run has grown.
+ *
  * @typedef {object} RoomShow
  * @property {string} scenario
  * @property {PlayheadSet} [playhead]
  * @property {boolean} [found]
+ * @property {boolean} [longer]
  */
 
 /**

@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser import live
 from tests.browser.conftest import Watch
 from tests.browser.filtering_proxy import Proxy, filtering_proxy
-from tests.browser.lesson import PHONE, RUN, at, start_class, words
+from tests.browser.lesson import PHONE, RUN, at, play_on, start_class, start_free_play, words
 from tests.browser.stage import Stage, promised
 from tests.serving import Site
 
@@ -70,6 +70,17 @@ def test_a_room_is_opened_and_followed(proxy: Proxy, person: Callable[..., Page]
     host.page.get_by_role("button", name="Ask: ").first.click()
     phone.page.locator("#question").get_by_role("radio").first.check()
     expect(host.page.locator("#question")).to_contain_text("1 of 1")
+
+
+def test_a_class_follows_free_play(proxy: Proxy, person: Callable[..., Page]):
+    host, phone = person(), Stage(person(viewport=PHONE))
+    phone.page.goto(f"{proxy.url}/j/{start_free_play(host, 'Raft', proxy.url)}")
+    expect(note(phone.page)).to_be_visible()
+    host.locator("#speed").select_option("4")
+    host.locator("#play").click()
+    host.locator("#usual-request").click()
+    expect(phone.rows()).to_have_count(1)
+    play_on(phone)
 
 
 def test_a_hanging_upgrade_falls_back_until_websockets_work(proxy: Proxy, page: Page):

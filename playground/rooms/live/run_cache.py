@@ -2,7 +2,8 @@
 
 A run is simulated only as far as somebody waits for more of it, a turn at a time on the simulation
 thread. The event loop sees what a turn returns, never the run itself. Runs that were shown are kept
-for a while: for viewers who come late, and for a host who goes back to one.
+for a while: for viewers who come late, and for a host who goes back to one. A live run grows in
+place when its host raises `until`.
 """
 
 from __future__ import annotations
@@ -15,10 +16,11 @@ from playground.rooms.live.live_room import Waker
 from playground.rooms.live.run_frames import FrameWriter, Progress, RunFrame
 from playground.rooms.model import room_limits
 from playground.rooms.model.game_masked_run import masked_run
+from playground.rooms.model.live_text import continues, live_until
 from playground.simulation.shared_runs import report_broken, start_run
 from playground.simulation.simulation_thread import Pace, perform, simulate
 from protocols import Run, parse
-from protocols.stage import Held, PrefixDigests
+from protocols.stage import Held, PrefixDigests, branch_or_start
 
 DIGESTS_MAX: Final = 1_000
 """digests kept of one run"""
@@ -85,6 +87,11 @@ class SharedRun:
             self._work_for(waker)
         return found
 
+    def lengthen(self, text: str) -> None:
+        """Becomes the same live run with a higher `until`, which every frame names."""
+        self.text, self.done = text, False
+        self.frames, self.digests, self.written = {}, {}, 0
+
     def _work_for(self, waker: Waker) -> None:
         self.waiting.add(waker)
         if self.turning is None:
@@ -93,10 +100,12 @@ class SharedRun:
     async def _turn(self) -> None:
         frames, self.wanted_frames = self.wanted_frames, set()
         digests, self.wanted_digests = self.wanted_digests, set()
-        pace = self.cache.pace
+        pace, text = self.cache.pace, self.text
         try:
-            turn, seconds = await perform(self._work, frames, digests, pace.count)
+            turn, seconds = await perform(self._work, text, frames, digests, pace.count)
             pace.took(seconds)
+            if text != self.text:  # lengthened meanwhile
+                turn = turn._replace(done=False, frames={}, digests={})
             self.length, self.done, self.paused = turn.length, turn.done, turn.paused
             self._keep(turn)
             self.cache.evict()
@@ -130,8 +139,12 @@ class SharedRun:
         """Bytes of its events and its frames."""
         return self.lines + self.written
 
-    def _work(self, frames: set[tuple[Start, Progress]], digests: set[int], count: int) -> Turn:
-        run = self._run or self._begin()
+    def _work(
+        self, text: str, frames: set[tuple[Start, Progress]], digests: set[int], count: int
+    ) -> Turn:
+        run = self._run or self._begin(text)
+        if run.scenario.live:
+            run.raise_until(live_until(text))
         before = len(run.lines)
         paused = self._extend(run, [*(at.limit for _, at in frames), *digests], count)
         written = {key: self._writer(run, key[0]).write(key[1], paused) for key in frames}
@@ -153,11 +166,13 @@ class SharedRun:
         simulate(run, count)
         return not run.done and len(run.events) == known
 
-    def _begin(self) -> Run:
+    def _begin(self, text: str) -> Run:
         near, self._near = self._near, None
-        run = masked_run(self.text)
+        run = masked_run(text)
         if run is None:
-            run = start_run(parse(self.text), near._run if near else None).run
+            scenario = parse(text)
+            start = branch_or_start if scenario.live else start_run  # nobody else may see it grow
+            run = start(scenario, near._run if near else None).run
         self._run, self._digests = run, PrefixDigests(run)
         return run
 
@@ -184,8 +199,15 @@ class RunCache:
         self.pace = Pace()
 
     def get(self, text: str, near: str = "") -> SharedRun:
-        """The run of this scenario. A new one is branched from that of `near`, if it is here."""
+        """The run of this scenario. A new one is branched from that of `near`, if it is here.
+
+        If `near` is the beginning of this live run, it is lengthened instead. Another room that
+        still shows `near` then gets a branch.
+        """
         found = self.runs.get(text)
+        if found is None and near in self.runs and continues(text, near):
+            found = self.runs[text] = self.runs.pop(near)
+            found.lengthen(text)
         if found is None:
             found = self.runs[text] = SharedRun(text, self.runs.get(near), self)
         self.runs.move_to_end(text)

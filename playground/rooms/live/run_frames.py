@@ -61,5 +61,6 @@ class FrameWriter:
             done=done,
             header=header(self.run.scenario) if first else None,
             report=self.run.report() if done else None,
+            until=self.run.scenario.until if self.run.scenario.live else None,
         )
         return RunFrame(write(trace=trace_frame(frame)), upto, done)

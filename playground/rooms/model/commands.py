@@ -21,6 +21,7 @@ from playground.rooms.model import (
 )
 from playground.rooms.model.frames import PlayheadSet, RoomCommand
 from playground.rooms.model.game_state import GameState
+from playground.rooms.model.live_text import continues
 from playground.rooms.model.permissions import (
     check_powers,
 )
@@ -73,13 +74,14 @@ def decide(state: RoomState, asked: Request, play: GameState | None = None) -> D
     added = lessons.additions(state, asked.lesson, *decided)
     decided = Decision(decided.kind, decided.body | added)
     if len(msgspec.json.encode(decided.body)) > room_limits.body_max_bytes:
-        most = f"At most {room_limits.body_max_bytes} bytes."
+        most = f"At most {room_limits.body_max_bytes} bytes. Undo a change, or start again."
         raise errors.LimitReached("This is too long for a room.", most)
     return decided
 
 
 def _plain(playhead: PlayheadSet) -> dict[str, Any]:
-    return {"count": playhead.count, "playing": playhead.playing, "speed": playhead.speed}
+    body = {"count": playhead.count, "playing": playhead.playing, "speed": playhead.speed}
+    return body | {"fraction": playhead.fraction} if playhead.fraction else body
 
 
 def _show(state: RoomState, asked: Request) -> Decision:
@@ -88,7 +90,16 @@ def _show(state: RoomState, asked: Request) -> Decision:
         body["playhead"] = _plain(asked.wanted.playhead)
     if asked.wanted.found:
         body["found"] = True
-    return Decision("show", body)
+    return Decision("show", _longer(state, body) if asked.wanted.longer else body)
+
+
+def _longer(state: RoomState, body: dict[str, Any]) -> dict[str, Any]:
+    """The page of each host sends this by itself, so it must not undo another's change or pause."""
+    if not continues(body["scenario"], state.scenario):
+        body = {"scenario": state.scenario}
+    elif not (state.playhead.playing and body.get("playhead", {}).get("playing")):
+        body = {"scenario": body["scenario"]}
+    return body | {"longer": True}
 
 
 def _add(state: RoomState, asked: Request) -> Decision:

@@ -75,19 +75,27 @@ class RoomJoin(Struct, forbid_unknown_fields=True, frozen=True):
 
 
 class PlayheadSet(Struct, forbid_unknown_fields=True, frozen=True):
-    """The host's playhead: how many events are shown, whether it plays, how fast."""
+    """The host's playhead: how many events are shown, whether it plays, how fast.
+
+    `fraction`: in a live run, how far it is on the way to the next event.
+    """
 
     count: Annotated[int, Meta(ge=0, le=limits.events_max)]
     playing: bool = False
     speed: Annotated[float, Meta(ge=0.25, le=8)] = 1.0
+    fraction: Annotated[float, Meta(ge=0, le=1)] = 0.0
 
 
 class RoomShow(Struct, forbid_unknown_fields=True, frozen=True):
-    """Show another scenario to everybody, with the playhead there. `found`: a student found it."""
+    """Show another scenario to everybody, with the playhead there. `found`: a student found it.
+
+    `longer`: the host has done nothing, but its live run has grown.
+    """
 
     scenario: Text
     playhead: PlayheadSet | UnsetType = UNSET
     found: bool = False
+    longer: bool = False
 
 
 class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
@@ -318,4 +326,5 @@ def changes_text(lines: list[bytes], revision: int) -> str:
 def refused(command_id: str, why: errors.Refused) -> str:
     """A refusal of the command with this id."""
     metrics.REFUSALS.labels(why.code).inc()
-    return write(refusal=Refusal(command_id, why.code, why.sentence, why.hint))
+    full = isinstance(why, errors.LinkFull) or UNSET
+    return write(refusal=Refusal(command_id, why.code, why.sentence, why.hint, full))

@@ -47,7 +47,7 @@ def begin_game(
     }
     if play and play.before and play.scenario == state.scenario:
         before = play.before  # the room still shows the result of the previous game
-    base = parse(before["scenario"])
+    base = parse(before["scenario"]).with_ending()
     _playable(base)
     luck = Random(chance)  # noqa: S311 - `chance` is the system's own randomness
     cast, liars = hand_out_nodes(base, wanted, luck)

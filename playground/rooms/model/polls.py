@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from playground.rooms.model.live_text import same_run
 from playground.rooms.model.poll_shapes import ROUNDS, RoomAsk, RoomPhase, RoomVote
 from playground.rooms.model.state import RoomState
 from protocols import errors
@@ -32,7 +33,7 @@ def ask(state: RoomState, wanted: RoomAsk) -> dict[str, Any]:
     """The body of the change that asks a question. Raises errors.Refused."""
     if is_open(state):
         raise errors.NotEnabled(OPEN, WAIT)
-    if wanted.scenario != state.scenario:
+    if not same_run(wanted.scenario, state.scenario):
         raise errors.NotEnabled("The room shows another run by now.", "Look at it and ask again.")
     options = [" ".join(one.split()) for one in wanted.options]
     if len(set(options)) < len(options):
@@ -65,7 +66,7 @@ def forbid_leaving(state: RoomState, kind: str, body: dict[str, Any]) -> None:
     if not is_open(state) or kind not in ("show", "playhead"):
         return
     playhead = body if kind == "playhead" else body.get("playhead", {})
-    away = body.get("scenario", state.scenario) != state.scenario
+    away = not same_run(body.get("scenario", state.scenario), state.scenario)
     count = playhead.get("count", 0)
     if away or playhead.get("playing") or count > (state.curtain or 0):
         raise errors.NotEnabled(OPEN, WAIT)

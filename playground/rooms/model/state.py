@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any, Final, Literal, NamedTuple
 
-from msgspec import Struct, convert
+from msgspec import UNSET, Struct, UnsetType, convert
 from msgspec.structs import replace
 
 from playground.rooms.model.lesson_shapes import LessonPosition
@@ -27,12 +27,14 @@ class Playhead(Struct, frozen=True):
     """How many events are shown, whether it plays, how fast, and since when.
 
     `at` is the server's time in ms, from which a client works out how far the playhead has come.
+    `fraction`: in a live run, how far it was on the way to the next event.
     """
 
     count: int = 0
     playing: bool = False
     speed: float = 1.0
     at: int = 0
+    fraction: float | UnsetType = UNSET
 
 
 class RoomChange(Struct, frozen=True):
@@ -119,7 +121,8 @@ def fold_all(state: RoomState, changes: Iterable[RoomChange]) -> RoomState:
 
 
 def _playhead(body: dict[str, Any], at: int) -> Playhead:
-    return Playhead(int(body["count"]), bool(body["playing"]), float(body["speed"]), at)
+    fraction = body.get("fraction", UNSET)
+    return Playhead(int(body["count"]), bool(body["playing"]), float(body["speed"]), at, fraction)
 
 
 def _show(state: RoomState, change: RoomChange) -> dict[str, Any]:

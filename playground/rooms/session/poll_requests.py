@@ -23,9 +23,11 @@ from playground.rooms.storage import votes
 from playground.rooms.storage.results import all_results
 from playground.rooms.storage.votes_csv import csv_file_name, csv_table
 from playground.simulation.simulation_thread import perform
-from protocols import Question, errors, questions
+from protocols import Question, errors, parse, questions
 
 COMMANDS: Final = frozenset({"questions", "vote", "ballot", "tally", "results"})
+LOOK_AHEAD_TICKS: Final = 20
+"""ticks after a live run's `until` that questions are about: enough for an election"""
 
 
 async def answer(hub: Hub, room: LiveRoom, seat: int, name: str, command: RoomCommand) -> str:
@@ -48,7 +50,10 @@ async def answer(hub: Hub, room: LiveRoom, seat: int, name: str, command: RoomCo
 async def _ideas(room: LiveRoom, command_id: str, count: int) -> RoomIdeas:
     """Questions about the run that the room shows."""
     text = room.state.scenario
-    run = await finished_run(text)
+    scenario = parse(text)
+    if scenario.live:
+        scenario = scenario.extended(scenario.until + LOOK_AHEAD_TICKS)
+    run = await finished_run(scenario.text)
     found, _ = await perform(questions, run, count)
     fitting = [_idea(one) for one in found if len(one.text) <= room_limits.question_chars]
     return RoomIdeas(command_id, text, min(count, len(run.events)), fitting)

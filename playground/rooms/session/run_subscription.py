@@ -14,6 +14,7 @@ from playground.rooms.live.run_frames import Progress, RunFrame
 from playground.rooms.model import room_limits
 from playground.rooms.model.frames import write
 from playground.rooms.model.game_masked_run import public_scenario
+from playground.rooms.model.live_text import same_run
 from playground.simulation.shared_runs import BROKEN
 from playground.wire.frames import Opening, ServerFault
 from protocols import errors
@@ -29,6 +30,7 @@ class RunSubscription:
         self.waker = waker
         self.claim = claim if claim and claim.have else None
         self.run: SharedRun | None = None  # the run whose events the client has
+        self.text = ""  # of that run when the last frame was sent
         self.has = 0  # how many of them
         self.start: Start | None = None  # what it had before this run; None: nothing was sent yet
         self.done = False
@@ -61,7 +63,7 @@ class RunSubscription:
             return False
         at_end = (self.run.done or self.run.paused) and self.has == self.run.length
         if limit is None:
-            return self.done or (self.run.paused and at_end)
+            return (self.done and self.text == text) or (self.run.paused and at_end)
         return not self.done and (self.has == limit or (at_end and self.has < limit))
 
     def _run_of(self, text: str) -> SharedRun:
@@ -81,7 +83,9 @@ class RunSubscription:
         return start, Progress(None, limit)
 
     def _sent(self, run: SharedRun, start: Start, frame: RunFrame, now: float) -> str:
-        self.run, self.start, self.has, self.done = run, start, frame.upto, frame.done
+        self.run, self.text, self.has, self.done = run, run.text, frame.upto, frame.done
+        # A client drops its old events at `done`, so any later frames cannot refer to them.
+        self.start = NOTHING if frame.done else start
         self.frames += 1
         self.unacknowledged.append((self.frames, len(frame.text), now))
         self.unacknowledged_bytes += len(frame.text)
@@ -89,7 +93,7 @@ class RunSubscription:
 
     def _check_claim(self, run: SharedRun, claim: Opening) -> bool:
         """Whether it is known by now if the client has what it claims, of this run or another."""
-        same = claim.scenario == run.text
+        same = same_run(claim.scenario, run.text)
         claimed = run if same else self.cache.runs.get(claim.scenario)
         found = claimed.digest(claim.have, self.waker) if claimed and not claimed.broken else ""
         if found is None:

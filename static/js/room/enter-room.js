@@ -94,7 +94,7 @@ export function enterRoom(stage, inRoom) {
   const follower = createFollower(stage, socket.now, bring, () => leader?.known(stage.store.get()));
   const leader = mode === "host"
     ? createLeader(stage.store, socket.command,
-      () => !place.over && leads() && follower.settled()) : null;
+      () => !place.over && leads() && follower.settled(), () => stage.playback.fraction) : null;
   const student = createStudent({ stage, place, put, socket, follower, reins: inRoom.reins });
   const desk = mode === "host"
     ? createHostPanel({ place, socket, keys, stage, showAsFound }) : null;
@@ -178,7 +178,8 @@ export function enterRoom(stage, inRoom) {
     if (answered && mode === "viewer") stage.closePanel(); // on a phone, the empty tab covers the narration
     put({ state });
     if (leader && isPlayed(state) !== yielded) yieldTo(stage, yielded = !yielded);
-    if (leader && (stepped || (parted && played) || changedByOthers(changes, place.me?.seat))) {
+    const actions = changes?.filter(({ body }) => !body.longer) ?? null; // each host extends a live run itself
+    if (leader && (stepped || (parted && played) || changedByOthers(actions, place.me?.seat))) {
       follower.follow(leads() ? { ...state, curtain: null } : state); // a leading host has all events
     }
     if (!leader) student.hear(state, stepped || parted || changedByOthers(changes));

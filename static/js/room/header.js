@@ -1,5 +1,6 @@
 // The strip above the stage in a room: the code of the room, the person's part in it, and what that
 // person can do.
+import { sameRun } from "../text/live-text.js";
 import { crowdWords, exploredRuns, lostWords, offersWords } from "./audience-texts.js";
 import { isOpen, isPlayed } from "./state.js";
 import { button, byId, el, fill, focused, setText } from "../ui/dom.js";
@@ -110,8 +111,8 @@ function viewerHands({ exploring, state, shown, offered, mine: copy }, hands) {
       button({ ...about, "data-key": "stance" }, hands.explore, "Explore"),
     ];
   }
-  const mine = offered === shown;
-  const same = shown === state?.scenario;
+  const mine = sameRun(offered, shown);
+  const same = sameRun(shown, state?.scenario);
   const offer = same ? "So far it is the host’s own run: change something first"
     : "Offers your run to the host, who may put it on the projector";
   return [

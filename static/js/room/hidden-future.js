@@ -1,11 +1,13 @@
 // "Hide the future" in a room: the host's choice applies to all who follow, and an open question
-// always hides the future.
-import { isOpen } from "./state.js";
+// always hides the future. Questions and games also hide the timeouts.
+import { liveUntil } from "../text/live-text.js";
+import { isOpen, isPlayed } from "./state.js";
 
 /** @param {Pick<import("./types.js").Place, "state" | "exploring" | "over" | "mode">} place */
 export function showsFuture({ state, exploring, over, mode }) {
-  if (over) return mode !== "screen";
-  return state !== null && !isOpen(state) && (exploring || state.future !== false);
+  const live = liveUntil(state?.scenario) > 0;
+  if (over) return mode !== "screen" && !live;
+  return state !== null && !isOpen(state) && ((exploring && !live) || state.future !== false);
 }
 
 /** @param {Omit<import("./types.js").Parts, "reins">} parts */
@@ -15,7 +17,12 @@ export function createFutureSwitch({ stage: { store, diagram }, place, socket })
   let drawing = false;
 
   function draw() {
-    diagram.update({ curtain: place.state?.curtain });
+    const { state, over, exploring, mode } = place;
+    const free = Boolean(over) || (!isOpen(state) && !isPlayed(state));
+    // A lesson has a curtain before it asks its question.
+    const countdowns = Boolean(over) || state?.curtain === null;
+    const controls = free && (mode === "host" || exploring || (mode === "viewer" && Boolean(over)));
+    diagram.update({ curtain: state?.curtain, countdowns, controls });
     if (showsFuture(place) === applied) return;
     applied = showsFuture(place);
     drawing = true;

@@ -1,6 +1,8 @@
 // Keeps the stages of a room together: the host's stage tells the room what it shows, and the others
 // show the same. Between two messages each stage plays by itself.
+import { continues, liveUntil, sameRun } from "../text/live-text.js";
 import { caughtUp } from "./state.js";
+import { tickAt } from "../player/playback.js";
 
 /** @typedef {import("../wire.js").RoomState} RoomState */
 /** @typedef {import("../store.js").State} State */
@@ -16,11 +18,13 @@ import { caughtUp } from "./state.js";
 
 /** After so long a run that does not come is asked for again. */
 const AGAIN_MS = 4_000;
+/** A follower of a live run that is this close to its host, at speed 1, does not jump. */
+const DRIFT_MAX_TICKS = 1;
 
 /** Whether so much of the run is here as the room shows, and no more than it may show. Pure.
  * @param {import("../types.js").Trace} trace @param {RoomState} state */
-export function hasReached({ done, events: { length } }, { playhead: { count }, curtain }) {
-  if (curtain === null) return done || length > count;
+export function hasReached({ done, header, events: { length } }, { scenario, playhead: { count }, curtain }) {
+  if (curtain === null) return (done && !continues(scenario, header?.text)) || length > count;
   return length <= curtain && length >= Math.min(count, curtain);
 }
 
@@ -40,6 +44,13 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
     settle();
   }
 
+  /** After exploring. The copy of a live run must give way to the room's, even if they are equal
+   * so far. @param {RoomState} state */
+  function rejoin(state) {
+    if (liveUntil(state.scenario)) bring(state);
+    follow(state);
+  }
+
   function stop() {
     target = null;
     asked = "";
@@ -50,9 +61,9 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
   function settle() {
     if (!target) return;
     const { trace, scenario } = store.get();
-    const here = trace.header?.text === target.scenario && scenario === target.scenario;
+    const here = sameRun(trace.header?.text, target.scenario) && sameRun(scenario, target.scenario);
     const enough = hasReached(trace, target);
-    if (here && asked !== "" && asked !== target.scenario) return ask(target);
+    if (here && asked !== "" && !sameRun(asked, target.scenario)) return ask(target);
     if (here && enough) arrive(target);
     else if (asked !== target.scenario) ask(target);
   }
@@ -69,17 +80,36 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
   }
 
   /** @param {RoomState} state */
-  function arrive({ playhead }) {
+  function arrive({ playhead, scenario }) {
     stop();
-    const count = caughtUp(playhead, now() - playhead.at, diagram.times());
     setSpeed(playhead.speed);
-    session.seek(count);
-    if (playhead.playing && count < playback.length) playback.play();
+    if (liveUntil(scenario)) moveInLiveRun(playhead);
+    else move(playhead);
     settled();
   }
 
-  store.watch(["trace"], settle);
-  return { follow, stop, settled: () => target === null };
+  /** @param {RoomState["playhead"]} playhead */
+  function move(playhead) {
+    const count = caughtUp(playhead, now() - playhead.at, diagram.times());
+    session.seek(count);
+    if (playhead.playing && count < playback.length) playback.play();
+  }
+
+  /** @param {RoomState["playhead"]} playhead */
+  function moveInLiveRun({ count, fraction = 0, playing, speed, at }) {
+    const { events } = store.get().trace;
+    const drift = Math.abs(tickAt(events, count, fraction) - tickAt(events, playback.count, playback.fraction));
+    if (playing && playback.playing && drift <= DRIFT_MAX_TICKS * speed) return;
+    session.seek(count);
+    playback.seek(count, fraction);
+    if (!playing) return;
+    playback.play();
+    playback.skip(Math.max(now() - at, 0));
+  }
+
+  // The playback learns of new events after the store does.
+  store.watch(["trace"], ({ trace }) => (trace.header?.live ? queueMicrotask(settle) : settle()));
+  return { follow, rejoin, stop, settled: () => target === null };
 }
 
 /** @typedef {ReturnType<typeof createFollower>} Follower */
@@ -96,42 +126,50 @@ export const shownIn = ({ scenario, playhead: { count, playing, speed } }) =>
 /** What the room must be told, after it was told something else. While it plays, everybody works
  * out by themselves how far it has come. Pure.
  * @param {Told} told @param {Told} now @returns {import("../connection/reconnecting-socket.js").What | null} */
-export function updateFor(told, { scenario, count, playing, speed }) {
-  const playhead = { count, playing, speed };
+export function updateFor(told, { scenario, count, playing, speed }, fraction = 0) {
+  const playhead = { count, playing, speed, ...(fraction > 0 && liveUntil(scenario) > 0 && { fraction }) };
+  const moved = (!playing && count !== told.count) || playing !== told.playing || speed !== told.speed;
+  if (!moved && continues(scenario, told.scenario)) return { show: { scenario, playhead, longer: true } };
   if (scenario !== told.scenario) return { show: { scenario, playhead } };
-  const moved = !playing && count !== told.count;
-  return moved || playing !== told.playing || speed !== told.speed ? { playhead } : null;
+  return moved ? { playhead } : null;
 }
 
 /**
  * @param {import("../store.js").Store} store
  * @param {(what: import("../connection/reconnecting-socket.js").What) => void} say
  * @param {() => boolean} may whether the stage shows what its own person wants
+ * @param {() => number} [fraction] of the playhead's way to the next event
  */
-export function createLeader(store, say, may) {
+export function createLeader(store, say, may, fraction = () => 0) {
   /** @type {Told | null} */
   let told = null;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
   let last = 0;
+  let reached = 0;
 
   function look() {
+    const { count } = store.get();
+    // "Start again" goes back and plays on at once, which would look like no change.
+    if (told?.playing && count < reached) told = { ...told, count: reached, playing: false };
+    reached = count;
     if (!told || timer !== undefined || !may() || !updateFor(told, store.get())) return;
     timer = setTimeout(tell, Math.max(last + LEAST_MS - Date.now(), 30));
   }
 
   function tell() {
     timer = undefined;
-    const { scenario, count, playing, speed } = store.get();
+    const { scenario, count, playing, speed, trace } = store.get();
+    if (liveUntil(scenario) && !trace.done) return; // the playhead may still move to an action's effect
     const now = { scenario, count, playing, speed };
-    const news = told && may() && updateFor(told, now);
+    const news = told && may() && updateFor(told, now, fraction());
     if (!news) return;
     told = now;
     last = Date.now();
     say(news);
   }
 
-  store.watch(["scenario", "count", "playing", "speed"], look);
+  store.watch(["scenario", "trace", "count", "playing", "speed"], look);
   return {
     /** The room knows this by now. @param {Told} known */
     known: (known) => { told = known; },

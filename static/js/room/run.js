@@ -1,4 +1,5 @@
 // The room's run as it comes over the room's socket, even while this stage shows another run.
+import { sameRun } from "../text/live-text.js";
 import { applyTrace, emptyTrace } from "../run/trace.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
@@ -23,7 +24,7 @@ export function createRoomRun(show) {
   /** All that is here of it, where it is this run. @param {string} text */
   function again(text) {
     const { header } = trace;
-    if (header?.text === text) show(trace, { header, keep: 0 });
+    if (header && sameRun(header.text, text)) show(trace, { header, keep: 0 });
   }
 
   /** What the server is told that we have. */

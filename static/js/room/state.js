@@ -10,7 +10,7 @@
 import { countAt, PACE } from "../player/playback.js";
 
 /** @param {any} body @param {number} at @returns {RoomPlayhead} */
-const playheadOf = ({ count, playing, speed }, at) => ({ count, playing, speed, at });
+const playheadOf = ({ count, playing, speed, fraction }, at) => ({ count, playing, speed, at, ...(fraction && { fraction }) });
 
 /** The class sees as much as it has played. @param {any} body @param {number} at */
 const further = ({ curtain, playhead }, at) => ({ curtain, playhead: playheadOf(playhead, at) });

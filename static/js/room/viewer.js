@@ -67,7 +67,7 @@ export function createStudent({ stage, place, put, socket, follower, reins }) {
     stage.own.rest();
     const mine = place.known.has(place.shown) ? place.mine : place.shown;
     put({ exploring: false, offered: "", mine });
-    if (place.state) follower.follow(place.state);
+    if (place.state) follower.rejoin(place.state);
   }
 
   /** A change leads away from the host: that is what exploring is. */

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 from collections.abc import Coroutine
 from functools import cache
 from typing import Any
@@ -56,6 +57,11 @@ class Pupil:
         trace = json.loads(frame)["trace"]
         self.frames.append(frame)
         self.page.fold({**trace, "revision": self.page.revision + ("header" in trace)})
+        if "until" in trace:
+            header = self.page.header
+            header["text"] = re.sub(r"until=\d+", f"until={trace['until']}", header["text"])
+        if trace["done"]:
+            self.page.former = []  # as the page does
         if limit is not None:
             assert len(self.page.events) <= limit
             assert trace["keep"] <= limit
@@ -226,3 +232,35 @@ def test_whatever_is_shown_hidden_edited_or_lost_nobody_sees_past_the_curtain(
         await together(pupils, RUNS[0])
 
     run(lesson())
+
+
+def live(until: int, changes: str = "") -> str:
+    return parse(f"raft/?n=3&seed=1&live=1&until={until}{changes}").text
+
+
+async def test_a_live_run_grows_in_place_and_only_its_new_events_are_sent():
+    run_cache = RunCache()
+    pupils = [Pupil(run_cache) for _ in range(3)]
+    for changes, ticks in (("", (40, 41, 60)), ("&do=crash:s3@30", (60, 80, 100))):
+        for until in ticks:
+            await together(pupils, live(until, changes))
+    assert len(run_cache.runs) == 2
+    assert sum("header" in json.loads(frame)["trace"] for frame in pupils[0].frames) == 2
+    assert len({tuple(map(id, one.frames)) for one in pupils}) == 1
+
+
+async def test_two_rooms_show_the_same_live_run_at_different_lengths():
+    run_cache = RunCache()
+    first, second = Pupil(run_cache), Pupil(run_cache)
+    for one, other in ((40, 40), (80, 40), (80, 60), (100, 100), (40, 120)):
+        await asyncio.gather(first.follow(live(one)), second.follow(live(other)))
+    await first.follow(live(60), 9)
+    await first.follow(live(80))
+
+
+async def test_a_live_run_is_lengthened_while_it_is_simulated():
+    pupil = Pupil(RunCache())
+    await pupil.follow(live(40))
+    assert not pupil.take(live(45))
+    await asyncio.sleep(0)  # the turn begins
+    await pupil.follow(live(80))

@@ -15,8 +15,8 @@ from playground.rooms.model.lessons import StoredLesson
 from playground.rooms.model.permissions import ALLOWED, check_powers
 from playground.rooms.model.poll_shapes import RoomAsk, RoomPhase
 from playground.rooms.model.refusals import NoRoom, NotAllowed
-from playground.rooms.model.state import RoomChange, RoomState, Seated, fold
-from protocols import errors
+from playground.rooms.model.state import Playhead, RoomChange, RoomState, Seated, fold
+from protocols import errors, parse
 from protocols.lessons.reader import read_lesson
 
 STATE = RoomState("bully/?n=5&do=crash:5@3")
@@ -243,3 +243,20 @@ def test_taking_back_makes_everybody_what_they_began_as():
     assert kinds == ["host", "host", "viewer", "cohost", "cohost"]
     with pytest.raises(errors.NotEnabled, match="already"):
         decide(state, asked(HOST, "takeback"))
+
+
+def test_a_live_run_that_grows_does_not_undo_the_change_or_pause_of_another_host():
+    run = "raft/?n=3&seed=1&live=1&until="
+    longer = parse(f"{run}60").text
+    command = RoomCommand("c", show=RoomShow(longer, PlayheadSet(9, playing=True), longer=True))
+
+    def after(text: str, *, playing: bool) -> tuple[str, int]:
+        state = RoomState(parse(text).text, playhead=Playhead(5, playing))
+        kind, body = decide(state, Request(COHOST, "show", command))
+        state = fold(state, RoomChange(1, kind, COHOST.number, 0, body))
+        return state.scenario, state.playhead.count
+
+    assert after(f"{run}40", playing=True) == (longer, 9)
+    assert after(f"{run}40", playing=False) == (longer, 5)
+    for kept in (f"{run}80", f"{run}40&do=crash:s1@9"):
+        assert after(kept, playing=True) == (parse(kept).text, 5)

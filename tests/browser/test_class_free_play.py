@@ -1,0 +1,89 @@
+"""A class follows its host's free play."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.conftest import Watch
+from tests.browser.lesson import Class, Profile, at, confirm, play_on, start_free_play
+from tests.browser.stage import Stage
+from tests.serving import Site
+
+LAPTOP = {"width": 1366, "height": 768}
+STILL = {"reduced_motion": "reduce"}
+RINGS = "#diagram .countdown:visible"
+
+
+@pytest.fixture
+def site(own_site: Site) -> Site:
+    return own_site
+
+
+def begin(profile: Profile, protocol: str) -> Class:
+    host = Stage(profile(viewport=LAPTOP, **STILL).new_page())
+    return Class(profile, host, start_free_play(host.page, protocol))
+
+
+def pause(host: Stage, *followers: Stage) -> None:
+    host.page.keyboard.press("k")
+    for one in followers:
+        at(one, int(host.scrubber.input_value()))
+        expect(one.page.locator("#narration")).to_have_text(
+            host.page.locator("#narration").text_content()
+        )
+
+
+def test_a_class_follows_raft_through_a_killed_worker_and_a_question(
+    profile: Profile, site: Site, watch: Watch
+):
+    watch.allow("ERR_CONNECTION|WebSocket connection to")
+    lesson = begin(profile, "Raft")
+    host, screen, phone = lesson.host, lesson.screen(**STILL), lesson.phone(**STILL)
+    expect(phone.page.locator("#narration")).not_to_contain_text("Play")
+    host.page.locator("#speed").select_option("2")
+    host.page.locator("#play").click()
+    play_on(phone)
+    assert sum("header" in frame for frame in phone.traces()) == 1
+    expect(phone.page.locator(RINGS).first).to_be_visible()
+    expect(screen.page.locator(".node-control:visible, #usual-request:visible")).to_have_count(0)
+
+    host.page.locator("#usual-request").click()
+    site.kill()
+    host.page.get_by_role("button", name="Crash S1").click()
+    site.start()
+    for one in (host, screen, phone):
+        expect(one.rows()).to_have_count(2)
+    play_on(phone)
+    pause(host, screen, phone)
+    expect(screen.page.locator(RINGS)).to_have_text(host.page.locator(RINGS).all_text_contents())
+
+    phone.page.get_by_role("button", name="Explore").click()
+    phone.page.locator("#play").click()
+    play_on(phone)
+
+    host.page.get_by_role("button", name="Question", exact=True).click()
+    host.page.get_by_role("button", name="Ask: ").first.click()
+    phone.page.locator("#question").get_by_role("radio").first.check()
+    for one in (host, screen, phone):
+        expect(one.page.locator(f"{RINGS}, #usual-request:visible")).to_have_count(0)
+    expect(phone.scrubber).to_have_attribute("max", host.scrubber.input_value())
+    host.page.locator('#question [data-key="reveal"]').click()
+    confirm(host.page, "Reveal")
+    play_on(phone)
+    expect(screen.page.locator(RINGS).first).to_be_visible()
+
+
+def test_a_traitor_and_a_game_in_the_free_play_of_the_generals(profile: Profile):
+    lesson = begin(profile, "Byzantine generals")
+    host, phone = lesson.host, lesson.phone()
+    host.page.locator("#speed").select_option("8")
+    host.page.locator("#play").click()
+    host.page.get_by_role("switch", name="Traitor: Lieutenant 3").click()
+    expect(phone.rows()).to_have_count(1)
+    host.page.locator("#start-again").click()
+    expect(phone.rows()).to_have_count(0)
+    at(phone, int(host.scrubber.get_attribute("max") or 0))
+
+    lesson.desk().get_by_role("button", name="Play it together").click()
+    host.page.get_by_role("dialog", name="Play it together").get_by_text("Begin").last.click()
+    expect(phone.page.locator("#game")).to_contain_text("You are")
+    expect(host.page.locator(".node-control:visible, #start-again:visible")).to_have_count(0)
