@@ -33,13 +33,13 @@ def test_the_diagram_plays_and_connects_only_when_the_visitor_acts(page: Page):
 def test_with_reduced_motion_a_phone_shows_the_whole_run_and_drops_a_message(
     person: Callable[..., Page],
 ):
-    page = person(viewport={"width": 390, "height": 844}, reduced_motion="reduce")
+    page = person(viewport={"width": 390, "height": 844}, reduced_motion="reduce", has_touch=True)
     page.goto("/")
     demo = page.frame_locator("#demo iframe")
     expect(demo.locator(".dg-arrow")).to_have_count(9)
     expect(demo.locator("#play")).not_to_have_text("Pause")
-    demo.locator(".dg-arrow").last.focus()
-    demo.get_by_role("button", name="Drop").click()
+    demo.locator(".dg-arrow").last.tap(force=True)
+    demo.get_by_role("button", name="Drop").tap()
     expect(demo.locator("#open-stage")).to_have_attribute("href", re.compile("do=drop:"))
 
 

@@ -94,8 +94,10 @@ def test_free_play_runs_only_in_sight_and_takes_requests_and_crashes(page: Page,
     expect(frame.locator("#reset")).to_be_disabled()
 
     frame.get_by_role("button", name="Send a command").click()
-    frame.locator(".dg-node").first.click()
     frame.get_by_role("button", name="Crash S1").click()
+    frame.locator(".dg-node").nth(1).press("Enter")
+    frame.get_by_role("dialog").locator("[data-action=crash]").click()
+    expect(play).to_have_text("Pause")
     expect(link).to_have_attribute("href", re.compile("(?=.*do=request:)(?=.*do=crash:s1)"))
     frame.get_by_role("button", name="Reset").click()
     expect(link).not_to_have_attribute("href", re.compile("do="))

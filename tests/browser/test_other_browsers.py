@@ -63,6 +63,7 @@ def program(name: str) -> str:
     return which(name) or pytest.fail(f"{name} is not on the PATH; ./dev soak installs it")
 
 
+@pytest.mark.filterwarnings("ignore:setting remote_server_addr")  # within Selenium's WebKitGTK
 @pytest.mark.parametrize("name", ["firefox", "webkit"])
 def test_a_visitor_changes_the_front_pages_run_and_plays_raft(
     name: str, site: Site, request: pytest.FixtureRequest
@@ -101,7 +102,7 @@ def test_a_visitor_changes_the_front_pages_run_and_plays_raft(
     assert "do=request" in driver.current_url
 
     driver.get(f"{site.url}raft/")
-    assert find(".term").value_of_css_property("text-decoration-line") == "underline"
-    assert find(".dg text").value_of_css_property("-webkit-user-select") == "none"
     find(".dg-node").click()
     find("#actions button")
+    assert find(".term").value_of_css_property("text-decoration-line") == "underline"
+    assert find(".dg text").value_of_css_property("-webkit-user-select") == "none"

@@ -39,6 +39,7 @@ const store = createStore(initialState(description, original));
 const toast = createToasts(byId("toasts"));
 const status = createStatus(toast, () => socket.retry());
 let hasActed = false;
+let resumesAfterAction = false;
 let resumesInSight = false;
 
 const socket = createStageSocket({
@@ -62,7 +63,7 @@ const diagram = createDiagram(byId("diagram"), {
   onHover: (hovered) => store.set({ hovered }),
   onOpen: openMenu,
   onChange: allowsFaults ? act : undefined,
-  alwaysShowControls: isCompact,
+  alwaysShowControls: true, // a tap on a head opens the menu, which would cover them
   onGap: (left, _, __, anchor) => openMenu({ type: "gap", side: nodesUpTo(store.get().trace, left) }, anchor),
   onScrub: (count) => session.seek(count),
   onFold: (from) => fold(from),
@@ -114,6 +115,7 @@ const sight = new IntersectionObserver((entries) => {
 // Playback may also start out of sight. An observer reports at once when it begins.
 store.watch(["playing"], ({ playing }) => {
   if (!playing) return;
+  resumesAfterAction = false;
   sight.disconnect();
   sight.observe(byId("diagram"));
 });
@@ -131,6 +133,7 @@ window.addEventListener("hashchange", () => location.reload());
 /** @param {import("../interventions/intervention.js").Held} held @param {DOMRect} anchor */
 function openMenu(held, anchor) {
   if (!allowsFaults) return;
+  resumesAfterAction ||= playback.playing && isLive(store.get().trace);
   playback.pause();
   menu.open(held, anchor);
 }
@@ -140,6 +143,7 @@ function act(change) {
   hasActed = true;
   socket.retry();
   session.act(change);
+  if (resumesAfterAction) playback.play();
 }
 
 /** Returns to the run and the position that the page opened with. */
