@@ -71,14 +71,14 @@ function outcomes({ changes }, cells) {
   const { nodes, properties, counts } = changes;
   const rows = [
     ...properties.map(({ title, sentence, value, was }) => row(title, value, was, sentence)),
-    ...properties.length === 0 ? cells : [],
     ...nodes.flatMap(({ title, status }) => (status ? [row(title, ...status)] : [])),
   ];
   const details = nodes.flatMap(({ title, fields }) => fields.map(({ field, value, was }) =>
     row(`${title} ${field}`, value, was)));
   const costs = counts.map(({ word, value, was }) => row(word, String(value), String(was)));
   // Where the outcome is the same, the costs are what the change has led to.
-  return rows.length > 0 ? [rows, [...details, ...costs]] : [costs, details];
+  if (rows.length === 0) return [costs, [...cells, ...details]];
+  return [properties.length > 0 ? rows : [...cells, ...rows], [...details, ...costs]];
 }
 
 /** @param {HTMLElement[]} rows @param {string} other what the other run is called */
