@@ -1,7 +1,7 @@
 // Opens a room with the run on the stage, and takes this browser there as its host.
 import { createReconnectingSocket } from "../connection/reconnecting-socket.js";
 import { openConnection } from "../connection/transport.js";
-import { set } from "../ui/dom.js";
+import { focused, set } from "../ui/dom.js";
 
 /** @typedef {import("../connection/reconnecting-socket.js").What} What */
 
@@ -16,7 +16,7 @@ const hostAddress = ({ code, host, cohost }, count) =>
  * @param {import("../ui/toast.js").Toast} toast
  * @param {string} [fragment] further fields for the host's address, each with its `&` */
 export function openRoom({ scenario, count }, origin, toast, fragment = "") {
-  const opener = document.getElementById("present");
+  const opener = focused()?.closest("button");
   if (opener) set(opener, { disabled: true });
   const line = createReconnectingSocket({
     connect: () => openConnection(origin, "room/"),

@@ -58,7 +58,7 @@ export function createProjector({ store }, place) {
     draw();
   });
   body.ownerDocument.defaultView?.addEventListener("resize", resize);
-  store.watch(["trace", "count"], draw);
+  store.watch(["trace", "count", "playing"], draw);
   return { draw };
 }
 
