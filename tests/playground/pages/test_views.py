@@ -176,7 +176,7 @@ def test_an_unknown_protocol_is_told_with_those_there_are(web: Client) -> None:
     answer = web.get("/no-such-protocol/")
     assert answer.status_code == 404
     for slug in catalogue():
-        assert html.escape(f"/{first_scenario(slug)}") in answer.content.decode()
+        assert html.escape(protocol_list.description(slug)["free_play"]) in answer.text
 
 
 @pytest.mark.parametrize("method", ["post", "put", "delete", "patch"])
