@@ -1,7 +1,7 @@
 """Pictures of the stage: ./dev screenshots [--all | --readme]
 
 Ten protocols that differ most, light and dark, in four windows, into var/screenshots/. With
---all: every page and panel besides. With --readme: the README's two, into static/img/.
+--all: every page and panel besides. With --readme: the README's animation, into static/img/.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ from playwright.sync_api import (  # noqa: E402
     expect,
     sync_playwright,
 )
+from readme_animation import record_animation  # noqa: E402
 
 from protocols import preset  # noqa: E402
 from tests.chromium import launched  # noqa: E402
@@ -103,7 +104,7 @@ def main(arguments: list[str]) -> None:
         browser = launched(playwright)
         try:
             if arguments == ["--readme"]:
-                readme(browser, site)
+                record_animation(browser, site.url, ROOT / "static" / "img" / "free-play.webp")
             else:
                 gallery(browser, site, STAGES + (BESIDES if arguments == ["--all"] else []))
         finally:
@@ -117,12 +118,6 @@ def gallery(browser: Browser, site: Site, shots: list[Shot]) -> None:
         for size in shot.sizes:
             for scheme in ("light", "dark"):
                 take(browser, site, shot, size, scheme, folder / f"{shot.name}-{size}-{scheme}.png")
-
-
-def readme(browser: Browser, site: Site) -> None:
-    for scheme in ("light", "dark"):
-        target = ROOT / "static" / "img" / f"stage-{scheme}.png"
-        take(browser, site, Shot("readme", MERE_DROP), "laptop", scheme, target)
 
 
 def take(
