@@ -1,4 +1,4 @@
-"""The front page: a search, a running diagram, a tour to start with, and all protocols by family."""
+"""The front page: a search, a running diagram, a first tour, and all protocols by family."""
 
 from __future__ import annotations
 
