@@ -207,7 +207,8 @@ def test_the_search_also_finds_a_violation_of_liveness(python_page):
 
 
 def test_free_play_goes_on_in_the_editor_and_after_an_edit(python_page):
-    page = opened(python_page, "/raft/edit/?n=3&seed=1&live=1")
+    page = opened(python_page, "/raft/edit/?n=3&seed=1&live=1#e=0")
+    page.locator("#play").click()
     page.locator("#speed").select_option("4")
     page.locator("#usual-request").click()
     expect(Stage(page).rows()).to_have_count(1)
