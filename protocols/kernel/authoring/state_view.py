@@ -25,9 +25,13 @@ class CellState(StrEnum):
 
 
 HELD: Final = CellState.HELD
+"""the state of an outlined cell"""
 FINAL: Final = CellState.FINAL
+"""the state of a filled cell"""
 MISSING: Final = CellState.MISSING
+"""the state of a dotted cell"""
 GONE: Final = CellState.GONE
+"""the state of a cell that is struck through"""
 
 
 class Cell(NamedTuple):

@@ -23,7 +23,7 @@ from protocols.kernel.reporting.view_changes import ViewChanges
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.views.default_view import views_of
 from protocols.kernel.views.palette import Palette
-from protocols.kernel.views.past import Past, concerns_node
+from protocols.kernel.views.past import Past
 from protocols.kernel.views.tracker import ViewTracker
 from protocols.kernel.views.view_state import ShownCell, ViewState
 
@@ -103,7 +103,8 @@ class _Reader:
         event = events[number]
         kind, node = event.kind, event.node
         self._past.read(event)
-        news = self._node_news(node, event.at) if node and concerns_node(event) else {}
+        changed = event.state or kind in ("node-started", "node-crashed", "node-recovered")
+        news = self._node_news(node, event.at) if node and changed else {}
         if kind == "message-delivered":
             self._delivery = event
         elif kind == "message-duplicated":
