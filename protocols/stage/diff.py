@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.scenario import Scenario
 
-FRAME_BYTES: Final = 98_304
+FRAME_BYTES: Final = 163_840
 """bytes of events after which a frame is sent. Daphne sends 1 MiB at most, and the last frame also
 has the report"""
 Entry = bytes | list[int]
