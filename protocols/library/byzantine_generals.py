@@ -144,7 +144,7 @@ CHOSEN_LIES = (
 )
 
 
-class Order(Message, label="{value}", tint="value"):
+class Order(Message, label="{path}: {value}", tint="value"):
     """The commander sends his order to every lieutenant, and the lieutenants report the order.
 
     The label “Lt 2 said attack” means: the sender reports what Lieutenant 2 has told him.

@@ -919,7 +919,7 @@ class Payments(ServiceCalls):
     presets = (
         Preset(
             "failover",
-            "Naive failover: both providers charge the card",
+            "Double charge after a naive failover",
             "attempts=1&failover=naive&do=drop:p1~gateway.Result",
             "P1 charges the card, but its answer is dropped. The gateway turns to P2, and P2 "
             "charges the card again.",
@@ -1142,7 +1142,7 @@ class Payments(ServiceCalls):
         ),
         Preset(
             "refund",
-            "A retried refund is paid only once",
+            "A retried refund is paid exactly once",
             "do=request:client:refund@10&do=drop:gateway~client.Answer.2",
             "The client asks for a refund, but the confirmation is dropped. The client asks again, "
             "and P1 recognises the refund and does not pay a second time.",
