@@ -92,7 +92,7 @@ def test_paper_has_the_whole_run_on_white_and_all_there_is_to_know_of_it(
     assert page.evaluate(GROUND) == "rgb(255, 255, 255)"
     expect(page.locator("#print-sheet thead text")).to_have_count(4)
     ink = page.evaluate(
-        """() => [...document.querySelectorAll("#print-sheet tbody svg")].map(one => {
+        """() => [...document.querySelectorAll("#print-sheet tbody svg.dg")].map(one => {
             const [, from, , high] = one.getAttribute("viewBox").split(" ").map(Number);
             return [from, from + high];
         })"""
