@@ -553,7 +553,7 @@ class PBFT(byzantine_replication.ReplicatedService):
         return f"{primary} took over. {executed}"
 
     @usual_request("submit", "Request an operation", "")
-    def clients(self, view: View) -> list[Client]:
+    def clients(self, view: View) -> list[Client[PBFT]]:
         return list(view.each(Client))
 
     @state_view("Who has a quorum?", held="voter", final="quorum reached")

@@ -288,7 +288,7 @@ class MutualExclusionProtocol(Protocol):
         )
 
     @usual_request("want", "Request entry", "for {node}")
-    def nodes_outside(self, view: View) -> list[Requester] | str:
+    def nodes_outside(self, view: View) -> list[Requester[Any]] | str:
         """The nodes that neither wait nor are inside."""
         ready = [one for one in view.each(Requester) if one.section == OUTSIDE]
         return ready or "Every node has already requested the critical section."
