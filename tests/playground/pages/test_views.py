@@ -65,7 +65,10 @@ def pages() -> list[str]:
 def test_every_answer_is_guarded_and_sets_no_cookie(address: str, web: Client) -> None:
     answer = web.get(address)
     assert answer.status_code < 500
-    embed, picture = address.startswith("/embed/"), re.search(r"/(storyboard|view|run|preview|qr)\.", address)
+    embed, picture = (
+        address.startswith("/embed/"),
+        re.search(r"/(storyboard|view|run|preview|qr)\.", address),
+    )
     policy = POLICY - {"frame-ancestors 'none'"} if embed else POLICY
     framing = None if embed else "DENY"
     if WITH_SANDBOX.fullmatch(address):
