@@ -9,7 +9,7 @@ from tests.house import GENERATED, ROOT, Rule
 # Which folders of static/js a folder may import from, besides itself and the files that stand in
 # static/js itself. Types count too. Each folder is listed after all that it imports.
 READING = ("text", "run", "node-state")  # a run read and put into words: no page, no server
-DIAGRAM = ("diagram/layout", "diagram/draw", "diagram/input")
+DIAGRAM = ("diagram/layout", "diagram/draw", "diagram/input", "diagram/controls")
 FOLDERS: dict[str, tuple[str, ...]] = {
     "text": (),
     "run": ("text",),
@@ -27,8 +27,9 @@ FOLDERS: dict[str, tuple[str, ...]] = {
         *("ui", "interventions", "player", "diagram/layout", "diagram/draw"),
         *READING,
     ),
+    "diagram/controls": ("ui", "interventions", "player", "diagram/layout", *READING),
     "diagram": ("ui", "interventions", "player", *DIAGRAM, *READING),
-    "map": ("ui", "diagram/layout", "diagram/draw", *READING),
+    "map": ("ui", "interventions", "diagram/controls", "diagram/layout", "diagram/draw", *READING),
     "panels": ("ui", "interventions", "player", "map", "diagram", *DIAGRAM, *READING),
     "branches": (
         *("ui", "connection", "interventions", "player", "diagram/layout", "branches/diff"),

@@ -33,7 +33,7 @@ def test_catalogue_stage_and_comparison_are_clean_and_accessible(
     assert answer is not None
     assert answer.status == 200
     if path != "/":
-        expect(page.locator(".dg svg").first).to_be_visible()
+        expect(page.locator(".dg-sheet").first).to_be_visible()
     wide = page.evaluate("document.documentElement.scrollWidth - window.innerWidth")
     assert wide <= 0, f"the page is {wide} px wider than the screen"
     accessible(page)

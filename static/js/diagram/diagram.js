@@ -50,7 +50,7 @@ import { blankView } from "./layout/view.js";
 import { anchorOf, elementOf, nearest } from "./lookup.js";
 import { isPrinted } from "./before-and-after-print.js";
 import { createViewport } from "./scrolling.js";
-import { hasNodeControls } from "../interventions/quick-actions.js";
+import { hasNodeControls } from "./controls/quick-actions.js";
 import { countAt } from "../player/playback.js";
 import { shiftOf } from "../run/causal-steps.js";
 import { stateAt } from "../run/messages-and-faults.js";

@@ -7,7 +7,7 @@
  * @typedef {import("./messages.js").Flight} Flight
  * @typedef {{onSelect: (selection: Selection|null) => void,
  *   onOpen: (selection: Selection, anchor: DOMRect) => void,
- *   onChange?: import("../diagram/diagram.js").Callbacks["onChange"]}} Callbacks
+ *   onChange?: (change: import("../interventions/intervention.js").Change) => void}} Callbacks
  */
 
 import { createMessageControls } from "../diagram/controls/message-controls.js";

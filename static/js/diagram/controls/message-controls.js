@@ -14,7 +14,7 @@
  * @property {AbortSignal} [signal]
  */
 
-import { actionView, messageControl } from "../../interventions/quick-actions.js";
+import { actionView, messageControl } from "./quick-actions.js";
 import { html, setAttributes, write } from "../../ui/svg.js";
 
 /** The pointer rests so long before the buttons appear, or before they leave their message. */

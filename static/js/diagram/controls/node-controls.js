@@ -8,7 +8,7 @@
  * @typedef {import("../../interventions/intervention.js").Change} Change
  */
 
-import { actionView, healControl, nodeControl } from "../../interventions/quick-actions.js";
+import { actionView, healControl, nodeControl } from "./quick-actions.js";
 import { tickAt } from "../../player/playback.js";
 import { countdownsOf, timeLeft } from "../../run/countdowns.js";
 import { timerTitle } from "../../text/titles.js";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { blankView } from "../../../static/js/diagram/layout/view.js";
-import { actionView, messageControl, nodeControl } from "../../../static/js/interventions/quick-actions.js";
+import { actionView, messageControl, nodeControl } from "../../../static/js/diagram/controls/quick-actions.js";
 import { load } from "../runs.js";
 
 test("only the faults that the viewer may add have a control", () => {

@@ -1,16 +1,16 @@
 /**
  * The actions that take one click in the diagram and on the map.
  *
- * @typedef {import("../diagram/layout/view.js").View} DiagramView
- * @typedef {import("./intervention.js").Action} Action
- * @typedef {import("./intervention.js").View} View
+ * @typedef {import("../layout/view.js").View} DiagramView
+ * @typedef {import("../../interventions/intervention.js").Action} Action
+ * @typedef {import("../../interventions/intervention.js").View} View
  */
 
-import { additionOf, inForce, nextTick } from "./intervention.js";
-import { drop } from "./message-actions.js";
-import { crash, recover } from "./node-actions.js";
-import { heal } from "./partition-actions.js";
-import { stateAt } from "../run/state.js";
+import { additionOf, inForce, nextTick } from "../../interventions/intervention.js";
+import { drop } from "../../interventions/message-actions.js";
+import { crash, recover } from "../../interventions/node-actions.js";
+import { heal } from "../../interventions/partition-actions.js";
+import { stateAt } from "../../run/state.js";
 
 /** @param {DiagramView} view */
 const allowedFaults = ({ description, controls, faults }) =>
