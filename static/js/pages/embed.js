@@ -40,6 +40,7 @@ const toast = createToasts(byId("toasts"));
 const status = createStatus(toast, () => socket.retry());
 let hasActed = false;
 let resumesAfterAction = false;
+let inSight = false;
 let resumesInSight = false;
 
 const socket = createStageSocket({
@@ -101,16 +102,19 @@ const forerun = document.getElementById("forerun")?.textContent;
 if (forerun) session.hear(JSON.parse(forerun));
 
 // A worker accepts a limited number of sockets. Readers who only watch must not use them up.
-store.watch(["trace", "playing"], ({ trace, playing }) => {
+function connectIfNeeded() {
+  const { trace, playing } = store.get();
   if (hasActed) return;
-  if (!trace.done || (playing && goesOn(trace))) socket.retry();
+  if (!trace.done || (playing && inSight && goesOn(trace))) socket.retry();
   else socket.rest();
-});
+}
+store.watch(["trace", "playing"], connectIfNeeded);
 const sight = new IntersectionObserver((entries) => {
-  const inSight = entries.at(-1)?.isIntersecting;
+  inSight = Boolean(entries.at(-1)?.isIntersecting);
   if (inSight && resumesInSight) playback.play();
   resumesInSight = !inSight && playback.playing;
   if (resumesInSight) playback.pause();
+  connectIfNeeded();
 });
 // Playback may also start out of sight. An observer reports at once when it begins.
 store.watch(["playing"], ({ playing }) => {
