@@ -79,6 +79,7 @@ def test_a_traitor_and_a_game_in_the_free_play_of_the_generals(profile: Profile)
     host.page.locator("#play").click()
     host.page.get_by_role("switch", name="Traitor: Lieutenant 3").click()
     expect(phone.rows()).to_have_count(1)
+    host.page.emulate_media(reduced_motion="no-preference")  # or it would start paused
     host.page.locator("#start-again").click()
     expect(phone.rows()).to_have_count(0)
     at(phone, int(host.scrubber.get_attribute("max") or 0))

@@ -10,7 +10,7 @@ def test_an_attack_is_found_opened_and_shared(
 ):
     page = profile(reduced_motion="reduce").new_page()
     page.goto("/byzantine-generals/?n=4&m=1")
-    expect(page.locator("#diagram svg").first).to_be_visible()
+    expect(page.locator("#diagram .dg-sheet").first).to_be_visible()
     page.locator("#tab-counterexample").click()
     find, status = (
         page.get_by_role("button", name="Start the search"),

@@ -45,7 +45,7 @@ def test_what_opens_on_a_page_is_accessible_in_light_and_dark(
 ):
     page = person(**AT_REST)
     page.goto(STAGE)
-    expect(page.locator("#diagram svg").first).to_be_visible()
+    expect(page.locator("#diagram .dg-sheet").first).to_be_visible()
     page.locator(".dg-node").first.click()
     expect(page.locator("#actions")).to_be_visible()
     _in_both(page, accessible)
@@ -60,7 +60,7 @@ def test_help_and_transcript_are_accessible_in_light_and_dark(
 ):
     page = person(**AT_REST)
     page.goto(STAGE)
-    expect(page.locator("#diagram svg").first).to_be_visible()
+    expect(page.locator("#diagram .dg-sheet").first).to_be_visible()
     page.locator("#tab-log").click()
     _in_both(page, accessible)
     choose(page, "#help-open")

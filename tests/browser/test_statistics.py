@@ -14,7 +14,7 @@ def test_a_sweep_beside_its_theory(
     complaints: list[str] = []
     page.on("console", lambda said: complaints.append(said.text) if said.type == "error" else None)
     page.goto("/byzantine-generals/?n=4&m=1&do=traitor:3:flip")
-    expect(page.locator("#diagram svg").first).to_be_visible()
+    expect(page.locator("#diagram .dg-sheet").first).to_be_visible()
     choose(page, "[data-tab=tab-statistics]")
     page.locator("#measure-values").fill("3..6")
     page.locator("#measure-seeds").fill("10")

@@ -60,7 +60,7 @@ def test_an_ordinary_run_fits_a_laptop_and_four_nodes_fit_a_phone(run: str, stag
     page = stage.open(f"/{run}").page
     scroller, heads = page.locator(".dg-scroll"), page.locator(".dg-heads")
     assert scroller.evaluate(OVERFLOW) == [0, 0]
-    expect(heads).to_have_css("height", "48px")
+    expect(heads).to_have_css("height", "54px")
     page.set_viewport_size({"width": 360, "height": 740})
     expect(heads).to_have_css("height", "56px")
     assert scroller.evaluate(OVERFLOW)[0] == 0
