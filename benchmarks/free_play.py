@@ -1,7 +1,7 @@
 """What free play costs a worker: `python -m benchmarks.free_play [--visitors N] [--speed TIMES]`.
 
-First one visitor acts in a short and in a long live run; the times are those of the socket, without
-drawing. Then many visitors play a different Raft each. With `--speed` they play the same ticks
+First one visitor acts in a short and in a long live run, on a bare socket and then in Chromium.
+Then many visitors play a different Raft each. With `--speed` they play the same ticks
 faster, and the worker's CPU time is still divided by the time at normal speed. Needs Linux.
 """
 
@@ -18,9 +18,12 @@ from tempfile import TemporaryDirectory
 from time import perf_counter
 from typing import Any, Final
 
+from playwright.sync_api import sync_playwright
 from websockets.asyncio.client import ClientConnection, connect
 
 from playground import socket_limits
+from protocols import Run, parse
+from tests.chromium import launched
 from tests.serving import Site, static_root
 
 TICKS_PER_S: Final = 4
@@ -34,6 +37,14 @@ CLICK_MAX_MS: Final = 100
 VISITORS: Final = 300
 CORES_MAX: Final = 0.5
 MEMORY_MAX_MB: Final = 500
+CLICK: Final = """async () => {
+    const button = () => document.querySelector('.node-control[data-node="s2"]');
+    const [before, began] = [button().textContent, performance.now()];
+    button().click();
+    do await new Promise(requestAnimationFrame);
+    while (button().textContent === before && performance.now() - began < 5000);
+    return performance.now() - began;
+}"""
 
 
 class Visitor:
@@ -112,6 +123,25 @@ async def one_visitor(site: Site, tick: int) -> bool:
     return slow <= CLICK_MAX_MS
 
 
+def in_chromium(site: Site, tick: int) -> bool:
+    """From a click on Crash or Restart to the frame in which the head has changed."""
+    ticks = range(10, tick, COMMAND_TICKS)
+    commands = "".join(f"&do=request:s1:submit:command=a@{at}" for at in ticks)
+    link = f"raft/?n=5&live=1&until={tick + STEP_TICKS}&do=fire:s1.election@2{commands}"
+    count = sum(event.at <= tick for event in Run(parse(link)).finish().events)
+    with sync_playwright() as playwright:
+        page = launched(playwright).new_page(viewport={"width": 1366, "height": 768})
+        page.goto(f"{site.url}{link}#e={count}")
+        page.locator(f'#scrubber[aria-valuetext^="event {count} "]').wait_for()
+        clicks = []
+        for _ in range(SAMPLES):
+            page.wait_for_timeout(300)
+            clicks.append(page.evaluate(CLICK))
+    slow: float = quantiles(clicks, n=20)[-1]
+    print(f"A click in Chromium at tick {tick:,}: median {median(clicks):.0f}, p95 {slow:.0f} ms")
+    return slow <= CLICK_MAX_MS
+
+
 async def many_visitors(site: Site, count: int, seconds: int, speed: float, idle_mb: float) -> bool:
     sockets = [await connect(site.socket_url, origin=site.url.rstrip("/")) for _ in range(count)]
     visitors = [
@@ -139,6 +169,7 @@ def main() -> int:
         try:
             idle_mb = memory_mb(site)
             passed = [asyncio.run(one_visitor(site, tick)) for tick in (100, 5_000)]
+            passed += [in_chromium(site, tick) for tick in (100, 5_000)]
             crowd = many_visitors(site, options.visitors, options.seconds, options.speed, idle_mb)
             passed.append(asyncio.run(crowd))
         finally:

@@ -180,6 +180,8 @@ def opened(page: Page, url: str) -> list[dict[str, Any]]:
     while not (came and came[-1]["done"]):
         assert time.monotonic() < end, f"{url} was never whole"
         page.wait_for_timeout(50)
+    if page.locator("#map").is_visible():  # as a run with many nodes opens
+        page.keyboard.press("m")
     page.wait_for_timeout(500)
     return came
 
