@@ -98,8 +98,7 @@ class Run:
     @property
     def lines(self) -> list[bytes]:
         """The canonical bytes of each event."""
-        for event in self.events[len(self._lines) :]:
-            line, end = canonical_with_end(event)
+        for line, end in map(canonical_with_end, self.events[len(self._lines) :]):
             self._lines.append(line)
             self._ends.append(end)
         return self._lines
@@ -108,11 +107,12 @@ class Run:
         """The bytes of these events without their sentences, one event per line."""
         lines = self.lines[start:stop]
         ends = self._ends[start:stop]
-        return b"\n".join([line[:end] + b"}" for line, end in zip(lines, ends, strict=True)])
+        opened = b"}\n".join([line[:end] for line, end in zip(lines, ends, strict=True)])
+        return opened and opened + b"}"
 
     def tell(self, number: int) -> str:
         """A sentence for the event with that number."""
-        return self._narrator.tell(self.events[number])
+        return self._narrator.tell(self._simulation.live.events[number])
 
     @property
     def texts(self) -> list[str]:
@@ -171,6 +171,7 @@ class Run:
         made._spacing = self._spacing
         made._snapshot_due = count + self._spacing
         made._lines, made._ends = self._lines[:count], self._ends[:count]
+        made._narrator = self._narrator
         made._annotations.adopt(self._annotations, count)
         return made
 

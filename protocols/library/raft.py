@@ -534,7 +534,7 @@ class Server(Node["Raft"]):
 
     def ever_applied(self) -> list[str]:
         """The entries that this server has applied, also before a crash, in order."""
-        return [entry for _, _, entry, _ in sorted(_applied([self]))]
+        return [said.partition("@")[0] for _, said in sorted(self.applied.items())]
 
 
 # Narration: the sentences for the steps above. None of them decides anything.
@@ -999,10 +999,11 @@ class Raft(Protocol):
 
     def _applied_in_words(self, up: list[Server]) -> str:
         """Which live servers have applied the most commands."""
-        most = max((s.ever_applied() for s in up), key=len, default=[])
+        applied = {s.id: s.ever_applied() for s in up}
+        most = max(applied.values(), key=len, default=[])
         if not most:
             return "No live server has applied a command."
-        servers = [s for s in up if s.ever_applied() == most]
+        servers = [s for s in up if applied[s.id] == most]
         return f"{all_or_named(servers, self.n, 'server')} applied {_commands(most)}."
 
     def _failed_terms(self, view: View, term: int) -> str:

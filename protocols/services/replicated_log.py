@@ -8,6 +8,8 @@ log, and its term is 0.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from itertools import compress, count
+from operator import ne
 
 Log = Sequence[str]
 
@@ -45,8 +47,7 @@ def with_entries(log: Log, index: int, entries: Log) -> list[str]:
 
 def common_prefix(one: Log, other: Log) -> int:
     """How many entries at the start of both logs are equal."""
-    pairs = enumerate(zip(one, other, strict=False))
-    return next((at for at, (a, b) in pairs if a != b), min(len(one), len(other)))
+    return next(compress(count(), map(ne, one, other)), min(len(one), len(other)))
 
 
 def first_mismatch(one: Log, other: Log) -> int:
@@ -56,7 +57,8 @@ def first_mismatch(one: Log, other: Log) -> int:
     """
     both = range(min(len(one), len(other)), 0, -1)
     same = next((at for at in both if term_at(one, at) == term_at(other, at)), 0)
-    return common_prefix(one, other) + 1 if common_prefix(one, other) < same else 0
+    common = common_prefix(one, other)
+    return common + 1 if common < same else 0
 
 
 def disagreement(applied: Iterable[tuple[str, int, str]]) -> tuple[int, str, str] | None:

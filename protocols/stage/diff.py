@@ -7,7 +7,8 @@ and later events that it already has are sent as references to their places in i
 from __future__ import annotations
 
 import json
-from typing import Final, NamedTuple
+from functools import lru_cache
+from typing import Any, Final, NamedTuple
 
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.scenario import Scenario
@@ -76,13 +77,13 @@ class RunDiff:
         Also says where it stopped: at `upto`, or earlier if the frame is full.
         """
         entries: list[Entry] = []
-        lines, size = self.run.lines, 0
-        for seq in range(start, upto):
+        run, size = self.run, 0
+        for seq, line in enumerate(run.lines[start:upto], start):
             if size > FRAME_BYTES:
                 return entries, seq
-            place = seq if seq < self.shared else self._place(seq, lines[seq])
+            place = seq if seq < self.shared else self._place(seq, line) if self._places else None
             if place is None:
-                entries.append(_event(lines[seq], self.run, seq))
+                entries.append(line[:-1] + _asides(run.beside(seq), run.tell(seq)))
                 size += len(entries[-1])
             elif entries and isinstance(last := entries[-1], list) and sum(last) == place:
                 last[1] += 1
@@ -114,8 +115,17 @@ def _same_asides(old: Run, place: int, new: Run, seq: int) -> bool:
     return _same_text(old, place, new, seq) and old.beside(place) == new.beside(seq)
 
 
-def _event(line: bytes, run: Run, seq: int) -> bytes:
-    """The event as it is sent: the canonical bytes and what is shown with them."""
-    beside = run.beside(seq)
-    fields = f",{_encode(beside)[1:-1]}" if beside else ""
-    return line[:-1] + f'{fields},"text":{_encode(run.tell(seq))}}}'.encode()
+def _asides(beside: dict[str, Any], sentence: str) -> bytes:
+    """The end of an event as it is sent: what is shown with its canonical bytes."""
+    if not beside:
+        return _repeated_asides(sentence)
+    if len(beside) == 1 and "arrow" in beside:
+        return _repeated_asides(sentence, *beside["arrow"].items())
+    return f',{_encode(beside)[1:-1]},"text":{_encode(sentence)}}}'.encode()
+
+
+@lru_cache(4_096)
+def _repeated_asides(sentence: str, *arrow: tuple[str, Any]) -> bytes:
+    """Cached, because most messages of a long run have the same sentence and arrow as others."""
+    fields = {"arrow": dict(arrow), "text": sentence} if arrow else {"text": sentence}
+    return f",{_encode(fields)[1:]}".encode()

@@ -9,8 +9,9 @@ from functools import lru_cache
 from hashlib import sha256
 from itertools import pairwise, starmap, takewhile
 from operator import eq
-from typing import Final
+from typing import Any, Final
 
+from protocols.kernel.reporting.run_report import counts, end, report_basis
 from protocols.kernel.run import Run, changed_interventions
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
@@ -35,6 +36,9 @@ class RollingRun(Run):
     Each snapshot has a checkpoint of the annotations and a digest at the same event.
     """
 
+    _last_report: tuple[object, dict[str, Any]] = (None, {})  # with its `report_basis`
+    _last_hash: tuple[int, Hash] = (0, sha256())  # with its number of events
+
     def __init__(self, scenario: Scenario) -> None:
         """Simulates nothing yet."""
         super().__init__(scenario)
@@ -42,9 +46,20 @@ class RollingRun(Run):
         self._hashes: dict[int, Hash] = {0: sha256()}
 
     def hash_of(self, count: int) -> Hash:
-        """Goes on from the nearest snapshot; `count` must not be below `forgotten`."""
+        """Goes on from the nearest known digest; `count` must not be below `forgotten`."""
         start = max(at for at in self._hashes if at <= count)
-        return continued_digest(self._hashes[start], self, start, count)
+        known = self._last_hash
+        if not start <= known[0] <= count:
+            known = (start, self._hashes[start])
+        self._last_hash = (count, continued_digest(known[1], self, known[0], count))
+        return self._last_hash[1].copy()
+
+    def report(self) -> dict[str, Any]:
+        """Shares its unchanged parts with the report before, so the caller must not change them."""
+        live = self._simulation.live
+        if (basis := report_basis(live)) != self._last_report[0]:
+            self._last_report = (basis, super().report())
+        return self._last_report[1] | {"counts": counts(live), "end": end(live)}
 
     def forget(self, received: int) -> None:
         """Forgets all but the latest of the first `received` events."""
@@ -59,7 +74,8 @@ class RollingRun(Run):
         self._snapshots, self._hashes = kept, {count: self._hashes[count] for count, _ in kept}
         for first, last in pairwise(self._hashes):
             if start < last <= stop:
-                _thin_out(self.events, first, last)
+                stays = last - first >= FORGOTTEN_SPACING
+                _thin_out(self.events, first if stays else max(first, start), last)
         self._lines[start:stop] = [b""] * (stop - start)
         self._annotations.forget(start, stop, self._hashes)
         self.forgotten = stop
@@ -105,10 +121,13 @@ class RollingRun(Run):
 
 def _thin_out(events: list[Event], start: int, stop: int) -> None:
     """Leaves what later annotations refer to: each event's node, and each field's last change."""
-    left = {at: one for at, one in enumerate(events[start:stop], start) if one.at >= 0}
-    changes = {(one.node, field): at for at, one in left.items() for field, _ in one.state}
-    for at in left.keys() - changes.values():
-        events[at] = _placeholder(left[at].node)
+    part = events[start:stop]
+    changes = {
+        (one.node, field): at for at, one in enumerate(part) if one.state for field, _ in one.state
+    }
+    events[start:stop] = [_placeholder(one.node) for one in part]
+    for at in changes.values():
+        events[start + at] = part[at]
 
 
 @lru_cache(1_024)

@@ -3,10 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable
+from functools import cached_property
 from operator import itemgetter
 from typing import Any, ClassVar, NamedTuple, Self, dataclass_transform
 
-from protocols.kernel.common.values import FrozenDict, FrozenList, freeze, plain, spoken, text
+from protocols.kernel.common.values import (
+    FrozenDict,
+    FrozenList,
+    canonical_json,
+    freeze,
+    plain,
+    spoken,
+    text,
+)
 
 
 class Domain(NamedTuple):
@@ -68,7 +77,7 @@ class Sending(NamedTuple):
 
 
 @dataclass_transform(frozen_default=True, field_specifiers=(among, whole, signed))
-class Message(tuple[Any, ...]):
+class Message(tuple[Any, ...]):  # noqa: SLOT001 (`_body_json` is kept in its dict)
     """Base class of all messages. A subclass declares annotated fields; its docstring is the
     legend.
 
@@ -78,7 +87,6 @@ class Message(tuple[Any, ...]):
     those of Arrow.
     """
 
-    __slots__ = ()
     kind: ClassVar[str] = "Message"
     fields: ClassVar[tuple[Field, ...]] = ()
     label: ClassVar[str] = "Message"
@@ -138,6 +146,11 @@ class Message(tuple[Any, ...]):
     def body(self) -> dict[str, Any]:
         """The fields as JSON knows them."""
         return {field.name: plain(self[place]) for place, field in enumerate(self.fields, 1)}
+
+    @cached_property
+    def _body_json(self) -> str:
+        """Kept, because a cached step sends the same object again, as for each heartbeat."""
+        return canonical_json(self.body())
 
     def in_words(self, name_of: Callable[[str], str]) -> str:  # noqa: ARG002
         """What the sender tells the receiver, in a sentence; if empty, the label is quoted.

@@ -6,6 +6,7 @@ handler and thaws copies before the next, so states can be shared, hashed and ca
 
 from __future__ import annotations
 
+import json
 from bisect import insort
 from collections.abc import Hashable
 from functools import lru_cache
@@ -30,6 +31,11 @@ class FrozenDict(tuple[Any, ...]):
 new_tuple: Final = tuple.__new__
 CONTAINERS: Final = (tuple, frozenset)
 ATOMS: Final = frozenset({str, int, bool, type(None)})
+_NAMES: Final = frozenset({str, int})
+canonical_json: Final = json.JSONEncoder(
+    sort_keys=True, separators=(",", ":"), ensure_ascii=False, check_circular=False
+).encode
+"""Equal JSON values get the same text."""
 
 
 @lru_cache(10_000)
@@ -53,7 +59,7 @@ def freeze(value: Any) -> Any:
     if kind is tuple:
         return value if ATOMS.issuperset(map(type, value)) else tuple(map(freeze, value))
     if isinstance(value, list):
-        return FrozenList(map(freeze, value))
+        return FrozenList(value if ATOMS.issuperset(map(type, value)) else map(freeze, value))
     if isinstance(value, dict):
         pairs = ((freeze(key), freeze(item)) for key, item in value.items())
         return FrozenDict(sorted(pairs, key=_by_key))
@@ -94,7 +100,7 @@ def thaw(value: Any) -> Any:
     if kind in ATOMS:
         return value
     if kind is FrozenList:
-        return list(map(thaw, value))
+        return list(value if ATOMS.issuperset(map(type, value)) else map(thaw, value))
     if kind is FrozenDict:
         made = dict(value)
         if ATOMS.issuperset(map(type, made.values())):
@@ -120,7 +126,12 @@ def plain(value: Any) -> Any:
     if kind in ATOMS:
         return value
     if kind is FrozenDict:
-        return {text(key): plain(item) for key, item in value}
+        return {
+            str(key) if type(key) in _NAMES else text(key): (
+                item if type(item) in ATOMS else plain(item)
+            )
+            for key, item in value
+        }
     if kind is frozenset:
         return [plain(item) for item in sorted(value, key=order)]
     if kind is FrozenList or kind is tuple:

@@ -52,6 +52,8 @@ class Annotations:
 
     def beside(self, number: int) -> Shown:
         """The annotations of the event with that number. The caller must not change them."""
+        if 0 <= number < len(self._news):
+            return self._news[number]
         number = range(len(self._events))[number]
         while (count := len(self._news)) <= number:
             reader = self._reader or self._reader_after(count)
@@ -124,10 +126,10 @@ class _Reader:
     def read(self, events: Sequence[Event], number: int) -> Shown:
         event = events[number]
         kind, node = event.kind, event.node
-        self._past.read(event)
-        changed = event.state or kind in ("node-started", "node-crashed", "node-recovered")
-        news = self._node_news(node, event.at) if node and changed else {}
-        news |= self._controls(event)
+        skipped = number > 0 and self._past.skip(event)
+        news = {} if skipped else self._changes(event)
+        if event.countdown:
+            news["countdown"] = {"deadline": event.countdown[0], "longest": event.countdown[1]}
         if kind == "message-delivered":
             self._delivery = event
         elif kind == "message-duplicated":
@@ -140,23 +142,27 @@ class _Reader:
         if isinstance(event.why, Reason) and node:
             cause = _last_change(events, number, node, event.why.field)
             news |= {"recalls": cause} if cause else {}
+        if not skipped:
+            self._add_views(news, events, number)
+        return news
+
+    def _add_views(self, news: Shown, events: Sequence[Event], number: int) -> None:
         for view in self.views:
-            if found := view.read(number, event):
+            if found := view.read(number, events[number]):
                 change, cells = found
                 if change:
                     news.setdefault("views", {})[view.id] = change
                 between = news.get("between", ())
                 if cells and (marks := list(_marks(cells, events, number, between))):
                     news.setdefault("marks", []).extend(marks)
-        return news
 
-    def _controls(self, event: Event) -> Shown:
-        """The button for the usual request, if it has changed, and the countdown of a timer."""
+    def _changes(self, event: Event) -> Shown:
+        """What has changed of the event's node, and of the button for the usual request."""
+        self._past.read(event)
+        changed = event.state or event.kind in ("node-started", "node-crashed", "node-recovered")
+        news = self._node_news(event.node, event.at) if event.node and changed else {}
         button = self._button.read(event, self._past) if self._button else None
-        news: Shown = {"button": button} if button else {}
-        if event.countdown:
-            news["countdown"] = {"deadline": event.countdown[0], "longest": event.countdown[1]}
-        return news
+        return news | {"button": button} if button else news
 
     def _node_news(self, node: str, now: int) -> Shown:
         past, old, new = self._past, self._now[node], NOTHING

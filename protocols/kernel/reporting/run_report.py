@@ -12,6 +12,7 @@ from protocols.kernel.reporting.periods import periods
 from protocols.kernel.reporting.report_shapes import (
     Budget,
     Counts,
+    End,
     Ineffective,
     NodeReport,
     PropertyLine,
@@ -41,9 +42,22 @@ def report(live: LiveRun) -> Report:
         "nodes": nodes(live),
         "budget": budget(live),
         "ineffective": ineffective(live),
-        "end": {"at": max(live.world.now, 0), "reason": live.world.ended},
+        "end": end(live),
         "result": result(live),
     }
+
+
+def report_basis(live: LiveRun) -> tuple[object, ...]:
+    """While this stays equal, only `counts` and `end` change in the report of a live run."""
+    world = live.world
+    properties = (world.verdicts, dict(world.broken), dict(world.reached))
+    faults = (dict(world.used), set(world.effective))
+    return (world.now < 0, situation(live, is_idle(live)), *properties, *faults)
+
+
+def end(live: LiveRun) -> End:
+    """The last tick so far, and why the run has ended there."""
+    return {"at": max(live.world.now, 0), "reason": live.world.ended}
 
 
 def result(live: LiveRun) -> Result:

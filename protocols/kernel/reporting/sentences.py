@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, Final
 
 from protocols.kernel.authoring.fault import HardwareFault
 from protocols.kernel.authoring.message import Message, label
@@ -15,6 +15,8 @@ from protocols.kernel.common.wording import listed
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.simulation.event import Event
 
+KEPT_SENTENCES_MAX: Final = 128
+"""sentences about messages in the cache of one run"""
 DROPPED = {
     "you": "The message {what} is dropped.",
     "partition": "The network partition drops the message {what}.",
@@ -42,17 +44,18 @@ class EventNarrator:
         """The protocol has the titles of nodes, timers and properties."""
         self._places = protocol.places
         self._properties = {one.name: one for one in protocol.properties}
+        self._of_messages: dict[tuple[object, ...], str] = {}
 
     def tell(self, event: Event) -> str:
         """One sentence; the author's own if there is one."""
-        is_message = event.kind.startswith("message")
-        if event.text and (event.kind == "message-delivered" or not is_message):
+        subject = event.kind.partition("-")[0]
+        if subject == "message":
+            return (event.kind == "message-delivered" and event.text) or self._repeated(event)
+        if event.text:
             return self._authors(event)
-        if is_message:
-            return self._message(event)
         node = self._title(event.node or "")
         more = dict(event.more)
-        match event.kind.partition("-")[0]:
+        match subject:
             case "timer":
                 timer = timer_title(self._places, more["timer"])
                 return _timer(event.kind, node, timer, more.get("due"))
@@ -93,6 +96,16 @@ class EventNarrator:
 
     def _quoted(self, message: Message) -> str:
         return f"“{message.in_words(self._title) or named(message)}”"
+
+    def _repeated(self, event: Event) -> str:
+        """The sentence about a message is kept, because long runs send the same ones again."""
+        key = (event.kind, event.sender, event.receiver, event.body, event.honest, event.by)
+        sentence = self._of_messages.get(key)
+        if sentence is None:
+            if len(self._of_messages) >= KEPT_SENTENCES_MAX:
+                self._of_messages.clear()
+            sentence = self._of_messages[key] = self._message(event)
+        return sentence
 
     def _message(self, event: Event) -> str:
         sender, receiver = self._title(event.sender or ""), self._title(event.receiver or "")
@@ -291,7 +304,7 @@ def timer_title(places: Mapping[str, Place], timer: str) -> str:
     """The timer's name in a sentence: `s1.election.2` is the “election timeout”."""
     node, name = timer.split(".")[:2]
     titles = places[node].seat.role.handlers.timer_titles
-    return titles.get(name, f"{_words(name)} timer")
+    return titles[name] if name in titles else f"{_words(name)} timer"
 
 
 def request_label(places: Mapping[str, Place], node: str, request: str) -> str:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Hashable
+from functools import lru_cache
+from json.encoder import encode_basestring as quoted
 from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.message import Message
-from protocols.kernel.common.values import new_tuple, plain
+from protocols.kernel.common.values import canonical_json, new_tuple, plain
 
 KINDS: Final = (
     "node-started",
@@ -122,11 +123,6 @@ def record(events: list[Event], values: tuple[Any, ...]) -> None:
     events.append(new_tuple(Event, values))
 
 
-_encode = json.JSONEncoder(
-    sort_keys=True, separators=(",", ":"), ensure_ascii=False, check_circular=False
-).encode
-
-
 PROSE: Final = ("reason", "rule", "why")
 """Keys of sentences. They come last in an event's bytes and are not part of the digest, so that
 correcting a sentence changes no link."""
@@ -142,9 +138,43 @@ def canonical_with_end(event: Event) -> tuple[bytes, int]:
 
     `line[:end] + b"}"` is the event without its sentences, over which the digest is computed.
     """
+    if text := _frequent_event(event):
+        line = text.encode()
+        return line + _prose(None, event.rule or None, event.why or None), len(line)
     shown = event.as_dict()
-    # The encoder writes a single text several times as fast as an object.
-    prose = "".join([f',"{key}":{_encode(shown.pop(key))}' for key in PROSE if key in shown])
-    line = _encode(shown).encode()
-    end = len(line) - 1
-    return (line[:end] + prose.encode() + b"}" if prose else line), end
+    prose = _prose(*[shown.pop(key, None) for key in PROSE])
+    line = canonical_json(shown)[:-1].encode()
+    return line + prose, len(line)
+
+
+def _frequent_event(event: Event) -> str:
+    """The JSON of a plain message or a timer, without sentences and closing brace; else nothing.
+
+    Nearly all events of a long run are such, and this is much faster than encoding `as_dict`.
+    """
+    at, kind, node, message, sender, receiver, body, honest, by, cause, state, _, _, more, _, _ = (
+        event
+    )
+    if state or honest or by or not (node and cause):
+        return ""
+    if message and sender and receiver and body and not more:
+        return (
+            f'{{"at":{at},"body":{body._body_json},"cause":{quoted(cause)},'
+            f'"from":{quoted(sender)},"kind":"{kind}","message":{quoted(message)},'
+            f'"node":{quoted(node)},"to":{quoted(receiver)}'
+        )
+    if kind == "timer-set":
+        (_, timer), (_, due) = more
+        return (
+            f'{{"at":{at},"cause":{quoted(cause)},"due":{due},"kind":"timer-set",'
+            f'"node":{quoted(node)},"timer":{quoted(timer)}'
+        )
+    return ""
+
+
+@lru_cache(4_096)
+def _prose(*sentences: str | None) -> bytes:
+    """The end of an event's bytes; one argument for each key of PROSE."""
+    pairs = zip(PROSE, sentences, strict=True)
+    fields = [f',"{key}":{canonical_json(one)}' for key, one in pairs if one is not None]
+    return f"{''.join(fields)}}}".encode()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bisect import bisect_right
+from bisect import bisect_left, bisect_right
 from typing import Any, Final, NamedTuple
 
 from protocols.kernel.common.values import order
@@ -52,7 +52,8 @@ class Schedule(NamedTuple):
 
     def at(self, tick: int) -> list[tuple[int, int, str, Environment | do.Request]]:
         """The interventions at this tick."""
-        return [entry for entry in self.timed if entry[0] == tick]
+        first, after = (bisect_left(self.timed, (one,)) for one in (tick, tick + 1))
+        return list(self.timed[first:after])
 
     def touched(self) -> set[str]:
         """The messages and timers that an intervention changes."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from copy import copy
 from itertools import islice
-from typing import Self
+from typing import Final, Self
 
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node_status import Status
@@ -16,6 +16,10 @@ from protocols.kernel.views.palette import palette_of
 
 Replay = Callable[[], Iterator[Event]]
 """Simulates the events of a run again."""
+ROUTINE: Final = frozenset(
+    {"message-sent", "message-delivered", "message-dropped", "timer-set", "timer-fired"}
+)
+"""kinds of event that concern a node only if they change one of its fields"""
 
 
 class Past:
@@ -65,6 +69,17 @@ class Past:
             self.states[node] = tuple(state)
             up = node not in self.down
             self.statuses[node] = self.machine.status(node, self.states[node]) if up else None
+
+    def skip(self, event: Event) -> bool:
+        """Reads the next event if it changes nothing that a view has read; else returns False.
+
+        Most events of a live run are such: heartbeats, and the timers that they set.
+        """
+        if event.state or event.honest or self._asked or not self.replay:
+            return False
+        skips = event.kind in ROUTINE
+        self._skipped += skips
+        return skips
 
     def transfers(self, kind: str, node: str) -> Sequence[Transfer]:
         """The messages of this kind of event at the node."""

@@ -8,7 +8,7 @@ from itertools import pairwise, product
 import pytest
 
 from protocols import KINDS, clocks, happened_before
-from protocols.kernel.simulation.event import canonical
+from protocols.kernel.simulation.event import PROSE, canonical
 from tests.support.kernel.campaign import EVERY, campaign
 from tests.support.kernel.toys import office, run, told
 
@@ -115,6 +115,17 @@ def test_a_lie_as_json():
     }  # fmt: skip
     lost = next(e for e in found.events if e.kind == "message-dropped").as_dict()
     assert (lost["node"], lost["by"], lost["cause"]) == ("2", "you", "sent 1~2.Word")
+
+
+@pytest.mark.parametrize("slug", EVERY)
+def test_the_bytes_are_those_of_the_json_encoder(slug):
+    """Plain messages and timers are written without it."""
+    encode = json.JSONEncoder(sort_keys=True, separators=(",", ":"), ensure_ascii=False).encode
+    for found in campaign(slug)[:10]:
+        shown = [event.as_dict() for event in found.events]
+        assert list(map(json.loads, found.lines)) == json.loads(encode(shown))
+        deeds = ({key: one[key] for key in one.keys() - PROSE} for one in shown)
+        assert found.deeds(0, None).decode() == "\n".join(map(encode, deeds))
 
 
 def test_the_bytes_are_canonical():

@@ -76,6 +76,8 @@ def legend_items(declared: StateView, cells: Iterable[ShownCell]) -> tuple[Legen
         states.add(cell.state)
         colours[cell.colour] = cell.hue
         lie = lie or cell.lie
+        if cell.colour in repeated:
+            continue
         if cell.colour in cell.text or cell.text.startswith(cell.colour.rpartition(" ")[2]):
             repeated.add(cell.colour)
     items = [
