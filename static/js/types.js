@@ -66,12 +66,12 @@
  * @property {WireEvent[]} events the list it was read from
  * @property {number} length how many of them have been read
  * @property {StoryMessage[]} messages in the order they were sent
- * @property {Map<string, StoryMessage>} byName
+ * @property {import("./run/event-index.js").EventIndex<StoryMessage>} byName
  * @property {Span[]} spans
  * @property {Partition[]} partitions
  * @property {Round[]} rounds
  * @property {Violation[]} violations
- * @property {Map<string, number>} causes an event's own name to its seq
+ * @property {import("./run/event-index.js").EventIndex<number>} causes an event's own name to its seq
  *
  * @typedef {{trace: Trace, story: Story}} Past a run that has completely arrived
  *

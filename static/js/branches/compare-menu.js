@@ -28,7 +28,6 @@ export function createRunList(store, { go, parted, toast }) {
     const { compared, branches: before, trace } = store.get();
     const goesOn = compared && root === before.root && texts.length > 1;
     store.set({ branches, compared: !isLive(trace) && (current !== root || goesOn) });
-    rememberInTab(KEY, JSON.stringify(branches));
   }
 
   /** The page shows another run. @param {string} text @param {string} original
@@ -53,7 +52,12 @@ export function createRunList(store, { go, parted, toast }) {
     /** @type {HTMLElement | null} */ (byId("branches-list").querySelector("[aria-current]"))?.focus();
   }
 
-  store.watch(["branches"], (state) => draw(state, go, remove));
+  // In free play every click makes a run, and their links are long.
+  const menu = byId("compare-menu");
+  const drawIfNeeded = () => (menu.hidden && isLive(store.get().trace)) || draw(store.get(), go, remove);
+  store.watch(["branches"], drawIfNeeded);
+  new MutationObserver(drawIfNeeded).observe(menu, { attributeFilter: ["hidden"] });
+  addEventListener("pagehide", () => rememberInTab(KEY, JSON.stringify(store.get().branches)));
   return { turned, flip };
 }
 

@@ -57,8 +57,8 @@ import { stateAt } from "../run/messages-and-faults.js";
 import { setAttributes, textMeasure } from "../ui/svg.js";
 
 const FONT = "600 13px system-ui, sans-serif";
-/** A live run is laid out from at least so many events above what is in sight. */
-const PAST_EVENTS = 1_000;
+/** A live run is laid out from at least so many events above what is drawn. */
+const PAST_EVENTS = 128;
 /** A phone on its side, where diagram.css makes the heads lower. */
 const LOW_WINDOW = "(max-height: 27rem) and (pointer: coarse)";
 
@@ -91,8 +91,12 @@ export function createDiagram(root, callbacks = {}) {
   /** Each change makes a new layout, which would be slow with all the past of a long live run. */
   function firstNeeded() {
     if (!view.trace.header?.live) return 0;
-    const top = Math.min(countAt(marks.scale.times, eye.sight().from), view.trace.events.length);
-    return Math.max(Math.floor(top / PAST_EVENTS) - 1, 0) * PAST_EVENTS;
+    const { from, to } = eye.sight();
+    const { length } = view.trace.events;
+    const top = Math.min(countAt(marks.scale.times, from - (to - from) / 2), length);
+    // The further back, the larger the steps, so that scrolling up needs few layouts.
+    const step = 2 ** Math.floor(Math.log2(Math.max(length - top, 2 * PAST_EVENTS) / 2));
+    return Math.max(Math.floor((top - PAST_EVENTS) / step), 0) * step;
   }
 
   function measureUp() {

@@ -37,9 +37,11 @@ export function drawForm({ trace }) {
   // A live run that only grows must not overwrite what the user is typing.
   if (header.live && withoutUntil(form.dataset.scenario ?? "") === withoutUntil(header.text)) return;
   form.dataset.scenario = header.text;
-  for (const old of form.querySelectorAll('input[name="do"]')) old.remove();
-  const texts = header.do.map((/** @type {{text: string}} */ one) => one.text);
-  form.prepend(...texts.map(rider));
+  const missing = new Set(header.do.map((/** @type {{text: string}} */ one) => one.text));
+  for (const old of form.querySelectorAll('input[name="do"]')) {
+    if (!missing.delete(old.getAttribute("value") ?? "")) old.remove();
+  }
+  form.prepend(...[...missing].map(rider));
   const { lo, hi, loss, fifo } = header.network;
   const net = lo === hi ? String(lo) : `${lo}-${hi}`;
   const world = { seed: header.seed, net, loss, fifo, until: header.until };

@@ -1,5 +1,6 @@
 // Where the playhead goes after the user has added or removed interventions.
 import { sameValue, skipVerdicts } from "../branches/diff/align.js";
+import { originOf } from "../run/trace.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 /** @typedef {{events: WireEvent[], count: number, tick: number}} Position in the run before the change */
@@ -54,8 +55,10 @@ function shows({ kind, at, node, message, timer }, intervention) {
 /** How many events of the new run the user has seen, and whether he has seen others after them.
  * @param {Position} position @param {WireEvent[]} events */
 function commonPast({ events: before, count }, events) {
-  let seen = 0;
-  for (let old = skipVerdicts(before, 0); old < count; old = skipVerdicts(before, old + 1)) {
+  const origin = originOf(events);
+  let seen = origin?.events === before ? Math.min(origin.keep, count) : 0;
+  while (seen > 0 && skipVerdicts(before, seen - 1) >= seen) seen -= 1;
+  for (let old = skipVerdicts(before, seen); old < count; old = skipVerdicts(before, old + 1)) {
     const seq = skipVerdicts(events, seen);
     const same =
       before[old] === events[seq] || VISIBLE.every((field) => sameValue(before[old][field], events[seq]?.[field]));

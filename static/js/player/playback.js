@@ -70,6 +70,14 @@ function slowedDown(places, events, times) {
   return times;
 }
 
+/** How many items two lists begin with. @param {ArrayLike<unknown>} one @param {ArrayLike<unknown>} other */
+function commonLength(one, other) {
+  const most = Math.min(one.length, other.length);
+  let count = one === other ? most : 0;
+  while (count < most && one[count] === other[count]) count += 1;
+  return count;
+}
+
 /** Asks for the next frame once so many milliseconds have passed; answers how to withdraw that.
  * @param {(now: number) => void} callback @param {number} ms @returns {() => void} */
 function frameAfter(callback, ms) {
@@ -97,7 +105,7 @@ export function createPlayback({
   let times = [];
   /** The places in the diagram; `times` differs from them in a live run. */
   let drawn = times;
-  /** @type {number[] | undefined} */
+  /** Of a live run, its events and their `times`. @type {{events: {at: number}[], times: number[]} | undefined} */
   let slowed;
   let glance = GLANCE;
   let open = false;
@@ -176,9 +184,11 @@ export function createPlayback({
    * @param {ArrayLike<number>} next @param {{open?: boolean, live?: {at: number}[]}} [more] live: the events of a live run */
   function setTimes(next, more = {}) {
     const shift = fractionAt(times, count, place);
-    slowed = more.live && slowedDown(next, more.live, (next === drawn && slowed) || []);
+    const events = more.live;
+    const common = events && slowed ? Math.min(commonLength(next, drawn), commonLength(events, slowed.events)) : 0;
+    slowed = events && { events, times: slowedDown(next, events, slowed?.times.slice(0, common) ?? []) };
     drawn = next;
-    times = slowed ?? next;
+    times = slowed?.times ?? next;
     glance = more.live ? LIVE_GLANCE : GLANCE;
     open = more.open ?? false;
     count = clamp(count);

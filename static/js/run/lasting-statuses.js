@@ -11,12 +11,16 @@
  * @property {{seq: number, status: Status}[]} changes of its detail and reason, from the first on
  */
 
-/** @type {WeakMap<WireEvent[], {read: number, periods: Period[], open: Map<string, Period>}>} */
+import { originOf } from "./trace.js";
+
+/** @typedef {{read: number, periods: Period[], open: Map<string, Period>}} Reading */
+
+/** @type {WeakMap<WireEvent[], Reading>} */
 const readings = new WeakMap();
 
 /** @param {WireEvent[]} events @returns {Period[]} in the order in which they begin */
 export function periodsOf(events) {
-  const reading = readings.get(events) ?? { read: 0, periods: [], open: new Map() };
+  const reading = readings.get(events) ?? commonReading(events);
   readings.set(events, reading);
   for (; reading.read < events.length; reading.read += 1) {
     const { node, status } = events[reading.read];
@@ -25,7 +29,20 @@ export function periodsOf(events) {
   return reading.periods;
 }
 
-/** @param {{periods: Period[], open: Map<string, Period>}} reading @param {string} node
+/** The periods as they were before a change. @param {WireEvent[]} events @returns {Reading} */
+function commonReading(events) {
+  const origin = originOf(events);
+  const before = origin && readings.get(origin.events);
+  if (!before) return { read: 0, periods: [], open: new Map() };
+  const read = Math.min(origin.keep, before.read);
+  const periods = before.periods
+    .filter(({ from }) => from < read)
+    .map((one) =>
+      one.to !== null && one.to < read ? one : { ...one, to: null, changes: one.changes.filter(({ seq }) => seq < read) });
+  return { read, periods, open: new Map(periods.filter(({ to }) => to === null).map((one) => [one.node, one])) };
+}
+
+/** @param {Reading} reading @param {string} node
  * @param {Status|null} status @param {number} seq */
 function follow({ periods, open }, node, status, seq) {
   const period = open.get(node);

@@ -10,12 +10,14 @@
  * @property {number} read events
  */
 
+import { originOf } from "./trace.js";
+
 /** @type {WeakMap<WireEvent[], MarkedCells>} */
 const readings = new WeakMap();
 
 /** @param {WireEvent[]} events @returns {MarkedCells} */
 export function markedCells(events) {
-  const cells = readings.get(events) ?? { at: new Map(), late: 0, read: 0 };
+  const cells = readings.get(events) ?? commonCells(events);
   readings.set(events, cells);
   for (; cells.read < events.length; cells.read += 1) {
     for (const mark of events[cells.read].marks ?? []) {
@@ -25,4 +27,13 @@ export function markedCells(events) {
     }
   }
   return cells;
+}
+
+/** The cells that were known before a change. @param {WireEvent[]} events @returns {MarkedCells} */
+function commonCells(events) {
+  const origin = originOf(events);
+  const before = origin && readings.get(origin.events);
+  if (!before || before.late > 0) return { at: new Map(), late: 0, read: 0 };
+  const read = Math.min(origin.keep, before.read);
+  return { at: new Map([...before.at].filter(([, [{ known }]]) => known < read)), late: 0, read };
 }

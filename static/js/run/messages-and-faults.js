@@ -4,6 +4,7 @@
  * list ended, and after a change it takes over what was read before the change.
  */
 
+import { createEventIndex, seqIndex } from "./event-index.js";
 import { originOf } from "./trace.js";
 import { baseName, eventName, readName } from "../text/message-names.js";
 
@@ -19,8 +20,8 @@ export { stateAt } from "./state.js";
 
 /** @param {WireEvent[]} events @returns {Story} */
 const blank = (events) => ({
-  events, length: 0, messages: [], byName: new Map(), spans: [], partitions: [], rounds: [],
-  violations: [], causes: new Map(),
+  events, length: 0, messages: [], byName: createEventIndex(({ sent }) => sent), spans: [], partitions: [],
+  rounds: [], violations: [], causes: seqIndex(),
 });
 
 /**
@@ -48,19 +49,19 @@ function commonStory(events, previous) {
   // Two causes of one tick can have the same name, and `causes` has only the later one.
   while (length > 0 && previous.events[length]?.at === previous.events[length - 1].at) length -= 1;
   const story = {
-    ...blank(events), length,
+    events, length,
+    messages: previous.messages.slice(0, previous.messages.findLastIndex(({ sent }) => sent < length) + 1),
+    byName: previous.byName.before(length),
+    causes: previous.causes.before(length),
     spans: periodsBefore(previous.spans, length),
     partitions: periodsBefore(previous.partitions, length),
     rounds: periodsBefore(previous.rounds, length),
     violations: previous.violations.filter(({ seq }) => seq < length),
   };
-  for (const one of previous.messages) {
-    if (one.sent >= length) break;
-    const ended = one.end !== null && one.end < length;
-    addMessage(story, ended ? one : { ...one, end: null, endAt: null, fate: "flying", by: null });
-  }
-  previous.causes.forEach((seq, name) => {
-    if (seq < length) story.causes.set(name, seq);
+  story.messages.forEach((one, place) => {
+    if (one.end !== null && one.end < length) return;
+    story.messages[place] = { ...one, end: null, endAt: null, fate: "flying", by: null };
+    story.byName.set(one.name, story.messages[place]);
   });
   return story;
 }

@@ -5,10 +5,13 @@ import { test } from "node:test";
 
 import { layout } from "../../../static/js/diagram/layout/layout.js";
 import { createPlayback } from "../../../static/js/player/playback.js";
+import { periodsOf } from "../../../static/js/run/lasting-statuses.js";
+import { markedCells } from "../../../static/js/run/marked-cells.js";
 import { readStory } from "../../../static/js/run/messages-and-faults.js";
 import { stateAt } from "../../../static/js/run/state.js";
 import { applyTrace } from "../../../static/js/run/trace.js";
 import { viewsAt } from "../../../static/js/state-view/views-at.js";
+import { eventName } from "../../../static/js/text/message-names.js";
 import { delivered, dropped, sent, traceOf } from "../runs.js";
 
 const TICKS = 100;
@@ -27,8 +30,9 @@ function tickEvents(at, variant) {
   ];
   const request = { kind: "request-made", node: "1", request: "submit", at };
   const views = { log: { groups: { [at % 9]: { at: [at, variant], shapes: [] } } } };
+  const status = { name: `phase ${Math.floor((at + variant) / 4)}`, lasts: at % 11 ? "waiting" : "", detail: `${at}` };
   return [
-    { ...request, state: { asked: at + variant }, views },
+    { ...request, state: { asked: at + variant }, views, status },
     sent(`1~2.Ping.${at}`, at, (at + variant) % 2 ? { arrow: { weight: "quiet" } } : {}),
     { ...faults[(at + variant) % faults.length], at },
     ...(at < 3 ? [] : [(variant ? dropped : delivered)(`1~2.Ping.${at - 3}`, at)]),
@@ -38,9 +42,21 @@ function tickEvents(at, variant) {
 }
 
 const eventsOf = (variant) => Array.from({ length: TICKS }, (_, at) => tickEvents(at, variant)).flat();
+const NAMES = [...eventsOf(0), ...eventsOf(1)].flatMap((event) => [event.message, eventName(event)]).filter(Boolean);
+
+/** `deepEqual` does not look into an index. */
+const entriesOf = (index) => NAMES.map((name) => index.get(name));
+const comparable = ({ byName, causes, quiet, ...rest }) => [
+  rest,
+  ...[byName, causes, quiet].map((one) => one && entriesOf(one)),
+];
 
 function liveRun() {
-  const trace = traceOf(eventsOf(0));
+  const trace = traceOf(
+    eventsOf(0).map((event, seq) =>
+      seq % 50 ? event : { ...event, marks: [{ seq, text: "1a", label: "commits 1a", state: "final" }] },
+    ),
+  );
   trace.header.live = true;
   return trace;
 }
@@ -56,6 +72,8 @@ const unseen = (trace) => ({ ...trace, events: [...trace.events] });
 
 const READINGS = {
   story: (trace, previous) => readStory(trace, previous),
+  periods: (trace) => periodsOf(trace.events),
+  cells: (trace) => markedCells(trace.events),
   states: (trace) => [200, 260, 520, Infinity].map((count) => stateAt(trace, count)),
   views: (trace) => [200, 260, 520, Infinity].map((count) => viewsAt(trace.events, count)),
 };
@@ -67,11 +85,21 @@ for (const [name, read] of Object.entries(READINGS)) {
     for (const keep of KEEPS) {
       const trace = changed(old, keep);
       const after = read(trace, before);
-      assert.deepEqual(after, read(unseen(trace)), `keep ${keep}`);
+      assert.deepEqual(comparable(after), comparable(read(unseen(trace))), `keep ${keep}`);
     }
-    assert.deepEqual(before, read(unseen(old)));
+    assert.deepEqual(comparable(before), comparable(read(unseen(old))));
   });
 }
+
+test("the story after many changes, later and earlier ones: as from scratch", () => {
+  let trace = liveRun();
+  let story = readStory(trace);
+  for (const keep of [100, 200, 300, 250, 250, 400, 50, 300]) {
+    trace = changed(trace, keep);
+    story = readStory(trace, story);
+    assert.deepEqual(comparable(story), comparable(readStory(unseen(trace))), `keep ${keep}`);
+  }
+});
 
 for (const rows of ["ticks", "events"]) {
   test(`heights with a line for each of the ${rows} after a change: as from scratch`, () => {
@@ -83,10 +111,10 @@ for (const rows of ["ticks", "events"]) {
     for (const keep of KEEPS) {
       const trace = changed(old, keep);
       const { scale } = laidOut(unseen(trace));
-      assert.deepEqual(laidOut(trace, before).scale, scale, `keep ${keep}`);
+      assert.deepEqual(comparable(laidOut(trace, before).scale), comparable(scale), `keep ${keep}`);
       assert.deepEqual(laidOut(trace, bySteps).scale.times, scale.times, `keep ${keep}`);
     }
-    assert.deepEqual(before.scale, laidOut(unseen(old)).scale);
+    assert.deepEqual(comparable(before.scale), comparable(laidOut(unseen(old)).scale));
   });
 }
 
@@ -96,12 +124,32 @@ test("a change does not read the early events again", () => {
     const story = readStory(trace, previous.story);
     stateAt(trace, trace.events.length);
     viewsAt(trace.events, trace.events.length);
+    periodsOf(trace.events);
     return { story, marks: layout(trace, story, { width: 800, first: 500 }, previous.marks) };
   }
   const before = readAll(old);
   const fail = { get: () => assert.fail("an early event was read") };
-  Object.defineProperties(old.events[20], { at: fail, views: fail });
+  Object.defineProperties(old.events[20], { at: fail, views: fail, status: fail, marks: fail });
   readAll(changed(old, 515), before);
+});
+
+test("a changed live run plays at the same pace as one that was opened so", () => {
+  const run = (gap) => Array.from({ length: 20 }, (_, seq) => ({ at: seq < 8 ? seq : seq * gap }));
+  const [old, fresh] = [run(2), run(5)];
+  function positions(...runs) {
+    const playback = createPlayback({ onMove() {}, frame: () => () => {}, clock: () => 0, still: () => false });
+    for (const live of runs)
+      playback.setTimes(
+        live.map((_, seq) => 10 * seq),
+        { open: true, live },
+      );
+    playback.play();
+    return fresh.map(() => {
+      playback.skip(700);
+      return [playback.count, playback.fraction];
+    });
+  }
+  assert.deepEqual(positions(old, [...old.slice(0, 8), ...fresh.slice(8)]), positions(fresh));
 });
 
 test("a live run that came in parts plays at the same pace as one that came at once", () => {

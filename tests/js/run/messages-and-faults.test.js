@@ -82,7 +82,9 @@ for (const name of NAMES) {
       growing.events.push(event);
       bits = readStory(growing, bits);
     }
-    assert.deepEqual({ ...bits, events: 0 }, { ...story, events: 0 });
+    const entries = ({ byName, causes, ...rest }) =>
+      [rest, trace.events.map((event) => [byName.get(event.message), causes.get(eventName(event))])];
+    assert.deepEqual(entries(bits), entries(story));
   });
 }
 

@@ -50,7 +50,7 @@ const freeForAll = ({ everyone, free }) => Math.max(everyone, ...free.values());
 export function placeOnTickLine(scale, seq, chip) {
   const event = scale.events[seq];
   if (event.at !== scale.events[seq - 1]?.at) scale.line = lineAt(nextLine(scale, seq));
-  noteQuiet(scale, event);
+  noteQuiet(scale, seq);
   if (event.message) scale.line.quiet = scale.quiet.has(event.message) && (scale.line.quiet ?? true);
   if (event.kind in ACROSS) return placeAcross(scale, ACROSS[event.kind]);
   if (event.kind === "round-started" && event.round !== scale.round) {
@@ -63,9 +63,10 @@ export function placeOnTickLine(scale, seq, chip) {
   return latestStep(scale, event.node ?? "").y;
 }
 
-/** @param {Scale} scale @param {WireEvent} event */
-export function noteQuiet({ quiet }, { arrow, message = "" }) {
-  if (arrow?.weight === "quiet") quiet.add(message);
+/** @param {Scale} scale @param {number} seq */
+export function noteQuiet({ events, quiet }, seq) {
+  const { arrow, message = "" } = events[seq];
+  if (arrow?.weight === "quiet") quiet.set(message, seq);
 }
 
 /** A node that lies from the start has only its dashed lifeline. @param {WireEvent} event */

@@ -24,7 +24,7 @@
  * @property {number[]} y the place of each event; within a tick, a later one may stand higher
  * @property {number[]} times the place of the playhead after each event; it never decreases
  * @property {Line} line
- * @property {Set<string>} quiet the names of the quiet messages so far
+ * @property {import("../../run/event-index.js").EventIndex<number>} quiet the quiet messages so far
  * @property {Break[]} breaks
  * @property {TickMark[]} ticks
  * @property {Map<string, number>} free per node: from where its lifeline has room
@@ -35,7 +35,7 @@
  * @property {Checkpoint[]} checkpoints
  * @typedef {object} Checkpoint the scale after `count` events
  * @property {number} count
- * @property {{breaks: number, ticks: number, quiet: number}} sizes of what only grows
+ * @property {{breaks: number, ticks: number}} sizes of what only grows
  * @property {Pick<Scale, "line"|"free"|"everyone"|"fan"|"round"|"busy">} rest
  * @typedef {object} Line the tick that is being placed
  * @property {number} y

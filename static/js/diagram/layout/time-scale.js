@@ -11,6 +11,7 @@ import { foldOver } from "./folds.js";
 import { placeOnOwnLine } from "./line-per-event.js";
 import { lineAt, noteQuiet, placeOnTickLine, TOP } from "./line-per-tick.js";
 import { stepAt } from "../../run/causal-steps.js";
+import { seqIndex } from "../../run/event-index.js";
 import { markedCells } from "../../run/marked-cells.js";
 
 /** Numbers on the axis stand no closer than a line of text. */
@@ -28,7 +29,7 @@ export const FOLD = 30;
  * @returns {Scale} */
 export const emptyScale = (events, ruler = null, folds = []) => ({
   events, ruler, folds, steps: null, rows: "ticks", y: [], times: [], breaks: [],
-  ticks: ruler?.marks ?? [], line: lineAt(TOP), quiet: new Set(), free: new Map(), everyone: 0,
+  ticks: ruler?.marks ?? [], line: lineAt(TOP), quiet: seqIndex(), free: new Map(), everyone: 0,
   fan: { node: null, at: -1, y: -1, to: new Set(), spoke: -1 }, round: 0, busy: 0, checkpoints: [],
 });
 
@@ -52,9 +53,9 @@ export function extendScale(scale, hasChip) {
 }
 
 /** @param {Scale} scale @returns {import("./scale-types.js").Checkpoint} */
-const checkpointOf = ({ y, breaks, ticks, quiet, line, free, everyone, fan, round, busy }) => ({
+const checkpointOf = ({ y, breaks, ticks, line, free, everyone, fan, round, busy }) => ({
   count: y.length,
-  sizes: { breaks: breaks.length, ticks: ticks.length, quiet: quiet.size },
+  sizes: { breaks: breaks.length, ticks: ticks.length },
   rest: structuredClone({ line, free, everyone, fan, round, busy }),
 });
 
@@ -69,7 +70,7 @@ export function branchScale(scale, events, keep) {
     ...scale, ...structuredClone(rest), events,
     y: scale.y.slice(0, count), times: scale.times.slice(0, count),
     breaks: scale.breaks.slice(0, sizes.breaks), ticks: scale.ticks.slice(0, sizes.ticks),
-    quiet: new Set([...scale.quiet].slice(0, sizes.quiet)), checkpoints: scale.checkpoints.slice(0, last),
+    quiet: scale.quiet.before(count), checkpoints: scale.checkpoints.slice(0, last),
   };
 }
 
@@ -80,7 +81,7 @@ function placeFold(scale, { from, to }) {
   const top = Math.max(above, scale.everyone, ...scale.free.values()) + 10;
   note(scale, from, top, above);
   for (let seq = from; seq < to; seq += 1) {
-    noteQuiet(scale, scale.events[seq]);
+    noteQuiet(scale, seq);
     scale.y.push(top + (FOLD * (seq - from)) / Math.max(to - from - 1, 1));
     scale.times.push(scale.y[seq]);
   }

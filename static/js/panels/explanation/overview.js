@@ -160,7 +160,7 @@ function drawOthers(others, anyBroken, { select }) {
 }
 
 /** The interventions of the run, and how many faults the protocol tolerates.
- * Free play can have hundreds, so the rows that were drawn last are used again.
+ * Free play can have hundreds, so only the rows that differ are removed and added.
  * @param {State} state @param {Hands} hands @param {Map<string, HTMLElement>} drawn
  * @returns {Map<string, HTMLElement>} the rows, by what they say */
 function drawFaults({ trace }, { remove }, drawn) {
@@ -177,11 +177,14 @@ function drawFaults({ trace }, { remove }, drawn) {
       button({ class: "button button-small button-icon button-quiet", "data-key": `remove ${text}`,
         "aria-label": `Remove: ${sentence}` }, () => takeBack(text), icon("close")))];
   }));
-  const list = byId("changes").querySelector("#changes-list") ?? el("ul", { id: "changes-list", class: "changes" });
-  if ([...rows.keys()].join() !== [...drawn.keys()].join()) fill(list, ...rows.values());
+  for (const [key, row] of drawn) if (!rows.has(key)) row.remove();
+  let next = byId("changes-list").firstElementChild;
+  for (const row of rows.values()) {
+    if (row === next) next = row.nextElementSibling;
+    else byId("changes-list").insertBefore(row, next);
+  }
   setText(byId("changes-title"), `Faults and requests: ${changes.length || "none"}`);
-  fill(byId("changes"),
-    changes.length > 0 && list,
+  fill(byId("changes-foot"),
     changes.length > 1 && button({ class: "button button-small", "data-key": "remove all" },
       () => takeBack(...changes.map(({ text }) => text)), "Remove all"),
     budget(trace));
