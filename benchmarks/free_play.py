@@ -1,9 +1,10 @@
 """What free play costs a worker: `python -m benchmarks.free_play [--visitors N] [--speed TIMES]`.
 
 First one visitor acts in a short and in a long live run, on a bare socket and then in Chromium.
-Then many visitors play a different Raft each. With `--speed` they play the same ticks
-faster, and the worker's CPU time is still divided by the time at normal speed.
-`--visitors 0` leaves out the many visitors. Needs Linux.
+Then many visitors watch a different Raft each. With `--command-seconds 30` each of them also sends
+a command twice a minute. With `--speed` they play the same ticks faster, and the worker's CPU time
+is still divided by the time at normal speed. `--visitors 0` leaves out the many visitors.
+Needs Linux.
 """
 
 from __future__ import annotations
@@ -32,7 +33,6 @@ STEP_TICKS: Final = 20
 """by which a page extends its run"""
 COMMAND_TICKS: Final = 50
 """between two commands of the single visitor"""
-CROWD_COMMAND_TICKS: Final = 30 * TICKS_PER_S
 SAMPLES: Final = 40
 CLICK_MAX_MS: Final = 100
 VISITORS: Final = 300
@@ -49,7 +49,7 @@ CLICK: Final = """async () => {
 
 
 class Visitor:
-    """Plays a five-server Raft, and sends commands to its leader."""
+    """Plays a five-server Raft, and sends commands to its leader unless `command_ticks` is 0."""
 
     def __init__(self, socket: ClientConnection, seed: int, command_ticks: int) -> None:
         self.command_ticks = command_ticks
@@ -89,7 +89,7 @@ class Visitor:
             await asyncio.sleep(due - perf_counter())
             due += step_s
             await self.ask(extend=self.until + STEP_TICKS)
-            if self.commands < self.until // self.command_ticks:
+            if self.command_ticks and self.commands < self.until // self.command_ticks:
                 self.commands += 1
                 await self.ask(add=self.request(STEP_TICKS))
 
@@ -143,12 +143,12 @@ def in_chromium(site: Site, tick: int) -> bool:
     return slow <= CLICK_MAX_MS
 
 
-async def many_visitors(site: Site, count: int, seconds: int, speed: float, idle_mb: float) -> bool:
+async def many_visitors(site: Site, options: argparse.Namespace, idle_mb: float) -> bool:
+    count: int = options.visitors
+    seconds, command_ticks = options.seconds, options.command_seconds * TICKS_PER_S
     sockets = [await connect(site.socket_url, origin=site.url.rstrip("/")) for _ in range(count)]
-    visitors = [
-        Visitor(socket, seed, CROWD_COMMAND_TICKS) for seed, socket in enumerate(sockets, 2)
-    ]
-    cpu, step_s = cpu_s(site), STEP_TICKS / TICKS_PER_S / speed
+    visitors = [Visitor(socket, seed, command_ticks) for seed, socket in enumerate(sockets, 2)]
+    cpu, step_s = cpu_s(site), STEP_TICKS / TICKS_PER_S / options.speed
     print(f"{count} visitors")
     for played in (seconds // 2, seconds):
         await asyncio.gather(*(one.play(played * TICKS_PER_S, step_s) for one in visitors))
@@ -163,6 +163,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--visitors", type=int, default=VISITORS)
     parser.add_argument("--seconds", type=int, default=600, help="of play at normal speed")
+    parser.add_argument("--command-seconds", type=int, default=0, help="between two commands")
     parser.add_argument("--speed", type=float, default=1)
     options = parser.parse_args()
     with TemporaryDirectory() as folder:
@@ -171,9 +172,8 @@ def main() -> int:
             idle_mb = memory_mb(site)
             passed = [asyncio.run(one_visitor(site, tick)) for tick in (100, 5_000)]
             passed += [in_chromium(site, tick) for tick in (100, 5_000)]
-            if count := options.visitors:
-                crowd = many_visitors(site, count, options.seconds, options.speed, idle_mb)
-                passed.append(asyncio.run(crowd))
+            if options.visitors:
+                passed.append(asyncio.run(many_visitors(site, options, idle_mb)))
         finally:
             site.stop()
     return int(not all(passed))
