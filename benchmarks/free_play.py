@@ -35,15 +35,21 @@ COMMAND_TICKS: Final = 50
 """between two commands of the single visitor"""
 SAMPLES: Final = 40
 CLICK_MAX_MS: Final = 100
+CLICK_PAUSE_MS: Final = 300
 VISITORS: Final = 300
 CORES_MAX: Final = 0.5
 MEMORY_MAX_MB: Final = 500
-CLICK: Final = """async () => {
-    const button = () => document.querySelector('.node-control[data-node="s2"]');
-    const [before, began] = [button().textContent, performance.now()];
-    button().click();
+BUTTONS: Final = {
+    "Crash or Restart": ('.node-control[data-node="s2"]', '.node-control[data-node="s2"]'),
+    "Send a command": ("#usual-request", "#state-views"),
+}
+"""what is clicked, and the element whose text then shows the effect"""
+CLICK: Final = """async ([button, effect]) => {
+    const text = () => document.querySelector(effect).textContent;
+    const [before, began] = [text(), performance.now()];
+    document.querySelector(button).click();
     do await new Promise(requestAnimationFrame);
-    while (button().textContent === before && performance.now() - began < 5000);
+    while (text() === before && performance.now() - began < 5000);
     return performance.now() - began;
 }"""
 
@@ -124,8 +130,8 @@ async def one_visitor(site: Site, tick: int) -> bool:
     return slow <= CLICK_MAX_MS
 
 
-def in_chromium(site: Site, tick: int) -> bool:
-    """From a click on Crash or Restart to the frame in which the head has changed."""
+def in_chromium(site: Site, tick: int, button: str) -> bool:
+    """From a click to the frame that shows its effect. The run is paused."""
     ticks = range(10, tick, COMMAND_TICKS)
     commands = "".join(f"&do=request:s1:submit:command=a@{at}" for at in ticks)
     link = f"raft/?n=5&live=1&until={tick + STEP_TICKS}&do=fire:s1.election@2{commands}"
@@ -136,10 +142,10 @@ def in_chromium(site: Site, tick: int) -> bool:
         page.locator(f'#scrubber[aria-valuetext^="event {count} "]').wait_for()
         clicks = []
         for _ in range(SAMPLES):
-            page.wait_for_timeout(300)
-            clicks.append(page.evaluate(CLICK))
+            page.wait_for_timeout(CLICK_PAUSE_MS)
+            clicks.append(page.evaluate(CLICK, BUTTONS[button]))
     slow: float = quantiles(clicks, n=20)[-1]
-    print(f"A click in Chromium at tick {tick:,}: median {median(clicks):.0f}, p95 {slow:.0f} ms")
+    print(f"“{button}” at tick {tick:,}: median {median(clicks):.0f}, p95 {slow:.0f} ms")
     return slow <= CLICK_MAX_MS
 
 
@@ -171,7 +177,7 @@ def main() -> int:
         try:
             idle_mb = memory_mb(site)
             passed = [asyncio.run(one_visitor(site, tick)) for tick in (100, 5_000)]
-            passed += [in_chromium(site, tick) for tick in (100, 5_000)]
+            passed += [in_chromium(site, tick, one) for tick in (100, 5_000) for one in BUTTONS]
             if options.visitors:
                 passed.append(asyncio.run(many_visitors(site, options, idle_mb)))
         finally:

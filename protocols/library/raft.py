@@ -1448,9 +1448,15 @@ def _different_entries_applied(replicas: list[Server]) -> str | None:
 
 
 def _applied(replicas: Iterable[Server]) -> Iterable[Applied]:
-    """Every entry ever applied: the replica, the index, the entry, and the replica's term then."""
+    """Every entry ever applied: the replica, the index, the entry, and the replica's term then.
+
+    Of several replicas that applied the same entry in the same term, only the first is named.
+    """
+    seen: set[tuple[int, str]] = set()
     for one in replicas:
-        for at, said in one.applied.items():
+        new = sorted(one.applied.items() - seen)
+        seen.update(new)
+        for at, said in new:
             entry, _, since = said.partition("@")
             yield one.id, at, entry, int(since)
 

@@ -39,7 +39,7 @@ class Pace:
         """Learn from the turn that has just ended."""
         if seconds > socket_limits.turn_seconds:
             self.count = max(socket_limits.chunk_events_min, self.count // 2)
-        elif seconds < socket_limits.turn_seconds / 3:
+        elif seconds < socket_limits.turn_seconds / 2:
             self.count = min(socket_limits.chunk_events_max, self.count * 2)
 
 

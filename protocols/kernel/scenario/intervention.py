@@ -6,6 +6,7 @@ are added or removed. Their order does not matter. `str()` writes them as a link
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.message import Message
@@ -218,6 +219,7 @@ def kind_of(intervention: Intervention) -> str:
     return type(intervention).__name__.lower()
 
 
+@lru_cache(1_024)  # each change of a long free play prints all its requests several times
 def print_args(args: Args) -> str:
     """`name=value,…` as the grammar writes it."""
     return ",".join(f"{name}={value}" for name, value in args)
