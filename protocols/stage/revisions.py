@@ -6,6 +6,7 @@ from collections.abc import Callable
 
 from protocols.kernel.common.errors import NotEnabled
 from protocols.kernel.run import Run
+from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.stage.diff import Claim, Held
 from protocols.stage.rolling_run import KEPT_EVENTS, RollingRun
@@ -56,7 +57,10 @@ class Revisions:
 
     def add(self, intervention: str) -> None:
         """Add an intervention, given as in a link. Raises Refused."""
-        self._edit(self._opened().add(intervention))
+        before = self.revision
+        self._edit(scenario := self._opened().add(intervention))
+        if scenario.live and self.stream and self.revision > before:
+            self.stream.effect_at = getattr(parse_intervention(intervention), "at", None)
 
     def remove(self, intervention: str) -> None:
         """Remove an intervention, given as in a link. Raises Refused."""
@@ -111,7 +115,7 @@ class Revisions:
 
         self.scenario = scenario
         self.revision += 1
-        # A page draws for each frame, so what follows a change in a live run comes in one.
+        # The playhead of a live run may be anywhere after the change, and must not jump back.
         first = KEPT_EVENTS if scenario.live and base else FIRST_EVENTS
         self.stream = RunStream(self.revision, started, base, claim, first, self._simulate)
         self._latest, self._received = self.stream, None

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from functools import lru_cache
 from hashlib import sha256
-from itertools import pairwise, starmap, takewhile
+from itertools import pairwise, takewhile
 from operator import eq
 from typing import Any, Final
 
@@ -81,7 +81,10 @@ class RollingRun(Run):
         self.forgotten = stop
 
     def branch(self, other: Scenario) -> tuple[Run, int]:
-        """As in Run, but the snapshots themselves show which of them a change leaves valid."""
+        """As in Run, but the snapshots themselves show which of them a change leaves valid.
+
+        The branch is simulated to the end of the first tick that differs.
+        """
         mine = self.scenario
         if mine._replace(do=(), until=1) != other._replace(do=(), until=1):
             return (RollingRun(other) if other.live else Run(other)), 0
@@ -94,10 +97,13 @@ class RollingRun(Run):
         made = self._resumed(other, [one for one in self._snapshots if one[0] <= count])
         made._hashes = {at: self._hashes[at] for at, _ in made._snapshots}
         made.forgotten = min(self.forgotten, count)
-        made.extend(stop - count)
-        old = self._events_between(count, stop, world)
-        pairs = zip(old, made.events[count:], strict=False)
-        return made, count + sum(takewhile(bool, starmap(eq, pairs)))
+        old, common = self._events_between(count, stop, world), count
+        while common == len(made.events) < stop and not made.done:
+            made.extend(1)
+            theirs = old[common - count : len(made.events) - count]
+            common += sum(takewhile(bool, map(eq, theirs, made.events[common:])))
+        made._snapshot_due = 0  # the next change often comes soon after this one
+        return made, common
 
     def _events_between(self, start: int, stop: int, world: World) -> list[Event]:
         """`world` is the snapshot at `start`."""

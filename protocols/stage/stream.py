@@ -85,6 +85,7 @@ class RunStream:
         self.opened = False
         self.done = False
         self.until = 0  # the tick to which the next turn extends a live run
+        self.effect_at: int | None = None  # the tick at which the user waits to see a change
         self.volume = 0  # bytes of the events of `held` that its run keeps
         self._digest = sha256()
 
@@ -151,6 +152,8 @@ class RunStream:
         if self.claim:
             known = len(run.events)
         waiting = len(run.events) - known
+        if not self.opened and waiting > 0 and run.events[-1].at == self.effect_at:
+            return  # the consequences take longer, and follow in the next frame
         if waiting < count and not run.done:
             self.simulate(run, count - waiting)
 

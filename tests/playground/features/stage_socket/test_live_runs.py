@@ -80,9 +80,20 @@ def test_a_change_keeps_all_events_before_the_first_difference(change: str) -> N
     assert talk.page.events == before
 
 
-def test_a_change_30_ticks_before_the_end_comes_in_one_frame() -> None:
+def test_the_first_frame_after_an_action_ends_with_its_tick() -> None:
     talk = played()
     talk.say(add="crash:s4@70")
+    talk.pump(1_000)
+    assert talk.page.events[-1]["at"] == 70
+    assert "node-crashed" in [event["kind"] for event in talk.page.events if event["at"] == 70]
+    talk.pump(1_000)
+    assert talk.page.done
+    assert_has_the_run(talk)
+
+
+def test_an_action_that_is_removed_30_ticks_before_the_end_takes_one_frame() -> None:
+    talk = played(f"{RAFT}&do=crash:s4@70")
+    talk.say(remove="crash:s4@70")
     assert pump(talk.session, 1_000).trace.done
 
 
