@@ -40,12 +40,13 @@ function update(element, item) {
     linked,
     tabStop,
   } = item;
-  const rest = `${at} ${label} ${recent} ${differs} ${linked} ${tabStop}`;
+  // When a long log grows, all its cells move and nothing else of them changes.
+  setAttributes(element, { transform: `translate(${at})` });
+  const rest = `${label} ${recent} ${differs} ${linked} ${tabStop}`;
   const last = lastDrawn.get(element);
   if (last?.rest === rest && last.shapes === shapes) return;
   lastDrawn.set(element, { shapes, rest });
   setAttributes(element, {
-    transform: `translate(${at})`,
     role: name && "button",
     "aria-label": name && label,
     tabindex: name && (tabStop ? 0 : -1),

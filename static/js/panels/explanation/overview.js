@@ -76,9 +76,11 @@ export function createOverview(store, hands) {
  * before the last crash is left out, because it describes a system that still had the crashed node.
  * @param {State["trace"]["events"]} events @param {number} seq @param {number[]} conflicting */
 export function explainingEvent(events, seq, conflicting) {
+  if (events[seq]?.why) return events[seq];
+  if (conflicting.length === 0) return undefined;
   const crash = events.findLastIndex(({ kind }, one) => one < seq && kind === "node-crashed");
   const since = conflicting.filter((one) => one > crash).toSorted((a, b) => events[b].at - events[a].at);
-  return [seq, ...since].map((one) => events[one]).find((one) => one?.why);
+  return since.map((one) => events[one]).find((one) => one?.why);
 }
 
 /** @param {Element[]} folds */
