@@ -35,21 +35,21 @@ COMMAND_TICKS: Final = 50
 """between two commands of the single visitor"""
 SAMPLES: Final = 40
 CLICK_MAX_MS: Final = 100
-CLICK_PAUSE_MS: Final = 300
+CLICK_PAUSE_MS: Final = 800
 VISITORS: Final = 300
 CORES_MAX: Final = 0.5
 MEMORY_MAX_MB: Final = 500
 BUTTONS: Final = {
-    "Crash or Restart": ('.node-control[data-node="s2"]', '.node-control[data-node="s2"]'),
-    "Send a command": ("#usual-request", "#state-views"),
+    "Crash or Restart": '.node-control[data-node="s2"]',
+    "Send a command": "#usual-request",
 }
-"""what is clicked, and the element whose text then shows the effect"""
-CLICK: Final = """async ([button, effect]) => {
-    const text = () => document.querySelector(effect).textContent;
-    const [before, began] = [text(), performance.now()];
+# The page counts the change in the same step in which it draws the changed run.
+CLICK: Final = """async (button) => {
+    const changes = () => document.querySelector("#changes-title").textContent;
+    const [before, began] = [changes(), performance.now()];
     document.querySelector(button).click();
     do await new Promise(requestAnimationFrame);
-    while (text() === before && performance.now() - began < 5000);
+    while (changes() === before && performance.now() - began < 5000);
     return performance.now() - began;
 }"""
 
@@ -131,7 +131,7 @@ async def one_visitor(site: Site, tick: int) -> bool:
 
 
 def in_chromium(site: Site, tick: int, button: str) -> bool:
-    """From a click to the frame that shows its effect. The run is paused."""
+    """From a click to the frame that shows its effect, while the run plays."""
     ticks = range(10, tick, COMMAND_TICKS)
     commands = "".join(f"&do=request:s1:submit:command=a@{at}" for at in ticks)
     link = f"raft/?n=5&live=1&until={tick + STEP_TICKS}&do=fire:s1.election@2{commands}"
@@ -140,6 +140,7 @@ def in_chromium(site: Site, tick: int, button: str) -> bool:
         page = launched(playwright).new_page(viewport={"width": 1366, "height": 768})
         page.goto(f"{site.url}{link}#e={count}")
         page.locator(f'#scrubber[aria-valuetext^="event {count} "]').wait_for()
+        page.locator("#play").click()
         clicks = []
         for _ in range(SAMPLES):
             page.wait_for_timeout(CLICK_PAUSE_MS)
