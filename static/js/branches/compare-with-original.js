@@ -169,7 +169,7 @@ function previousRunOf({ trace, whatif }) {
   const { past, result, ghosts, node } = whatif;
   if (!past || !result) return null;
   const split = result.divergence
-    && { seq: result.divergence.seq, text: `First difference: ${result.divergence.what}` };
+    && { seq: result.divergence.seq, text: result.divergence.what };
   const view = result.views.find((one) => one.node === node && one.seq >= 0) ?? null;
   return { events: trace.events, before: past, ghosts: result.ghosts, split, view, shown: ghosts };
 }

@@ -42,7 +42,7 @@ function draw(state, hands) {
   setText(byId("whatif-title"), `Compared with ${name}`);
   const [main, more] = outcomes(result, cellRows(state)).map((rows) => rows.length > 0 && table(rows, column));
   fill(byId("whatif-outcome"), main || el("p", { class: "muted" }, "The outcome is the same."));
-  fill(byId("whatif-body"), ...parting(result, hands), ...views(state, result, hands), more, arrows(result));
+  fill(byId("whatif-body"), ...parting(result, hands), ...views(state, result, hands), more, arrows(result, state));
 }
 
 /** @param {WhatIf} result @param {Hands} hands */
@@ -93,11 +93,11 @@ const head = (word) => el("th", { scope: "col" }, word);
 const row = (name, now, before, title) => el("tr", { title },
   el("th", { scope: "row" }, name), el("td", {}, before), el("td", {}, el("strong", {}, now)));
 
-/** @param {WhatIf} result */
-function arrows({ ghosts }) {
+/** @param {WhatIf} result @param {State} state */
+function arrows({ ghosts }, { trace }) {
   if (ghosts.length === 0) return null;
   const lines = ghosts.slice(0, MOST).map((message) =>
-    el("li", {}, `${arrowText(message)} was ${fateOf(message)}`));
+    el("li", {}, `${arrowText(message, trace)} was ${fateOf(message)}`));
   const rest = ghosts.length - lines.length;
   return el("details", {},
     el("summary", { class: "small", "data-key": "ghosts" },

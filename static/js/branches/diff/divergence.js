@@ -7,7 +7,7 @@
  * @typedef {object} Divergence
  * @property {number} seq the first event of the run now that the run before has not
  * @property {number} at
- * @property {string} what without a full stop: "lost Order 1→3"
+ * @property {string} what without a full stop: "Promise from A1 to P2 is dropped"
  * @property {string} sentence
  */
 
@@ -43,23 +43,23 @@ function wordsFor(now, before, { mine, theirs, at }) {
 const has = ({ trace }, event) =>
   trace.events.some((one) => one.at === event.at && sameEvent(one, event));
 
-/** @param {StoryMessage} message */
-export const arrowText = ({ kind, from, to }) => `${kind} ${from}→${to}`;
+/** @param {StoryMessage} message @param {Past["trace"]} trace */
+export const arrowText = ({ kind, from, to }, trace) => `${kind} from ${nodeTitle(trace, from)} to ${nodeTitle(trace, to)}`;
 
 /** What became of a message that is not what it was. @param {string} name @param {Past} now
  * @param {Past} before */
 function ofMessage(name, now, before) {
   const mine = now.story.byName.get(name);
   const theirs = before.story.byName.get(name);
-  if (mine && theirs) return turned(mine, theirs);
   const one = mine ?? theirs;
   if (!one) return name;
-  return mine ? `new: ${arrowText(one)}` : `no ${arrowText(one)}`;
+  const named = arrowText(one, now.trace);
+  if (mine && theirs) return turned(named, mine, theirs);
+  return `${named} is ${mine ? "new" : "not sent"}`;
 }
 
-/** @param {StoryMessage} mine @param {StoryMessage} theirs */
-function turned(mine, theirs) {
-  const name = arrowText(mine);
+/** @param {string} name @param {StoryMessage} mine @param {StoryMessage} theirs */
+function turned(name, mine, theirs) {
   if (mine.fate === "withheld") return `${name} is withheld`;
   if (theirs.fate === "withheld") return `${name} is not withheld`;
   if (mine.sentAt !== theirs.sentAt) return `${name} is sent ${sooner(mine.sentAt, theirs.sentAt)}`;

@@ -58,12 +58,13 @@ function barb({ x0, y0, x1, y1 }) {
 /** @param {Element} layer @param {Marks} marks @param {PreviousRun | null} here */
 function paintSplit(layer, marks, here) {
   const split = here?.split ? [here.split] : [];
-  reconcile(layer, split, ({ seq, text }) => `${seq} ${text}`, ({ text }) => svg("g", {},
+  reconcile(layer, split, ({ seq, text }) => `${seq} ${text}`, () => svg("g", {},
     [svg("path", { class: "dg-split-line" }), svg("rect", { class: "dg-split-plate", rx: 5 }),
-      svg("text", { class: "dg-split-text" }, [text])]),
+      svg("text", { class: "dg-split-text" })]),
   (group, { seq, text }) => {
     const [line, plate, words] = group.children;
-    const { y, plate: at } = layoutDifference(marks, seq, text);
+    const { y, plate: at, text: shown } = layoutDifference(marks, seq, text);
+    write(words, shown);
     setAttributes(line, { d: `M${marks.lanes.axis} ${y}H${marks.lanes.width}` });
     for (const part of [plate, words]) setAttributes(part, { display: at ? null : "none" });
     if (!at) return;

@@ -190,19 +190,30 @@ function between({ events, times: y }, at) {
 }
 
 /** The line of the first divergence: just above its event; its words where they lie on no others
- * and on no arrow, as near and as far to the left as may be. Without room there is no plate.
- * @param {Marks} marks @param {number} seq @param {string} text */
-export function layoutDifference(marks, seq, text) {
-  const { scale, lanes, settings } = marks;
+ * and on no arrow, as near and as far to the left as may be. With little room the plate only
+ * names the line, and without room there is no plate.
+ * @param {Marks} marks @param {number} seq @param {string} what differs there */
+export function layoutDifference(marks, seq, what) {
+  const { scale } = marks;
   const here = scale.y[seq] ?? scale.times.at(-1) ?? 0;
   const y = Math.max(here - Math.min(Math.max((here - (scale.times[seq - 1] ?? 0)) / 2, 8), 14), 13);
+  for (const text of [`First difference: ${what}`, "First difference"]) {
+    const plate = freePlate(marks, y, text);
+    if (plate) return { y, plate, text };
+  }
+  return { y, plate: null, text: "" };
+}
+
+/** @param {Marks} marks @param {number} y @param {string} text */
+function freePlate(marks, y, text) {
+  const { lanes, settings } = marks;
   const w = settings.measure(text) * 0.94 + 18;
   const ground = groundWithBars(marks, y - REACH_PX, y + REACH_PX);
   for (const middle of [y, y - 10, y + 10, y - 20, y + 20, y - 30, y - 40].filter((one) => one >= PLATE_HEIGHT_PX / 2)) {
     for (let x = lanes.axis + 8; x + w < Math.min(lanes.width, settings.width); x += 24) {
       const plate = box(x + w / 2, middle, w, PLATE_HEIGHT_PX);
-      if (cheapest(ground, [{ box: plate, cost: 0 }], null, 0).cost < Infinity) return { y, plate };
+      if (cheapest(ground, [{ box: plate, cost: 0 }], null, 0).cost < Infinity) return plate;
     }
   }
-  return { y, plate: null };
+  return null;
 }

@@ -44,15 +44,15 @@ test("other words under the same name are a ghost", () => {
   const truth = past([sent("1~2.Ask", 0, { body: { value: "b" } }), delivered("1~2.Ask", 2)]);
   assert.equal(changedMessages(lie.story, truth.story).length, 1);
   assert.equal(divergenceOf(lie, truth)?.sentence,
-    "Ask 1→2 says a instead of b at tick 0. That is the first difference.");
+    "Ask from Node 1 to Node 2 says a instead of b at tick 0. That is the first difference.");
 });
 
 test("the first divergence is named from either side", () => {
   const said = (now, before) => divergenceOf(now, before)?.sentence;
-  assert.equal(said(LOST, BASE), "Ask 1→2 is dropped at tick 2. That is the first difference.");
-  assert.equal(said(BASE, LOST), "Ask 1→2 is no longer dropped at tick 2. That is the first difference.");
+  assert.equal(said(LOST, BASE), "Ask from Node 1 to Node 2 is dropped at tick 2. That is the first difference.");
+  assert.equal(said(BASE, LOST), "Ask from Node 1 to Node 2 is no longer dropped at tick 2. That is the first difference.");
   const late = past([...ASK, delivered("1~3.Ask", 3), delivered("1~2.Ask", 9)]);
-  assert.equal(said(late, BASE), "Ask 1→2 arrives later at tick 2. That is the first difference.");
+  assert.equal(said(late, BASE), "Ask from Node 1 to Node 2 arrives later at tick 2. That is the first difference.");
   const down = past([...ASK, { kind: "node-crashed", node: "3", at: 1, text: "" },
     delivered("1~2.Ask", 2), dropped("1~3.Ask", 3, "crash")]);
   assert.equal(said(down, BASE), "Node 3 crashes at tick 1. That is the first difference.");
@@ -107,8 +107,10 @@ test("heights keep the order of the ticks, and a line's words stay on the page",
     assert.ok(y >= low, `tick ${at}`);
     low = y;
   }
-  const { x, w } = layoutDifference(marks, 5, "First difference: lost Ping 1→2").plate;
+  const { x, w } = layoutDifference(marks, 5, "Ping is dropped").plate;
   assert.ok(x - w / 2 > 0 && x + w / 2 < 600);
+  assert.equal(layoutDifference(marks, 5, "Ping is dropped").text, "First difference: Ping is dropped");
+  assert.equal(layoutDifference(marks, 5, "too long ".repeat(20)).text, "First difference");
 });
 
 test("ghosts are aligned by name, whatever is taken away", () => {
