@@ -8,6 +8,7 @@ from typing import Final
 from protocols.kernel.authoring.fault import AnyFault, Fault
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.values import plain
+from protocols.kernel.common.wording import quantity
 from protocols.kernel.reporting.periods import periods
 from protocols.kernel.reporting.report_shapes import (
     Budget,
@@ -65,15 +66,17 @@ def result(live: LiveRun) -> Result:
 
     The headline begins with the first violated property, safety before liveness, or else with the
     first liveness property that the run has not reached by its end. The rest is the protocol's.
-    A live run has no end in this sense.
+    A live run has no end in this sense. Its headline also says if a violation is over, and if the
+    properties hold although there are too many traitors.
     """
     rows = properties(live)
 
     def first(nature: Nature, status: str) -> PropertyLine | None:
         return next((row for row in rows if (row["type"], row["status"]) == (nature, status)), None)
 
-    if violated := first(Nature.SAFETY, "violated"):
-        return {"broken": True, "text": violated["reason"] or ""}
+    unsafe = first(Nature.SAFETY, "violated")
+    if unsafe and not (live.scenario.live and live.world.verdicts[rows.index(unsafe)] is None):
+        return {"broken": True, "text": unsafe["reason"] or ""}
     if live.world.now < 0:
         return {"broken": False, "text": ""}
     protocol, ended = live.scenario.protocol, bool(live.world.ended) and not live.scenario.live
@@ -89,7 +92,19 @@ def result(live: LiveRun) -> Result:
         text = f"{violated['reason']} {text}" if text else violated["reason"] or ""
     elif ended and (unmet := first(Nature.LIVENESS, "pending")):
         text = f"{unmet['title']} is not reached. {text or unmet['reason']}"
-    return {"broken": bool(violated), "text": text}
+    elif live.scenario.live and not unsafe:
+        text = f"{text} {_too_many_traitors(live)}".strip()
+    if unsafe:
+        text = f"At tick {unsafe['at']}: {unsafe['reason']}" + (text and f" Now: {text}")
+    return {"broken": bool(violated or unsafe), "text": text}
+
+
+def _too_many_traitors(live: LiveRun) -> str:
+    count, most = len(live.world.traitors), live.budget.nodes
+    if count <= most or Fault.TRAITOR not in live.budget.counting:
+        return ""
+    traitors = quantity(count, "traitor")
+    return f"With {traitors}, nothing is guaranteed: the protocol tolerates {most}."
 
 
 def counts(live: LiveRun) -> Counts:

@@ -69,6 +69,27 @@ def test_a_live_run_with_nothing_to_do_waits() -> None:
     assert "until you act" in run.tell(-1)
 
 
+def test_the_result_of_a_live_run_says_when_a_violation_is_over() -> None:
+    split = parse("bully/?live=1&do=cut:1,2/3,4,5@1&do=request:1:elect@2")
+    both = "Node 2 and Node 5 lead at the same time."
+    assert Run(split).finish().report()["result"] == {"broken": True, "text": both}
+    healed = Run(split.add("heal@20").add("request:3:elect@21")).finish()
+    tick = next(event.at for event in healed.events if event.kind == "property-violated")
+    result = healed.report()["result"]
+    assert result["broken"]
+    assert result["text"].startswith(f"At tick {tick}: {both} Now: Node 5 ")
+
+
+def test_the_result_of_a_live_run_warns_of_too_many_traitors() -> None:
+    one = parse("byzantine-generals/?n=4&m=1&live=1&do=traitor:0:mislead")
+    texts = [
+        Run(scenario).finish().report()["result"]["text"]
+        for scenario in (one, one.add("traitor:3:mislead"))
+    ]
+    assert "guaranteed" not in texts[0]
+    assert texts[1].endswith("With 2 traitors, nothing is guaranteed: the protocol tolerates 1.")
+
+
 def test_searches_and_measurements_use_the_run_that_ends() -> None:
     assert measure(parse(f"{RAFT}&live=1&until=900"), 2) == measure(parse(RAFT), 2)
     *_, finding = find(toys.parse("office/?live=1&do=request:1:tell:to=2,text=green@1"))
