@@ -191,7 +191,7 @@ class Customer(Client):
     chips = ("news",)
     news: str | None = durable(None)
 
-    @request("Send the order again")
+    @request("Send a duplicate of the order")
     def order_again(self) -> None:
         """{self} sends the same order again."""
         why = "the customer is impatient; a repeated order starts no second workflow"

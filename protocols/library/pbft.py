@@ -47,7 +47,8 @@ propose every prepared operation again with the same sequence number.
 
 The client signs all its operations before the run starts. A lying replica can therefore propose an
 operation too early, but cannot invent an operation. The replicas take no checkpoints, so every new
-view starts again at sequence number 1.
+view starts again at sequence number 1. A backup does not forward a request to the primary, because
+the client repeats its request to all replicas.
 
 ## What to look for
 
@@ -72,6 +73,7 @@ from typing import Any
 
 from protocols.kernel import (
     FINAL,
+    GONE,
     HELD,
     MISSING,
     Action,
@@ -691,7 +693,10 @@ class PBFT(byzantine_replication.ReplicatedService):
                 asking.append(f"{one.title} has {requests} requests for view {one.view}.")
         return Tally(rows, notes=notes, caption=asking[0] if asking else "")
 
-    @state_view("What has each replica executed?", final="executed", held="committed")
+    @state_view(
+        "What has each replica executed?", final="executed", held="committed",
+        gone="lost in a crash", keep=GONE,
+    )  # fmt: skip
     def executions(self, view: Scene) -> Grid | None:
         """Appears with the first commit."""
         rows: dict[int, dict[str, Cell]] = {}
