@@ -164,7 +164,7 @@ def test_a_lie_by_hand(opened: Callable[[str], Stage]):
     stage.after(stage.page.locator("#undo").click)
     stage.grasp("2~1.Order", 0.3)
     stage.action("say").click()
-    stage.menu.get_by_label("Says").select_option("nothing")
+    stage.menu.get_by_label("The traitor sends").select_option("nothing")
     stage.after(stage.menu.get_by_role("button", name="Change what it says", exact=True).click)
     made(stage, "say:2~1.Order:nothing")
     assert len(stage.changes()) == 2

@@ -131,11 +131,8 @@ function wordFields(message, description) {
 /** @param {Field[]} words @returns {Field} */
 function silence(words) {
   const nothing = { value: "nothing", label: "nothing" };
-  if (words.length === 0) {
-    return { name: "or", label: "Says", type: "choice", value: "nothing", choices: [nothing] };
-  }
-  const choices = [{ value: "", label: "what is chosen above" }, nothing];
-  return { name: "or", label: "Says", type: "choice", value: "", choices };
+  const choices = words.length === 0 ? [nothing] : [{ value: "", label: "the changed message" }, nothing];
+  return { name: "or", label: "The traitor sends", type: "choice", value: choices[0].value, choices };
 }
 
 /** @param {Field[]} words @param {Values} values */

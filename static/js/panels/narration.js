@@ -72,14 +72,15 @@ export function narratedEvent(events, count) {
 /** A property's verdict follows the event that caused it, and that event names the nodes. */
 const ROUTINE = new Set([...KEPT, "property-pending", "property-satisfied"]);
 
-/** The index of the last event that is not routine, such as a heartbeat and its timer, or a late
- * reply that changes nothing. @param {State} state */
-export function latestNews({ trace: { events }, story, count }) {
+/** The index of the last event that is not routine, such as a heartbeat and its timer, a late
+ * reply that changes nothing, or a message that a timer sends to a node that is down. @param {State} state */
+export function latestNews({ trace: { events }, story, count, now }) {
   for (let seq = count - 1; seq >= 0; seq -= 1) {
     const { kind, message = "", by, state = {} } = events[seq];
     const sending = events[kind === "timer-fired" ? seq + 1 : story.byName.get(message)?.sent ?? seq];
     const weight = sending?.arrow?.weight;
-    const ignored = kind === "message-delivered" && weight === "reply" && Object.keys(state).length === 0;
+    const futile = sending?.cause?.startsWith("fired ") && now.nodes[sending.to ?? ""]?.up === false;
+    const ignored = (futile || (kind === "message-delivered" && weight === "reply")) && Object.keys(state).length === 0;
     if (by === "you" || !(ROUTINE.has(kind) || weight === "quiet" || ignored)) return seq;
   }
   return -1;

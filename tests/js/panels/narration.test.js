@@ -24,6 +24,19 @@ test("a running cluster's news is the election, not a late vote or a property th
   assert.deepEqual([3, 4, 5, 6].map((count) => latestNews({ trace: { events }, story, count })), [2, 2, 2, 5]);
 });
 
+test("what a timer sends again to a node that is down is no news", () => {
+  const again = { message: "again", to: "2", cause: "fired 1.beat", arrow: { weight: "request" } };
+  const events = [
+    { kind: "request-made" },
+    { kind: "timer-fired" },
+    { kind: "message-sent", ...again },
+    { kind: "message-dropped", message: "again", by: "crash" },
+  ];
+  const story = { byName: new Map([["again", { sent: 2 }]]) };
+  const news = (up) => latestNews({ trace: { events }, story, count: 4, now: { nodes: { 2: { up } } } });
+  assert.deepEqual([news(false), news(true)], [0, 3]);
+});
+
 test("narration has a word for what an event is", () => {
   assert.deepEqual(toneOf(EVENTS[13]), ["bad", "Broken"]);
   assert.deepEqual(toneOf(EVENTS[9]), ["traitor", "Lie"]);
