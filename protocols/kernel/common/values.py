@@ -31,7 +31,6 @@ class FrozenDict(tuple[Any, ...]):
 new_tuple: Final = tuple.__new__
 CONTAINERS: Final = (tuple, frozenset)
 ATOMS: Final = frozenset({str, int, bool, type(None)})
-_NAMES: Final = frozenset({str, int})
 canonical_json: Final = json.JSONEncoder(
     sort_keys=True, separators=(",", ":"), ensure_ascii=False, check_circular=False
 ).encode
@@ -126,12 +125,7 @@ def plain(value: Any) -> Any:
     if kind in ATOMS:
         return value
     if kind is FrozenDict:
-        return {
-            str(key) if type(key) in _NAMES else text(key): (
-                item if type(item) in ATOMS else plain(item)
-            )
-            for key, item in value
-        }
+        return {text(key): plain(item) for key, item in value}
     if kind is frozenset:
         return [plain(item) for item in sorted(value, key=order)]
     if kind is FrozenList or kind is tuple:
@@ -142,6 +136,8 @@ def plain(value: Any) -> Any:
 
 def text(value: Any) -> str:
     """A frozen value as text, in a sentence or as a key: the path (0, 2) reads `0.2`."""
+    if type(value) in (str, int):
+        return str(value)
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, FrozenDict):

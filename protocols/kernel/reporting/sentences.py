@@ -304,7 +304,7 @@ def timer_title(places: Mapping[str, Place], timer: str) -> str:
     """The timer's name in a sentence: `s1.election.2` is the “election timeout”."""
     node, name = timer.split(".")[:2]
     titles = places[node].seat.role.handlers.timer_titles
-    return titles[name] if name in titles else f"{_words(name)} timer"
+    return titles.get(name, f"{_words(name)} timer")
 
 
 def request_label(places: Mapping[str, Place], node: str, request: str) -> str:
