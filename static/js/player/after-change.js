@@ -52,6 +52,16 @@ function shows({ kind, at, node, message, timer }, intervention) {
   );
 }
 
+/** Whether the events that have arrived decide `countAfterAction`. The first frame after an action
+ * ends with the tick of its effect.
+ * @param {Position} position @param {WireEvent[]} events @param {string[]} added */
+export function hasEffectArrived({ tick }, events, added) {
+  const last = events.at(-1)?.at ?? 0;
+  const latest = events.slice(events.findLastIndex(({ at }) => at < last) + 1);
+  const isShown = (/** @type {string} */ one) => tickOf(one) === last && latest.some((event) => shows(event, one));
+  return last > tick + 1 || (added.length > 0 && added.every(isShown));
+}
+
 /** How many events of the new run the user has seen, and whether he has seen others after them.
  * @param {Position} position @param {WireEvent[]} events */
 function commonPast({ events: before, count }, events) {

@@ -1,7 +1,7 @@
 // The run that the stage shows: takes in its frames, keeps the playhead in the right place when the run
 // changes, and does what a person asks for: another moment, a change, another run, the way back.
 import { nextTick } from "../interventions/intervention.js";
-import { tickOf } from "./after-change.js";
+import { hasEffectArrived, tickOf } from "./after-change.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import {
   AHEAD_TICKS, goesOn, isLive, playbackOptions, sameSettings, untilNeeded, untilOf, withoutUntil, withUntil,
@@ -221,7 +221,7 @@ function countIn(session, trace, count) {
   const { wanted } = session;
   if (wanted === null || (isLive(trace) && isReplaced(session))) return Math.min(count, trace.events.length);
   const arrived = typeof wanted === "number" ? trace.events.length >= wanted
-    : wanted !== "best" && "added" in wanted && (trace.events.at(-1)?.at ?? 0) > wanted.tick + 1;
+    : wanted !== "best" && "added" in wanted && hasEffectArrived(wanted, trace.events, wanted.added);
   if (arrived || trace.done) session.wanted = null;
   const { description } = session.parts.store.get();
   return countToShow(wanted, trace.events, presetTick(description, trace.header?.text));

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { nextRequest } from "../../../static/js/panels/request-button.js";
-import { countAfterAction, tickOf } from "../../../static/js/player/after-change.js";
+import { countAfterAction, hasEffectArrived, tickOf } from "../../../static/js/player/after-change.js";
 import { restarted, untilNeeded, withUntil } from "../../../static/js/player/live.js";
 import { scenariosBetween, takeArrived, withSent } from "../../../static/js/player/sent-changes.js";
 import { delivered, sent } from "../runs.js";
@@ -44,6 +44,17 @@ test("the playhead goes past an action's own step, or back to the first differen
     2,
   );
   assert.deepEqual(["crash:1@12", "cut:1~2@3-9", "crash:12@12~2.A", "drop:1~2.A"].map(tickOf), [12, 3, -1, -1]);
+});
+
+test("a frame that ends with the tick of an action decides the playhead's place", () => {
+  const position = { events: EVENTS, count: 3, tick: 4 };
+  const upTo = (...last) => [...EVENTS.slice(0, 3), ...last];
+  const request = { kind: "request-made", node: "1", at: 5 };
+  const lists = [upTo(), upTo(sent("2~1.C", 5)), upTo(request, sent("1~2.C", 5)), EVENTS];
+  assert.deepEqual(
+    lists.map((events) => hasEffectArrived(position, events, ["request:1:go@5"])),
+    [false, false, true, true],
+  );
 });
 
 test("sent changes are kept until their run arrives, and each has its own Undo", () => {
