@@ -112,7 +112,7 @@ class Run:
 
     def tell(self, number: int) -> str:
         """A sentence for the event with that number."""
-        return self._narrator.tell(self._simulation.live.events[number])
+        return self._narrator.tell(self.events[number])
 
     @property
     def texts(self) -> list[str]:
