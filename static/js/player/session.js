@@ -182,8 +182,7 @@ function startRun(session, old, { header, keep }, changes = []) {
   session.wanted ??= positionAfterAction(session, old, changes) ?? positionInOtherRun(session, old, keep);
   const same = header?.live ? withoutUntil(text) === withoutUntil(history.current()) : text === history.current();
   if (old.header && !same) {
-    // Undo keeps the time of a live run, so the old address needs no exact position while it plays.
-    if (session.timer !== undefined && !(isLive(old) && store.get().playing)) writeAddress(session);
+    writeAddress(session);
     for (const one of [...scenariosBetween(text, changes), text]) history.push(one, session.untouched ? null : store.get().count);
   } else history.settle(text);
   store.set({ scenario: text, canUndo: history.canUndo(), canRedo: history.canRedo(), full: false });
