@@ -81,7 +81,7 @@ class RunDiff:
         for seq, line in enumerate(run.lines[start:upto], start):
             if size > FRAME_BYTES:
                 return entries, seq
-            place = seq if seq < self.shared else self._place(seq, line) if self._places else None
+            place = seq if seq < self.shared else self._place(seq, line)
             if place is None:
                 entries.append(line[:-1] + _asides(run.beside(seq), run.tell(seq)))
                 size += len(entries[-1])
@@ -92,7 +92,7 @@ class RunDiff:
         return entries, upto
 
     def _place(self, seq: int, line: bytes) -> int | None:
-        place = self._places.get(line)
+        place = self._places.get(line) if self._places else None
         if place is None or self.base is None:
             return None
         return place if _same_asides(self.base.run, place, self.run, seq) else None

@@ -66,17 +66,19 @@ def result(live: LiveRun) -> Result:
 
     The headline begins with the first violated property, safety before liveness, or else with the
     first liveness property that the run has not reached by its end. The rest is the protocol's.
-    A live run has no end in this sense. Its headline also says if a violation is over, and if the
-    properties hold although there are too many traitors.
+    A live run has no end in this sense. Its headline describes a violation as it is now, or says
+    that it is over, and warns if the properties hold although there are too many traitors.
     """
     rows = properties(live)
 
     def first(nature: Nature, status: str) -> PropertyLine | None:
         return next((row for row in rows if (row["type"], row["status"]) == (nature, status)), None)
 
-    unsafe = first(Nature.SAFETY, "violated")
-    if unsafe and not (live.scenario.live and live.world.verdicts[rows.index(unsafe)] is None):
-        return {"broken": True, "text": unsafe["reason"] or ""}
+    for row, verdict in zip(rows, live.world.verdicts, strict=False):
+        reason = verdict if live.scenario.live else row["reason"]
+        if (row["type"], row["status"]) == (Nature.SAFETY, "violated") and reason is not None:
+            return {"broken": True, "text": str(reason)}
+    earlier = first(Nature.SAFETY, "violated")
     if live.world.now < 0:
         return {"broken": False, "text": ""}
     protocol, ended = live.scenario.protocol, bool(live.world.ended) and not live.scenario.live
@@ -92,11 +94,11 @@ def result(live: LiveRun) -> Result:
         text = f"{violated['reason']} {text}" if text else violated["reason"] or ""
     elif ended and (unmet := first(Nature.LIVENESS, "pending")):
         text = f"{unmet['title']} is not reached. {text or unmet['reason']}"
-    elif live.scenario.live and not unsafe:
+    elif live.scenario.live and not earlier:
         text = f"{text} {_too_many_traitors(live)}".strip()
-    if unsafe:
-        text = f"At tick {unsafe['at']}: {unsafe['reason']}" + (text and f" Now: {text}")
-    return {"broken": bool(violated or unsafe), "text": text}
+    if earlier:
+        text = f"At tick {earlier['at']}: {earlier['reason']}" + (text and f" Now: {text}")
+    return {"broken": bool(violated or earlier), "text": text}
 
 
 def _too_many_traitors(live: LiveRun) -> str:

@@ -80,6 +80,12 @@ def test_the_result_of_a_live_run_says_when_a_violation_is_over() -> None:
     assert result["text"].startswith(f"At tick {tick}: {both} Now: Node 5 ")
 
 
+def test_the_result_of_a_live_run_describes_a_lasting_violation_as_it_is_now() -> None:
+    split = "bully/?live=1&do=cut:1,2/3,4,5@1&do=request:1:elect@2&do=crash:5@20"
+    result = Run(parse(split)).finish().report()["result"]
+    assert result == {"broken": True, "text": "Node 2 leads, although Node 4 is alive."}
+
+
 def test_the_result_of_a_live_run_warns_of_too_many_traitors() -> None:
     one = parse("byzantine-generals/?n=4&m=1&live=1&do=traitor:0:mislead")
     texts = [
