@@ -8,6 +8,7 @@ import { conflictingEvents } from "../../run/causal-cone.js";
 import { faultsWord, nodeTitle, plural } from "../../text/format.js";
 import { verdictOf } from "../../text/verdict.js";
 import { button, byId, el, fill, icon, setText, show } from "../../ui/dom.js";
+import { reconcile } from "../../ui/svg.js";
 
 /** @typedef {import("../../store.js").Store} Store */
 /** @typedef {import("../../store.js").State} State */
@@ -27,8 +28,6 @@ import { button, byId, el, fill, icon, setText, show } from "../../ui/dom.js";
 export function createOverview(store, hands) {
   let drawnVerdicts = "";
   let causesOpen = false;
-  /** @type {Map<string, HTMLElement>} */
-  let changeRows = new Map();
 
   /** Most steps change no verdict, and then nothing is drawn. @param {State} state */
   function drawProperties(state) {
@@ -67,7 +66,7 @@ export function createOverview(store, hands) {
   store.watch(["trace", "branches", "aim"], (state) => {
     drawScenario(state);
     fill(byId("bug"), bugNotice(state, hands));
-    changeRows = drawFaults(state, hands, changeRows);
+    drawFaults(state, hands);
   });
   openOneAtATime([...byId("overview-foot").querySelectorAll(":scope > details")]);
 }
@@ -162,35 +161,26 @@ function drawOthers(others, anyBroken, { select }) {
 }
 
 /** The interventions of the run, and how many faults the protocol tolerates.
- * Free play can have hundreds, so only the rows that differ are removed and added.
- * @param {State} state @param {Hands} hands @param {Map<string, HTMLElement>} drawn
- * @returns {Map<string, HTMLElement>} the rows, by what they say */
-function drawFaults({ trace }, { remove }, drawn) {
+ * @param {State} state @param {Hands} hands */
+function drawFaults({ trace }, { remove }) {
   const changes = trace.header?.do ?? [];
   const idle = new Set((trace.report?.ineffective ?? []).map((/** @type {{text: string}} */ one) => one.text));
   const takeBack = (/** @type {string[]} */ ...texts) => {
     byId("changes-title").parentElement?.focus(); // the pressed button will be gone
     remove(texts);
   };
-  const rows = new Map(changes.map(({ text, sentence }) => {
-    const key = `${text} ${sentence} ${idle.has(text)}`;
-    return [key, drawn.get(key) ?? el("li", { class: idle.has(text) ? "idle" : "", title: text },
+  const row = (/** @type {{text: string, sentence: string}} */ { text, sentence }) =>
+    el("li", { class: idle.has(text) ? "idle" : "", title: text },
       el("p", {}, sentence, idle.has(text) && el("span", { class: "idle-word" }, "This has no effect in this run.")),
       button({ class: "button button-small button-icon button-quiet", "data-key": `remove ${text}`,
-        "aria-label": `Remove: ${sentence}` }, () => takeBack(text), icon("close")))];
-  }));
-  for (const [key, row] of drawn) if (!rows.has(key)) row.remove();
-  let next = byId("changes-list").firstElementChild;
-  for (const row of rows.values()) {
-    if (row === next) next = row.nextElementSibling;
-    else byId("changes-list").insertBefore(row, next);
-  }
+        "aria-label": `Remove: ${sentence}` }, () => takeBack(text), icon("close")));
+  reconcile(byId("changes-list"), changes, ({ text }) => text, row, () => {},
+    ({ text, sentence }) => `${sentence} ${idle.has(text)}`);
   setText(byId("changes-title"), `Faults and requests: ${changes.length || "none"}`);
   fill(byId("changes-foot"),
     changes.length > 1 && button({ class: "button button-small", "data-key": "remove all" },
       () => takeBack(...changes.map(({ text }) => text)), "Remove all"),
     budget(trace));
-  return rows;
 }
 
 /** @param {State["trace"]} trace */
