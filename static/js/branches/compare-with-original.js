@@ -44,8 +44,12 @@ export function createComparison(parts) {
    * @type {{text: string, past: Past} | null} */
   let beforeEdit = null;
 
-  const put = (/** @type {Partial<Comparison>} */ patch) =>
-    store.set({ whatif: { ...store.get().whatif, ...patch } });
+  /** @param {Partial<Comparison>} patch */
+  function put(patch) {
+    const { whatif } = store.get();
+    const differs = Object.entries(patch).some(([key, value]) => Reflect.get(whatif, key) !== value);
+    if (differs) store.set({ whatif: { ...whatif, ...patch } });
+  }
 
   /** A live run stays the same run as it grows. @param {string} text */
   const identity = (text) => (isLive(store.get().trace) ? withoutUntil(text) : text);

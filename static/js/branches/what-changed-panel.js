@@ -25,14 +25,15 @@ const MOST_CELLS = 2;
 /** @param {Store} store @param {Hands} hands */
 export function createWhatChangedPanel(store, hands) {
   byId("ghosts").addEventListener("click", hands.toggle);
+  store.watch(["whatif", "trace"], ({ whatif: { ghosts, result }, trace }) =>
+    set(byId("ghosts"), { "aria-pressed": String(ghosts && (!trace.header?.live || result !== null)) }));
   store.watch(["whatif"], (state) => draw(state, hands));
 }
 
 /** @param {State} state @param {Hands} hands */
 function draw(state, hands) {
-  const { result, ghosts } = state.whatif;
+  const { result } = state.whatif;
   show(byId("whatif"), result !== null);
-  set(byId("ghosts"), { "aria-pressed": String(ghosts && (!state.trace.header?.live || result !== null)) });
   show(byId("differences"), result !== null);
   if (!result) return;
   const { branches, description, whatif: { other } } = state;

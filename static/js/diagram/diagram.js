@@ -58,7 +58,7 @@ import { setAttributes, textMeasure } from "../ui/svg.js";
 
 const FONT = "600 13px system-ui, sans-serif";
 /** A live run is laid out from at least so many events above what is drawn. */
-const PAST_EVENTS = 128;
+const PAST_EVENTS = 16;
 /** A phone on its side, where diagram.css makes the heads lower. */
 const LOW_WINDOW = "(max-height: 27rem) and (pointer: coarse)";
 
@@ -91,11 +91,10 @@ export function createDiagram(root, callbacks = {}) {
   /** Each change makes a new layout, which would be slow with all the past of a long live run. */
   function firstNeeded() {
     if (!view.trace.header?.live) return 0;
-    const { from, to } = eye.sight();
     const { length } = view.trace.events;
-    const top = Math.min(countAt(marks.scale.times, from - (to - from) / 2), length);
+    const top = Math.min(countAt(marks.scale.times, eye.wanted().from), length);
     // The further back, the larger the steps, so that scrolling up needs few layouts.
-    const step = 2 ** Math.floor(Math.log2(Math.max(length - top, 2 * PAST_EVENTS) / 2));
+    const step = 2 ** Math.floor(Math.log2(Math.max((length - top) / 8, PAST_EVENTS)));
     return Math.max(Math.floor((top - PAST_EVENTS) / step), 0) * step;
   }
 
@@ -165,7 +164,7 @@ export function createDiagram(root, callbacks = {}) {
     // Panels repeat what the diagram already knows; only a run may have grown in place.
     if (!next.trace && known.every(([key, value]) => Reflect.get(view, key) === value)) return;
     const stood = now();
-    const moved = next.count !== undefined && next.count !== before && view.rate === 0;
+    const moved = next.count !== undefined && next.count !== before && (view.rate === 0 || marks.live);
     Object.assign(view, Object.fromEntries(known), moved ? { fraction: 0 } : {});
     if (!view.trace.header) return; // the page would have to lay itself out for nothing
     const { times } = marks.scale;
@@ -188,7 +187,9 @@ export function createDiagram(root, callbacks = {}) {
   /** @param {number} count @param {number} fraction @param {number} rate @param {Spot} [spot] */
   function advance(count, fraction, rate, spot) {
     const before = view.count;
-    const turned = count !== before || rate !== view.rate || spot?.tick !== view.spot?.tick;
+    // After an action the playhead stops only until the consequences have arrived.
+    const waits = rate === 0 && marks.live && !marks.done;
+    const turned = count !== before || (rate !== view.rate && !waits) || spot?.tick !== view.spot?.tick;
     const shifted = spot?.place !== view.spot?.place;
     Object.assign(view, { count, fraction, rate, spot: spot ?? null });
     // Scrolling comes first, or a jump would draw the old place and then the new one.

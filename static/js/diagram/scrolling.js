@@ -6,7 +6,7 @@
  */
 
 import { prefersLessMotion } from "./draw/playhead-animation.js";
-import { FAST } from "../player/playback.js";
+import { FAST, frameAfter } from "../player/playback.js";
 
 /** The paper is drawn in strips, so many to what is in sight; and some of the next ones is drawn
  * too. So the drawing depends on where the paper stands, and not on how it came there. */
@@ -33,6 +33,8 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   let jumping;
   /** @type {ReturnType<typeof setTimeout> | undefined} runs until the paper rests */
   let scrolling;
+  /** Withdraws a smooth scroll that has not begun. */
+  let withdraw = () => {};
   let left = 0;
   let follows = true;
   const ended = new AbortController();
@@ -79,8 +81,13 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   /** @param {number} y @param {boolean} smooth */
   function scrollTo(y, smooth) {
     const near = Math.abs(y - top()) < high() * 1.5;
-    const behavior = smooth && near && !prefersLessMotion() ? "smooth" : "auto";
-    scroller.scrollTo({ top: Math.max(y, 0), behavior });
+    withdraw();
+    if (smooth && near && !prefersLessMotion()) {
+      // Scrolling makes the browser lay out the page, which it does in the next frame anyway.
+      withdraw = frameAfter(() => scroller.scrollTo({ top: Math.max(y, 0), behavior: "smooth" }), 0);
+      return;
+    }
+    scroller.scrollTo({ top: Math.max(y, 0), behavior: "auto" });
     scrolled = null;
     if (near) return;
     clearTimeout(jumping);
@@ -118,6 +125,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   }
 
   return {
+    wanted,
     range: () => (drawn = wanted()),
     reveal,
     isJumping: () => jumping !== undefined,
@@ -136,6 +144,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     close() {
       clearTimeout(jumping);
       clearTimeout(scrolling);
+      withdraw();
       ended.abort();
       resized.disconnect();
     },

@@ -80,7 +80,7 @@ function commonLength(one, other) {
 
 /** Asks for the next frame once so many milliseconds have passed; answers how to withdraw that.
  * @param {(now: number) => void} callback @param {number} ms @returns {() => void} */
-function frameAfter(callback, ms) {
+export function frameAfter(callback, ms) {
   let asked = 0;
   const ask = () => { asked = requestAnimationFrame(callback); };
   const timer = ms > FRAME ? setTimeout(ask, ms - FRAME) : ask();

@@ -174,6 +174,9 @@ function prepareLive(session, trace) {
 /** Whether another run was asked for; `wanted` is then a position in that run. @param {Session} session */
 const isReplaced = ({ sent }) => sent.some(({ added, removed }) => added.length + removed.length === 0);
 
+/** @param {SentChange[]} changes */
+const isAction = (changes) => changes.some(({ added, removed }) => added.length + removed.length > 0);
+
 /** A new revision: where to stand in it, and the address it has.
  * @param {Session} session @param {Trace} old @param {Beginning} frame @param {SentChange[]} [changes] */
 function startRun(session, old, { header, keep }, changes = []) {
@@ -182,7 +185,7 @@ function startRun(session, old, { header, keep }, changes = []) {
   session.wanted ??= positionAfterAction(session, old, changes) ?? positionInOtherRun(session, old, keep);
   const same = header?.live ? withoutUntil(text) === withoutUntil(history.current()) : text === history.current();
   if (old.header && !same) {
-    writeAddress(session);
+    if (!isLive(old) || !isAction(changes)) writeAddress(session);
     for (const one of [...scenariosBetween(text, changes), text]) history.push(one, session.untouched ? null : store.get().count);
   } else history.settle(text);
   store.set({ scenario: text, canUndo: history.canUndo(), canRedo: history.canRedo(), full: false });
@@ -194,7 +197,7 @@ function positionAfterAction(session, old, changes) {
   const { store, hasTask } = session.parts;
   const { count, tick, playing } = store.get();
   const added = changes.flatMap((one) => one.added);
-  if (added.length === 0 && changes.every(({ removed }) => removed.length === 0)) return null;
+  if (!isAction(changes)) return null;
   if (!isLive(old)) {
     const isNow = added.some((one) => tickOf(one) === viewOf(store).next);
     if (hasTask?.() || !(isNow || playing)) return null;
@@ -297,11 +300,13 @@ function act(session, { add, remove, also = [] }) {
   const change = { added, removed: remove };
   if (until === null && added.length + remove.length === 1) {
     session.sent.push({ ...change, id: added.length ? socket.add(added[0]) : socket.remove(remove[0]) });
-    return;
+  } else {
+    const changed = withChanges(withSent(store.get().scenario, session.sent), remove, added);
+    const text = until === null ? changed : withUntil(changed, until);
+    session.sent.push({ ...change, text, id: socket.open(opening(session, text)) });
   }
-  const changed = withChanges(withSent(store.get().scenario, session.sent), remove, added);
-  const text = until === null ? changed : withUntil(changed, until);
-  session.sent.push({ ...change, text, id: socket.open(opening(session, text)) });
+  // Saving the entry for Undo takes milliseconds, which the page has while it waits for the server.
+  if (isLive(session.trace)) writeAddress(session);
 }
 
 /** An action at the end of a run that is not live gets so many ticks, if it has less than half of them. */

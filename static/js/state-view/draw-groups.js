@@ -15,7 +15,7 @@ import { reconcile, setAttributes, svg, write } from "../ui/svg.js";
  */
 
 const BASELINE_EM = 0.35;
-/** @type {WeakMap<Element, {shapes: ViewGroup["shapes"], rest: string}>} */
+/** @type {WeakMap<Element, {at: ViewGroup["at"], shapes: ViewGroup["shapes"], rest: string}>} */
 const lastDrawn = new WeakMap();
 
 /** @param {Element} picture @param {Drawn[]} items */
@@ -40,12 +40,12 @@ function update(element, item) {
     linked,
     tabStop,
   } = item;
-  // When a long log grows, all its cells move and nothing else of them changes.
-  setAttributes(element, { transform: `translate(${at})` });
   const rest = `${label} ${recent} ${differs} ${linked} ${tabStop}`;
   const last = lastDrawn.get(element);
+  lastDrawn.set(element, { at, shapes, rest });
+  // When a long log grows, all its cells move and nothing else of them changes.
+  if (last?.at !== at) setAttributes(element, { transform: `translate(${at})` });
   if (last?.rest === rest && last.shapes === shapes) return;
-  lastDrawn.set(element, { shapes, rest });
   setAttributes(element, {
     role: name && "button",
     "aria-label": name && label,

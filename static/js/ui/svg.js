@@ -10,7 +10,8 @@ const SVG = "http://www.w3.org/2000/svg";
 /** Sets what differs; null, undefined and false take the attribute away.
  * @param {Element} element @param {Attributes} attributes */
 export function setAttributes(element, attributes) {
-  for (const [name, value] of Object.entries(attributes)) {
+  for (const name in attributes) {
+    const value = attributes[name];
     const text = value === null || value === undefined || value === false ? null : String(value);
     if (text === null) element.removeAttribute(name);
     else if (element.getAttribute(name) !== text) element.setAttribute(name, text);

@@ -53,7 +53,7 @@ export function createLayers(root) {
   const more = html("p", { class: "dg-more" });
   const legend = html("p", { class: "dg-key", "aria-hidden": "true" });
   root.replaceChildren(scroller, legend, more);
-  return { root, scroller, heads, nodes, gaps, paper, sheet, front, axis, ticks, layers, folds, more,
+  return { root, scroller, heads, nodes, gaps, paper, sheet, axis, ticks, layers, folds, more,
     legend, ...moving };
 }
 

@@ -19,10 +19,11 @@ export function drawPaper(frame, marks, view, state) {
 }
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view */
-export function sizePaper({ root, paper, sheet, front, heads, axis, ticks }, marks, view) {
+export function sizePaper({ root, paper, sheet, heads, axis, ticks }, marks, view) {
   const size = { width: marks.lanes.width, height: paperHeight(marks, view) };
   if (isDrawn(paper, marks.lanes, size.height, view.spoilers)) return;
-  for (const each of [sheet, front]) setAttributes(each, size);
+  // The other sheets overflow instead: a new size makes the browser lay out all their texts again.
+  setAttributes(sheet, size);
   setAttributes(ticks, { width: marks.lanes.axis, height: size.height });
   for (const each of [paper, heads]) each.style.width = `${size.width}px`;
   for (const each of [paper, axis]) each.style.height = `${size.height}px`;

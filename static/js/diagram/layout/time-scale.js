@@ -20,7 +20,7 @@ const LINE = 18;
 const PLATE_PX = 12;
 /** Room for the sentence about the end of the run. */
 const FOOT_PX = 32;
-const CHECKPOINT_EVENTS = 256;
+const CHECKPOINT_EVENTS = 128;
 
 /** How high the band of a folded stretch is. */
 export const FOLD = 30;

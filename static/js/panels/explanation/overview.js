@@ -63,8 +63,8 @@ export function createOverview(store, hands) {
 
   store.watch(["trace", "count"], drawProperties);
   store.watch(["trace", "count", "selection", "playing"], drawWhy);
-  store.watch(["trace", "branches", "aim"], (state) => {
-    drawScenario(state);
+  store.watch(["trace", "branches", "aim"], drawScenario);
+  store.watch(["trace"], (state) => {
     fill(byId("bug"), bugNotice(state, hands));
     drawFaults(state, hands);
   });
