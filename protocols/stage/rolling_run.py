@@ -26,6 +26,8 @@ KEPT_EVENTS: Final = 256
 """events that stay at least, which is more than a page has ahead of its playhead"""
 RECENT_SPACING: Final = 96
 """events between two snapshots"""
+TICKS_AFTER_CHANGE: Final = 4
+"""ticks after a change that each get a snapshot, because the next change often comes soon"""
 FORGOTTEN_SPACING: Final = 4_096
 """events between two snapshots that stay when their events are forgotten"""
 
@@ -38,6 +40,7 @@ class RollingRun(Run):
 
     _last_report: tuple[object, dict[str, Any]] = (None, {})  # with its `report_basis`
     _last_hash: tuple[int, Hash] = (0, sha256())  # with its number of events
+    _changed_at = -TICKS_AFTER_CHANGE  # the first tick that differs from the run before
 
     def __init__(self, scenario: Scenario) -> None:
         """Simulates nothing yet."""
@@ -102,7 +105,9 @@ class RollingRun(Run):
             made.extend(1)
             theirs = old[common - count : len(made.events) - count]
             common += sum(takewhile(bool, map(eq, theirs, made.events[common:])))
-        made._snapshot_due = 0  # the next change often comes soon after this one
+        made._changed_at, made._snapshot_due = made.world.now, 0
+        if made._snapshots[-1][0] < len(made.events) and not made.done:
+            made._remember()
         return made, common
 
     def _events_between(self, start: int, stop: int, world: World) -> list[Event]:
@@ -122,7 +127,8 @@ class RollingRun(Run):
         self._annotations.checkpoint()
         self._hashes[count] = self.hash_of(count)
         self._snapshots.append((count, self._simulation.snapshot()))
-        self._snapshot_due = count + RECENT_SPACING
+        soon = self.world.now < self._changed_at + TICKS_AFTER_CHANGE
+        self._snapshot_due = count + (1 if soon else RECENT_SPACING)
 
 
 def _thin_out(events: list[Event], start: int, stop: int) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from operator import is_
 from random import Random
 from typing import Any
 
@@ -89,6 +90,22 @@ def test_the_first_frame_after_an_action_ends_with_its_tick() -> None:
     talk.pump(1_000)
     assert talk.page.done
     assert_has_the_run(talk)
+
+
+def test_an_action_soon_after_another_simulates_no_earlier_tick(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(rolling_run, "KEPT_EVENTS", 256)
+    monkeypatch.setattr(rolling_run, "RECENT_SPACING", 96)
+    scenario = parse(f"{RAFT}&until=100")
+    run = rolling_run.RollingRun(scenario).finish()
+    for tick, change in enumerate(("crash:s4", "recover:s4", "crash:s3", "recover:s3"), 70):
+        scenario = scenario.add(f"{change}@{tick}")
+        before, (run, _) = run, run.branch(scenario)
+        if tick > 70:
+            earlier = [one for one in run.events if one.at < tick]
+            assert all(map(is_, earlier, before.events))
+        run.finish()
 
 
 def test_an_action_that_is_removed_30_ticks_before_the_end_takes_one_frame() -> None:
