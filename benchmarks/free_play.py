@@ -43,14 +43,15 @@ BUTTONS: Final = {
     "Crash or Restart": '.node-control[data-node="s2"]',
     "Send a command": "#usual-request",
 }
-# The page counts the change in the same step in which it draws the changed run.
+# The page counts the change in the same step in which it draws the changed run. The task that
+# follows that animation frame comes after the browser's layout and painting.
 CLICK: Final = """async (button) => {
     const changes = () => document.querySelector("#changes-title").textContent;
     const [before, began] = [changes(), performance.now()];
     document.querySelector(button).click();
     do await new Promise(requestAnimationFrame);
     while (changes() === before && performance.now() - began < 5000);
-    return performance.now() - began;
+    return scheduler.postTask(() => performance.now() - began, { priority: "user-blocking" });
 }"""
 
 
