@@ -70,6 +70,17 @@ def test_seed_and_network(page: Page):
     expect(page.locator("#chips")).to_contain_text("in order")
 
 
+def test_a_second_change_counts_while_the_first_is_unanswered(page: Page):
+    stage = Stage(page).open("/bully/?n=5&seed=3")
+    page.locator("#parameters-open").click()
+    page.route(lambda url: "seed=8" in url and "net=2-4" not in url, lambda _: None)
+    for field, value in (("#p-seed", "8"), ("#p-net", "2-4")):
+        page.locator(field).fill(value)
+        page.locator(field).press("Enter")
+    expect(page).to_have_url(re.compile("seed=8&net=2-4"))
+    assert stage.digest() == promised(stage.text()).digest()
+
+
 def test_a_link_with_mistakes_shows_them_and_the_nearest_run(page: Page, watch: Watch):
     watch.allow("status of 400")
     stage = Stage(page)
