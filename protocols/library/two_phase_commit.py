@@ -212,7 +212,7 @@ class Coordinator(Site["TwoPhaseCommit"]):
             self.log_decision()
         self.set_timer("written", WRITE, why=why_wait_for_log(self))
 
-    @timeout("written", title="log write timer")
+    @timeout("written", title="send timer")
     def on_log_written(self) -> None:
         """{self} has written its decision to its log and sends the decision."""
         self.because(why_finish_log_write(self))
