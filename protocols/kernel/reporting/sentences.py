@@ -63,7 +63,8 @@ class EventNarrator:
                 return _node(event.kind, node, more)
             case "network":
                 groups = [list(map(self._title, group)) for group in more.get("groups", [])]
-                return _network(event.kind, groups, more.get("oneway", False))
+                partial = sum(map(len, groups)) < len(self._places)
+                return _network(event.kind, groups, more.get("oneway", False), partial)
             case "property":
                 return _property(event.kind, self._properties[more["property"]], more)
             case "request":
@@ -170,11 +171,11 @@ def _speed(percent: int) -> str:
     return "real speed" if percent == do.REAL_SPEED else f"{percent} % of real speed"
 
 
-def _network(kind: str, groups: list[list[str]], oneway: bool) -> str:
+def _network(kind: str, groups: list[list[str]], oneway: bool, partial: bool) -> str:
     if kind == "network-healed":
         return "The network partition heals."
     if kind == "network-cut":
-        return f"A network partition {_separated(groups, oneway)}."
+        return f"A {'partial ' if partial else ''}network partition {_separated(groups, oneway)}."
     return f"The network delays messages {_between(groups, oneway)} until it heals."
 
 
