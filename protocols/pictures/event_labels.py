@@ -23,8 +23,8 @@ COUNTED_DISPLAYS: Final = ("grid", "history", "ledger", "list")
 
 
 class Note(NamedTuple):
-    """A text on a lifeline. `kind` is action, down, traitor, status, waiting, holding or field;
-    or cell, for a `cell` of a state view, and moment or broken for its label.
+    """A text on a lifeline. `kind` is action, down, traitor, status, waiting, holding, field or
+    muted; or cell, for a `cell` of a state view, and moment or broken for its label.
     """
 
     text: str
@@ -79,6 +79,11 @@ def notes_of(
         fields := SEPARATOR.join(_changed_fields(protocol, event, said))
     ):
         yield Note(fields, "field")
+
+
+def muted(note: Note) -> Note:
+    """A traitor's own state, such as its decision, does not count for the properties."""
+    return note if note.kind == "action" else Note(note.text, "muted")
 
 
 def status_note(status: Status) -> Note:

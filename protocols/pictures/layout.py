@@ -207,4 +207,4 @@ def _note_lines(text: str, width: float, bold: bool) -> list[str]:
 
 def is_bold(kind: str) -> bool:
     """Whether notes of this kind are set in bold."""
-    return kind not in ("action", "field")
+    return kind not in ("action", "field", "muted")

@@ -96,6 +96,7 @@ def _note_colours(kind: str, hue: int | None, theme: Theme) -> tuple[str, str, s
     return {
         "action": (theme.muted, theme.panel, ""),
         "field": (theme.text, theme.band, theme.line),
+        "muted": (theme.muted, theme.panel, theme.traitor),
         "status": (theme.text, theme.band, theme.lane),
         "waiting": (ink, theme.panel, theme.hue(hue)),
         "holding": (ink, theme.panel, theme.hue(hue)),

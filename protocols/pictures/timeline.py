@@ -13,6 +13,7 @@ from protocols.pictures.event_labels import (
     Status,
     caption_of,
     marks_of,
+    muted,
     notes_of,
     status_note,
 )
@@ -202,7 +203,10 @@ class _Reader:
             if after and after["lasts"]:
                 self._begin(node, after["lasts"], number, after)
         if number in timeline.shown:
-            timeline.notes[number] = list(notes_of(self._protocol, event, before, after))
+            notes = notes_of(self._protocol, event, before, after)
+            lies = any(one.kind == "traitor" for one in self._open.get(node, ()))
+            own_state = lies and not event.kind.startswith("node-")
+            timeline.notes[number] = list(map(muted, notes) if own_state else notes)
 
     def _begin(
         self, node: str | None, kind: str, number: int, status: Status | None = None

@@ -134,6 +134,13 @@ def test_faults_roles_and_decisions_are_named(name, expected):
     assert set(expected) <= set(texts(svg(run_of(name))))
 
 
+def test_the_decision_of_a_traitor_is_muted():
+    picture = svg(run_of("byzantine-generals/?n=4&m=1&order=attack&do=traitor:3:always_retreat"))
+    decisions = [one for one in elements(picture, "text") if one.text == "attacks"]
+    assert [one.get("fill") == THEMES["light"].muted for one in decisions].count(True) == 1
+    assert len(decisions) > 1
+
+
 @pytest.mark.parametrize(("sides", "walls"), [("s1/s3", 0), ("c1,s1,s2/s3", 1)])
 def test_only_a_complete_partition_has_a_wall(sides, walls):
     picture = svg(run_of(f"raft-kv/?clients=1&until=12&do=cut:{sides}@2"))
