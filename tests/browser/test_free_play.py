@@ -111,12 +111,21 @@ def test_an_idle_run_waits_and_replays_a_change_of_its_past(page: Page):
     page.locator("#speed").select_option("0.25")
     page.locator('#diagram .node-control[data-node="2"]').click()
     expect(page.locator("#place")).to_have_text("Tick 0, running")
+    expect(page.locator("#toasts")).to_contain_text("the run goes back to tick 0")
     page.locator("#parameters-open").click()
     page.locator('#parameters [name="n"]').fill("5")
     page.keyboard.press("Enter")
     expect(stage.head("4")).to_be_attached()
     expect(stage.rows()).to_have_count(0)
     expect(page.locator("#place")).to_have_text("Tick 0, running")
+
+
+def test_changes_are_listed_in_the_order_of_time(page: Page):
+    changes = ["crash:2@19", "drop:4~5.Election", "crash:1@100", "request:4:elect@30"]
+    stage = Stage(page).open("/bully/?live=1&until=110&do=" + "&do=".join(changes))
+    expect(stage.rows()).to_have_count(4)
+    listed = [row.get_attribute("title") for row in stage.rows().all()]
+    assert listed == ["crash:2@19", "drop:4~5.Election", "request:4:elect@30", "crash:1@100"]
 
 
 def test_a_hidden_page_does_not_extend_its_run(page: Page):

@@ -35,6 +35,7 @@ import { stateAt } from "../run/state.js";
  * @property {import("./run-cache.js").RunCache} memory
  * @property {(text: string) => void} [returning] told before Undo or Redo shows this run
  * @property {() => boolean} [hasTask] the run is judged, so an action shows its result and keeps `until`
+ * @property {(tick: number) => void} [replayed] told when an action has moved the playhead of a live run back
  * @property {() => void} changed told once, when the link's digest is not this run's
  */
 
@@ -222,11 +223,16 @@ function positionInOtherRun(session, old, keep) {
 function countIn(session, trace, count) {
   const { wanted } = session;
   if (wanted === null || (isLive(trace) && isReplaced(session))) return Math.min(count, trace.events.length);
+  const action = typeof wanted === "object" && "added" in wanted ? wanted : null;
   const arrived = typeof wanted === "number" ? trace.events.length >= wanted
-    : wanted !== "best" && "added" in wanted && hasEffectArrived(wanted, trace.events, wanted.added);
+    : action && hasEffectArrived(action, trace.events, action.added);
   if (arrived || trace.done) session.wanted = null;
   const { description } = session.parts.store.get();
-  return countToShow(wanted, trace.events, presetTick(description, trace.header?.text));
+  const shown = countToShow(wanted, trace.events, presetTick(description, trace.header?.text));
+  const tick = trace.events[shown - 1]?.at ?? 0;
+  const wentBack = action && session.wanted === null && tick < (action.events[action.count - 1]?.at ?? 0);
+  if (wentBack && isLive(trace)) session.parts.replayed?.(tick);
+  return shown;
 }
 
 /** @param {Session} session @param {Trace} trace */

@@ -70,6 +70,7 @@ export function createStage(options = {}) {
       history,
       hasTask: () => store.get().aim !== "" || document.body.matches(".tour, [data-lesson]"),
       returning: (text) => branches.returning(text),
+      replayed: (tick) => toast(`This changes the past, so the run goes back to tick ${tick}.`),
       changed: () => toast(CHANGED, { hint: "You see the run as it is now.", bad: true }),
     },
     fragment,

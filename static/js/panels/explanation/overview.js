@@ -2,6 +2,7 @@
 // below it the scenario's text, the other properties and the faults.
 import { chainOf, reasonOf } from "./reasons.js";
 import { latestNews } from "../narration.js";
+import { tickOf } from "../../player/after-change.js";
 import { isLive } from "../../player/live.js";
 import { isAtEnd } from "../../player/session.js";
 import { conflictingEvents } from "../../run/causal-cone.js";
@@ -160,10 +161,21 @@ function drawOthers(others, anyBroken, { select }) {
   fill(byId("properties"), list("Properties", required), list("Possible situations", situations));
 }
 
+/** An intervention without a tick counts from the send of its message, or else from the start.
+ * @template {{text: string}} Change @param {Change[]} changes @param {State["story"]} story */
+function inOrderOfTime(changes, { byName }) {
+  const timed = changes.map((change) => {
+    const tick = tickOf(change.text);
+    const message = change.text.split(/[:@]/).map((part) => byName.get(part)).find(Boolean);
+    return { change, tick: tick >= 0 ? tick : message?.sentAt ?? 0 };
+  });
+  return timed.sort((a, b) => a.tick - b.tick).map(({ change }) => change);
+}
+
 /** The interventions of the run, and how many faults the protocol tolerates.
  * @param {State} state @param {Hands} hands */
-function drawFaults({ trace }, { remove }) {
-  const changes = trace.header?.do ?? [];
+function drawFaults({ trace, story }, { remove }) {
+  const changes = inOrderOfTime(trace.header?.do ?? [], story);
   const idle = new Set((trace.report?.ineffective ?? []).map((/** @type {{text: string}} */ one) => one.text));
   const takeBack = (/** @type {string[]} */ ...texts) => {
     byId("changes-title").parentElement?.focus(); // the pressed button will be gone
