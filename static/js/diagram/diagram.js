@@ -91,17 +91,15 @@ export function createDiagram(root, callbacks = {}) {
   /** Each change makes a new layout, which would be slow with all the past of a long live run. */
   function firstNeeded() {
     if (!view.trace.header?.live) return 0;
-    const { length } = view.trace.events;
-    const top = Math.min(countAt(marks.scale.times, eye.wanted().from), length);
-    // The further back, the larger the steps, so that scrolling up needs few layouts.
-    const step = 2 ** Math.floor(Math.log2(Math.max((length - top) / 8, PAST_EVENTS)));
-    return Math.max(Math.floor((top - PAST_EVENTS) / step), 0) * step;
+    const top = Math.min(countAt(marks.scale.times, eye.wanted().from), view.trace.events.length);
+    return Math.max(top - PAST_EVENTS, 0);
   }
 
-  function measureUp() {
+  /** @param {number} [first] the first event that is laid out */
+  function measureUp(first = firstNeeded()) {
     const printed = isPrinted(root);
     const width = printed ? frame.scroller.clientWidth || marks.settings.width : eye.width();
-    const settings = { ...view, width, printed, measure, narrowest: callbacks.narrowest, first: printed ? 0 : firstNeeded() };
+    const settings = { ...view, width, printed, measure, narrowest: callbacks.narrowest, first: printed ? 0 : first };
     marks = layout(view.trace, view.story, settings, marks);
     makeRoomInHeads();
   }
@@ -109,7 +107,10 @@ export function createDiagram(root, callbacks = {}) {
   /** @param {number} at where the playhead is */
   function draw(at = present()) {
     if (marks.settings.printed) return drawForPrint(at);
-    if (firstNeeded() < (marks.settings.first ?? 0)) measureUp();
+    const first = firstNeeded();
+    // The further back, the more is added, so that scrolling up needs few layouts.
+    const spare = Math.ceil((view.trace.events.length - first) / 4);
+    if (first < (marks.settings.first ?? 0)) measureUp(Math.max(first - spare, 0));
     const range = eye.range();
     const sight = eye.sight();
     drawHeads();

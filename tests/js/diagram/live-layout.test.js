@@ -28,3 +28,14 @@ test("the past that was left out is laid out when it is needed, at the same heig
   assert.ok(whole.byKey.has("message 1~2.Ping"));
   assert.deepEqual(whole.scale.times, recent.scale.times);
 });
+
+test("scrolling up in a long run does not compute its heights again", () => {
+  const ping = (_, tick) => [sent(`1~2.Ping.${tick}`, tick), delivered(`1~2.Ping.${tick}`, tick + 1)];
+  const trace = traceOf(Array.from({ length: 300 }, ping).flat());
+  trace.header.live = true;
+  const story = readStory(trace);
+  const recent = layout(trace, story, { width: 800, first: 580 });
+  const more = layout(trace, story, { width: 800, first: 500 }, recent);
+  assert.equal(more.scale.ticks[0], recent.scale.ticks[0]);
+  assert.deepEqual(more.scale.times, layout(trace, story, { width: 800 }).scale.times);
+});

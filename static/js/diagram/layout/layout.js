@@ -118,10 +118,10 @@ function blank(trace, settings, folds, previous) {
   };
 }
 
-/** After a change in a live run, the events before the change keep their heights.
+/** In a live run, the events before a change keep their heights; without a change, all do.
  * @param {Marks} previous @param {Trace} trace @param {Settings} settings */
 function inheritedScale(previous, { events, header }, settings) {
-  const origin = originOf(events);
+  const origin = events === previous.events ? { events, keep: events.length } : originOf(events);
   if (origin?.events !== previous.events || !previous.live || !header?.live) return undefined;
   const byTicks = [previous.settings, settings].every(({ ruler, steps }) => !ruler && !steps);
   const same = previous.settings.rows === settings.rows && previous.settings.description === settings.description;
