@@ -44,13 +44,20 @@ BUTTONS: Final = {
     "Send a command": "#usual-request",
 }
 # The page counts the change in the same step in which it draws the changed run. The task that
-# follows that animation frame comes after the browser's layout and painting.
+# follows the next animation frame comes after the browser's layout and painting. Polling with
+# animation frames would make the browser render frames that a user does not cause.
 CLICK: Final = """async (button) => {
-    const changes = () => document.querySelector("#changes-title").textContent;
-    const [before, began] = [changes(), performance.now()];
-    document.querySelector(button).click();
-    do await new Promise(requestAnimationFrame);
-    while (changes() === before && performance.now() - began < 5000);
+    const [title, began] = [document.querySelector("#changes-title"), performance.now()];
+    const before = title.textContent;
+    await new Promise((changed) => {
+        const observer = new MutationObserver(() => {
+            if (title.textContent !== before) changed(observer.disconnect());
+        });
+        observer.observe(title, { childList: true, characterData: true, subtree: true });
+        setTimeout(changed, 5000);
+        document.querySelector(button).click();
+    });
+    await new Promise(requestAnimationFrame);
     return scheduler.postTask(() => performance.now() - began, { priority: "user-blocking" });
 }"""
 
