@@ -170,10 +170,17 @@ class Run:
         made._begin(simulation, snapshots)
         made._spacing = self._spacing
         made._snapshot_due = count + self._spacing
-        made._lines, made._ends = self._lines[:count], self._ends[:count]
         made._narrator = self._narrator
-        made._annotations.adopt(self._annotations, count)
+        made._adopt(self, count)
         return made
+
+    def _adopt(self, other: Run, count: int) -> None:
+        """Takes over what another run has derived from the first `count` events, which both share.
+
+        This run must not have derived anything yet.
+        """
+        self._lines, self._ends = other._lines[:count], other._ends[:count]
+        self._annotations.adopt(other._annotations, count)
 
     def _remember(self) -> None:
         self._snapshots.append((len(self.events), self._simulation.snapshot()))

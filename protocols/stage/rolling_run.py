@@ -105,6 +105,9 @@ class RollingRun(Run):
             made.extend(1)
             theirs = old[common - count : len(made.events) - count]
             common += sum(takewhile(bool, map(eq, theirs, made.events[common:])))
+        # A request comes last in its tick, so the state views of that tick need no new layout.
+        if self.forgotten <= count == made._snapshots[-1][0]:
+            made._adopt(self, common)
         made._changed_at, made._snapshot_due = made.world.now, 0
         if made._snapshots[-1][0] < len(made.events) and not made.done:
             made._remember()

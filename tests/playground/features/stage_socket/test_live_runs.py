@@ -108,6 +108,17 @@ def test_an_action_soon_after_another_simulates_no_earlier_tick(
         run.finish()
 
 
+@pytest.mark.parametrize("kept", [8, 256])
+def test_requests_in_quick_succession_give_the_views_of_the_link(
+    monkeypatch: pytest.MonkeyPatch, kept: int
+) -> None:
+    monkeypatch.setattr(rolling_run, "KEPT_EVENTS", kept)
+    talk = played(f"{RAFT}&do=fire:s1.election@2", until=50)
+    for command, tick in zip("abcdefg", (30, 31, 32, 32, 34, 33, 41), strict=True):
+        traces(talk, add=f"request:s1:submit:command={command}@{tick}")
+        assert_has_the_run(talk)
+
+
 def test_an_action_that_is_removed_30_ticks_before_the_end_takes_one_frame() -> None:
     talk = played(f"{RAFT}&do=crash:s4@70")
     talk.say(remove="crash:s4@70")
