@@ -188,9 +188,13 @@ def test_definitions_come_when_somebody_is_there_and_are_kept_for_good(
 def test_the_compare_page_explains_terms_too(person: Callable[..., Page]):
     page = person(**DESK)
     page.goto("/compare/two-phase-commit/three-phase-commit/")
-    expect(page.locator(".dg-arrow").first).to_be_attached()
-    page.mouse.move(600, 300)
     word = page.locator("#side-panel .term").first
+    # The glossary loads at the first move of the mouse after both runs have arrived.
+    for x in range(500, 700):
+        page.mouse.move(x, 300)
+        page.wait_for_timeout(50)
+        if word.count():
+            break
     word.hover()
     expect(note(page)).to_be_visible()
 
