@@ -15,9 +15,10 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "raft/preset/two-halves/random-network",
         ],
     },
-    UNRELEASED: {
+    "34e0d545": {
         "The run ended before the tail had applied the update that was repeated after the crash.": [
             "chain-replication/preset/carries-out-twice",
         ],
     },
+    UNRELEASED: {},
 }

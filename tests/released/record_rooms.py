@@ -1,4 +1,4 @@
-"""Stores four rooms as a release writes them, for test_stored_rooms.py.
+"""Stores five rooms as a release writes them, for test_stored_rooms.py.
 
     python -m tests.released.record_rooms CHECKOUT
 
@@ -27,6 +27,7 @@ from tests.support.serving import Site, migrate
 GENERALS: Final = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 BRANCH: Final = "bully/?n=4&do=crash:4@3&do=request:1:elect@4"
 SOLUTION: Final = "two-generals/?r=4&do=drop:b~a.Ack.2"  # of the task in lesson.md
+FREE_PLAY: Final = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until={}"
 FIRST_VOTE: Final = (0, 1, 1, 2)
 SECOND_VOTE: Final = (2, 1, 2, 2)
 OPEN_VOTE: Final = (1, 0, 1)
@@ -183,10 +184,26 @@ async def handed_over(url: str) -> dict[str, Any]:
         return await group.told(url)
 
 
+async def free_play(url: str) -> dict[str, Any]:
+    """A live run that the host has extended, changed and extended again, and that still plays."""
+    group = Group(url, await new_room(url, FREE_PLAY.format(40)), 2)
+
+    async def extend(text: str, count: int) -> None:
+        playhead = {"count": count, "playing": True, "fraction": 0.5}
+        await group.do(show={"scenario": text, "playhead": playhead, "longer": True})
+
+    async with people(group.host, *group.students):
+        await group.do(playhead={"count": 0, "playing": True})
+        await extend(FREE_PLAY.format(60), 150)
+        await group.do(add="request:s4:submit:command=a@35")
+        await group.do(add="crash:s4@50")
+        await extend(group.host.state.scenario.replace("until=60", "until=80"), 300)
+        return await group.told(url)
+
+
 async def rooms(url: str) -> Entries:
-    return {
-        make.__name__: await make(url) for make in (lesson, prepared_lesson, games, handed_over)
-    }
+    kinds = (lesson, prepared_lesson, games, handed_over, free_play)
+    return {make.__name__: await make(url) for make in kinds}
 
 
 def main() -> None:

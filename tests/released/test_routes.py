@@ -73,6 +73,13 @@ PAGES = {  # at least one for each route, with the scenarios that must stand on 
     "/learn/read": [],
     "/learn/solve": [],
     "/s/": [],
+    "/protocols.json": [],
+    "/raft/view.svg?seed=2&theme=dark&event=30": [],
+    "/raft/storyboard.svg?seed=2&panels=5,10": [RAFT],
+    "/embed/learn/paxos/": [],
+    "/embed/learn/paxos/2": [],
+    "/embed/learn/own/": [],
+    "/embed/learn/own/1": [],
     "/raft/parameters/?seed=2": [RAFT],
     "/compare/raft/paxos/?accident=none&seed=2&left.do=cut:s1/s2,s3@6": [RAFT + CUT],
     "/compare/raft/raft/pair/?left.seed=2&left.do=cut:s1/s2,s3@6&right.seed=4": [

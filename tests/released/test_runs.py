@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from hashlib import sha256
 from itertools import pairwise
+from random import Random
 from typing import Any
 
 import pytest
@@ -14,10 +15,13 @@ import pytest
 import protocols
 from tests.released.corrections import CORRECTED, UNRELEASED
 from tests.released.keeping import Entries, canonical, load
+from tests.support.random_scenarios import Occurring, edited, makers
 
 SENTENCES = {"why", "rule", "reason"}  # keys of an event
 RUNS = load("runs.json")
 SLUGS = sorted({name.partition("/")[0] for name in RUNS})
+NEWEST = list(CORRECTED)[-2]
+FREE_PLAY_TICKS = 120
 
 
 def links(slug: str) -> dict[str, str]:
@@ -41,6 +45,28 @@ def links(slug: str) -> dict[str, str]:
     return found
 
 
+def free_play_links(slug: str) -> dict[str, str]:
+    """The newest release's free play: as it opens, with requests, and with faults too.
+
+    A later release may open free play with another link. These links must keep their runs.
+    """
+    opened = protocols.describe(slug)["free_play"]
+    plain = protocols.parse(opened)._replace(until=FREE_PLAY_TICKS)
+    here = Occurring(plain, protocols.Run(plain).finish(), Random(slug))
+    asked = edited(plain, here, ["request"], 8)
+    tolerated = edited(asked, here, makers(type(plain.protocol), gentle=True), 6)
+    every_kind = asked
+    for kind in makers(type(plain.protocol)):
+        every_kind = edited(every_kind, here, [kind], 1)
+    name = f"{slug}/free-play/{NEWEST}"
+    return {
+        name: opened,
+        f"{name}/requests": asked.text,
+        f"{name}/some-faults": tolerated.text,
+        f"{name}/every-fault": every_kind.text,
+    }
+
+
 def on_random_network(link: str) -> str:
     slug, _, query = link.partition("?")
     kept = [pair for pair in query.split("&") if not pair.startswith(("seed=", "net="))]
@@ -49,10 +75,10 @@ def on_random_network(link: str) -> str:
 
 def outcome(link: str) -> dict[str, str]:
     """How the run ends, and the sha256 of its canonical events without the sentences in them."""
-    events = protocols.Run(protocols.parse(link)).finish().events
-    kept = ({k: v for k, v in one.as_dict().items() if k not in SENTENCES} for one in events)
+    run = protocols.Run(protocols.parse(link)).finish()
+    kept = ({k: v for k, v in one.as_dict().items() if k not in SENTENCES} for one in run.events)
     digest = sha256("\n".join(map(canonical, kept)).encode()).hexdigest()
-    return {"ends": events[-1].as_dict()["reason"], "events": digest}
+    return {"ends": run.report()["end"]["reason"], "events": digest}
 
 
 def outcomes(entry: dict[str, Any]) -> list[dict[str, str]]:
@@ -68,7 +94,8 @@ def corrected_in(release: str) -> set[str]:
 
 def with_new_runs(recorded: Entries) -> Entries:
     """The recorded entries, those of new scenarios, and the outcomes of unreleased corrections."""
-    offered = {name: link for slug in protocols.catalogue() for name, link in links(slug).items()}
+    by_protocol = (links(slug) | free_play_links(slug) for slug in protocols.catalogue())
+    offered = {name: link for found in by_protocol for name, link in found.items()}
     new = {name: link for name, link in offered.items() if name not in recorded}
     entries = recorded | {name: {"link": link, **outcome(link)} for name, link in new.items()}
     for name in corrected_in(UNRELEASED):
@@ -82,11 +109,12 @@ def entries_of(slug: str) -> Entries:
 
 @pytest.mark.parametrize("slug", SLUGS)
 def test_scenarios_keep_their_links(slug: str):
-    now = links(slug)
+    released = {name: entry["link"] for name, entry in entries_of(slug).items()}
+    now = {name: link for name, link in released.items() if "/free-play/" in name} | links(slug)
     changed = [
-        f"{name}\n  was {entry['link']}\n  now {now.get(name)}"
-        for name, entry in entries_of(slug).items()
-        if now.get(name) != entry["link"] or protocols.parse(entry["link"]).text != entry["link"]
+        f"{name}\n  was {link}\n  now {now.get(name)}"
+        for name, link in released.items()
+        if now.get(name) != link or protocols.parse(link).text != link
     ]
     assert not changed, "\n".join(["", *changed])
 

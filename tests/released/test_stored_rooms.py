@@ -25,6 +25,7 @@ from tests.support.serving import Site, migrate
 
 RELEASES: Final = sorted(path.stem for path in (HERE / "rooms").glob("*.sql"))
 WITH_LESSONS: Final = [name for name in RELEASES if "prepared_lesson" in load(f"rooms/{name}.json")]
+WITH_FREE_PLAY: Final = [name for name in RELEASES if "free_play" in load(f"rooms/{name}.json")]
 NOW: Final = int(time.time())
 
 
@@ -179,6 +180,20 @@ async def test_a_prepared_lesson_goes_on_with_its_projector(url: str, rooms: Ent
             solved, question = (await one.do(page=True))["page"]["results"]
             assert (solved["solved"], question["right"], question["votes"]) == (1, [1, 0], [2, 0])
             await one.until(lambda one=one: one.crowd.get("here") == 1)
+
+
+@pytest.mark.parametrize("release", WITH_FREE_PLAY, indirect=True)
+async def test_a_class_in_free_play_goes_on(url: str, rooms: Entries):
+    room = rooms["free_play"]
+    host, student, _ = (back(url, room, one["seat"]) for one in room["people"])
+    longer = room["state"]["scenario"].replace("until=80", "until=100")
+    async with people(host, student):
+        await student.shown()
+        assert student.run.events[-1]["at"] == 80
+        await host.do(show={"scenario": longer, "playhead": {"count": 400}, "longer": True})
+        await student.until(lambda: student.run.events[-1]["at"] == 100)
+        crashes = [one["at"] for one in student.run.events if one["kind"] == "node-crashed"]
+        assert crashes == [50]
 
 
 async def test_a_game_goes_on(url: str, rooms: Entries):
