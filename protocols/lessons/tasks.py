@@ -12,7 +12,7 @@ from time import monotonic
 from typing import Any
 
 import protocols
-from protocols import Fault, Scenario
+from protocols import Fault, Run, Scenario
 from protocols.analysis.goals import reaches, with_goal
 from protocols.analysis.solve_challenge import asked, counted_faults, shrink_within
 from protocols.kernel.authoring.fault import ALL_FAULTS, COUNTED
@@ -69,6 +69,9 @@ def solves(task: LessonTask, scenario: Scenario, report: Mapping[str, Any]) -> b
     if scenario.slug != start.slug:
         return False
     before, now = settings_of(start), settings_of(scenario)
+    # The page makes a live run longer while it plays, which is no change by the reader.
+    if start.live and scenario.until > start.until and "until" not in task["parameters"]:
+        now["until"] = before["until"]
     if not task["goal"]:
         added = _without_ticks(_missing(scenario, start))
         has_values = all(now.get(key, "") == value for key, value in task["parameters"].items())
@@ -114,10 +117,24 @@ def solution_steps(task_link: str, seconds: float = SEARCH_SECONDS) -> list[Solu
     steps: list[SolutionStep] = []
     previous = link.scenario
     for text, changed in _changes(task, link.scenario, solved, runs):
-        count = None if changed == solved else _first_difference(previous, changed, runs)
+        if changed == solved:
+            count = _goal_count(task["goal"], runs.of(solved))
+        else:
+            count = _first_difference(previous, changed, runs)
         steps.append({"text": text, "moment": moment(changed, count)})
         previous = changed
     return steps
+
+
+def _goal_count(goal: str, run: Run) -> int | None:
+    """A live run has no end to show, so it is shown up to the event that reached the goal.
+
+    None for any other run, and for a goal that only describes the run's last state.
+    """
+    named = {condition.removesuffix("=violated") for condition in goal.split(",")}
+    rows = (row for row in run.report()["properties"] if row["name"] in named)
+    counts = [row["seq"] + 1 for row in rows if row["seq"] is not None]
+    return max(counts, default=None) if run.scenario.live else None
 
 
 def _search(task: LessonTask, scenario: Scenario, seconds: float) -> Scenario:

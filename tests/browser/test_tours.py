@@ -7,7 +7,7 @@ from urllib.parse import parse_qsl
 import pytest
 from playwright.sync_api import Page, expect
 
-from playground.features.pages.tour_list import FAILURES, TOURS, tour_markdown
+from playground.features.pages.tour_list import TOURS, tour_markdown
 from protocols.lessons.reader import read_lesson
 from protocols.lessons.shapes import LessonMoment, LessonQuestion, LessonTask
 from protocols.lessons.spans import plain_text
@@ -66,15 +66,12 @@ def intervene(stage: Stage, intervention: str) -> None:
         case ["crash" | "powerloss" | "recover" as action, node, _]:
             stage.seize(node)
             stage.action(action).click()
-        case ["cut", link, _] if "," not in link:
-            arrows = stage.page.locator(f'.dg-arrow[data-name^="{link.replace("/", "~")}."]')
-            arrows.first.press("Enter")
-            stage.action("cut-link").click()
-        case ["request", node, name, argument, _]:
-            stage.seize(node)
-            stage.action(f"request-{name}").click()
-            stage.menu.locator("select").select_option(argument.partition("=")[2])
-            stage.menu.locator("[type=submit]").click()
+        case ["cut", sides, _]:
+            cut(stage, sides)
+        case ["clock", node, speed, _]:
+            choose_for_node(stage, node, "clock", speed)
+        case ["request", node, name, *argument, _]:
+            choose_for_node(stage, node, f"request-{name}", "".join(argument).partition("=")[2])
         case ["delay", message, ticks]:
             act_on_message(stage, message, "delay")
             stage.menu.get_by_label("Extra delay in ticks").fill(ticks)
@@ -83,12 +80,29 @@ def intervene(stage: Stage, intervention: str) -> None:
             stage.seize(timer.split(".")[0])
             stage.action(f"fire-{timer}").click()
         case ["traitor", node, strategy]:
-            stage.seize(node)
-            stage.action("traitor").click()
-            stage.menu.get_by_label("Strategy").select_option(strategy)
-            stage.menu.locator("[type=submit]").click()
+            choose_for_node(stage, node, "traitor", strategy)
         case _:
             pytest.fail(f"Add the clicks for {intervention} to this test.")
+
+
+def choose_for_node(stage: Stage, node: str, action: str, option: str) -> None:
+    """`option` is empty for an action without a form."""
+    stage.seize(node)
+    stage.action(action).click()
+    if option:
+        stage.menu.locator("select").first.select_option(option)
+        stage.menu.locator("[type=submit]").click()
+
+
+def cut(stage: Stage, sides: str) -> None:
+    """One link, or a partition whose first side is on the left of the diagram."""
+    if "," in sides:
+        stage.page.locator(".dg-part").nth(sides.partition("/")[0].count(",")).click()
+        stage.action("cut-here").click()
+    else:
+        arrows = stage.page.locator(f'.dg-arrow[data-name^="{sides.replace("/", "~")}."]')
+        arrows.first.press("Enter")
+        stage.action("cut-link").click()
 
 
 def act_on_message(stage: Stage, message: str, action: str) -> None:
@@ -106,13 +120,6 @@ def set_parameter(page: Page, name: str, value: str) -> None:
         field.press("Enter")
     else:
         field.select_option(value or "none")  # canonical links leave out `mutation=none`
-
-
-def watch_solution(page: Page, task: LessonTask) -> None:
-    """For solutions with changes at several ticks: `intervene` acts only at the shown one."""
-    for change in solution_steps(task["link"]):
-        page.locator("#tour-next").click()
-        expect_moment(page, change["moment"])
 
 
 def solve(page: Page, task: LessonTask) -> None:
@@ -143,15 +150,41 @@ def test_a_reader_takes_a_tour(person: Callable[..., Page], name: str) -> None:
             expect(page.locator("#tour-activity")).to_contain_text(plain_text(hint))
         if step["question"]:
             predict(page, step["question"], wrong_first=number % 2 == 0)
-        if step["task"] and name in FAILURES and not step["task"]["parameters"]:
-            watch_solution(page, step["task"])
-        elif step["task"]:
+        if step["task"]:
             solve(page, step["task"])
         page.locator("#tour-next").click()
     expect(page.locator(f"[data-tour={name}]")).to_contain_text("Take the tour again")
     page.goto("/")
     following = TOURS[(TOURS.index(name) + 1) % len(TOURS)]
     expect(page.locator(".start:visible")).to_have_attribute("data-tour", following)
+
+
+@pytest.mark.parametrize("name", TOURS)
+def test_every_task_is_solved_with_the_controls(page: Page, name: str) -> None:
+    """Each action is made at the moment that the page shows, and the page plays as it likes."""
+    steps = enumerate(read_lesson(tour_markdown(name))["lesson"]["steps"], 1)
+    tasks = {number: step["task"] for number, step in steps if step["task"]}
+    assert tasks
+    for number, task in tasks.items():
+        page.goto(f"/learn/{name}/{number}")
+        expect(page.locator("#diagram")).to_have_attribute("aria-busy", "false")
+        solve(page, task)
+
+
+def test_playing_a_live_run_is_no_change_of_the_task(page: Page) -> None:
+    stage = Stage(page).open("/learn/failure-etcd-broken-link/3")
+    expect(page.locator("#diagram")).to_have_attribute("aria-busy", "false")
+    start = stage.text()
+    stage.seek(len(promised(start).events) - 1)
+    page.locator("#play").click()
+    stage.until(lambda: stage.text() != start)
+    page.locator("#play").click()
+    expect(page.locator("#tour-return")).to_be_empty()
+    expect(page.locator("#tour-reply")).to_be_empty()
+    stage.page.locator('.dg-arrow[data-name^="s1~s3."]').last.press("Enter")
+    stage.action("cut-link").click()
+    page.locator("#play").click()
+    expect(page.locator("#tour-reply").get_by_text("Solved.")).to_be_visible()
 
 
 def test_an_unsolved_task_shows_the_effect_of_an_action(person: Callable[..., Page]) -> None:

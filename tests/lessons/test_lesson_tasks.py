@@ -13,6 +13,7 @@ from protocols.lessons.runs import event_count
 from protocols.lessons.tasks import solution_steps, solves
 
 SCRIPTS = Path(__file__).parents[2] / "static/js"
+LIVE = "do=request:s1:campaign@2&live=1"
 ATTEMPTS = {  # for each task: queries, and whether they solve it
     "two-generals/?r=3#goal=agreement&with=drop.1": {
         "r=3&do=drop:a~b.Ack": True,
@@ -37,6 +38,12 @@ ATTEMPTS = {  # for each task: queries, and whether they solve it
     "two-generals/?r=1&do=drop:a~b.Attack#goal=agreement=holds&set=k=5": {
         "r=1&k=2&do=drop:a~b.Attack": True,
         "r=1&k=2": False,
+    },
+    f"raft-kv/?{LIVE}&until=80#goal=disruption&do=cut:s1/s3@10": {
+        f"{LIVE}&until=80&do=cut:s1/s3@10": True,
+        f"{LIVE}&until=140&do=cut:s1/s3@100": True,
+        f"{LIVE}&until=140": False,
+        f"{LIVE}&until=60&do=cut:s1/s3@10": False,
     },
 }
 
@@ -68,6 +75,18 @@ def test_the_server_and_the_page_accept_the_same_solutions():
             expected.append(is_solution)
     solved = "(one) => page.taskResult(...one).solved"
     assert on_the_page("challenges/check-task.js", solved, cases) == expected
+
+
+def test_the_solution_in_a_live_run_stops_where_the_goal_is_reached():
+    task = task_of(f"raft-kv/?{LIVE}&until=80#goal=disruption&do=cut:s1/s3@10")
+    moment = solution_steps(task["link"])[-1]["moment"]
+    run = finished(moment["scenario"])
+    roles = ((one.at, dict(one.state).get("role")) for one in run.events if one.node == "s1")
+    stepped_down = next(at for at, role in roles if role == "follower" and at > 10)
+    assert run.events[moment["count"] - 1].at == stepped_down
+    cases = [(task["goal"], run.report())]
+    counts = on_the_page("challenges/goal.js", "(one) => page.goalCount(...one)", cases)
+    assert counts == [moment["count"]]
 
 
 @pytest.mark.parametrize("link", ATTEMPTS)

@@ -1,6 +1,7 @@
 // Decides whether a run solves a task of a lesson, as `solves` in protocols/lessons/tasks.py does.
 import { challengeResult } from "./check-solution.js";
 import { isRequest } from "./link.js";
+import { liveUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 
 /** @param {string} text */
@@ -21,6 +22,9 @@ export const extraInterventions = (text, other) => interventionsOf(text).filter(
 export function taskResult({ start: { scenario: start }, goal, allowed, parameters, interventions }, text, report) {
   if (text.split("?")[0] !== start.split("?")[0]) return { solved: false, wrong: [] };
   const [before, now] = [queryOf(start), queryOf(text)];
+  // The page makes a live run longer while it plays, which is no change by the reader.
+  const isLonger = liveUntil(start) > 0 && liveUntil(text) > liveUntil(start);
+  if (isLonger && !("until" in parameters)) now.set("until", String(liveUntil(start)));
   const added = extraInterventions(text, start).map(withoutTick);
   if (!goal) {
     const hasValues = Object.entries(parameters).every(([key, value]) => (now.get(key) ?? "") === value);

@@ -18,6 +18,14 @@ export const reachesGoal = (goal, { nodes, properties }) => conditionsOf(goal).e
   return status === (value || "violated") || (status === "witnessed" && value !== "violated");
 });
 
+/** How many events lead to the last violation or situation that the goal names; null if it names none.
+ * @param {string} goal @param {Report} report */
+export function goalCount(goal, { properties }) {
+  const named = conditionsOf(goal).filter(({ node, value }) => !node && value !== "holds").map(({ name }) => name);
+  const counts = properties.flatMap(({ name, seq }) => (named.includes(name) && typeof seq === "number" ? [seq + 1] : []));
+  return counts.length > 0 ? Math.max(...counts) : null;
+}
+
 /** @param {unknown} value */
 const written = (value) => (typeof value === "string" ? value.replaceAll(" ", "_") : JSON.stringify(value));
 

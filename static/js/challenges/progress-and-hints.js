@@ -8,6 +8,7 @@ import { createChallengePanel } from "./panel.js";
 import { isSolved, markCurrent, markSolved, rememberSolved } from "./remember-solved.js";
 import { createLabSocket } from "../connection/lab-socket.js";
 import { SEARCHED } from "../text/format.js";
+import { sameRun } from "../text/live-text.js";
 import { comparableStart } from "../text/run-names.js";
 import { byId, set } from "../ui/dom.js";
 
@@ -86,7 +87,7 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
   }
 
   /** Whether the run on the stage is not the challenge's any more: it has other parameters. */
-  const away = () => held !== null && comparableStart(store.get().scenario) !== comparableStart(held.start);
+  const away = () => held !== null && !sameRun(comparableStart(store.get().scenario), comparableStart(held.start));
 
   function draw() {
     const { trace: { done, header, report }, fresh, aim } = store.get();
@@ -102,9 +103,10 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
     if (unknown) return panel.say(unknown, true);
     const now = challengeResult(challenge, start, header.text, /** @type {any} */ (report));
     panel.count(challenge, now, report.budget.at_will);
-    panel.changed(header.text !== start, header.text === shown);
-    if (header.text !== shown) held.shown = ""; // what is done from here on is one's own
-    const rather = whyUnsolved(now, { shown: header.text === shown, fresh });
+    const isShown = sameRun(header.text, shown);
+    panel.changed(!sameRun(header.text, start), isShown);
+    if (!isShown) held.shown = ""; // what is done from here on is one's own
+    const rather = whyUnsolved(now, { shown: isShown, fresh });
     if (now.wrong.length > 0) openTab("tab-why");
     if (rather !== null) return panel.say(rather, now.wrong.length > 0);
     win();

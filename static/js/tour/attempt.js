@@ -1,4 +1,5 @@
 // What a reader has done in one step, and what follows from it.
+import { sameRun } from "../text/live-text.js";
 
 /** @typedef {import("../wire.js").LessonStep} Step */
 /** @typedef {import("../wire.js").LessonMoment} Moment */
@@ -36,8 +37,8 @@ export const ownMoment = (step, attempt) =>
 /** The changes to the attempt if the reader has reached the question's answer with the stage's own controls.
  * @param {Step} step @param {{scenario: string, count: number, atEnd: boolean}} shown @returns {Partial<Attempt> | null} */
 export function answeredByHand({ question, moment }, { scenario, count, atEnd }) {
-  if (!question || (scenario === moment.scenario && count <= (moment.count ?? Infinity))) return null;
-  const isReached = (/** @type {Moment | null} */ one) => one?.scenario === scenario && (atEnd || count >= (one.count ?? Infinity));
+  if (!question || (sameRun(scenario, moment.scenario) && count <= (moment.count ?? Infinity))) return null;
+  const isReached = (/** @type {Moment | null} */ one) => one !== null && sameRun(one.scenario, scenario) && (atEnd || count >= (one.count ?? Infinity));
   const choice = question.options.findIndex((option) => isReached(option.moment));
   if (choice >= 0) return { choice, done: true };
   return isReached(question.outcome) ? { done: true } : null;

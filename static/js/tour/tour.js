@@ -1,11 +1,14 @@
 // Leads one reader through a lesson: the step in the address, Next and Back, questions and tasks.
 import { extraInterventions, taskResult } from "../challenges/check-task.js";
+import { goalCount } from "../challenges/goal.js";
 import { isSolved } from "../exercises/progress.js";
 import { OWN, protocolOf, readPath, stepAddress } from "../lesson/link.js";
 import { solveTask } from "../lesson/load.js";
 import { createMarks } from "../lesson/marks.js";
 import { countAfterAction } from "../player/after-change.js";
+import { isLive } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
+import { sameRun } from "../text/live-text.js";
 import { byId, recallInTab, rememberInTab, set } from "../ui/dom.js";
 import { answeredByHand, isOpen, momentOf, ownMoment, UNTRIED } from "./attempt.js";
 import { createMoments } from "./moments.js";
@@ -60,7 +63,7 @@ export function createTour(stage, tour, tab) {
   }
 
   function draw() {
-    const away = !moments.isLoading() && store.get().scenario !== momentOf(step(), attempt()).scenario;
+    const away = !moments.isLoading() && !sameRun(store.get().scenario, momentOf(step(), attempt()).scenario);
     const view = { number, isLast: number === steps.length, embedded: tour.embedded, step: step(), attempt: attempt(), away, notice };
     drawAttempt(view, actions);
     mark(namesShown(view));
@@ -158,19 +161,22 @@ export function createTour(stage, tour, tab) {
     const answer = !attempt().done && answeredByHand(step(), { scenario, count, atEnd: isAtEnd({ trace, count }) });
     if (answer) respond(answer);
     if (scenario === knownRun) return;
-    const added = extraInterventions(scenario, knownRun);
+    const [added, onlyLonger] = [extraInterventions(scenario, knownRun), sameRun(scenario, knownRun)];
     knownRun = scenario;
-    const onOwn = scenario !== momentOf(step(), attempt()).scenario;
+    const onOwn = !sameRun(scenario, momentOf(step(), attempt()).scenario);
     save({ onOwn, own: onOwn ? scenario : attempt().own });
     const { task } = step();
-    if (!task || !trace.report) return respond({});
-    const { solved, wrong } = taskResult(task, scenario, /** @type {import("../wire.js").Report} */ (trace.report));
+    const report = /** @type {import("../wire.js").Report} */ (trace.report);
+    if (!task || !report) return onlyLonger ? undefined : respond({});
+    const { solved, wrong } = taskResult(task, scenario, report);
+    // A live run grows while it plays. That matters only if the reader's change now reaches the goal.
+    if (onlyLonger && (attempt().done || !onOwn || !solved)) return;
     notice = wrong.length > 0 ? `Not allowed in this task: ${wrong.join("; ")}. Press Undo.`
-      : `Not solved yet. ${trace.report.result?.text ?? ""}`;
+      : `Not solved yet. ${report.result?.text ?? ""}`;
     if (!onOwn) notice = "";
     if (solved) {
       stage.closeDrawer();
-      moments.playTo(null, count);
+      moments.playTo(isLive(trace) ? goalCount(task.goal, report) : null, count);
     } else if (onOwn && !playing) {
       // The next action may depend on this one: only a node that is down offers “Restart”.
       const effect = countAfterAction({ events: trace.events, count, tick }, trace.events, added);

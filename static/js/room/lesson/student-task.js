@@ -1,6 +1,7 @@
 // A student's work on a task: each changed run goes to the server, which says whether it is a solution.
 import { isTaskOpen } from "./step-content.js";
 import { isSolved } from "../../exercises/progress.js";
+import { sameRun } from "../../text/live-text.js";
 import { button, el, fill, setText } from "../../ui/dom.js";
 
 /** @typedef {import("../../wire.js").RoomPage} Page */
@@ -23,12 +24,12 @@ export function createStudentTask({ stage, place, socket, explore }, currentPage
     const { trace: { done, header } } = stage.store.get();
     if (page.exercise && isSolved(page.exercise.name)) send(page.exercise.name, "");
     if (!page.task || !done || !header) return;
-    if (!work.begun && header.text === page.task.scenario && mayExplore()) {
+    if (!work.begun && sameRun(header.text, page.task.scenario) && mayExplore()) {
       work.begun = true;
       explore();
     }
     // A run that the host shows is not the student's work.
-    const own = place.exploring && ![page.task.scenario, place.state?.scenario].includes(header.text);
+    const own = place.exploring && ![page.task.scenario, place.state?.scenario].some((one) => sameRun(one, header.text));
     if (own) send(header.text, header.text);
   }
 
@@ -59,11 +60,11 @@ export function createStudentTask({ stage, place, socket, explore }, currentPage
     const verdict = place.told.verdict?.since === since ? place.told.verdict : undefined;
     work.solved ||= page.solved || Boolean(verdict?.solved);
     const open = isTaskOpen(page) && !work.solved;
-    const failed = verdict?.scenario === place.shown;
+    const failed = verdict !== undefined && sameRun(verdict.scenario, place.shown);
     setText(status, work.solved ? "✓ You solved it." : open && failed ? "This run does not solve the task yet." : "");
     status.toggleAttribute("data-solved", work.solved);
     fill(actions,
-      open && task && mayExplore() && place.shown !== task.scenario
+      open && task && mayExplore() && !sameRun(place.shown, task.scenario)
         && button({ class: "button", "data-key": "again" }, () => startAgain(task.scenario), "Start again"),
       open && exercise && el("a", { class: "button button-main", "data-key": "exercise", target: "_blank",
         href: `/exercises/${exercise.name}/` }, "Open the exercise"));
