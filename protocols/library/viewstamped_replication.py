@@ -43,6 +43,7 @@ majority. It sends Recovery with a nonce, a number that it has never used before
 again when f + 1 other replicas have answered with that nonce, among them the primary of the latest
 view in these answers, whose log it copies. A replica counts as failed until then. If a majority of
 the replicas has failed at the same time, no replica can recover, and the service stops for good.
+An operation that only these replicas had is lost.
 
 ## State transfer
 
@@ -1301,13 +1302,15 @@ class ViewstampedReplication(Protocol):
         return _different_operations(list(view.each(Replica)))
 
     @safety(
-        "An executed operation keeps its op-number in the log of every later primary",
+        "An executed operation is never lost: a replica has it in its log, and every later primary "
+        "has it at the same op-number",
         title="Durability",
     )
     def durability(self, view: View) -> str | None:
-        """The correctness condition for view changes in §4.2 of the paper."""
+        """Includes the correctness condition for view changes in §4.2 of the paper."""
+        replicas = list(view.each(Replica))
         primaries = [one for one in view.up(Replica) if one.is_primary()]
-        return _lost_operation(list(view.each(Replica)), primaries)
+        return _lost_operation(replicas, primaries) or _operation_in_no_log(replicas)
 
     @safety("No replica executes a client's request twice", title="At-most-once execution")
     def at_most_once(self, view: View) -> str | None:
@@ -1533,6 +1536,19 @@ def _lost_operation(replicas: Sequence[Replica], primaries: Sequence[Replica]) -
                 (primary.id, at + 1): f"leads view {primary.view} without {value_of(entry)}",
             }
             return Violation(said, f"{one.id}.executed", f"{primary.id}.last_normal", cells=cells)
+    return None
+
+
+def _operation_in_no_log(replicas: Sequence[Replica]) -> str | None:
+    """An executed operation that is in no log. A copy in a message does not count."""
+    for one in replicas:
+        at = max(common_prefix(one.executed, other.log) for other in replicas)
+        for number, entry in enumerate(one.executed[at:], at + 1):
+            if not any(entry in other.log for other in replicas):
+                said = f"Operation {value_of(entry)} was executed at op-number {number}, but no "
+                said += "replica has it in its log any more."
+                cells = {(EXECUTED, number): "was executed, but is in no log"}
+                return Violation(said, f"{one.id}.executed", cells=cells)
     return None
 
 

@@ -110,7 +110,7 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Callable, Sequence
 from functools import lru_cache
-from itertools import combinations, pairwise
+from itertools import chain, combinations, pairwise
 from typing import Any, ClassVar, Final
 
 from protocols.kernel import (
@@ -1513,17 +1513,17 @@ class Zab(Protocol):
         return 3 * (self.n - 1)
 
     @safety(
-        "Every later leader has each transaction that a server has committed or a client has read",
+        "A committed transaction is never lost: a server stores it, and so does every later leader",
         title="Durability",
     )
     def durability(self, view: View) -> str | None:
         """The paper's primary integrity. A client reads only committed transactions."""
-        servers = list(view.each(Server))
+        servers, client = list(view.each(Server)), view.get("client", Client)
         for leader in (server for server in servers if server.is_established()):
             for server in servers:
-                if lost := _lost_by(leader, server, view.get("client", Client)):
+                if lost := _lost_by(leader, server, client):
                     return lost
-        return None
+        return _lost_by_all(servers, client)
 
     @safety("All servers commit the same transactions in the same order", title="Total order")
     def total_order(self, view: View) -> str | None:
@@ -1740,22 +1740,51 @@ def _restarted(epoch: int, history: tuple[str, ...], committed: int) -> dict[str
 
 
 def _lost_by(leader: Server, server: Server, client: Client) -> str | None:
-    """Names a transaction that the server committed in an earlier epoch and the leader lacks."""
-    committed = server.ever_committed
-    if leader.history[: len(committed)] == committed:
+    """Names a transaction that the server has committed and the leader lacks.
+
+    A leader need not have the commits of a later epoch, unless the server now serves under this
+    leader: after empty disks, the epochs count from 1 again.
+    """
+    at = _first_missing(server.ever_committed, leader.history)
+    if at is None:
         return None
-    at = common_prefix(leader.history, committed)
-    lost, epoch = committed[at], server.committed_in[at]
-    if epoch >= leader.current_epoch:
+    lost, epoch = server.ever_committed[at], server.committed_in[at]
+    if epoch > leader.current_epoch and (server.leader, server.phase) != (leader.id, BROADCAST):
         return None
-    read = f", and {client.title} read it" if client.seen == lost else ""
-    said = f"{server.title} committed {lost}{read}, but {leader.title} leads epoch "
+    leads = f"leads epoch {leader.current_epoch} without"
+    said = f"{_committed_by(server, lost, client)}, but {leader.title} {leads} it."
     cells = {
         (server.id, at + 1): f"committed {lost} in epoch {epoch}",
-        (leader.id, at + 1): f"leads epoch {leader.current_epoch} without {lost}",
+        (leader.id, at + 1): f"{leads} {lost}",
     }
-    said += f"{leader.current_epoch} without it."
     return Violation(said, f"{server.id}.ever_committed", f"{leader.id}.led", cells=cells)
+
+
+def _lost_by_all(servers: list[Server], client: Client) -> str | None:
+    """Names a committed transaction that no server has, not even a crashed one on its disk."""
+    histories = sorted((server.known() for server in servers), key=len, reverse=True)
+    stored = list(chain(*histories))  # usually begins with all commits, which is quick to check
+    for server in servers:
+        at = _first_missing(server.ever_committed, stored)
+        if at is not None:
+            lost = server.ever_committed[at]
+            said = f"{_committed_by(server, lost, client)}, but no server has it any more."
+            cells = {(server.id, at + 1): f"committed {lost} in epoch {server.committed_in[at]}"}
+            return Violation(said, f"{server.id}.ever_committed", cells=cells)
+    return None
+
+
+def _first_missing(committed: list[str], stored: list[str]) -> int | None:
+    """The index of the first committed transaction that is not stored at any position."""
+    if stored[: len(committed)] == committed:
+        return None
+    present = set(stored)
+    return next((at for at, one in enumerate(committed) if one not in present), None)
+
+
+def _committed_by(server: Server, transaction: str, client: Client) -> str:
+    read = f", and {client.title} read it" if client.seen == transaction else ""
+    return f"{server.title} committed {transaction}{read}"
 
 
 def _different_commits(servers: list[Server]) -> str | None:
