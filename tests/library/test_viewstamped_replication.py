@@ -7,6 +7,7 @@ from random import Random
 import pytest
 
 import protocols
+from tests.support.library.effects import is_ignored
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.reading import inside, sends, since, state, status
 from tests.support.library.shown import cells_at, headline, statuses
@@ -65,6 +66,18 @@ def test_a_repeated_request_gets_a_second_reply_but_no_second_entry():
     assert (len(sends(one, "Reply")), log(one, "r0")) == (2, "a")
 
 
+def test_a_backup_confirms_a_repeated_prepare_without_a_second_entry():
+    one = run(f"{FIRST}&do=drop:r1~r0.PrepareOk&do=crash:r2@0")
+    assert [e.body.number for e in sends(one, "PrepareOk")] == [1, 1]
+    assert log(one, "r1") == "a"
+
+
+@pytest.mark.parametrize(("crash", "repeated"), [(2, 3), (5, 0)])
+def test_a_client_that_restarts_repeats_only_a_request_without_a_reply(crash, repeated):
+    one = run(f"{FIRST}&do=crash:c1@{crash}&do=recover:c1@6")
+    assert [e.at for e in sends(one, "Request")] == [0, *[6] * repeated]
+
+
 def test_free_play_executes_100_operations_in_the_order_of_the_requests():
     letters = ("abcdefghijklmnopqrstuvwxyz" * 4)[:100]
     asked = "".join(f"&do=request:c1:submit:operation={op}@{i}" for i, op in enumerate(letters))
@@ -102,6 +115,22 @@ def test_a_view_whose_primary_is_down_is_skipped():
     assert started_views(preset("next-primary-down")) == {2: "a"}
 
 
+def test_a_copy_of_start_view_change_does_not_count_twice():
+    down = "do=crash:r0@0&do=crash:r1@0&do=crash:r4@0"
+    one = run(f"n=5&{down}&do=copy:r2~r3.StartViewChange:1&until=20")
+    assert state(one, "r3")["changing"] == ["r2"] and not sends(one, "DoViewChange")
+
+
+def test_a_primary_ignores_a_confirmation_from_its_earlier_view():
+    """R0 is the primary again in view 3, whose backups have confirmed nothing."""
+    old = f"{FIRST}&do=drop:r0~r2.Prepare&do=deliver:r1~r0.PrepareOk@25"
+    views = "do=cut:r2/r0,r1@2&do=fire:r2.view@3&do=fire:r2.view.2@4&do=fire:r2.view.3@6&do=heal@6"
+    lost = "do=drop:r0~r1.StartView&do=drop:r0~r2.StartView"
+    one = run(f"t=30&h=29&retry=99&{old}&{views}&{lost}&until=25")
+    assert (state(one, "r0")["last_normal"], state(one, "r0")["commit"]) == (3, 0)
+    assert is_ignored(one, "r1~r0.PrepareOk")
+
+
 def test_a_late_copy_of_start_view_does_not_shorten_the_log():
     one = preset("view-change", "copy:r1~r2.StartView:1", "delay:r1~r2.StartView*2:12")
     assert one.report()["ineffective"] == []
@@ -125,6 +154,15 @@ def test_answers_to_an_earlier_recovery_do_not_count():
     assert state(one, "r2")["status"] == "recovering"
 
 
+def test_a_late_answer_does_not_replace_a_newer_answer_of_the_same_replica():
+    """R1 answers as a backup of view 0, and then as the primary of view 1."""
+    first = "do=drop:r0~r2.RecoveryResponse&do=deliver:r1~r2.RecoveryResponse@18"
+    second = "do=fire:r1.view@4&do=deliver:r0~r2.RecoveryResponse.2@20"
+    one = run(f"do=crash:r2@1&do=recover:r2@2&{first}&{second}&until=20")
+    assert is_ignored(one, "r1~r2.RecoveryResponse")
+    assert (state(one, "r2")["status"], state(one, "r2")["view"]) == ("normal", 1)
+
+
 def test_a_primary_that_restarts_returns_as_a_backup_of_the_next_view():
     one = run(f"{FIRST}&do=crash:r0@4&do=recover:r0@5")
     assert started_views(one) == {1: "a"}
@@ -137,6 +175,13 @@ def test_a_majority_that_restarts_together_never_recovers():
     assert not SAFETY & {*red(one)} and not inside(one)
 
 
+def test_an_executed_operation_is_lost_with_its_last_copy():
+    assert "durability" not in red(preset("majority-restarts"))
+    one = preset("majority-restarts", "crash:r0@20")
+    assert red(one)["durability"] == 20
+    assert headline(one).endswith("but no replica has it in its log any more.")
+
+
 def test_only_a_saved_view_number_makes_successive_recoveries_safe():
     paper, saved = preset("forgotten-view-change"), preset("forgotten-view-change", saves_view=1)
     assert [*red(paper)] == ["durability"] and started_views(paper) == {1: ""}
@@ -146,11 +191,34 @@ def test_only_a_saved_view_number_makes_successive_recoveries_safe():
 # --- State transfer ------------------------------------------------------------------------
 
 
+# R2 misses operation b, and sends GetState at tick 10.
+GAP = (
+    f"{FIRST}&do=request:c1:submit:operation=b@4&do=request:c1:submit:operation=c@8"
+    "&do=drop:r0~r2.Prepare.2"
+)
+
+
 def test_a_gap_in_the_same_view_is_filled_after_the_end_of_the_log():
-    more = "&do=request:c1:submit:operation=b@4&do=request:c1:submit:operation=c@8"
-    one = run(f"{FIRST}{more}&do=drop:r0~r2.Prepare.2")
+    one = run(GAP)
     assert [e.body.after for e in sends(one, "GetState")] == [1]
     assert log(one, "r2") == "abc"
+
+
+def test_a_primary_that_has_lost_its_log_sends_no_state():
+    one = run(f"{GAP}&do=delay:r2~r0.GetState:3&do=crash:r0@12&do=recover:r0@13")
+    assert is_ignored(one, "r2~r0.GetState")
+
+
+def test_a_backup_in_a_view_change_ignores_the_state_of_the_old_view():
+    one = run(f"{GAP}&do=deliver:r0~r2.NewState@23&do=crash:r0@12&until=23")
+    assert state(one, "r2")["status"] == "view-change"
+    assert is_ignored(one, "r0~r2.NewState")
+
+
+def test_a_late_copy_of_new_state_does_not_shorten_the_log():
+    late = "do=copy:r0~r2.NewState:1&do=delay:r0~r2.NewState*2:6"
+    one = run(f"{GAP}&{late}&do=request:c1:submit:operation=d@12")
+    assert is_ignored(one, "r0~r2.NewState*2") and log(one, "r2") == "abcd"
 
 
 def test_an_old_primary_replaces_its_uncommitted_operations_in_a_state_transfer():
@@ -200,8 +268,8 @@ FAULTS_UNTIL = 36  # ticks
 def random_scenario(number):
     """Short timeouts, loss, reordering, partitions of the likely primaries, and restarts.
 
-    With saved views, every replica may crash, also a majority: that may stop the service, but must
-    not lose an operation. Without saved views, one replica crashes, as the budget says.
+    With saved views, every replica may crash, also a majority, which may take the last copy of an
+    operation with it. Without saved views, one replica crashes, as the budget says.
     """
     random = Random(number)
     n, saves_view = random.choice((3, 3, 3, 4, 5)), random.random() < 0.7
@@ -247,12 +315,26 @@ def reached(one):
     return found
 
 
-@pytest.mark.parametrize("count", [30, pytest.param(10_000, marks=pytest.mark.soak)])
+def has_lost_a_majority(one):
+    """Whether a majority of the replicas is without its log when Durability is violated."""
+    failed = set()
+    for event in one.events:
+        if event.kind == "property-violated":
+            break
+        if event.kind == "node-crashed":
+            failed.add(event.node)
+        elif dict(event.state).get("status") == "normal":
+            failed.discard(event.node)
+    return len(failed) >= one.scenario.protocol.majority
+
+
+@pytest.mark.parametrize("count", [300, pytest.param(10_000, marks=pytest.mark.soak)])
 def test_random_runs_are_safe_and_use_every_part_of_the_protocol(count):
     seen = Counter()
     for number in range(count):
         one = protocols.Run(random_scenario(number)).finish()
-        assert not SAFETY & {*red(one)}, one.scenario.text
+        if broken := SAFETY & {*red(one)}:
+            assert broken == {"durability"} and has_lost_a_majority(one), one.scenario.text
         seen.update(reached(one))
     for part in ("commit", "view-change", "truncation", "recovering", "transferring"):
         assert seen[part] >= count // 10, seen

@@ -6,11 +6,17 @@ from random import Random
 
 import pytest
 
+from tests.support.library.effects import is_ignored
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.reading import inside, sends, sent, state
 from tests.support.library.shown import cells_at, headline
 
 run, preset = partial(ran, "zab"), partial(opened, "zab")
+
+
+def restart(server, tick):
+    """A crash at the tick, after which the server looks for a leader in the next tick."""
+    return f"do=crash:{server}@{tick}&do=recover:{server}@{tick + 1}"
 
 
 def values(one, node, field):
@@ -49,6 +55,64 @@ def test_the_best_vote_wins(query, winner):
     assert state(run(query), winner)["role"] == "leader"
 
 
+def test_a_follower_ignores_a_second_announcement_of_its_leader():
+    one = run("start=running&do=fire:z3.leader@1&do=fire:z3.vote@2")
+    assert is_ignored(one, "z1~z3.Leading.2")
+    assert sent(one, "CEpoch") == 1
+
+
+def test_a_follower_refuses_a_follower_of_its_own():
+    """Z1 hears only the first vote of Z2, which then follows Z3."""
+    one = run("do=drop:z3~z1.Vote&do=drop:z2~z1.Vote.2")
+    assert is_ignored(one, "z1~z2.CEpoch")
+    assert values(one, "z1", "leader") == ["z2", None, "z3"]
+
+
+def test_a_leader_gives_up_for_a_follower_that_has_accepted_a_higher_epoch():
+    epoch_2 = "do=cut:z1/z2,z3@1&do=fire:z2.leader@2&do=fire:z3.leader@2"
+    back = f"do=crash:z3@9&do=heal@9&{restart('z2', 9)}"
+    one = run(f"start=running&sync_limit=30&{epoch_2}&{back}&until=13")
+    assert state(one, "z2")["accepted_epoch"] == 2
+    assert values(one, "z1", "role") == ["looking"]
+    assert {e.node for e in sends(one, "NewEpoch")} == {"z3"}
+
+
+def test_a_follower_refuses_an_epoch_below_the_one_that_it_has_accepted():
+    """With its empty disk, Z2 uses a connection number again, so an old NEWEPOCH fits."""
+    old = f"{restart('z2', 13)}&do=deliver:z3~z2.NewEpoch.2@38"
+    epoch_2 = f"do=wipe:z2@18&{restart('z3', 18)}"
+    one = run(f"fifo=0&{old}&{epoch_2}&{restart('z2', 34)}&until=38")
+    assert values(one, "z2", "accepted_epoch")[-2:] == [0, 2]
+    assert values(one, "z2", "role")[-2:] == ["follower", "looking"]
+
+
+@pytest.mark.parametrize(
+    ("query", "elected", "ahead"),
+    [
+        # Only Z1 has 1.1a, and it is away during the election.
+        ("start=uncommitted&do=crash:z1@0&do=crash:z2@4&do=recover:z1@5", "z3", "z1"),
+        # Only Z3 has stored current epoch 1. All histories are empty.
+        ("do=cut:z3/z1,z2@7&do=crash:z3@7&do=crash:z1@19&do=heal@19&do=recover:z3@19", "z2", "z3"),
+    ],
+    ids=["by its last zxid", "by its current epoch"],
+)
+def test_a_leader_gives_up_for_a_follower_that_is_ahead(query, elected, ahead):
+    one = run(query)
+    assert values(one, elected, "role")[-3:] == ["leader", "looking", "follower"]
+    assert state(one, elected)["led"] == []
+    assert state(one, ahead)["role"] == "leader"
+
+
+def test_a_follower_counts_for_only_one_of_two_leaders_that_pick_the_same_epoch():
+    """Z3 picks epoch 1 and is cut off. Z1 accepts epoch 1 from Z2, and then returns to Z3."""
+    first = "do=crash:z2@0&do=cut:z3/z1,z2@5&do=fire:z1.leader@5&do=recover:z2@5"
+    one = run(f"{first}&do=crash:z2@14&do=heal@14&{restart('z1', 14)}&until=24")
+    promises = [(e.receiver, e.body.epoch, e.body.first_time) for e in sends(one, "AckEpoch")]
+    assert promises == [("z2", 1, True), ("z3", 1, False)]
+    assert (state(one, "z2")["led"], state(one, "z3")["led"]) == ([1], [])
+    assert values(one, "z3", "role") == ["leader", "looking"], "Z3 times out in discovery"
+
+
 def test_a_proposal_keeps_its_zxid_and_the_next_epoch_counts_from_one():
     one = preset("proposal-survives", "request:z2:submit:value=b@26")
     assert state(one, "z3")["ever_committed"] == ["1.1a", "2.1b"]
@@ -74,6 +138,27 @@ def test_a_lost_message_ends_the_connection(lost):
     assert state(one, "z3")["ever_committed"] == ["1.1a", "1.2b"]
 
 
+@pytest.mark.parametrize(
+    "message",
+    [
+        "z1~z2.NewEpoch", "z2~z1.AckEpoch", "z1~z2.NewLeader", "z2~z1.AckLeader",
+        "z1~z2.CommitLeader", "z1~z2.Propose", "z2~z1.Ack", "z1~z2.Commit", "z1~z2.Ping",
+    ],
+)  # fmt: skip
+def test_a_message_of_a_connection_from_before_a_restart_is_ignored(message):
+    query = "start=uncommitted&do=request:z1:submit:value=b@14"
+    send = next(event for event in run(query).events if event.message == message)
+    one = run(f"{query}&do=delay:{message}:2&{restart(send.receiver, send.at + 1)}")
+    assert is_ignored(one, message)
+
+
+def test_a_leader_commits_only_when_a_majority_is_synchronised_again():
+    rejoin = "".join(f"&do=fire:z{i}.leader@1" for i in (3, 4, 5))
+    one = run(f"n=5&start=running&sync_limit=30&ping=20{rejoin}&do=request:z1:submit:value=a@4")
+    assert [(e.node, e.at) for e in sends(one, "Ack")] == [("z2", 5)]
+    assert sends(one, "Commit")[0].at == sends(one, "AckLeader")[0].at + 1
+
+
 def test_a_joining_follower_confirms_a_proposal_only_with_its_epoch():
     one = preset("late-joiner")
     confirmations = [e.body for e in sends(one, "Ack", "AckLeader") if e.node == "z3"]
@@ -84,6 +169,13 @@ def test_a_read_may_be_stale_but_never_goes_back():
     assert values(preset("stale-read"), "client", "answer") == ["reading", "no value"]
     one = preset("stale-read", "request:client:read:server=z1@3")
     assert values(one, "client", "answer") == ["reading", "value a", "reading", "refused"]
+
+
+def test_a_client_ignores_a_late_answer_with_an_older_value():
+    reads = ("request:client:read:server=z2@1", "request:client:read:server=z1@4")
+    one = preset("one-write", *reads, "delay:z2~client.Value:6", live=1, until=10)
+    assert [e.body.transaction for e in sends(one, "Value")] == ["", "1.1a"]
+    assert is_ignored(one, "z2~client.Value") and state(one, "client")["answer"] == "value a"
 
 
 def test_zookeeper_4643_before_and_after_its_fix():
@@ -120,12 +212,48 @@ def test_zookeeper_4646_before_and_after_its_fix():
 def test_a_missed_proposal_leaves_a_gap_if_another_one_follows():
     one = preset("missed-proposal", "request:z1:submit:value=b@14", "delay:z2~z1.Ack:6")
     assert {"primary_order", "total_order"} <= set(red(one))
+    assert "durability" not in red(one), "the leader has both transactions"
 
 
 def test_without_fsync_a_crash_loses_nothing_but_a_power_loss_does():
     lost = preset("no-fsync")
     assert "durability" in red(lost) and not inside(lost)
     assert not red(ran("zab", lost.scenario.query.replace("powerloss", "crash")))
+
+
+def loss(one):
+    """The tick at which Durability is violated, and the reason."""
+    row = next(row for row in one.report()["properties"] if row["name"] == "durability")
+    assert row["status"] == "violated"
+    return row["at"], row["reason"]
+
+
+def test_a_commit_is_lost_with_its_last_copy():
+    two = "do=request:z3:submit:value=a@14&do=wipe:z1@25&do=wipe:z2@25"
+    gone = "Z1 committed 1.1a, but no server has it any more."
+    assert loss(run(f"{two}&do=wipe:z3@25")) == (25, gone)
+    assert loss(preset("no-fsync")) == (6, gone)
+    assert "durability" not in red(run(f"{two}&do=crash:z3@25&do=crash:z2@26"))
+
+
+@pytest.mark.parametrize(
+    ("before", "lost"),
+    [
+        ("do=request:z3:submit:value=a@14", "1.1a"),
+        ("start=running&do=crash:z1@1&do=recover:z1@2&do=request:z3:submit:value=a@35", "2.1a"),
+    ],
+)
+def test_a_leader_whose_epochs_begin_again_must_have_the_earlier_commits(before, lost):
+    one = run(f"{before}&do=crash:z1@45&do=wipe:z2@45&do=wipe:z3@45")
+    assert state(one, "z1")["history"] == [lost]
+    assert loss(one)[1].endswith(f"committed {lost}, but Z3 leads epoch 1 without it.")
+
+
+def test_a_leader_that_has_not_timed_out_yet_may_lack_the_commits_of_its_successor():
+    early = "do=cut:z1/z2,z3@1&do=fire:z2.leader@2&do=fire:z3.leader@2"
+    one = run(f"start=running&sync_limit=30&{early}&do=request:z3:submit:value=a@16&until=25")
+    assert [state(one, "z1")[field] for field in ("role", "history")] == ["leader", []]
+    assert state(one, "z2")["ever_committed"] == ["2.1a"] and not red(one)
 
 
 def test_a_new_leader_flushes_the_truncation_of_an_interrupted_synchronisation():
@@ -209,7 +337,7 @@ def situations(one):
 
 
 @pytest.mark.parametrize(
-    "runs", [30, pytest.param(10_000, marks=[pytest.mark.soak, pytest.mark.timeout(3_600)])]
+    "runs", [300, pytest.param(10_000, marks=[pytest.mark.soak, pytest.mark.timeout(3_600)])]
 )
 def test_random_runs_are_safe(runs):
     reached = Counter()
