@@ -20,11 +20,14 @@ from tests.support.kernel.campaign import campaign
 
 SLUGS = protocols.catalogue()
 PRESETS = [(slug, one.name) for slug in SLUGS for one in protocols.get(slug).presets]
+SIBLINGS = [
+    (s, one.name, one.beside) for s in SLUGS for one in protocols.get(s).presets if one.beside
+]
 ID = re.compile(r"[a-z][a-z0-9]*(-[a-z0-9]+)*")
 LIT = re.compile(r"[A-Za-z0-9_.-]+")
 LABEL = 36  # characters: the button is 288 px wide
 HEADLINE = 120  # characters: three lines on a phone
-LINES = 150  # what is longer is no golden: nobody would read it
+LINES = 150  # events; the golden of a longer run omits them, because nobody would read it
 SAME_RUN_PROMISED = {("hotstuff", "steady")}  # the hint says that the change makes no difference
 
 
@@ -166,19 +169,25 @@ def test_presets_have_different_names_and_scenarios(protocol):
     assert len(set(texts)) == len(texts)
 
 
-@pytest.mark.parametrize(("slug", "name"), PRESETS)
-def test_a_sibling_is_another_preset_that_somebody_cannot_tell_apart(slug, name):
-    one = next(one for one in protocols.get(slug).presets if one.name == name)
-    if not one.beside:
-        return
-    assert one.beside != name
-    mine, other = (Run(protocols.preset(slug, n)).finish() for n in (name, one.beside))
+@pytest.mark.parametrize(("slug", "name", "sibling"), SIBLINGS)
+def test_a_sibling_is_another_preset_that_somebody_cannot_tell_apart(slug, name, sibling):
+    assert sibling != name
+    mine, other = (Run(protocols.preset(slug, n)).finish() for n in (name, sibling))
     nodes = mine.scenario.protocol.places
     views = [protocols.same_view(mine.events, other.events, node) for node in nodes]
     assert any(view.whole for view in views) and not all(view.whole for view in views)
 
 
-@pytest.mark.parametrize(("slug", "name"), PRESETS)
+TICK, MESSAGES = re.compile(r"[Tt]icks? (\d+)"), re.compile(r"(\d+) messages")
+PRESETS_WITH_NUMBERS = [
+    (slug, one.name)
+    for slug in SLUGS
+    for one in protocols.get(slug).presets
+    if TICK.search(one.text) or MESSAGES.search(one.text)
+]
+
+
+@pytest.mark.parametrize(("slug", "name"), PRESETS_WITH_NUMBERS)
 def test_the_numbers_in_a_preset_s_text_are_those_of_its_run(slug, name):
     """“tick 14” is a tick at which something happens, “12 messages” how many are sent."""
     run = Run(protocols.preset(slug, name)).finish()
@@ -186,21 +195,22 @@ def test_the_numbers_in_a_preset_s_text_are_those_of_its_run(slug, name):
     counts = run.report()["counts"]
     ticks = {event.at for event in run.events}
     sent = {counts["sent"], *counts["by_kind"].values()}
-    assert {int(tick) for tick in re.findall(r"[Tt]icks? (\d+)", text)} <= ticks, text
-    assert {int(number) for number in re.findall(r"(\d+) messages", text)} <= sent, text
+    assert {int(tick) for tick in TICK.findall(text)} <= ticks, text
+    assert {int(number) for number in MESSAGES.findall(text)} <= sent, text
 
 
 @pytest.mark.parametrize(("slug", "name"), PRESETS)
 def test_golden(slug, name, golden):
     run = Run(protocols.preset(slug, name)).finish()
-    if len(run.events) <= LINES:
-        golden(f"presets/{slug}/{name}.txt", transcript(run))
+    golden(f"presets/{slug}/{name}.txt", transcript(run))
 
 
 def transcript(run):
-    """The run in words: every event, and what it came to."""
+    """The run in words: its events, or their number if it is long, and its counts and verdicts."""
     report = run.report()
     told = [f"{event.at:>5}  {text}" for event, text in zip(run.events, run.texts, strict=True)]
+    if len(told) > LINES:
+        told = [f"{len(told)} events, of which the last is:", told[-1]]
     verdicts = [f"{p['name']}: {p['status']}. {p['reason']}".strip() for p in report["properties"]]
     counts = ", ".join(f"{k} {v}" for k, v in report["counts"].items() if k != "by_kind")
     ending = [counts, *verdicts, *report["budget"]["broken"], f"digest {run.digest()[:16]}"]
@@ -208,9 +218,7 @@ def transcript(run):
 
 
 def test_goldens_are_of_presets_that_exist(golden_files):
-    known = {f"{slug}/{name}.txt" for slug, name in PRESETS}
-    assert golden_files <= known
-    assert {name.split("/")[0] for name in golden_files} >= set(SLUGS)
+    assert golden_files <= {f"{slug}/{name}.txt" for slug, name in PRESETS}
 
 
 @pytest.fixture
@@ -222,8 +230,10 @@ def golden_files(request):
 # --- Mutations ---------------------------------------------------------------------------------
 
 
-def test_a_mutation_says_what_it_does_and_a_preset_shows_it(protocol):
+@pytest.mark.parametrize("slug", [slug for slug in SLUGS if protocols.get(slug).mutations])
+def test_a_mutation_says_what_it_does_and_a_preset_shows_it(slug):
     """With it the property is red; in the same scenario of the protocol as it should be, not."""
+    protocol = protocols.get(slug)
     names = {one.name for one in protocol.properties}
     found = [protocols.preset(protocol.slug(), one.name) for one in protocol.presets]
     for name, one in protocol.mutations.items():
@@ -330,13 +340,14 @@ def test_a_formula_says_what_runs_show(slug, number, scale):
     assert said > 1, "its curve is a point at most"
 
 
-@pytest.mark.parametrize("slug", SLUGS)
-def test_what_theory_says_of_a_preset_is_so(slug):
-    """Where it says anything: most presets are about what goes wrong."""
-    for one in protocols.get(slug).presets:
-        scenario = protocols.preset(slug, one.name)
-        said = {each: value for each, value in theory(scenario).items() if each.exact}
-        shown = protocols.measure(scenario, 2) if said else []
-        for each, value in said.items():
-            found = [m.mean for m in shown if (m.name, m.unit) == (each.measure, each.unit)]
-            assert found == [value], (scenario.text, each.text)
+def exact_values(slug, name):
+    """What the exact formulas say of a preset; mostly nothing, because something goes wrong."""
+    return {one: value for one, value in theory(protocols.preset(slug, name)).items() if one.exact}
+
+
+@pytest.mark.parametrize(("slug", "name"), [one for one in PRESETS if exact_values(*one)])
+def test_what_theory_says_of_a_preset_is_so(slug, name):
+    shown = protocols.measure(protocols.preset(slug, name), 2)
+    for one, value in exact_values(slug, name).items():
+        found = [m.mean for m in shown if (m.name, m.unit) == (one.measure, one.unit)]
+        assert found == [value], one.text

@@ -6,6 +6,7 @@ import protocols
 from protocols import Run, loader
 from protocols.kernel.authoring.message import lies
 from protocols.kernel.common.errors import ProtocolMistake
+from protocols.kernel.reporting.request_button import request_button
 
 SLUGS = protocols.catalogue()
 OWN = """
@@ -63,11 +64,15 @@ def test_free_play_starts_early_and_works_without_faults(slug):
     assert run.scenario.live
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+def has_button(slug):
+    return (
+        request_button(protocols.parse(protocols.describe(slug)["free_play"]).protocol) is not None
+    )
+
+
+@pytest.mark.parametrize("slug", list(filter(has_button, SLUGS)))
 def test_the_button_can_be_pressed_ten_times(slug):
     run = play(slug, 20)
-    if not beside(run, "button"):
-        return
     for _ in range(1 if slug == "paxos" else 10):  # each proposer proposes once
         tick, button = run.scenario.until + 1, beside(run, "button")[-1]
         assert not button["why_not"]
