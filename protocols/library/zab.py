@@ -65,6 +65,7 @@ power loss with ZooKeeper's setting forceSync=no.
   its disk. The leader then served transactions that no majority had stored.
 - ZOOKEEPER-4643: a follower stored its current epoch before the transactions. After a crash between
   the two writes, it could win an election and make other servers delete committed transactions.
+  ZooKeeper 3.9.2 and 3.8.5 corrected the order, under ZOOKEEPER-4785.
 
 The scenarios with these numbers are reduced models of the bugs, with schedules of our own.
 
@@ -99,6 +100,7 @@ The scenarios with these numbers are reduced models of the bugs, with schedules 
 - ZOOKEEPER-3911: https://github.com/apache/zookeeper/pull/1445
 - ZOOKEEPER-4646: https://github.com/apache/zookeeper/pull/1993
 - ZOOKEEPER-4643: https://github.com/apache/zookeeper/pull/2028
+- ZOOKEEPER-4785: https://github.com/apache/zookeeper/pull/2111
 - Notes on the paper's ambiguities, with TLA+ specifications of Zab:
   https://github.com/Disalg-ICS-NJU/zookeeper-tla-spec
 - ZooKeeper Programmer's Guide: Consistency Guarantees.

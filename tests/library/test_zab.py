@@ -6,6 +6,7 @@ from random import Random
 
 import pytest
 
+import protocols
 from tests.support.library.effects import is_ignored
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.reading import inside, sends, sent, state
@@ -188,6 +189,12 @@ def test_zookeeper_4643_before_and_after_its_fix():
     assert disk_at(after, "z3", 26) == (1, ["1.1a"])
     assert state(after, "z2")["history"] == state(after, "z3")["history"] == ["1.1a"]
     assert not red(after)
+
+
+def test_the_essay_and_the_lesson_name_the_releases_with_the_fix(pytestconfig):
+    lesson = pytestconfig.rootpath / "protocols/lessons/tours/failure-zookeeper-epoch.md"
+    for text in (protocols.get("zab").essay(), lesson.read_text("utf-8")):
+        assert "3.9.2 and 3.8.5" in text and "ZOOKEEPER-4785" in text
 
 
 @pytest.mark.parametrize("tick", range(21, 27))
