@@ -66,6 +66,22 @@ def test_a_repeated_request_gets_a_second_reply_but_no_second_entry():
     assert (len(sends(one, "Reply")), log(one, "r0")) == (2, "a")
 
 
+def test_a_repeated_request_gets_no_reply_before_the_commit():
+    one = run(f"retry=5&{FIRST}&do=cut:r0/r1,r2@0&until=10")
+    assert is_ignored(one, "c1~r0.Request.2") and is_ignored(one, "c1~r1.Request")
+
+
+def test_a_late_reply_does_not_answer_the_next_request():
+    late = "do=copy:r0~c1.Reply:1&do=delay:r0~c1.Reply*2:2"
+    one = run(f"{FIRST}&do=request:c1:submit:operation=b@1&{late}")
+    assert is_ignored(one, "r0~c1.Reply*2")
+
+
+def test_a_client_sends_its_next_request_to_the_primary_that_has_replied():
+    one = run(f"{FIRST}&do=crash:r0@2&do=request:c1:submit:operation=b@30")
+    assert [e.receiver for e in sends(one, "Request") if e.at >= 30] == ["r1"]
+
+
 def test_a_backup_confirms_a_repeated_prepare_without_a_second_entry():
     one = run(f"{FIRST}&do=drop:r1~r0.PrepareOk&do=crash:r2@0")
     assert [e.body.number for e in sends(one, "PrepareOk")] == [1, 1]
@@ -115,6 +131,24 @@ def test_a_view_whose_primary_is_down_is_skipped():
     assert started_views(preset("next-primary-down")) == {2: "a"}
 
 
+@pytest.mark.parametrize(("lost", "views"), [("4", {1: ""}), ("34", {})])
+def test_a_new_primary_needs_the_logs_of_a_majority(lost, views):
+    drops = "".join(f"&do=drop:r{i}~r1.DoViewChange" for i in lost)
+    assert started_views(run(f"n=5&do=crash:r0@0{drops}&until=20")) == views
+
+
+def test_a_new_primary_waits_until_its_own_log_is_among_the_logs():
+    late = "".join(f"&do=deliver:r{i}~r1.StartViewChange@18" for i in (2, 3, 4))
+    one = run(f"n=5&do=crash:r0@0{late}&until=20")
+    assert [e.at for e in sends(one, "DoViewChange")] == [13] * 3
+    assert {e.at for e in sends(one, "StartView")} == {18}
+
+
+def test_a_new_primary_executes_what_any_of_the_logs_has_committed():
+    one = run(f"{FIRST}&do=drop:r0~r1.Commit&do=crash:r0@7")
+    assert {e.body.commit for e in sends(one, "StartView")} == {1}
+
+
 def test_a_copy_of_start_view_change_does_not_count_twice():
     down = "do=crash:r0@0&do=crash:r1@0&do=crash:r4@0"
     one = run(f"n=5&{down}&do=copy:r2~r3.StartViewChange:1&until=20")
@@ -152,6 +186,28 @@ def test_answers_to_an_earlier_recovery_do_not_count():
     twice = "do=crash:r2@1&do=recover:r2@2&do=crash:r2@5&do=recover:r2@6"
     one = run(f"{twice}{late}&do=drop:r2~r0.Recovery.2&until=15")
     assert state(one, "r2")["status"] == "recovering"
+
+
+@pytest.mark.parametrize(
+    ("lost", "result"), [("3", "normal"), ("23", "recovering"), ("0", "recovering")]
+)
+def test_recovery_needs_answers_from_a_majority_with_the_primary(lost, result):
+    drops = "".join(f"&do=drop:r{i}~r4.RecoveryResponse" for i in lost)
+    one = run(f"n=5&do=crash:r4@1&do=recover:r4@2{drops}&until=10")
+    assert state(one, "r4")["status"] == result
+
+
+def test_a_replica_in_a_view_change_does_not_answer_a_recovering_replica():
+    one = run("do=cut:r0/r1@0&do=fire:r1.view@1&do=crash:r2@1&do=recover:r2@3&until=10")
+    assert is_ignored(one, "r2~r1.Recovery")
+
+
+def test_recovery_needs_an_answer_that_the_latest_primary_has_sent_in_its_view():
+    """R1 answers as a backup of view 0, and R0 as a backup of view 1, whose primary is R1."""
+    view_1 = "do=fire:r1.view@4&do=deliver:r2~r0.Recovery@9"
+    one = run(f"do=crash:r2@1&do=recover:r2@2&{view_1}&until=12")
+    answers = {e.node: e.body.view for e in sends(one, "RecoveryResponse")}
+    assert answers == {"r1": 0, "r0": 1} and state(one, "r2")["status"] == "recovering"
 
 
 def test_a_late_answer_does_not_replace_a_newer_answer_of_the_same_replica():
@@ -219,6 +275,14 @@ def test_a_late_copy_of_new_state_does_not_shorten_the_log():
     late = "do=copy:r0~r2.NewState:1&do=delay:r0~r2.NewState*2:6"
     one = run(f"{GAP}&{late}&do=request:c1:submit:operation=d@12")
     assert is_ignored(one, "r0~r2.NewState*2") and log(one, "r2") == "abcd"
+
+
+def test_a_backup_that_times_out_in_a_state_transfer_moves_beyond_the_view_that_it_missed():
+    one = run(
+        "start=missed-view&do=drop:r0~r2.StartViewChange&do=crash:r1@7&do=crash:r0@1&until=20"
+    )
+    assert statuses(one, "r2") == ["backup", "transferring", "view change"]
+    assert {e.body.view for e in sends(one, "StartViewChange") if e.node == "r2"} == {2}
 
 
 def test_an_old_primary_replaces_its_uncommitted_operations_in_a_state_transfer():

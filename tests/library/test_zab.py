@@ -43,6 +43,31 @@ def test_each_phase_takes_three_messages_for_each_follower(n):
     assert headline(one).endswith(f"All {n} servers have committed transaction 1.1a.")
 
 
+@pytest.mark.parametrize("followers", [1, 2])
+@pytest.mark.parametrize(
+    ("answer", "next_message"),
+    [
+        ("CEpoch", "NewEpoch"), ("AckEpoch", "NewLeader"), ("AckLeader", "CommitLeader"),
+        ("Ack", "Commit"),
+    ],
+)  # fmt: skip
+def test_each_phase_needs_answers_from_a_majority(answer, next_message, followers):
+    late = "".join(f"&do=delay:z{i}~z5.{answer}:20" for i in range(followers + 1, 5))
+    one = run(f"n=5&do=request:z5:submit:value=a@13&until=17{late}")
+    assert bool(sent(one, next_message)) == (followers == 2)
+
+
+@pytest.mark.parametrize(("down", "roles"), [("45", []), ("345", ["looking"])])
+def test_a_leader_gives_up_without_a_majority(down, roles):
+    crashes = "".join(f"&do=crash:z{i}@1" for i in down)
+    assert values(run(f"n=5&start=running&live=1&until=20{crashes}"), "z1", "role") == roles
+
+
+def test_a_minority_of_equal_votes_ends_no_election():
+    one = run("n=5&do=crash:z1@0&do=crash:z2@0&do=crash:z3@0&until=20")
+    assert values(one, "z4", "role") == values(one, "z5", "role") == []
+
+
 @pytest.mark.parametrize(
     ("query", "winner"),
     [
@@ -54,6 +79,33 @@ def test_each_phase_takes_three_messages_for_each_follower(n):
 )
 def test_the_best_vote_wins(query, winner):
     assert state(run(query), winner)["role"] == "leader"
+
+
+def votes(one, voter, receiver):
+    """The round and the candidate of each vote."""
+    found = (e.body for e in sends(one, "Vote") if (e.node, e.receiver) == (voter, receiver))
+    return [(vote.round, vote.candidate) for vote in found]
+
+
+def test_a_new_round_forgets_the_candidates_of_the_earlier_round():
+    """Z1 votes for Z3, which crashes. Z2 then starts round 2."""
+    round_1 = f"{restart('z1', 1)}&{restart('z3', 1)}&do=crash:z3@3"
+    one = run(f"start=running&{round_1}&do=fire:z2.leader@3")
+    assert votes(one, "z1", "z2") == [(1, "z1"), (1, "z3"), (2, "z2")]
+    assert state(one, "z2")["led"] == [2]
+
+
+def test_a_vote_of_an_earlier_round_is_answered_but_not_counted():
+    round_2 = "do=crash:z1@1&do=fire:z2.leader@1&do=drop:z2~z3.Vote"
+    one = run(f"start=running&{round_2}&{restart('z3', 1)}&until=5")
+    assert votes(one, "z3", "z2") == [(1, "z3"), (2, "z3")]
+    assert votes(one, "z2", "z3") == [(2, "z2"), (2, "z2"), (2, "z3")]
+
+
+def test_a_new_epoch_is_higher_than_the_accepted_epochs_of_the_followers():
+    """Z3 picks epoch 1 and crashes. Only Z1 has accepted that epoch, and Z2 is elected."""
+    one = run("do=drop:z3~z2.NewEpoch&do=crash:z3@5")
+    assert values(one, "z2", "accepted_epoch") == [2]
 
 
 def test_a_follower_ignores_a_second_announcement_of_its_leader():
@@ -164,6 +216,18 @@ def test_a_joining_follower_confirms_a_proposal_only_with_its_epoch():
     one = preset("late-joiner")
     confirmations = [e.body for e in sends(one, "Ack", "AckLeader") if e.node == "z3"]
     assert [(body.kind, body.zxid) for body in confirmations] == [("AckLeader", "1.1")]
+
+
+def test_a_leader_serves_neither_writes_nor_reads_before_a_majority_is_synchronised():
+    early = "do=request:z1:submit:value=b@8&do=request:client:read:server=z1@8"
+    one = run(f"start=uncommitted&{early}")
+    assert state(one, "z1")["history"] == ["1.1a"]
+    assert state(one, "client")["answer"] == "refused"
+
+
+def test_a_read_does_not_return_an_uncommitted_transaction():
+    one = preset("one-write", "request:client:read:server=z2@2")
+    assert state(one, "client")["answer"] == "no value"
 
 
 def test_a_read_may_be_stale_but_never_goes_back():
