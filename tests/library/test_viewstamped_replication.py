@@ -61,6 +61,19 @@ def test_the_primary_repeats_a_prepare_that_no_backup_has_confirmed():
     assert [e.at for e in sends(one, "Reply")] == [8]
 
 
+def test_the_primary_repeats_only_an_uncommitted_prepare_and_only_to_backups_that_lack_it():
+    lacking = "".join(f"&do=drop:r0~r{i}.Prepare" for i in (2, 3, 4))
+    one = run(f"n=5&{FIRST}{lacking}&until=6")
+    assert [e.receiver for e in sends(one, "Prepare") if e.at == 6] == ["r2", "r3", "r4"]
+    committed = run(f"{FIRST}&do=drop:r0~r2.Prepare&until=6")
+    assert [e.receiver for e in sends(committed, "Commit")] == ["r1", "r2"]
+
+
+def test_a_late_confirmation_does_not_take_back_a_later_one():
+    one = run(f"{FIRST}&do=request:c1:submit:operation=b@1&do=deliver:r2~r0.PrepareOk@9")
+    assert is_ignored(one, "r2~r0.PrepareOk")
+
+
 def test_a_repeated_request_gets_a_second_reply_but_no_second_entry():
     one = preset("executed-twice", mutation="none")
     assert (len(sends(one, "Reply")), log(one, "r0")) == (2, "a")
@@ -178,7 +191,19 @@ def test_only_the_primary_sends_its_log_to_a_recovering_replica():
     one = preset("recovery")
     answers = {e.node: e.body.entries for e in sends(one, "RecoveryResponse")}
     assert answers == {"r0": ("a@c1.1", "b@c1.2"), "r1": None}
-    assert log(one, "r2") == "ab"
+    assert log(one, "r2") == "ab" and not sends(one, "GetState")
+
+
+def test_a_replica_that_has_recovered_ignores_further_answers():
+    one = run("n=5&do=crash:r4@1&do=recover:r4@2&do=delay:r3~r4.RecoveryResponse:2&live=1&until=8")
+    assert is_ignored(one, "r3~r4.RecoveryResponse")
+
+
+def test_a_recovering_replica_does_not_join_the_saved_view_of_another():
+    view_1 = "do=cut:r1/r0,r2@0&do=fire:r1.view@1&do=heal@4"
+    restarts = "do=crash:r1@2&do=crash:r2@2&do=recover:r1@5&do=recover:r2@5"
+    one = run(f"{view_1}&{restarts}&until=8")
+    assert state(one, "r0")["view"] == 1 and is_ignored(one, "r1~r2.Recovery")
 
 
 def test_answers_to_an_earlier_recovery_do_not_count():

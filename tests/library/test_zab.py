@@ -132,10 +132,10 @@ def test_a_leader_gives_up_for_a_follower_that_has_accepted_a_higher_epoch():
 
 def test_a_follower_refuses_an_epoch_below_the_one_that_it_has_accepted():
     """With its empty disk, Z2 uses a connection number again, so an old NEWEPOCH fits."""
-    old = f"{restart('z2', 13)}&do=deliver:z3~z2.NewEpoch.2@38"
+    old = f"{restart('z2', 13)}&do=deliver:z3~z2.NewEpoch.2@31"
     epoch_2 = f"do=wipe:z2@18&{restart('z3', 18)}"
-    one = run(f"fifo=0&{old}&{epoch_2}&{restart('z2', 34)}&until=38")
-    assert values(one, "z2", "accepted_epoch")[-2:] == [0, 2]
+    one = run(f"fifo=0&{old}&{epoch_2}&{restart('z2', 27)}&until=31")
+    assert (state(one, "z2")["accepted_epoch"], state(one, "z2")["current_epoch"]) == (2, 0)
     assert values(one, "z2", "role")[-2:] == ["follower", "looking"]
 
 
@@ -234,6 +234,12 @@ def test_a_read_may_be_stale_but_never_goes_back():
     assert values(preset("stale-read"), "client", "answer") == ["reading", "no value"]
     one = preset("stale-read", "request:client:read:server=z1@3")
     assert values(one, "client", "answer") == ["reading", "value a", "reading", "refused"]
+
+
+def test_a_client_takes_a_newer_value():
+    reads = (f"request:client:read:server=z1@{tick}" for tick in (4, 10))
+    one = preset("one-write", "request:z1:submit:value=b@6", *reads)
+    assert values(one, "client", "seen") == ["1.1a", "1.2b"]
 
 
 def test_a_client_ignores_a_late_answer_with_an_older_value():
