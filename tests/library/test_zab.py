@@ -289,7 +289,9 @@ def test_zookeeper_4646_before_and_after_its_fix():
 def test_a_missed_proposal_leaves_a_gap_if_another_one_follows():
     one = preset("missed-proposal", "request:z1:submit:value=b@14", "delay:z2~z1.Ack:6")
     assert {"primary_order", "total_order"} <= set(red(one))
-    assert "durability" not in red(one), "the leader has both transactions"
+    later = run(f"{one.scenario.query}&do=crash:z3@30&{restart('z1', 30)}")
+    assert (state(later, "z2")["led"], state(later, "z2")["history"]) == ([2], ["1.1a", "1.2b"])
+    assert "durability" not in red(later), "Z2 has 1.2b, although at another position than Z3"
 
 
 def test_without_fsync_a_crash_loses_nothing_but_a_power_loss_does():
