@@ -430,7 +430,7 @@ class Server(RaftServer["RaftKv"]):
     renewal_timer: int = 0  # its place in LEASE_TIMERS; the other timer ends the current lease
     confirmed: list[tuple[str, int]] = ghost([])  # command, and the term of the confirmation
     executed: dict[int, str] = ghost({})  # index -> the command that changed the value there
-    disrupted: list[int] = ghost([])  # terms that ended while a majority answered this leader
+    disrupted: list[int] = ghost([])  # terms that ended while a majority seemed to answer it
 
     def voters(self) -> tuple[str, ...]:
         return self.protocol.servers
@@ -1179,7 +1179,10 @@ class RaftKv(RaftProtocol):
 
     def outage_of(self, view: View, periods: Iterator[Period]) -> str:
         """Counts how often a working leader was deposed."""
-        count = sum(len(one.disrupted) for one in view.each(Server))
+        if not any(one.disrupted for one in view.each(Server)):
+            return ""
+        running = ([one for one in p.running if isinstance(one, Server)] for p in periods)
+        count = len({found for servers in running for found in _disruptions(servers)})
         if not count:
             return ""
         term = max(one.term for one in view.each(Server))
@@ -1202,19 +1205,25 @@ class RaftKv(RaftProtocol):
 
     linearizable = linearizability()
 
-    @safety("Every later leader has each write that a leader has confirmed", title="Durability")
+    @safety(
+        "A confirmed write is never lost: a server stores it, and so does every later leader",
+        title="Durability",
+    )
     def durability(self, view: View) -> str | None:
         """A later leader that lacks a write deletes it from the logs of its followers."""
-        leader = newest_leader(view.up(Server))
-        if leader is None:
-            return None
-        commands = set(map(command_of, leader.log))
-        for one in view.each(Server):
+        servers, leader = list(view.each(Server)), newest_leader(view.up(Server))
+        commands = set(map(command_of, leader.log)) if leader else set()
+        for one in servers:
             for command, term in one.confirmed:
-                if term < leader.term and command not in commands:
+                if command in commands:
+                    continue
+                if leader and term <= leader.term:
                     said = f"{one.title} confirmed {_write_in_words(command)}, but {leader.title}, "
                     said += f"the leader of term {leader.term}, does not have it."
                     return Violation(said, f"{one.id}.confirmed", f"{leader.id}.led")
+                if not any(_stores(other, command) for other in servers):
+                    said = f"{one.title} confirmed {_write_in_words(command)}, but no server "
+                    return Violation(f"{said}has it any more.", f"{one.id}.confirmed")
         return None
 
     @safety("No server applies a write twice", title="At-most-once execution")
@@ -1273,7 +1282,7 @@ class RaftKv(RaftProtocol):
     )
     def disruption(self, view: View) -> str | None:
         """Violates nothing, but the store takes no writes until the next election is over."""
-        ended = [(term, one.title) for one in view.each(Server) for term in one.disrupted]
+        ended = _disruptions(list(view.each(Server)))
         if not ended:
             return None
         term, leader = min(ended)
@@ -1439,6 +1448,32 @@ class RaftKv(RaftProtocol):
 @cache
 def _server_ids(n: int) -> tuple[str, ...]:
     return tuple(f"s{i}" for i in range(1, n + 1))
+
+
+def _disruptions(servers: list[Server]) -> list[tuple[int, str]]:
+    """The term and the title of each working leader that was deposed and is not replaced yet.
+
+    A leader cannot tell by itself that it was paused or that its answers were late. Such a leader
+    learns of the new term only from its successor's entries, or after the followers have applied
+    them. A working leader learns of it within one heartbeat, which is earlier.
+    """
+    return [
+        (term, one.title)
+        for one in servers
+        for term in one.disrupted
+        if one.last_term() <= term
+        and not one.is_quorum([other.id for other in servers if _applied_term(other) > term])
+    ]
+
+
+def _applied_term(server: Server) -> int:
+    return server.term_at(server.last_applied)
+
+
+def _stores(server: Server, command: str) -> bool:
+    """Whether the server has applied the write or has it in its log."""
+    _, client, number = _parts(command)
+    return server.last_numbers.get(client, 0) >= number or command in map(command_of, server.log)
 
 
 def _write_in_words(command: str) -> str:

@@ -46,6 +46,59 @@ def test_leader_completeness_names_the_lost_write_and_not_the_no_op():
     assert "Entry 1a at log index 2" in rows["leader_completeness"]["reason"]
 
 
+# --- Verdicts ------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize(
+    "query",
+    [
+        "prevote=1&check_quorum=1&do=pause:s1@10-60",
+        "do=pause:s1@10-28",
+        "do=hold:s1/s2,s3@10&do=heal@60",
+        "do=hold:s1/s2,s3@10&do=heal@28",
+        "do=clock:s1:25@7&do=cut:s1/s2,s3@14&do=heal@45",
+        "until=75&do=clock:s1:10@7&do=cut:s1/s3@20",
+    ],
+)
+def test_a_leader_that_was_replaced_in_its_absence_is_no_disrupted_leader(query):
+    one = run(f"do=request:s1:campaign@1&{query}")
+    assert leaders(one)[0] == "s1" and state(one, "s1")["term"] > 1
+    assert status(one)["disruption"] == "pending"
+    assert "deposed" not in one.report()["result"]["text"]
+
+
+def test_the_headline_counts_only_the_leaders_that_worked():
+    one = run(f"{S1_LEADS}&do=pause:s1@10-60&do=request:s1:campaign@70&do=request:s2:campaign@80")
+    assert len(leaders(one)) == 4
+    assert one.report()["result"]["text"].startswith("A working leader was deposed twice.")
+
+
+@pytest.mark.parametrize(
+    ("query", "reason"),
+    [
+        ("do=wipe:s1@20&do=wipe:s2@20&do=wipe:s3@20", "no server has it any more"),
+        (
+            "do=crash:s1@20&do=wipe:s2@20&do=wipe:s3@20&do=request:s2:campaign@22",
+            "S2, the leader of term 1, does not have it",
+        ),
+    ],
+)
+def test_empty_disks_violate_durability_without_a_higher_term(query, reason):
+    rows = {row["name"]: row for row in run(f"{WRITES_A}&{query}").report()["properties"]}
+    assert rows["durability"]["reason"] == f"S1 confirmed C1's write of a, but {reason}."
+
+
+@pytest.mark.parametrize(
+    "query",
+    [
+        "do=crash:s1@20&do=wipe:s2@20&do=wipe:s3@20",
+        "mutation=confirms-before-flush&do=powerloss:s1@20&do=powerloss:s2@20&do=powerloss:s3@20",
+    ],
+)
+def test_a_write_in_the_log_or_the_value_of_a_crashed_server_is_not_lost_yet(query):
+    assert status(run(f"until=25&{WRITES_A}&{query}"))["durability"] == "holds"
+
+
 # --- Failures, before and after their fixes ------------------------------------------------------
 
 
