@@ -914,7 +914,7 @@ class RaftMembership(RaftProtocol):
         title="Progress", ends=True,
     )  # fmt: skip
     def settled(self, view: View) -> str | None:
-        """Spares and removed servers need not follow the leader."""
+        """Spares and removed servers need not follow the leader, but must let it stay."""
         leader = newest_leader(view.up(Server))
         if leader is None:
             return "No live server is the leader."
@@ -931,6 +931,9 @@ class RaftMembership(RaftProtocol):
             return f"{with_verb(behind)} not applied the log of {leader.title} up to index {last}."
         if differing := [one.title for one in voters if one.last_term() != leader.term]:
             return f"{with_verb(differing)} an entry that conflicts with the log of {leader.title}."
+        if not self.sticky and (rivals := [s.title for s in view.up(Server) if _rivals(s, leader)]):
+            outside = with_verb(rivals, "is", "are")
+            return f"{outside} outside the cluster, but can depose {leader.title} at any time."
         return None
 
     @witness(
@@ -939,12 +942,13 @@ class RaftMembership(RaftProtocol):
     )
     def disruption(self, view: View) -> str | None:
         """Violates no safety property, but the cluster has no leader until the next election."""
-        for deposed in view.up(Server):
-            if deposed.role == FOLLOWER and deposed.led and deposed.leader is None:
-                for one in view.up(Server):
-                    started_term = one.voted_for == one.id and one.term == deposed.term
-                    if started_term and one is not deposed and one.id not in deposed.voters():
-                        return f"{one.title} was removed, but has deposed {deposed.title}."
+        deposed = max(view.each(Server), key=lambda one: one.led[-1:])
+        if not _was_deposed(deposed):
+            return None
+        for one in view.up(Server):
+            started_term = one.voted_for == one.id and one.term == deposed.term
+            if started_term and one.id not in deposed.voters():
+                return f"{one.title} was removed, but has deposed {deposed.title}."
         return None
 
     free_play = FreePlay("n=4&t=6&h=3&snapshot_count=5&seed=4")
@@ -1092,6 +1096,22 @@ class RaftMembership(RaftProtocol):
             action=Action("Fix the bug", RETRY, ("equal_data", "s3.counter=1")),
         ),
     )  # fmt: skip
+
+
+def _rivals(server: Server, leader: Server) -> bool:
+    """Whether a server that an earlier leader has removed competes with this leader too.
+
+    The term of a server whose vote requests reach no voter soon exceeds the leader's next term.
+    """
+    is_removed = server.id not in leader.voters() and server.last_term() < leader.term
+    return is_removed and server.may_stand() and server.term <= leader.term + 1
+
+
+def _was_deposed(server: Server) -> bool:
+    """Whether the latest leader has lost its role, other than by a crash or its own removal."""
+    has_crashed = server.commit < max(server.applied, default=0)
+    has_stepped_down = bool(server.led) and server.role == FOLLOWER and server.leader is None
+    return has_stepped_down and server.id in server.voters() and not has_crashed
 
 
 def _log_cells(server: Server) -> dict[int, Cell]:

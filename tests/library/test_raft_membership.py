@@ -138,6 +138,35 @@ def test_only_a_removed_server_that_is_not_ignored_deposes_the_leader():
     assert state(ignored, "s3")["term"] > state(ignored, "s1")["term"] == 1
 
 
+REMOVES_S3 = f"sticky=0&{ELECTED}&do=request:s1:remove:server=s3@14"
+
+
+@pytest.mark.parametrize("seed", range(1, 6))
+def test_progress_does_not_hold_between_two_disruptions(seed):
+    run = run_of(f"seed={seed}&{REMOVES_S3}")
+    assert (run.report()["end"]["reason"], status(run)["settled"]) == ("horizon", "violated")
+
+
+@pytest.mark.parametrize("stop", ["crash:s3@45", "cut:s3/s1,s2@45", "cut:s3/s1,s2@15"])
+def test_progress_holds_once_the_removed_server_reaches_no_voter(stop):
+    run = run_of(f"{REMOVES_S3}&do={stop}")
+    assert (run.report()["end"]["reason"], status(run)["settled"]) == ("goal", "holds")
+
+
+@pytest.mark.parametrize(
+    "query",
+    [
+        "do=crash:s1@20&do=recover:s1@21",
+        "do=request:s1:remove:server=s1@18",
+        "do=cut:s3/s1,s2@15&do=fire:s2.election.6@21&do=crash:s2@30&do=heal@31",
+    ],
+)
+def test_a_removed_server_deposes_no_server_that_had_stopped_leading(query):
+    run = run_of(f"live=1&until=45&{REMOVES_S3}&{query}")
+    assert state(run, "s1")["term"] == state(run, "s3")["term"] > 1
+    assert status(run)["disruption"] == "pending"
+
+
 @pytest.mark.parametrize("query", ["n=3&members=4", "members=1&logs=left-over"])
 def test_members_must_fit(query):
     with pytest.raises(errors.BadParameter, match="members"):
