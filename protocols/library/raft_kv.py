@@ -23,7 +23,7 @@ MongoDB does with the write concern w: 1. A later leader can then delete a confi
 
 ## Reading
 
-Reads do not go through the log. The parameter “Reads” chooses among three methods:
+Reads do not go through the log. The parameter “Reads” chooses among four methods:
 
 - Local: a server that believes that it leads answers from its own copy. A leader that has been
   replaced without knowing it returns an outdated value, which is called a stale read.
@@ -33,6 +33,8 @@ Reads do not go through the log. The parameter “Reads” chooses among three m
 - Lease: a round of heartbeats that a majority answers lets the leader answer reads without further
   messages for some ticks, counted from the sending of the round. The followers refuse to vote for
   longer than that. A lease is safe only if the clocks run at nearly the same speed.
+- Serializable: any server answers from its own copy, as in a serializable read of etcd. A follower
+  that is behind or isolated returns an outdated value.
 
 A new leader has all committed entries, but does not know which of its entries are committed. The
 leader therefore appends a no-op entry, written ∅, and delays index and lease reads until this entry
@@ -62,9 +64,16 @@ and the entries that it has confirmed; a real cluster must add such a server as 
 
 This is a reduced model, and not the code of any product. The model has one key, fixed members and
 no snapshots, and never forgets a client. A flush takes no time. A follower redirects a write to the
-leader and does not forward it. The sticky leader is an option of its own here, and every PreVote
-gets an answer; in etcd, CheckQuorum makes a server that hears a leader ignore both kinds of vote
-request. The timers of a paused server wait too, so a pause can extend a lease as a slow clock does.
+leader and does not forward it. The timers of a paused server wait too, so a pause can extend a
+lease as a slow clock does.
+
+PreVote, CheckQuorum and the sticky leader are off by default here. The etcd server always has
+CheckQuorum on, and PreVote is its default since version 3.5. In etcd, CheckQuorum also makes a
+server that hears a leader ignore RequestVote and PreVote; without CheckQuorum, such a server can
+grant both. To come close to today's etcd, turn on all three parameters.
+
+The lease follows the dissertation. The option ReadOnlyLeaseBased of etcd's Raft library has no
+lease timer: the leader answers reads until CheckQuorum makes it step down.
 
 ## What to look for
 
@@ -723,7 +732,9 @@ class Server(RaftServer["RaftKv"]):
     def on_read(self, sender: str, read: Read) -> None:
         """{self} receives a read from {sender}."""
         method = self.protocol.reads
-        if self.role == LEADER and method == "local":
+        if method == "serializable":
+            self.answer_read(sender, read.number, why_read_own_copy(self))
+        elif self.role == LEADER and method == "local":
             self.answer_read(sender, read.number, why_read_locally(self))
         elif self.has_lease and self.knows_commit_index() and not self.unsaved:
             self.answer_read(sender, read.number, why_read_with_lease(self))
@@ -980,6 +991,11 @@ def why_read_locally(me: Server) -> Explanation:
     return Explanation(why, narration=_answers_read(me))
 
 
+def why_read_own_copy(me: Server) -> Explanation:
+    why = f"{me.title} answers a serializable read from its own copy, and asks no other server"
+    return Explanation(why, narration=_answers_read(me))
+
+
 def why_read_with_lease(me: Server) -> Explanation:
     why = f"according to the clock of {me.title}, its lease has not ended yet"
     return Explanation(why, LEASE, _answers_read(me))
@@ -1058,10 +1074,10 @@ class RaftKv(RaftProtocol):
         2, lo=1, hi=2, label="Clients", help="C1 first contacts S1, and C2 first contacts S2."
     )
     reads: str = choice(
-        "index", "lease", "local", label="Reads (ReadOnlyOption)",
-        help="With “index”, the leader asks a majority before each read (ReadOnlySafe in etcd's "
-        "Raft library); with “lease”, it relies on its clock (ReadOnlyLeaseBased); with “local”, "
-        "it answers without any check.",
+        "index", "lease", "local", "serializable", label="Reads",
+        help="With “index”, the leader asks a majority before each read, as etcd does by default; "
+        "with “lease”, it relies on its clock; with “local”, it answers without any check. With "
+        "“serializable”, any server answers from its own copy.",
     )  # fmt: skip
     confirm: str = choice(
         "majority", "leader", label="Confirm a write (write concern)",
@@ -1150,8 +1166,8 @@ class RaftKv(RaftProtocol):
         if self.reads == "lease":
             free -= {HardwareFault.CLOCK, Fault.TIMER, Fault.PAUSE}
         nothing = ""
-        if self.reads == "local":
-            nothing = "With local reads, a read can return an outdated value."
+        if self.reads in ("local", "serializable"):
+            nothing = f"With {self.reads} reads, a read can return an outdated value."
         if self.confirm == "leader":
             nothing = "A write that only the leader stores is confirmed, but can still be lost."
         return Budget(quorums.crashes_tolerated(self.n), stops, free, nothing=nothing, of=self.n)
@@ -1355,7 +1371,7 @@ class RaftKv(RaftProtocol):
             "broken-link", "One broken link (after Cloudflare, 2020)",
             BROKEN_LINK,
             "S1 and S3 cannot reach each other, but both reach S2. S3 hears no leader and deposes "
-            "S1 with the vote of S2. S1 then hears no leader and deposes S3.",
+            "S1 with the vote of S2. In etcd, S2 would ignore S3, as with “Sticky leader”.",
             "Turn on “PreVote”: S2 still hears S1 and refuses to support S3, so S1 keeps leading.",
             action=Action("Turn on PreVote", "&prevote=1", ("not disruption", "s1.role=leader")),
         ),

@@ -140,6 +140,37 @@ def test_a_stale_read_violates_only_linearizability(name, fix, stale, current):
     assert inside(after)
 
 
+@pytest.mark.parametrize(
+    ("reads", "answer", "broken"),
+    [
+        ("serializable", ("s2", "a"), {"linearizable"}),
+        ("local", ("s1", "b"), set()),
+        ("index", ("s3", "b"), set()),
+    ],
+)
+def test_an_isolated_follower_answers_only_a_serializable_read(reads, answer, broken):
+    one = run(
+        f"reads={reads}&t=30&{WRITES_A}&do=cut:c1,s1,s3/s2,c2@15&do=request:c1:write:value=b@16"
+        "&do=request:c2:read@22&do=heal@26"
+    )
+    assert (answers(one), violated(one), inside(one)) == ([answer], broken, reads == "index")
+
+
+def test_a_former_leader_answers_a_serializable_read_with_the_old_value():
+    one = preset("stale-read", "reads=serializable")
+    assert (answers(one), inside(one)) == ([("s1", "a")], False)
+
+
+@pytest.mark.parametrize(("prevote", "after_healing"), [(0, "witnessed"), (1, "pending")])
+def test_with_the_settings_of_etcd_only_a_returning_server_deposes_the_leader(
+    prevote, after_healing
+):
+    broken = f"prevote={prevote}&check_quorum=1&sticky=1&live=1&until=80&{S1_LEADS}&do=cut:s1/s3@10"
+    one = run(f"{broken}&do=request:c1:write:value=a@60")
+    assert (leaders(one), state(one, "s1")["term"], sent(one, "Written")) == (["s1"], 1, 1)
+    assert status(run(f"{broken}&do=heal@40"))["disruption"] == after_healing
+
+
 def test_the_slow_clock_is_the_only_broken_assumption_of_the_lease():
     (broken,) = preset("slow-clock").report()["budget"]["broken"]
     assert "clock" in broken
