@@ -24,9 +24,10 @@ other. A leader therefore starts a change only if all of these conditions hold:
 - The previous change is committed.
 - The leader has committed an entry of its own term.
 
-The third condition was missing in Ongaro's dissertation of 2014 and was added in 2015. Without it,
-two leaders of different terms can each change the same configuration by one server. The two results
-then differ by two servers, and their majorities need not overlap.
+The third condition is missing in Ongaro's dissertation of 2014; he published it on the raft-dev
+mailing list in 2015. Without it, two leaders of different terms can each change the same
+configuration by one server. The two results then differ by two servers, and their majorities need
+not overlap.
 
 ## Joint consensus
 
@@ -61,6 +62,8 @@ follower does one of three things:
 
 ## What the model leaves out
 
+- A configuration counts as soon as it is in a server's log, as in the dissertation. In etcd, a
+  configuration counts only when the server has applied its entry.
 - A message carries any number of entries or a whole snapshot, so a learner catches up in one round
   trip. The dissertation uses several rounds, and sends snapshots in chunks.
 - Only the leader knows the learners, so a change is lost if the leader fails before appending it.
@@ -81,7 +84,9 @@ follower does one of three things:
 ## Sources
 
 - D. Ongaro: Consensus: Bridging Theory and Practice. Dissertation, Stanford University, 2014,
-  chapters 4 and 5, and the errata. https://github.com/ongardie/dissertation
+  chapters 4 and 5. https://github.com/ongardie/dissertation
+- D. Ongaro: bug in single-server membership changes. The raft-dev mailing list, 2015.
+  https://groups.google.com/g/raft-dev/c/t4xj6dJTP6E
 - HashiCorp Raft, issue 697: Livelock with InstallSnapshot when logs are out-of-sync.
   https://github.com/hashicorp/raft/issues/697
 """
@@ -571,7 +576,7 @@ class Server(RaftServer["RaftMembership"]):
 IN_LOG: Final = f"{THESIS}, §4.1: a server uses the latest configuration in its log"
 ONE_SERVER: Final = f"{THESIS}, §4.1: a change adds or removes only one server"
 ONE_CHANGE: Final = f"{THESIS}, §4.1: a change starts only after the previous one is committed"
-OWN_TERM: Final = f"{THESIS}, errata: a leader commits an entry of its term before any change"
+OWN_TERM: Final = "Ongaro 2015 (raft-dev): a leader commits an entry of its term before any change"
 CATCH_UP: Final = f"{THESIS}, §4.2.1: a new server catches up before it becomes a voter"
 GIVE_UP: Final = f"{THESIS}, §4.2.1: the leader aborts a change if the new server is unavailable"
 STEP_DOWN: Final = f"{THESIS}, §4.2.2: a removed leader steps down when its removal is committed"
@@ -744,8 +749,7 @@ class RaftMembership(RaftProtocol):
     )  # fmt: skip
     members: int = param(
         3, lo=1, hi=7, label="Initial members",
-        help="This many servers, from S1 on, are the voters at the start. In etcd: "
-        "initial-cluster.",
+        help="This many servers, from S1 on, are the voters at the start.",
     )  # fmt: skip
     changes: str = choice(
         "single", "joint", label="Membership changes",
@@ -758,9 +762,9 @@ class RaftMembership(RaftProtocol):
         "leader, so that a removed server cannot depose the leader.",
     )  # fmt: skip
     snapshot_count: int = param(
-        0, lo=0, hi=50, label="Entries per snapshot (snapshot-count)",
+        0, lo=0, hi=50, label="Entries per snapshot",
         help="A server takes a snapshot when its log has this many applied entries; with 0, it "
-        "takes none. In etcd: snapshot-count.",
+        "takes none. etcd has a similar option, snapshot-count, but there 0 selects the default.",
     )  # fmt: skip
     logs: str = choice(
         "empty", "left-over", label="Initial logs",
@@ -781,7 +785,7 @@ class RaftMembership(RaftProtocol):
         "changes-before-commit": Mutation(
             "A new leader changes the members before its first commit",
             "Two leaders can then change the same configuration in different ways, and their "
-            "majorities need not overlap. Ongaro's dissertation had this bug until 2015.",
+            "majorities need not overlap. Ongaro's dissertation has this bug, found in 2015.",
             ("leader_completeness", "state_machine_safety"),
             f"{SMALL_LEFT_OVER}&members=4&until=25{EVERYONE_REMOVES_S1}"),
         "two-at-once": Mutation(
