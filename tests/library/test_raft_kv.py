@@ -7,6 +7,7 @@ import pytest
 
 import protocols
 from protocols import Run, errors
+from tests.support.library.opening import ran
 from tests.support.library.reading import inside, sends, sent, state, status
 
 S1_LEADS = "do=request:s1:campaign@2"
@@ -246,6 +247,80 @@ def test_a_late_rejection_does_not_answer_a_round_of_a_later_term():
     assert [(reply.term, reply.round) for reply in late] == [(2, 0)]
 
 
+def test_a_copy_of_an_answer_does_not_end_the_next_operation():
+    one = run(
+        f"until=20&{WRITES_A}&do=request:c1:write:value=b@7&do=copy:s1~c1.Written:1"
+        "&do=delay:s1~c1.Written*2:3&do=drop:c1~s1.Write.2"
+    )
+    assert state(one, "c1")["operations"] == ["b"]
+
+
+@pytest.mark.parametrize(("sticky", "server"), [(0, "s1"), (1, "s2")])
+def test_a_leader_and_a_sticky_follower_start_no_election(sticky, server):
+    one = run(f"sticky={sticky}&{S1_LEADS}&do=request:{server}:campaign@10")
+    assert state(one, server)["term"] == 1 and leaders(one) == ["s1"]
+
+
+def test_a_copy_of_a_pre_vote_counts_once():
+    one = run(f"n=5&prevote=1&until=8&{S1_LEADS}&do=cut:s1/s3,s4,s5@0&do=copy:s2~s1.PreVoteReply:1")
+    s1 = state(one, "s1")
+    assert (s1["role"], s1["term"], s1["votes"]) == ("pre-candidate", 0, ["s1", "s2"])
+
+
+def test_only_the_leader_transfers_the_leadership():
+    one = run(f"{S1_LEADS}&do=request:s2:transfer:to=s3@10")
+    assert sent(one, "TimeoutNow") == 0 and state(one, "s2")["successor"] is None
+
+
+def test_a_deposed_leader_gives_no_read_index():
+    one = run(
+        f"until=22&wait=20&{WRITES_A}&do=request:c2:read@12&do=deliver:s2~s1.ReadIndex@18"
+        "&do=request:s3:campaign@15"
+    )
+    assert leaders(one) == ["s1", "s3"]
+    assert sent(one, "ReadIndexReply") == 0 and state(one, "s1")["new_reads"] == []
+
+
+def test_a_follower_answers_a_read_only_when_it_has_applied_the_read_index():
+    missed = "".join(f"&do=drop:s1~s2.AppendEntries.{number}" for number in (2, 3))
+    one = run(f"{WRITES_A}{missed}&do=request:c2:read@10")
+    assert answers(one) == [("s2", "a")]
+    assert sends(one, "Value")[0].at > sends(one, "ReadIndexReply")[0].at + 1
+
+
+ONE_ENTRY_AT_A_TIME = """
+from protocols.kernel import *
+from protocols.services.raft_core import *
+
+class Server(RaftServer):
+    def send_append(self, follower, append, why):
+        self.send(follower, append.but(entries=append.entries[:1]), why)
+
+class OneEntry(RaftProtocol):
+    title = "One entry in a message"
+    roles = (Server,)
+    messages = (RequestVote, VoteReply, AppendEntries, AppendReply)
+    faults = faults(Fault.TIMER)
+
+    def seats(self):
+        first = Seat("s1", Server, "S1", {"term": 1, "log": ["1a"]})
+        return [first, Seat("s2", Server, "S2"), Seat("s3", Server, "S3")]
+"""
+
+
+def test_a_leader_does_not_count_the_copies_of_an_entry_of_an_earlier_term():
+    """The library's leaders send their no-op entry together with all earlier entries."""
+    slug = protocols.use_source("library/one_entry", {"library/one_entry": ONE_ENTRY_AT_A_TIME})
+    try:
+        copied, committed = (
+            state(ran(slug, f"until={tick}&do=fire:s1.election@1"), "s1") for tick in (7, 10)
+        )
+    finally:
+        protocols.forget_source()
+    assert (copied["match_index"], copied["commit"]) == ({"s2": 1, "s3": 1}, 0)
+    assert committed["commit"] == 2
+
+
 def test_a_lease_must_be_shorter_than_the_election_timeout():
     with pytest.raises(errors.BadParameter, match="lease=12, must be less than"):
         run("reads=lease&lease=12")
@@ -319,8 +394,9 @@ def check_random_runs(seeds):
     return reached
 
 
+@pytest.mark.slow
 def test_random_runs_violate_no_safety_property():
-    check_random_runs(range(30))
+    check_random_runs(range(300))
 
 
 @pytest.mark.soak

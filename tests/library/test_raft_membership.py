@@ -131,6 +131,59 @@ def test_a_follower_with_the_last_entry_of_a_snapshot_keeps_its_log():
     assert any(text.startswith("S3 keeps its log") for text in run.texts)
 
 
+def test_a_leader_that_is_deposed_during_a_catch_up_forgets_the_change():
+    run = run_of(
+        f"sticky=0&{ELECTED}&do=crash:s4@0&do=request:s1:add:server=s4@8&do=fire:s2.election.3@9"
+    )
+    s1 = state(run, "s1")
+    assert (s1["role"], s1["wanted_voters"], s1["configuration"]) == ("follower", [], "s1,s2,s3")
+    assert not any("gives up" in text for text in run.texts)
+
+
+def test_a_follower_refuses_a_command():
+    run = run_of(f"{ELECTED}&do=request:s2:submit:command=a@8")
+    assert log(run, "s2") == ["1∅"]
+
+
+def test_a_follower_takes_no_snapshot_directly_after_it_has_loaded_one():
+    run = run_of(
+        f"n=3&snapshot_count=1&{ELECTED}&do=request:s1:submit:command=a@10"
+        "&do=deliver:s1~s3.AppendEntries.2@15&do=drop:s1~s3.AppendEntries.3"
+    )
+    assert "S3 needs no snapshot of its own." in run.texts
+    s3 = state(run, "s3")
+    assert (s3["snapshot_index"], s3["snapshot_counter"], s3["is_compacting"]) == (2, 1, False)
+
+
+def test_a_snapshot_of_an_earlier_term_is_rejected():
+    run = run_of(
+        f"n=3&sticky=0&snapshot_count=1&until=14&{ELECTED}&do=drop:s1~s3.AppendEntries"
+        "&do=deliver:s1~s3.InstallSnapshot@13&do=fire:s3.election.2@12&do=cut:s3~s1,s2@12"
+    )
+    s3, reply = state(run, "s3"), sends(run, "AppendReply")[-1]
+    assert (reply.node, reply.body.term, reply.body.success) == ("s3", 2, False)
+    assert (s3["role"], s3["snapshot_index"]) == ("candidate", 0)
+
+
+def test_late_entries_from_before_a_snapshot_change_nothing():
+    run = run_of(
+        f"n=3&snapshot_count=2&live=1&until=20&{ELECTED}&do=request:s1:submit:command=a@7"
+        "&do=copy:s1~s2.AppendEntries:1&do=deliver:s1~s2.AppendEntries*2@20"
+    )
+    s2, reply = state(run, "s2"), sends(run, "AppendReply")[-1]
+    assert (reply.at, reply.node, reply.body.success, reply.body.at) == (20, "s2", True, 2)
+    assert (s2["log"], s2["snapshot_index"], s2["counter"]) == ([], 2, 1)
+
+
+def test_a_server_that_knows_that_its_removal_is_committed_starts_no_election():
+    run = run_of(
+        f"n=3&live=1&until=45&{ELECTED}&do=request:s1:remove:server=s3@7"
+        "&do=request:s1:add:server=s3@10&do=cut:s3/s1,s2@12"
+    )
+    assert "S3 hears from no leader, but starts no election." in run.texts
+    assert (log(run, "s3"), state(run, "s3")["term"]) == (["1∅", "1−S3"], 1)
+
+
 def test_only_a_removed_server_that_is_not_ignored_deposes_the_leader():
     query = f"n=3&live=1&until=80&{ELECTED}&do=request:s1:remove:server=s3@7"
     heard, ignored = run_of(f"sticky=0&{query}"), run_of(query)
@@ -242,7 +295,10 @@ def reached(run):
     }
 
 
-@pytest.mark.parametrize("runs", [30, pytest.param(10_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize(
+    "runs",
+    [pytest.param(300, marks=pytest.mark.slow), pytest.param(10_000, marks=pytest.mark.soak)],
+)
 def test_random_runs_violate_no_safety_property(runs):
     counts = Counter()
     for number in range(runs):
