@@ -288,6 +288,125 @@ def test_a_follower_answers_a_read_only_when_it_has_applied_the_read_index():
     assert sends(one, "Value")[0].at > sends(one, "ReadIndexReply")[0].at + 1
 
 
+def granted_pre_votes(one, asker):
+    replies = sends(one, "PreVoteReply")
+    return {event.node for event in replies if event.receiver == asker and event.body.granted}
+
+
+def test_a_pre_vote_needs_a_log_that_is_up_to_date():
+    before = f"prevote=1&until=40&{WRITES_A}&do=cut:s1/s3@11&do=request:c1:write:value=b@7"
+    before += "&do=crash:s1@16&do=cut:s2/s3@7&do=heal@30"
+    behind = run(f"{before}&do=request:s3:campaign@30")
+    assert sent(behind, "PreVoteReply") > 2 and granted_pre_votes(behind, "s3") == set()
+    assert granted_pre_votes(run(f"{before}&do=request:s2:campaign@30"), "s2") == {"s3"}
+
+
+def test_a_pre_vote_for_an_earlier_term_does_not_count():
+    one = run(
+        f"prevote=1&until=22&{S1_LEADS}&do=deliver:s3~s1.PreVoteReply@21&do=crash:s1@10"
+        "&do=recover:s1@11&do=cut:s1~s2,s3@10&do=request:s1:campaign@20"
+    )
+    assert (state(one, "s1")["role"], state(one, "s1")["term"]) == ("pre-candidate", 1)
+
+
+def test_an_answer_from_an_earlier_term_confirms_no_read():
+    one = run(
+        f"t=30&until=40&{WRITES_A}&do=request:c1:read@12&do=deliver:s2~s1.AppendReply.3@38"
+        "&do=crash:s1@16&do=recover:s1@17&do=request:s1:campaign@18&do=cut:s1~s2,s3@25"
+        "&do=cut:s3~s1@25&do=request:s2:campaign@26&do=drop:s2~s1.RequestVote"
+        "&do=drop:s2~s1.AppendEntries&do=drop:s2~s1.AppendEntries.2"
+        "&do=drop:s2~s1.AppendEntries.3&do=drop:s2~s1.AppendEntries.4"
+        "&do=request:c2:write:value=b@30&do=request:c1:read@36"
+    )
+    assert (state(one, "s1")["role"], state(one, "s2")["value"]) == ("leader", "b")
+    assert answers(one) == [("s1", "a")] and violated(one) == set()
+
+
+def test_an_answer_to_an_earlier_round_confirms_no_read():
+    one = run(
+        f"until=20&{WRITES_A}&do=request:c1:read@12&do=deliver:s2~s1.AppendReply.3@19"
+        "&do=cut:s1~s2,s3@16&do=request:c1:read@17"
+    )
+    assert len(answers(one)) == 1 and len(state(one, "s1")["round_reads"]) == 1
+
+
+def test_a_late_copy_of_a_write_does_not_overwrite_a_later_write_of_its_client():
+    one = run(
+        f"{WRITES_A}&do=request:c1:write:value=b@7&do=copy:c1~s1.Write:1"
+        "&do=deliver:c1~s1.Write*2@20"
+    )
+    s1 = state(one, "s1")
+    assert (s1["log"][-1], s1["commit"], s1["value"]) == ("1a c1 1", 4, "b")
+
+
+def test_a_lease_serves_no_read_before_the_no_op_entry_is_committed():
+    one = run(
+        f"reads=lease&{WRITES_A}&do=cut:s1/s3@7&do=crash:s1@11&do=request:s2:campaign@22"
+        "&do=drop:s2~s3.AppendEntries.2&do=request:c2:read@26"
+    )
+    leased = next(e.at for e in one.events if e.node == "s2" and dict(e.state).get("has_lease"))
+    assert leased <= 27 < sends(one, "Value")[0].at
+    assert answers(one) == [("s2", "a")]
+
+
+def test_a_leader_gives_up_its_lease_when_it_sends_timeout_now():
+    one = run(
+        f"reads=lease&t=30&lease=29&{WRITES_A}&do=request:s1:transfer:to=s2@12"
+        "&do=cut:s2,s3~s1@12&do=request:c2:write:value=b@16&do=request:c1:read@21"
+    )
+    assert answers(one) == [("s2", "b")]
+
+
+def test_the_answers_of_a_minority_give_no_lease():
+    one = run(f"n=5&reads=lease&until=30&{S1_LEADS}&do=cut:s1/s3,s4,s5@5")
+    assert leaders(one)[0] == "s1"
+    assert not any(dict(e.state).get("has_lease") for e in one.events if e.node == "s1")
+
+
+# --- The rules that the store shares with raft-membership ----------------------------------------
+
+
+def test_a_server_votes_once_in_a_term():
+    one = run(f"{S1_LEADS}&do=request:s3:campaign@2")
+    assert [e.body.granted for e in sends(one, "VoteReply") if e.node == "s2"] == [True, False]
+
+
+def test_a_vote_of_an_earlier_term_does_not_count():
+    one = run(
+        f"until=9&{S1_LEADS}&do=deliver:s2~s1.VoteReply@8&do=drop:s3~s1.VoteReply"
+        "&do=cut:s1~s2,s3@5&do=request:s1:campaign@6"
+    )
+    assert (leaders(one), state(one, "s1")["votes"]) == ([], ["s1"])
+
+
+def test_a_longer_log_that_ends_in_an_earlier_term_wins_no_vote():
+    one = run(
+        f"t=30&until=27&confirm=leader&{WRITES_A}&do=request:c1:write:value=b@7"
+        "&do=cut:s1/s2,s3@7&do=request:s2:campaign@12&do=crash:s2@17&do=crash:s1@17"
+        "&do=recover:s1@18&do=heal@18&do=request:s1:campaign@20&do=request:s1:campaign@24"
+    )
+    s1, s3 = state(one, "s1"), state(one, "s3")
+    assert len(s1["log"]) > len(s3["log"]) and s1["term"] == s3["term"] == 3
+    assert (s1["role"], s3["voted_for"]) == ("candidate", None)
+
+
+def test_a_late_copy_of_earlier_entries_deletes_no_entry():
+    one = run(
+        f"live=1&until=20&{WRITES_A}&do=copy:s1~s2.AppendEntries:1"
+        "&do=deliver:s1~s2.AppendEntries*2@20"
+    )
+    assert sends(one, "AppendReply")[-1].body.at == 1
+    assert state(one, "s2")["log"] == ["1∅", "1a c1 1"]
+
+
+def test_a_confirmation_of_an_earlier_term_does_not_count():
+    one = run(
+        f"until=20&{WRITES_A}&do=deliver:s2~s1.AppendReply.2@19&do=crash:s1@11&do=recover:s1@12"
+        "&do=request:s1:campaign@13&do=cut:s1~s2@15"
+    )
+    assert state(one, "s1")["match_index"] == {"s2": 0, "s3": 3}
+
+
 ONE_ENTRY_AT_A_TIME = """
 from protocols.kernel import *
 from protocols.services.raft_core import *

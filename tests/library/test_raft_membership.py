@@ -140,6 +140,46 @@ def test_a_leader_that_is_deposed_during_a_catch_up_forgets_the_change():
     assert not any("gives up" in text for text in run.texts)
 
 
+def test_a_learner_that_lacks_a_committed_entry_stays_a_learner():
+    run = run_of(
+        f"until=14&{ELECTED}&do=request:s1:add:server=s4@7&do=deliver:s4~s1.AppendReply@12"
+        "&do=cut:s1~s4@9&do=request:s1:submit:command=a@9"
+    )
+    s1 = state(run, "s1")
+    assert (s1["match_index"]["s4"], s1["commit"], s1["configuration"]) == (1, 2, "s1,s2,s3")
+
+
+def test_a_change_that_waits_for_a_learner_excludes_another_change():
+    run = run_of(
+        f"{ELECTED}&do=crash:s4@0&do=request:s1:add:server=s4@7&do=request:s1:remove:server=s3@9"
+    )
+    assert log(run, "s1") == ["1∅"]
+
+
+def test_the_commit_of_an_earlier_entry_does_not_end_a_joint_configuration():
+    run = run_of(
+        f"n=3&changes=joint&until=12&{ELECTED}&do=request:s1:submit:command=a@7"
+        "&do=request:s1:remove:server=s3@8&do=cut:s1~s2,s3@9"
+    )
+    assert (log(run, "s1"), state(run, "s1")["commit"]) == (["1∅", "1a", "1joint"], 2)
+
+
+def test_a_change_waits_for_every_learner():
+    run = run_of(
+        f"n=5&changes=joint&{ELECTED}&do=crash:s5@0&do=request:s1:add_two:first=s4,second=s5@7"
+    )
+    assert log(run, "s1") == log(run, "s4") == ["1∅"]
+
+
+def test_a_snapshot_does_not_contain_a_configuration_that_is_not_committed():
+    run = run_of(
+        f"n=3&snapshot_count=2&{ELECTED}&do=request:s1:submit:command=a@7&do=cut:s1~s2,s3@9"
+        "&do=request:s1:remove:server=s3@9&do=heal@40"
+    )
+    s1 = state(run, "s1")
+    assert (s1["truncations"], s1["configuration"]) == (1, "s1,s2,s3")
+
+
 def test_a_follower_refuses_a_command():
     run = run_of(f"{ELECTED}&do=request:s2:submit:command=a@8")
     assert log(run, "s2") == ["1∅"]
