@@ -1197,8 +1197,7 @@ class RaftKv(RaftProtocol):
         """Counts how often a working leader was deposed."""
         if not any(one.disrupted for one in view.each(Server)):
             return ""
-        running = ([one for one in p.running if isinstance(one, Server)] for p in periods)
-        count = len({found for servers in running for found in _disruptions(servers)})
+        count = _count_disruptions(periods, self.t)
         if not count:
             return ""
         term = max(one.term for one in view.each(Server))
@@ -1480,6 +1479,28 @@ def _disruptions(servers: list[Server]) -> list[tuple[int, str]]:
         if one.last_term() <= term
         and not one.is_quorum([other.id for other in servers if _applied_term(other) > term])
     ]
+
+
+def _count_disruptions(periods: Iterator[Period], timeout: int) -> int:
+    """Those whose leader had run and reached a majority for the last `timeout` ticks.
+
+    A leader that returns just as its followers time out looks like a working one to a property,
+    which sees one state. Only the course of the run tells the two apart.
+    """
+    had_worked: dict[tuple[int, str], bool] = {}
+    in_reach: dict[str, int] = {}  # by title: for how many ticks, up to `timeout`
+    for number, period in enumerate(periods):
+        servers = [one for one in period.running if isinstance(one, Server)]
+        if number == 0:
+            in_reach = {one.title: timeout for one in servers}
+        for term, title in _disruptions(servers):
+            had_worked.setdefault((term, title), in_reach.get(title, 0) >= timeout)
+        in_reach = {
+            one.title: min(in_reach.get(one.title, 0) + period.ticks, timeout)
+            for one in servers
+            if one.is_quorum([other.id for other in servers if period.connected(one.id, other.id)])
+        }
+    return sum(had_worked.values())
 
 
 def _applied_term(server: Server) -> int:

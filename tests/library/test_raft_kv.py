@@ -68,6 +68,18 @@ def test_a_leader_that_was_replaced_in_its_absence_is_no_disrupted_leader(query)
     assert "deposed" not in one.report()["result"]["text"]
 
 
+@pytest.mark.parametrize("fault", ["pause:s1@10-{}", "hold:s1/s2,s3@10&do=heal@{}"])
+def test_a_leader_that_returns_as_the_election_starts_is_not_called_working(fault):
+    runs = [run(f"do=request:s1:campaign@1&do={fault.format(tick)}") for tick in range(22, 27)]
+    assert any(state(one, "s1")["term"] > 1 for one in runs)
+    assert not [one for one in runs if "deposed" in one.report()["result"]["text"]]
+
+
+def test_the_headline_of_a_slow_clock_with_read_index_is_the_result_of_the_read():
+    headline = preset("slow-clock", "reads=index").report()["result"]["text"]
+    assert headline == "S3 leads term 2 and stores the value b. C1 has read b."
+
+
 def test_the_headline_counts_only_the_leaders_that_worked():
     one = run(f"{S1_LEADS}&do=pause:s1@10-60&do=request:s1:campaign@70&do=request:s2:campaign@80")
     assert len(leaders(one)) == 4
