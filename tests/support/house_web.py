@@ -64,7 +64,7 @@ FOLDERS: dict[str, tuple[str, ...]] = {
         *("ui", "connection", "player", "panels", "lab", "share"),
         *("stage", "sandbox", "editor", "text"),
     ),
-    "tour": ("ui", "player", "challenges", "exercises", "lesson", "room", "share", "stage"),
+    "tour": ("ui", "text", "player", "challenges", "exercises", "lesson", "room", "share", "stage"),
 }
 # The entry points: one for each page. Nothing imports them.
 ENTRIES = "pages"
