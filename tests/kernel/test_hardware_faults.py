@@ -6,8 +6,9 @@ import pytest
 
 import protocols
 from protocols import Fault, HardwareFault, Run, errors
-from protocols.kernel import Message, Node, Seat, faults, started
+from protocols.kernel import Budget, Message, Node, Seat, faults, started
 from protocols.kernel.declaration_checks import check
+from protocols.kernel.reporting.preset_groups import group_of
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.search.counterexample.shrink import shrink_found
 from protocols.kernel.search.macro_steps.to_scenario import search_macro_steps
@@ -79,12 +80,38 @@ def test_a_countdown_is_as_long_as_the_slow_clock_makes_it():
 
 def test_each_fault_counts_as_itself_and_breaks_its_own_assumption():
     budget = disk("wipe:s@3", "powerloss:s@5", "clock:c:50@1", "clock:c:100@2").report()["budget"]
-    assert budget["used"] == {"nodes": 1, "wipe": 1, "powerloss": 1, "clock": 1}
+    assert budget["used"] == {"nodes": 0, "wipe": 1, "powerloss": 1, "clock": 1}
     assert [said.partition("only if ")[2] for said in budget["broken"]] == [
         "no node loses power.",
         "no node loses its disk.",
         "all clocks run at the same speed.",
     ]
+
+
+@pytest.mark.parametrize(
+    ("counting", "exempt", "do", "faulty"),
+    [
+        (POWER_LOSS, "", "crash:c@3 powerloss:s@5", 1),
+        (POWER_LOSS, "", "crash:c@3 crash:s@5", 0),
+        (POWER_LOSS, "", "powerloss:c@3 powerloss:s@5", 2),
+        (POWER_LOSS, "", "powerloss:s@3 recover:s@4 powerloss:s@5", 1),
+        (POWER_LOSS, "c", "powerloss:c@3 powerloss:s@5", 1),
+        (EMPTY_DISK, "", "crash:c@3 wipe:c@4 wipe:s@5", 2),
+        (Fault.RECOVER, "", "crash:c@3 crash:s@3 recover:s@5", 1),
+        (Fault.PAUSE, "", "pause:c@3-5 pause:s@3-5", 2),
+        (CLOCK, "", "clock:c:50@1 clock:s:50@1", 2),
+    ],
+)
+def test_only_a_fault_that_the_budget_counts_makes_a_node_faulty(
+    monkeypatch, counting, exempt, do, faulty
+):
+    counted = frozenset([counting])
+    tolerated = Budget(1, counted, Disk.faults - counted, exempt=frozenset(exempt.split()))
+    monkeypatch.setattr(Disk, "tolerates", lambda _: tolerated)
+    found = disk(*do.split())
+    budget = found.report()["budget"]
+    assert (budget["used"]["nodes"], budget["inside"]) == (faulty, faulty <= 1)
+    assert group_of(found.scenario) == ("tolerated" if faulty <= 1 else "beyond")
 
 
 @pytest.mark.parametrize(

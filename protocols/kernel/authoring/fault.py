@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Container, Iterable
 from enum import StrEnum
 from typing import Final, NamedTuple
 
@@ -115,7 +115,8 @@ class Budget(NamedTuple):
     tolerated in any number. A message may take up to `delay` ticks (None: any time). Every other
     fault breaks an assumption. `nothing`: a sentence that says why the protocol guarantees nothing
     with these parameters, even without faults. `of`: how many nodes the faulty ones are counted
-    among, where some nodes (such as clients) do not count; 0: all nodes.
+    among, where some nodes (such as clients) do not count; 0: all nodes. `exempt`: the ids of
+    nodes that may have the faults in `counting` without being counted.
     """
 
     nodes: int = 0
@@ -124,6 +125,7 @@ class Budget(NamedTuple):
     delay: int | None = None
     nothing: str = ""
     of: int = 0
+    exempt: frozenset[str] = frozenset()
 
     @property
     def patient(self) -> bool:
@@ -158,6 +160,11 @@ class Budget(NamedTuple):
         kinds = {str(kind): "any" if kind in self.free else 0 for kind in in_order(menu)}
         counted: dict[str, int | str] = {str(kind): self.nodes for kind in in_order(self.counting)}
         return {"nodes": self.nodes, **kinds, **counted}
+
+
+def counted_nodes(budget: Budget, hits: Iterable[tuple[str, AnyFault]]) -> set[str]:
+    """The ids of the nodes that the budget counts as faulty, from pairs of a node and its fault."""
+    return {node for node, fault in hits if fault in budget.counting}.difference(budget.exempt)
 
 
 def in_order(kinds: Container[AnyFault]) -> list[AnyFault]:

@@ -8,10 +8,20 @@ from __future__ import annotations
 
 from collections import Counter
 
-from protocols.kernel.authoring.fault import Fault
+from protocols.kernel.authoring.fault import Fault, counted_nodes
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.authoring.preset import Group
-from protocols.kernel.scenario.intervention import Crash, Delay, PowerLoss, Traitor, Wipe, kind_of
+from protocols.kernel.scenario.intervention import (
+    Clock,
+    Crash,
+    Delay,
+    Pause,
+    PowerLoss,
+    Recover,
+    Traitor,
+    Wipe,
+    kind_of,
+)
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import MENU
 
@@ -26,7 +36,8 @@ def group_of(scenario: Scenario) -> Group:
     disturbed = any(used.values())
     extra = max((one.ticks for one in scenario.do if isinstance(one, Delay)), default=0)
     used[Fault.DELAY] = budget.delay is not None and network.hi + extra > budget.delay
-    faulty = {one.node for one in scenario.do if isinstance(one, (Crash, PowerLoss, Wipe, Traitor))}
-    if budget.broken(used, sorted(faulty)):
+    of_nodes = (Crash, PowerLoss, Wipe, Recover, Pause, Clock, Traitor)
+    hits = [(one.node, MENU[kind_of(one)]) for one in scenario.do if isinstance(one, of_nodes)]
+    if budget.broken(used, sorted(counted_nodes(budget, hits))):
         return "beyond"
     return "tolerated" if disturbed else "normal"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import Final
 
-from protocols.kernel.authoring.fault import AnyFault, Fault
+from protocols.kernel.authoring.fault import AnyFault, Fault, counted_nodes
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.values import plain
 from protocols.kernel.common.wording import quantity
@@ -178,7 +178,8 @@ def nodes(live: LiveRun) -> dict[str, NodeReport]:
 def budget(live: LiveRun) -> Budget:
     """The faults used and tolerated, and the assumptions that the run broke."""
     protocol, world = live.scenario.protocol, live.world
-    faulty = [node for node in live.places if node in world.traitors or node in world.crashed]
+    counted = counted_nodes(live.budget, world.hits)
+    faulty = [node for node in live.places if node in counted]
     broken = live.budget.broken(world.used, [live.places[node].seat.title for node in faulty])
     used = {str(kind): count for kind, count in sorted(world.used.items()) if count}
     return {

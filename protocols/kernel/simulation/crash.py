@@ -35,7 +35,7 @@ def crash(live: LiveRun, node: str, fault: AnyFault = Fault.CRASH) -> None:
     for key in [key for key in world.moved if key[0] == node]:
         undo_move(live, key)
     world.timers = {key: held for key, held in world.timers.items() if key[0] != node}
-    live.count_fault(fault)
+    live.count_fault(fault, node)
     changed = live.machine.changes(node, old, new)
     more = (("fault", str(fault)),) if isinstance(fault, HardwareFault) else ()
     live.events.append(Event(world.now, "node-crashed", node, state=changed, more=more))

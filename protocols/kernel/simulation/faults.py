@@ -36,7 +36,7 @@ def apply_intervention(live: LiveRun, one: Environment) -> None:  # noqa: C901 (
         case PowerLoss(node) if node not in live.world.down:
             crash(live, node, HardwareFault.POWER_LOSS)
         case Recover(node) if node in live.world.down:
-            live.count_fault(Fault.RECOVER)
+            live.count_fault(Fault.RECOVER, node)
             _restart(live, node, live.world.states[node])
         case Wipe(node):
             _wipe(live, node)
@@ -49,7 +49,7 @@ def apply_intervention(live: LiveRun, one: Environment) -> None:  # noqa: C901 (
             _note(live, "node-resumed", pause.node)
         case Traitor(node, strategy):
             live.world.traitors[node] = strategy
-            live.count_fault(Fault.TRAITOR)
+            live.count_fault(Fault.TRAITOR, node)
             _note(live, "node-turned", node, ("strategy", strategy))
         case Cut(groups, oneway):
             partition(live, _pairs(groups, oneway))
@@ -68,7 +68,7 @@ def apply_intervention(live: LiveRun, one: Environment) -> None:  # noqa: C901 (
 def _wipe(live: LiveRun, node: str) -> None:
     world, fault = live.world, HardwareFault.EMPTY_DISK
     if node in world.down:
-        live.count_fault(fault)
+        live.count_fault(fault, node)
     else:
         crash(live, node, fault)
     before = world.states[node]
@@ -91,7 +91,7 @@ def _restart(live: LiveRun, node: str, before: int, *more: tuple[str, object]) -
 
 def _pause(live: LiveRun, node: str, until: int) -> None:
     live.world.paused[node] = until
-    live.count_fault(Fault.PAUSE)
+    live.count_fault(Fault.PAUSE, node)
     _note(live, "node-paused", node, ("until", until))
 
 

@@ -56,9 +56,11 @@ class LiveRun:
         self.channels = Channels(machine, scenario.seed)
         self.changed = True  # since the last check of the properties
 
-    def count_fault(self, fault: AnyFault) -> None:
-        """Counts one use of a fault. Faults are counted, never prevented."""
+    def count_fault(self, fault: AnyFault, node: str | None = None) -> None:
+        """Counts one use of a fault, and the node that it hits. Faults are never prevented."""
         self.world.used[fault] = self.world.used.get(fault, 0) + 1
+        if node is not None:
+            self.world.hits.add((node, fault))
 
     def full(self) -> str:
         """The limit that this run has reached, or an empty string."""

@@ -96,7 +96,7 @@ def set_clock(live: LiveRun, node: str, speed: int) -> None:
             heappush(world.heap, (new, TIMER, live.places[node].number, key[1], k, node))
             dues[timer_name(*key, k)] = new
     if speed != REAL_SPEED:
-        live.count_fault(HardwareFault.CLOCK)
+        live.count_fault(HardwareFault.CLOCK, node)
     more = (("speed", speed), ("dues", dues))
     live.events.append(Event(world.now, "clock-changed", node, more=more))
 

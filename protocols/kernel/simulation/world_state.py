@@ -113,6 +113,7 @@ class World:
     duplicated: int = 0
     withheld: dict[str, int] = field(default_factory=dict)  # by kind of message
     used: dict[AnyFault, int] = field(default_factory=dict)
+    hits: set[tuple[str, AnyFault]] = field(default_factory=set)  # a node and a fault that it had
     effective: set[str] = field(default_factory=set)
     verdicts: tuple[str | None, ...] = ()
     broken: dict[int, tuple[int, int, str]] = field(default_factory=dict)
