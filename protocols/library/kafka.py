@@ -19,11 +19,14 @@ Yes, in the following cases. Each case has a scenario.
   record therefore deletes the record, unless flush.messages=1.
 - Without eligible leader replicas (KIP-966), one power loss is enough if it hits the last member of
   the ISR. Kafka 4.0 added the feature, and new clusters use it by default since Kafka 4.1.
-- Before KIP-101, two quick changes of the leader were enough.
+- With eligible leader replicas, one power loss is still enough if the other brokers that could lead
+  have crashed. The controller cannot tell a crash from a power loss, and trusts none of them.
+- Before KIP-101 (Kafka 0.11), two quick changes of the leader were enough.
 
 Otherwise, this model loses no record that was confirmed with acks=all, as long as fewer than
-min.insync.replicas brokers lose power. Crashes, network partitions and lost or late messages can
-only stop the brokers from accepting records.
+min.insync.replicas brokers have an unclean shutdown: a crash or a power loss. Crashes without any
+power loss, network partitions and lost or late messages can only stop the brokers from accepting
+records.
 
 ## Copying records
 
@@ -31,9 +34,9 @@ A follower asks for the records from the end of its log on. A fetch at offset 3 
 leader that the follower stores offsets 0 to 2. If the leader has nothing new, the fetch waits.
 
 The high watermark is the offset below which all members of the ISR store the log. The records below
-it are committed, and consumers may read them. The leader raises the high watermark only while the
-ISR has at least min.insync.replicas members. Followers learn the high watermark from the leader's
-replies, so their value is often too low.
+it are committed, and consumers may read them. Since Kafka 3.7, the leader raises the high watermark
+only while the ISR has at least min.insync.replicas members. Followers learn the high watermark from
+the leader's replies, so their value is often too low.
 
 With acks=1, the leader confirms a record as soon as it has appended it. With acks=all, the leader
 confirms a record when it is committed, and refuses records while the ISR is too small.
@@ -46,9 +49,13 @@ ISR. The controller fences a broker whose heartbeats stop: the broker leaves the
 lead. A broker that restarts leaves the ISR too.
 
 While the ISR is too small, no record is committed. A broker whose removal leaves the ISR too small
-therefore still has every committed record, and becomes an eligible leader replica (ELR). A broker
-that has lost power leaves the ELR. The controller elects a member of the ISR, or else of the ELR.
-If both are empty, the controller waits for the last leader, which may have lost records.
+therefore still has every committed record, and becomes an eligible leader replica (ELR). The
+controller elects a member of the ISR, or else of the ELR. If both are empty, the controller waits
+for the last leader, which may have lost records.
+
+A controlled shutdown flushes the log and leaves a mark on the disk. A broker that starts without
+this mark reports an unclean shutdown and leaves the ELR. A crashed process has lost no record,
+because the page cache survives, but the broker cannot know that.
 
 ## Repairing a log
 
@@ -63,8 +70,11 @@ its log where this epoch ends in either log, and fetches again.
   transactions, reassignments or log retention.
 - The producer never retries, and learns the leader from the controller instead of a broker.
 - The operating system never flushes the page cache by itself.
-- A crash counts as a clean shutdown, and only a power loss as an unclean one. Kafka treats every
-  stop without a controlled shutdown as unclean.
+- In a controlled shutdown, a broker stops without waiting for the controller to move the
+  leadership.
+- If the ISR becomes too small, the leader refuses the records that wait for their confirmation.
+  Since Kafka 3.7, these requests keep waiting until they time out. In both cases the records stay
+  in the log, and may be committed later.
 - The controller never compares the brokers' logs to find the best leader.
 - A broker numbers its own starts, and the partition epoch also grows when a broker is fenced or
   returns. In Kafka, the controller assigns broker epochs and checks them separately.
@@ -76,6 +86,7 @@ its log where this epoch ends in either log, and fetches again.
 - The last row of “What is in each log?” shows the records that were confirmed to the producer.
 - Crash a follower: the leader confirms nothing until the follower has left the ISR.
 - Crash both followers: the leader refuses records, because the ISR is too small.
+- Select a broker to shut it down cleanly and to start it again. Compare that with a crash.
 - Select the controller to move the leadership to another member of the ISR.
 
 ## Sources
@@ -151,7 +162,7 @@ from protocols.services.verb_agreement import with_verb
 PRODUCER, CONTROLLER = "p", "c"
 BROKERS: Final = ("b1", "b2", "b3", "b4", "b5")
 FIRST_LEADER: Final = BROKERS[0]
-LEADER, FOLLOWER, STARTING = "leader", "follower", "starting"
+LEADER, FOLLOWER, STARTING, STOPPED = "leader", "follower", "starting", "stopped"
 NOT_LEADER, TOO_FEW_REPLICAS = "not the leader", "not enough replicas"
 REQUEST_TIMEOUT_SESSIONS: Final = 2  # session timeouts: the producer outwaits a change of the ISR
 
@@ -274,6 +285,12 @@ class Register(Message):
         return Arrow(f"Register: {'clean' if self.clean else 'unclean'} shutdown")
 
 
+class ShuttingDown(Message, label="controlled shutdown", says="I am shutting down"):
+    """A broker tells the controller that it stops, so that no session timeout is needed."""
+
+    broker_epoch: int
+
+
 class FindLeader(Message, label="Who leads?", says="Which broker is the leader?"):
     """The producer asks the controller for the current leader."""
 
@@ -379,7 +396,7 @@ class Broker(Node["Kafka"]):
 
     log: list[str] = buffered([])
     high_watermark: int = buffered(0)
-    clean: bool = buffered(False)  # never flushed, so a power loss resets it
+    clean: bool = buffered(False)  # only a controlled shutdown flushes True
     broker_epoch: int = durable(1)
     # The controller's latest metadata
     role: str = STARTING
@@ -399,7 +416,7 @@ class Broker(Node["Kafka"]):
     # As a follower, only with a deliberate bug
     trusts_log: bool = False
 
-    # Metadata
+    # Starting and stopping
 
     @started
     def on_start(self) -> None:
@@ -411,8 +428,32 @@ class Broker(Node["Kafka"]):
     @recovered
     def on_restart(self) -> None:
         """{self} restarts and registers with the controller."""
+        self.role, self.clean = STARTING, self.take_shutdown_mark()
         self.broker_epoch += 1
         self.contact_controller()
+
+    @request("Shut down cleanly")
+    def shut_down(self) -> None:
+        """{self} flushes its log and stops: a controlled shutdown."""
+        if self.role == STOPPED:
+            self.narrate(f"{self.title} has already stopped.")
+            return
+        if self.role == LEADER:
+            self.step_down()
+        self.send(CONTROLLER, ShuttingDown(self.broker_epoch), "an operator stops this broker")
+        self.cancel_timer("heartbeat", "fetch", "proposal", why=f"{self.title} stops")
+        self.role, self.leader, self.leader_epoch, self.proposed_isr = STOPPED, None, 0, ()
+        self.flush("log", "clean")
+
+    @request("Start after a shutdown")
+    def start(self) -> None:
+        """{self} starts and registers with the controller."""
+        if self.role == STOPPED:
+            self.on_restart()
+        else:
+            self.narrate(f"{self.title} is already running.")
+
+    # Metadata
 
     @timeout("heartbeat", title="heartbeat timer")
     def contact_controller(self) -> None:
@@ -431,13 +472,15 @@ class Broker(Node["Kafka"]):
     def on_metadata(self, sender: str, metadata: Metadata) -> None:
         """{self} ignores outdated metadata."""
         is_registered = self.role != STARTING or (self.id, self.broker_epoch) in metadata.unfenced
-        if is_registered and metadata.partition_epoch > self.partition_epoch:
+        if self.role == STOPPED:
+            self.narrate(_misses_message(self))
+        elif is_registered and metadata.partition_epoch > self.partition_epoch:
             self.because(why_adopt(self, metadata))
             self.adopt(metadata)
 
     def adopt(self, metadata: Metadata) -> None:
         is_new = (metadata.leader, metadata.leader_epoch) != (self.leader, self.leader_epoch)
-        self.clean = True  # the controller knows of every earlier power loss
+        self.clean = True  # the controller knows of every earlier unclean shutdown
         self.leader, self.leader_epoch = metadata.leader, metadata.leader_epoch
         self.partition_epoch, self.running = metadata.partition_epoch, dict(metadata.unfenced)
         self.isr, self.proposed_isr = metadata.isr, ()
@@ -482,6 +525,9 @@ class Broker(Node["Kafka"]):
     def on_produce(self, sender: str, produce: Produce) -> None:
         """{self} appends record {value} to its log."""
         waits_for_all = self.protocol.acks == "all"
+        if self.role == STOPPED:
+            self.narrate(_misses_message(self))
+            return
         if self.role != LEADER:
             self.refuse(produce.value, NOT_LEADER, why_refuse_as_follower(self, produce))
             return
@@ -661,17 +707,26 @@ class Broker(Node["Kafka"]):
         if self.protocol.fsync:
             self.flush("log")
 
+    def take_shutdown_mark(self) -> bool:
+        """Whether the last shutdown was clean. Deletes the mark, so that a crash leaves none."""
+        was_clean: bool = self.flushed("clean")
+        self.clean = False
+        self.flush("clean")
+        return was_clean
+
     # What the page shows of a broker
 
     def shown_as(self) -> Status:
         epoch = f"epoch {self.leader_epoch}"
         if self.role == LEADER:
             return Status(LEADER, epoch, Lasting.HOLDING, f"elected for {epoch}", epoch)
-        if self.role == STARTING:
-            return Status(STARTING)
+        if self.role in (STARTING, STOPPED):
+            return Status(self.role)
         return Status(FOLLOWER, epoch if self.leader else "no leader")
 
     def waits_for(self) -> Waits | None:
+        if self.role == STOPPED:
+            return None
         if self.role == STARTING:
             return Waits("its registration", (CONTROLLER,))
         if self.role == FOLLOWER:
@@ -725,6 +780,15 @@ class Controller(Node["Kafka"]):
                 self.elr = tuple(one for one in self.elr if one != sender)
         if register.broker_epoch == self.broker_epochs[sender]:
             self.renew_session(sender, known_epoch=0)
+
+    @upon(ShuttingDown)
+    def on_shutting_down(self, sender: str, notice: ShuttingDown) -> None:
+        """{self} learns that {sender} has shut down."""
+        if notice.broker_epoch == self.broker_epochs[sender]:
+            why = f"{self.name_of(sender)} has shut down"
+            self.cancel_timer(f"session_{sender}", why=why)
+            self.fence(sender)
+            self.publish(why)
 
     def renew_session(self, broker: str, known_epoch: int) -> None:
         self.set_session_timer(broker)
@@ -1009,6 +1073,10 @@ def why_publish(me: Controller, cause: str, elected: str | None) -> Explanation:
     return Explanation(cause, ELECTION, f"{elects}, {member}, for epoch {me.leader_epoch + 1}.")
 
 
+def _misses_message(me: Broker) -> str:
+    return f"{me.title} has stopped and does not read the message."
+
+
 def _isr_is_too_small(me: Broker) -> str:
     members = quantity(len(me.isr), "member")
     return f"the ISR has {members}, but min.insync.replicas is {me.protocol.min_isr}"
@@ -1038,6 +1106,10 @@ def _record_cell(record: str, is_final: bool) -> Cell:
     return Cell(record, epoch_of(record), FINAL if is_final else HELD)
 
 
+def _running(view: View) -> list[Broker]:
+    return [one for one in view.up(Broker) if one.role != STOPPED]
+
+
 def _membership(controller: Controller, broker: str) -> str:
     if broker == controller.leader:
         return LEADER
@@ -1060,7 +1132,7 @@ class Kafka(Protocol):
     layout = "layers: Producer / Broker / Controller"
     messages = (
         Produce, Produced, Refused, Fetch, Fetched, Diverged, AlterIsr, Heartbeat, Register,
-        FindLeader, Metadata,
+        ShuttingDown, FindLeader, Metadata,
     )  # fmt: skip
 
     n: int = param(
@@ -1137,16 +1209,19 @@ class Kafka(Protocol):
         ]
 
     def tolerates(self) -> Budget:
-        """A committed record has min.insync.replicas copies, of which one must survive."""
+        """Of min.insync.replicas brokers with a committed record, one must remain eligible."""
         nothing = ""
         if self.acks == "1":
             nothing = "With acks=1, the leader confirms records that no other broker stores."
         elif self.unclean:
             nothing = "An unclean election may choose a broker that lacks confirmed records."
-        lossy = faults(HardwareFault.POWER_LOSS)
         if self.fsync:
             return Budget(free=self.faults, nothing=nothing)
-        return Budget(self.min_isr - 1, lossy, self.faults - lossy, nothing=nothing, of=self.n)
+        unclean = faults(Fault.CRASH, HardwareFault.POWER_LOSS)
+        return Budget(
+            self.min_isr - 1, unclean, self.faults - unclean, nothing=nothing, of=self.n,
+            exempt=frozenset((PRODUCER, CONTROLLER)),
+        )  # fmt: skip
 
     def check(self) -> str | None:
         if self.min_isr > self.n:
@@ -1164,7 +1239,7 @@ class Kafka(Protocol):
         if values:
             kept = f"Kafka has confirmed and kept {_records(values)}."
         leads = "No live broker leads."
-        if controller.leader and controller.leader not in view.down:
+        if controller.leader and controller.leader in (one.id for one in _running(view)):
             leads = f"{controller.leader.upper()} leads epoch {controller.leader_epoch}."
         return f"{kept} {leads}"
 
@@ -1240,7 +1315,7 @@ class Kafka(Protocol):
     )  # fmt: skip
     def settled(self, view: View) -> str | None:
         """Needs min.insync.replicas running brokers, and one of them in the ISR or the ELR."""
-        controller, up = view.get(CONTROLLER, Controller), view.up(Broker)
+        controller, up = view.get(CONTROLLER, Controller), _running(view)
         current = (one for one in up if one.leader_epoch == controller.leader_epoch)
         leader = next((one for one in current if one.role == LEADER), None)
         if leader is None or controller.leader is None:
@@ -1318,7 +1393,8 @@ class Kafka(Protocol):
             f"do=cut:b1/b3@2&{RECORD_A}&do=heal@18",
             "A network partition separates B3 from the leader. B1 cannot confirm record a until B3 "
             "has left the in-sync replicas (ISR). Later, B3 catches up and joins the ISR again.",
-            "Set min.insync.replicas to 3: B1 then answers that there are not enough replicas.",
+            "Set min.insync.replicas to 3: B1 then answers “not enough replicas”, but keeps record "
+            "a and commits it later. Since Kafka 3.7, the request would keep waiting instead.",
             action=Action("Require 3 in-sync replicas", "&min_isr=3", ("small_isr",)),
         ),
         Preset(
@@ -1334,8 +1410,10 @@ class Kafka(Protocol):
             f"unclean=1&{ISR_CRASHES}",
             "B2 is out of sync when B1 and B3 store and confirm record b. Both crash. Unclean "
             "elections are enabled, so B2 becomes the leader, and B3 later deletes record b.",
-            "Turn off “Unclean election”: no broker leads until B3 restarts with record b.",
-            action=Action("Turn off unclean elections", ISR_CRASHES, ("durability", "b2.log~1b")),
+            "Turn off “Unclean election”: record b survives, but no broker leads. After its crash, "
+            "B3 is not eligible, so the controller waits for the last leader, B1.",
+            action=Action("Turn off unclean elections", ISR_CRASHES,
+                ("durability", "b3.log~1b", "not settled")),
         ),
         Preset(
             "only-copy", "acks=all loses a record: min.insync.replicas=1",

@@ -57,7 +57,6 @@ def test_kip_101_a_follower_truncates_at_its_watermark_and_then_leads():
     assert (status(before)["durability"], since(before, "durability")) == ("violated", 29)
     assert values(after, "b3", "log") == [(4, ("1a",))]
     assert status(after)["durability"] == "holds"
-    assert inside(after)
 
 
 def test_kip_279_the_logs_differ_below_the_watermark():
@@ -89,9 +88,107 @@ def test_an_unclean_election_loses_a_record_where_a_clean_one_waits():
     assert leaders(before) == ["b2"]
     assert logs(before)[1:] == ["1a"] * 2
     assert status(before)["durability"] == "violated"
-    assert leaders(after) == [None, "b3"]
-    assert logs(after) == ["1a 1b"] * 3
+    assert leaders(after) == [None]
+    assert logs(after) == ["1a 1b", "1a", "1a 1b"]
     assert status(after)["durability"] == "holds"
+    resumed = Run(after.scenario.add("recover:b1@50")).finish()
+    assert (leaders(resumed), logs(resumed)) == ([None, "b1"], ["1a 1b"] * 3)
+
+
+# --- Unclean and controlled shutdowns ------------------------------------------------------
+
+A = "request:p:produce:value=a@2"
+
+
+def played(schedule, query=""):
+    """The run of interventions that are separated by spaces. Each of them must take effect."""
+    one = run("&".join([*query.split(), *(f"do={each}" for each in schedule.split())]))
+    assert one.report()["ineffective"] == []
+    return one
+
+
+def registrations(one):
+    return [(event.node, event.body.clean) for event in sends(one, "Register")]
+
+
+def test_a_crashed_broker_leaves_the_elr_so_that_one_power_loss_deletes_a_record():
+    one = played(f"{A} cut:b1/b2@8 crash:b3@21 powerloss:b1@36 recover:b3@50 recover:b1@52 heal@52")
+    assert registrations(one) == [("b3", False), ("b1", False)]
+    assert (leaders(one), logs(one)) == ([None, "b1"], [""] * 3)
+    assert (status(one)["durability"], inside(one)) == ("violated", False)
+
+
+def test_after_a_controlled_shutdown_a_broker_stays_in_the_elr():
+    one = played(
+        f"{A} cut:b1/b2@8 request:b3:shut_down@21 powerloss:b1@36 request:b3:start@50"
+        " recover:b1@52 heal@52"
+    )
+    assert registrations(one) == [("b3", True), ("b1", False)]
+    assert (leaders(one), logs(one)) == ([None, "b3"], ["1a"] * 3)
+    assert (status(one)["durability"], inside(one)) == ("holds", True)
+
+
+@pytest.mark.parametrize(
+    ("schedule", "clean", "log"),
+    [
+        ("crash:b2@8 recover:b2@9", False, "1a"),
+        ("powerloss:b2@8 recover:b2@9", False, ""),
+        ("request:b2:shut_down@8 request:b2:start@9", True, "1a"),
+        ("request:b2:shut_down@8 powerloss:b2@9 recover:b2@10", True, "1a"),
+        ("request:b2:shut_down@8 request:b2:start@9 crash:b2@10 recover:b2@11", False, "1a"),
+        ("powerloss:b2@7 recover:b2@8 request:b2:shut_down@9 request:b2:start@10", False, ""),
+    ],
+)
+def test_a_start_is_clean_only_if_no_unclean_shutdown_is_unreported(schedule, clean, log):
+    one = played(f"{A} cut:b2/c@6 {schedule}", "until=11")
+    assert (registrations(one)[-1], logs(one)[1]) == (("b2", clean), log)
+
+
+def test_a_controlled_shutdown_of_the_leader_needs_no_session_timeout():
+    one = played("request:p:produce:value=a@6 request:b1:shut_down@8 request:p:produce:value=b@8")
+    assert values(one, "c", "leader") == [(9, "b2")]
+    assert [(e.at, e.body.value) for e in sends(one, "Refused")] == [(8, "a")]
+    assert (
+        max(
+            event.at
+            for event in one.events
+            if event.sender == "b1" and event.kind == "message-sent"
+        )
+        == 8
+    )
+    assert (state(one, "b1")["role"], status(one)["settled"]) == ("stopped", "holds")
+
+
+def test_a_stopped_broker_ignores_metadata_and_a_second_shutdown():
+    one = played("request:c:move:to=b2@5 request:b2:shut_down@5 request:b2:shut_down@8")
+    assert [role for _, role in values(one, "b2", "role")] == ["stopped"]
+    assert len(sends(one, "ShuttingDown")) == 1
+
+
+def test_a_running_broker_does_not_start_again():
+    assert registrations(played("request:b1:start@3")) == []
+
+
+def test_a_broker_that_starts_again_follows_the_same_leader():
+    one = played("request:b2:shut_down@3 request:b2:start@4 delay:b2~c.ShuttingDown:12")
+    assert [role for _, role in values(one, "b2", "role")] == ["stopped", "starting", "follower"]
+    assert [isr for _, isr in values(one, "c", "isr")] == [("b1", "b3"), ("b1", "b2", "b3")]
+
+
+@pytest.mark.parametrize(
+    ("schedule", "faulty"),
+    [
+        ("request:b2:shut_down@8 request:b2:start@9", ["B1"]),
+        ("crash:c@8 recover:c@9 powerloss:p@8", ["B1"]),
+        ("crash:b2@8 recover:b2@9", ["B1", "B2"]),
+    ],
+)
+def test_the_budget_counts_the_brokers_with_an_unclean_shutdown(schedule, faulty):
+    budget = played(f"{A} {schedule} powerloss:b1@30 recover:b1@32").report()["budget"]
+    assert (budget["used"]["nodes"], budget["inside"]) == (len(faulty), len(faulty) == 1)
+
+
+# --- Other rules ---------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
@@ -161,6 +258,8 @@ def random_run(number):
     fsync = rng.random() < 0.15
     brokers = [f"b{i}" for i in range(1, n + 1)]
     lossy = brokers if fsync else rng.sample(brokers, min_isr - 1)
+    if rng.random() < 0.2:
+        lossy = []  # without a power loss, any broker may crash
     ticks = sorted(rng.sample(range(LAST_RECORD_TICK + 1), 7))
     do = [f"request:p:produce:value={v}@{at}" for v, at in zip("abcdefg", ticks, strict=True)]
     up_from = Counter()
@@ -176,10 +275,13 @@ def random_run(number):
             do += [f"request:c:move:to={rng.choice(brokers)}@{at}"]
         elif at >= up_from[node]:
             up_from[node] = end + 1
-            stop = f"{'powerloss' if node in lossy else 'crash'}:{node}@{at}"
-            do += (
-                [f"pause:{node}@{at}-{end}"] if kind == "pause" else [stop, f"recover:{node}@{end}"]
-            )
+            if kind == "pause":
+                do += [f"pause:{node}@{at}-{end}"]
+            elif node in lossy or node == "c" or not lossy:
+                fault = "powerloss" if node in lossy and rng.random() < 0.8 else "crash"
+                do += [f"{fault}:{node}@{at}", f"recover:{node}@{end}"]
+            else:
+                do += [f"request:{node}:shut_down@{at}", f"request:{node}:start@{end}"]
     for kind in ("Fetch", "Fetched", "Metadata", "AlterIsr", "Register"):
         broker, other = rng.sample(brokers, 2)
         ends = {"Metadata": f"c~{broker}", "AlterIsr": f"{broker}~c", "Register": f"{broker}~c"}
@@ -205,11 +307,13 @@ def campaign(numbers):
         reached["commit"] += bool(confirmed(one))
         reached["commit by a later leader"] += any(record[0] != "1" for record in confirmed(one))
         reached["eligible leader replica"] += bool(values(one, "c", "elr"))
-        reached["power loss"] += any(not event.body.clean for event in sends(one, "Register"))
+        starts = {clean for _, clean in registrations(one)}
+        reached["unclean shutdown"] += False in starts
+        reached["controlled shutdown"] += True in starts
     return reached
 
 
-@pytest.mark.parametrize("runs", [30, pytest.param(10_000, marks=pytest.mark.soak)])
-def test_safe_settings_lose_no_confirmed_record(runs):
+@pytest.mark.parametrize("runs", [300, pytest.param(10_000, marks=pytest.mark.soak)])
+def test_random_runs_with_safe_settings_lose_no_confirmed_record(runs):
     reached = campaign(range(runs))
     assert min(reached.values()) >= runs // 10, reached
