@@ -19,11 +19,13 @@ does not report them as a violation.
 - Step 1: a Sentinel suspects the master if the master has not answered a Ping for some time.
 - Step 2: the Sentinel asks the others. If a quorum of Sentinels suspects the master, the master
   counts as down.
-- Step 3: after a random wait, the Sentinel asks for votes in a new epoch. Each Sentinel has one
-  vote per epoch. The winner needs the quorum, and also a majority of all Sentinels.
+- Step 3: the Sentinel asks for votes in a new epoch. Each Sentinel has one vote per epoch. The
+  winner needs the quorum, and also a majority of all Sentinels.
 - Step 4: the winner promotes a replica that it can reach. It prefers the lowest priority number,
   and then the highest offset, which is the number of writes that the replica has.
 - Step 5: the winner announces the new master with the epoch. A higher epoch replaces a lower one.
+  The Sentinels repeat this configuration in Hello messages, to each other and through the servers.
+  A Sentinel that reaches no other Sentinel therefore still learns of the failover.
 - Step 6: when the old master is reachable again, the Sentinels make it a replica. The old master
   replaces its data by that of the new master. Nothing is merged.
 
@@ -43,8 +45,15 @@ lost.
 - The data is a list of writes, and there are no reads. Redis has keys, counts its offset in bytes,
   and compares replication IDs where this model compares the last write.
 - With persistence, a server here never loses a write in a crash. The model has no fsync settings.
-- Real Sentinels send Hello through the Redis servers and ping every server. Here they send Hello
-  directly, and ping only the master and the servers that the master does not list as replicas.
+  In Redis, appendonly is off by default, and a restart loads the last snapshot (the setting save).
+  A server restarts empty only if both are off.
+- Real Sentinels always send Hello through the servers too, and ping every server. Here Hello goes
+  through the servers only after the first failover, because all Sentinels know the first master.
+  A Sentinel pings only the master and the servers that the master does not list as replicas.
+- Here a Sentinel waits a random time before every attempt to get votes. A real Sentinel starts its
+  first attempt immediately, and adds a random delay only to later attempts.
+- A real Sentinel closes the client connections of a server whose role it changes, so clients ask
+  for the master again. Here a client learns of the change only when its next write is refused.
 - A real Sentinel does not promote a replica that has been disconnected for long.
 - A client does not repeat a write. After a refusal or a timeout, it asks a Sentinel for the master
   before its next write. The command WAIT is missing.
@@ -265,7 +274,7 @@ class Pong(Message, quiet=True):
 
 
 class Hello(Message):
-    """A Sentinel regularly tells the others its configuration: the master and its epoch."""
+    """A Sentinel tells the others its master and its epoch, directly or through a server."""
 
     master: str
     epoch: int
@@ -484,6 +493,12 @@ class Server(Node["RedisSentinel"]):
     def on_ping(self, sender: str, ping: Ping) -> None:
         """{self} answers the Ping of {sender}."""
         self.send(sender, Pong(self.master, tuple(sorted(self.replicas))), "every Ping gets a Pong")
+
+    @upon(Hello)
+    def on_hello(self, sender: str, hello: Hello) -> None:
+        """{self} forwards the Hello of {sender} to the other Sentinels."""
+        others = [one for one in self.protocol.sentinels if one != sender]
+        self.send(others, hello, why_forward_hello(self, sender))
 
     @upon(Info)
     def on_info(self, sender: str, info: Info) -> None:
@@ -720,7 +735,10 @@ class Sentinel(Node["RedisSentinel"]):
     def on_hello_timer(self) -> None:
         """{self} tells the other Sentinels its configuration."""
         why = "a Sentinel repeats its configuration regularly"
-        self.send(self.peers, Hello(self.master, self.master_epoch), why)
+        hello = Hello(self.master, self.master_epoch)
+        self.send(self.peers, hello, why)
+        if self.master_epoch > 0:  # every Sentinel starts with the configuration of epoch 0
+            self.send(self.protocol.servers, hello, why_publish_hello(self))
         self.set_hello_timer()
 
     def set_hello_timer(self) -> None:
@@ -728,7 +746,7 @@ class Sentinel(Node["RedisSentinel"]):
 
     @upon(Hello)
     def on_hello(self, sender: str, hello: Hello) -> None:
-        """{self} compares the configuration of {sender} with its own."""
+        """{self} compares the configuration from {sender} with its own."""
         is_newer = hello.epoch > self.master_epoch
         if self.mutated("ignores-epoch"):
             is_newer = hello.master != self.master
@@ -905,6 +923,7 @@ AUTHORISED: Final = "Redis Sentinel: a failover needs the quorum and a majority 
 ONE_VOTE: Final = "Redis Sentinel: a Sentinel votes once in each epoch"
 SELECTION: Final = "Redis Sentinel: replicas are ranked by priority, then by offset, then by ID"
 HIGHER_EPOCH: Final = "Redis Sentinel: the configuration with the higher epoch wins"
+CHANNEL: Final = "Redis Sentinel: configurations spread through a Pub/Sub channel of every server"
 IMPOSED: Final = "Redis Sentinel: Sentinels impose their configuration on every server"
 
 
@@ -1056,6 +1075,14 @@ def why_announce(me: Sentinel) -> Explanation:
     return Explanation(f"{master} has confirmed its promotion", HIGHER_EPOCH, said)
 
 
+def why_publish_hello(me: Sentinel) -> Explanation:
+    return Explanation(f"another Sentinel may reach this server, but not {me.title}", CHANNEL)
+
+
+def why_forward_hello(me: Server, sentinel: str) -> Explanation:
+    return Explanation(f"{me.name_of(sentinel)} has published this Hello on {me.title}", CHANNEL)
+
+
 def why_adopt(me: Sentinel, hello: Hello) -> Explanation:
     why = (
         f"the Hello is from epoch {hello.epoch}, its own configuration from epoch {me.master_epoch}"
@@ -1117,8 +1144,9 @@ class RedisSentinel(Protocol):
         help="A master counts a replica for this many ticks after the replica's last report.",
     )  # fmt: skip
     persistence: bool = switch(
-        True, label="Persistence (appendonly)",
-        help="Without persistence, a Redis server restarts without data.",
+        True, label="Persistence (appendonly, save)",
+        help="Without persistence, a server restarts without data, as Redis does if both settings "
+        "are off. By default, Redis has appendonly off and saves snapshots.",
     )  # fmt: skip
     priority2: int = param(
         USUAL_PRIORITY, lo=0, hi=200, label="Priority of R2 (replica-priority)",
@@ -1218,13 +1246,16 @@ class RedisSentinel(Protocol):
     def writes(self, view: Scene) -> Grid:
         """A write has the colour of the master that accepted it."""
         servers, lost = list(view.each(Server)), _lost_writes(view)
-        everywhere = set.intersection(*(set(one.data) for one in servers))
+        kept = {one.id: one.data for one in servers}
+        if not self.persistence:
+            kept |= {server: [] for server in kept if server in view.down}
+        everywhere = set.intersection(*map(set, kept.values()))
         rows = {
-            one.id: {
+            server: {
                 offset: _cell(write, FINAL if write in everywhere else HELD)
-                for offset, write in enumerate(one.data, 1)
+                for offset, write in enumerate(data, 1)
             }
-            for one in servers
+            for server, data in kept.items()
         }
         if not lost:
             return Grid(rows, caption="No confirmed write is lost.")
@@ -1473,8 +1504,14 @@ def _own(masters: list[Server]) -> list[tuple[Server, list[str]]]:
 
 
 def _lost_writes(view: View) -> dict[str, int]:
-    """Confirmed writes with their offsets. A crashed server counts only while it is the master."""
-    stored = set(_current_master(view).data).union(*(one.data for one in view.up(Server)))
+    """Confirmed writes with their offsets. A crashed server counts only while it is the master.
+
+    Without persistence its data is gone, but a running replica may still receive its last Copy.
+    """
+    master, running = _current_master(view), list(view.up(Server))
+    stored = {write for one in running for write in one.data}
+    if running or master.protocol.persistence:
+        stored.update(master.data)
     confirmed = (pair for one in view.each(Client) for pair in one.confirmed.items())
     lost = ((write, offset) for write, offset in confirmed if write not in stored)
     return dict(sorted(lost, key=lambda pair: pair[1]))

@@ -122,6 +122,33 @@ def test_a_sentinel_with_an_old_configuration_does_not_demote_the_new_master():
     assert {e.body.master for e in sends(one, "Follow")} == {"r2"}
 
 
+def masters(one):
+    """Whom the servers and the Sentinels take for the master."""
+    protocol = one.scenario.protocol
+    return {state(one, node)["master"] for node in (*protocol.servers, *protocol.sentinels)}
+
+
+@pytest.mark.parametrize("seed", range(1, 5))
+@pytest.mark.parametrize(
+    ("do", "kept"),
+    [
+        (f"{A}&do=cut:s1,r1/s2,s3@8&do=request:c2:write:value=b@40", "ab"),
+        ("do=cut:s1/s2,s3@6&do=crash:r1@8&do=recover:r1@45", ""),
+    ],
+)
+def test_a_sentinel_that_reaches_only_servers_learns_of_the_failover(do, kept, seed):
+    """Redis 7.0 with the same links cut: one failover, R1 becomes a replica, no write is lost."""
+    one = run(f"clients=2&seed={seed}&live=1&until=100&{do}")
+    assert [event.receiver for event in sends(one, "Promote")] == ["r2"]
+    assert (masters(one), data(one)) == ({"r2"}, [kept] * 3)
+    assert "lost_write" not in witnessed(one)
+
+
+def test_a_replica_also_forwards_the_configuration():
+    one = run("do=cut:s1/s2,s3,r2@3&do=crash:r1@3&live=1&until=45")
+    assert (state(one, "s1")["master"], state(one, "s1")["master_epoch"]) == ("r2", 1)
+
+
 def test_a_master_whose_promotion_was_not_announced_does_not_stay_a_second_master():
     one = run(
         "do=pause:r1@3-24&do=drop:r2~s1.Promoted&do=drop:r2~s2.Promoted&do=drop:r2~s3.Promoted"
@@ -133,6 +160,18 @@ def test_a_master_whose_promotion_was_not_announced_does_not_stay_a_second_maste
 def test_an_empty_master_empties_its_replicas():
     assert data(preset("empty-master")) == [""] * 3
     assert data(preset("empty-master", persistence=1)) == ["a"] * 3
+
+
+@pytest.mark.parametrize(("persistence", "lost"), [(0, True), (1, False)])
+def test_without_persistence_a_write_is_lost_when_all_servers_are_down(persistence, lost):
+    one = run(f"persistence={persistence}&{A}&do=crash:r1@8&do=crash:r2@8&do=crash:r3@8&until=10")
+    assert ("lost_write" in witnessed(one)) == ("lost" in cells_at(one)) == lost
+    assert bool(cells_at(one)["r1"]) != lost
+
+
+def test_a_write_whose_copy_is_in_transit_is_not_lost_with_its_master():
+    one = run(f"persistence=0&{A}&do=crash:r1@5")
+    assert (data(one)[1:], witnessed(one)) == (["a", "a"], set())
 
 
 def test_a_client_finds_the_new_master_after_a_timeout():
@@ -199,7 +238,7 @@ def campaign(count):
     return reached
 
 
-@pytest.mark.parametrize("count", [30, pytest.param(10_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("count", [300, pytest.param(10_000, marks=pytest.mark.soak)])
 def test_random_runs_violate_nothing_and_lose_writes_by_design(count):
     reached = campaign(count)
     for common in ("Ok", "Info", "Promote"):  # confirmations, won elections, promotions
@@ -209,7 +248,7 @@ def test_random_runs_violate_nothing_and_lose_writes_by_design(count):
 
 
 @pytest.mark.parametrize("count", [10, pytest.param(1_000, marks=pytest.mark.soak)])
-def test_after_the_faults_end_one_master_remains(count):
+def test_after_random_faults_end_one_master_remains(count):
     for number in range(count):
         text = random_scenario(Random(number)).text.replace("until=55", "until=400")
         rows = protocols.Run(protocols.parse(text)).finish().report()["properties"]
