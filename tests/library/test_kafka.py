@@ -1,6 +1,7 @@
 """Kafka: the known losses before and after their fixes, and random runs with safe settings."""
 
 from collections import Counter
+from functools import partial
 from itertools import product
 from random import Random
 
@@ -9,6 +10,7 @@ import pytest
 import protocols
 from protocols import Run, errors
 from tests.support.library.reading import inside, sends, since, state, status
+from tests.support.library.schedules import changes, played
 
 
 def run(query):
@@ -31,21 +33,15 @@ def confirmed(one):
     return [event.body.record for event in sends(one, "Produced")]
 
 
-def values(one, node, field):
-    """Each value of a field after the start, with its tick."""
-    changes = ((event.at, dict(event.state)) for event in one.events if event.node == node)
-    return [(at, changed[field]) for at, changed in changes if at and field in changed]
-
-
 def leaders(one):
-    return [leader for _, leader in values(one, "c", "leader")]
+    return [leader for _, leader in changes(one, "c", "leader")]
 
 
 def test_a_record_is_confirmed_after_the_second_fetch_of_every_follower():
     one = run("do=request:p:produce:value=a@2&do=delay:b3~b1.Fetch.2:3")
     assert [event.at for event in sends(one, "Produced")] == [8]
-    assert values(one, "b1", "high_watermark") == [(8, 1)]
-    assert values(one, "b2", "high_watermark") == [(9, 1)]
+    assert changes(one, "b1", "high_watermark") == [(8, 1)]
+    assert changes(one, "b2", "high_watermark") == [(9, 1)]
 
 
 def test_kip_101_a_follower_truncates_at_its_watermark_and_then_leads():
@@ -53,9 +49,9 @@ def test_kip_101_a_follower_truncates_at_its_watermark_and_then_leads():
     for one in (before, after):
         assert confirmed(one) == ["1a"]
         assert leaders(one) == ["b2", "b3"]
-    assert values(before, "b3", "log") == [(4, ("1a",)), (19, ())]
+    assert changes(before, "b3", "log") == [(4, ("1a",)), (19, ())]
     assert (status(before)["durability"], since(before, "durability")) == ("violated", 29)
-    assert values(after, "b3", "log") == [(4, ("1a",))]
+    assert changes(after, "b3", "log") == [(4, ("1a",))]
     assert status(after)["durability"] == "holds"
 
 
@@ -64,7 +60,7 @@ def test_kip_279_the_logs_differ_below_the_watermark():
     assert logs(before) == ["1a 1b 3d", "1a 2c 3d"]
     assert status(before)["log_matching"] == "violated"
     assert [(e.body.epoch, e.body.end) for e in sends(after, "Diverged")] == [(1, 2)]
-    assert ("1a",) in [log for at, log in values(after, "b2", "log") if at > 18]
+    assert ("1a",) in [log for at, log in changes(after, "b2", "log") if at > 18]
     assert logs(after) == ["1a 1b 3d"] * 2
     assert status(after)["log_matching"] == "holds"
 
@@ -73,10 +69,10 @@ def test_kip_966_the_last_replica_loses_power():
     before, after = before_and_after("kip-966")
     for one in (before, after):
         assert confirmed(one) == ["1a"]
-        assert [isr for _, isr in values(one, "c", "isr")][:2] == [("b1", "b3"), ("b1",)]
+        assert [isr for _, isr in changes(one, "c", "isr")][:2] == [("b1", "b3"), ("b1",)]
     assert (state(before, "c")["leader"], logs(before)) == ("b1", [""] * 3)
     assert status(before)["durability"] == "violated"
-    assert values(after, "c", "elr")[0][1] == ("b3",)
+    assert changes(after, "c", "elr")[0][1] == ("b3",)
     assert (state(after, "c")["leader"], logs(after)) == ("b3", ["1a"] * 3)
     assert status(after)["durability"] == "holds"
     assert inside(after)
@@ -98,13 +94,7 @@ def test_an_unclean_election_loses_a_record_where_a_clean_one_waits():
 # --- Unclean and controlled shutdowns ------------------------------------------------------
 
 A = "request:p:produce:value=a@2"
-
-
-def played(schedule, query=""):
-    """The run of interventions that are separated by spaces. Each of them must take effect."""
-    one = run("&".join([*query.split(), *(f"do={each}" for each in schedule.split())]))
-    assert one.report()["ineffective"] == []
-    return one
+play = partial(played, "kafka")
 
 
 def registrations(one):
@@ -112,14 +102,14 @@ def registrations(one):
 
 
 def test_a_crashed_broker_leaves_the_elr_so_that_one_power_loss_deletes_a_record():
-    one = played(f"{A} cut:b1/b2@8 crash:b3@21 powerloss:b1@36 recover:b3@50 recover:b1@52 heal@52")
+    one = play(f"{A} cut:b1/b2@8 crash:b3@21 powerloss:b1@36 recover:b3@50 recover:b1@52 heal@52")
     assert registrations(one) == [("b3", False), ("b1", False)]
     assert (leaders(one), logs(one)) == ([None, "b1"], [""] * 3)
     assert (status(one)["durability"], inside(one)) == ("violated", False)
 
 
 def test_after_a_controlled_shutdown_a_broker_stays_in_the_elr():
-    one = played(
+    one = play(
         f"{A} cut:b1/b2@8 request:b3:shut_down@21 powerloss:b1@36 request:b3:start@50"
         " recover:b1@52 heal@52"
     )
@@ -140,13 +130,13 @@ def test_after_a_controlled_shutdown_a_broker_stays_in_the_elr():
     ],
 )
 def test_a_start_is_clean_only_if_no_unclean_shutdown_is_unreported(schedule, clean, log):
-    one = played(f"{A} cut:b2/c@6 {schedule}", "until=11")
+    one = play(f"{A} cut:b2/c@6 {schedule}", "until=11")
     assert (registrations(one)[-1], logs(one)[1]) == (("b2", clean), log)
 
 
 def test_a_controlled_shutdown_of_the_leader_needs_no_session_timeout():
-    one = played("request:p:produce:value=a@6 request:b1:shut_down@8 request:p:produce:value=b@8")
-    assert values(one, "c", "leader") == [(9, "b2")]
+    one = play("request:p:produce:value=a@6 request:b1:shut_down@8 request:p:produce:value=b@8")
+    assert changes(one, "c", "leader") == [(9, "b2")]
     assert [(e.at, e.body.value) for e in sends(one, "Refused")] == [(8, "a")]
     assert (
         max(
@@ -160,19 +150,19 @@ def test_a_controlled_shutdown_of_the_leader_needs_no_session_timeout():
 
 
 def test_a_stopped_broker_ignores_metadata_and_a_second_shutdown():
-    one = played("request:c:move:to=b2@5 request:b2:shut_down@5 request:b2:shut_down@8")
-    assert [role for _, role in values(one, "b2", "role")] == ["stopped"]
+    one = play("request:c:move:to=b2@5 request:b2:shut_down@5 request:b2:shut_down@8")
+    assert [role for _, role in changes(one, "b2", "role")] == ["stopped"]
     assert len(sends(one, "ShuttingDown")) == 1
 
 
 def test_a_running_broker_does_not_start_again():
-    assert registrations(played("request:b1:start@3")) == []
+    assert registrations(play("request:b1:start@3")) == []
 
 
 def test_a_broker_that_starts_again_follows_the_same_leader():
-    one = played("request:b2:shut_down@3 request:b2:start@4 delay:b2~c.ShuttingDown:12")
-    assert [role for _, role in values(one, "b2", "role")] == ["stopped", "starting", "follower"]
-    assert [isr for _, isr in values(one, "c", "isr")] == [("b1", "b3"), ("b1", "b2", "b3")]
+    one = play("request:b2:shut_down@3 request:b2:start@4 delay:b2~c.ShuttingDown:12")
+    assert [role for _, role in changes(one, "b2", "role")] == ["stopped", "starting", "follower"]
+    assert [isr for _, isr in changes(one, "c", "isr")] == [("b1", "b3"), ("b1", "b2", "b3")]
 
 
 @pytest.mark.parametrize(
@@ -184,7 +174,7 @@ def test_a_broker_that_starts_again_follows_the_same_leader():
     ],
 )
 def test_the_budget_counts_the_brokers_with_an_unclean_shutdown(schedule, faulty):
-    budget = played(f"{A} {schedule} powerloss:b1@30 recover:b1@32").report()["budget"]
+    budget = play(f"{A} {schedule} powerloss:b1@30 recover:b1@32").report()["budget"]
     assert (budget["used"]["nodes"], budget["inside"]) == (len(faulty), len(faulty) == 1)
 
 
@@ -218,7 +208,7 @@ def test_metadata_from_before_a_power_loss_does_not_restore_a_leader():
         "do=request:p:produce:value=a@2&do=request:c:move:to=b2@8&do=delay:c~b2.Metadata:3"
         "&do=powerloss:b2@10&do=recover:b2@11"
     )
-    assert "leader" not in [role for _, role in values(one, "b2", "role")]
+    assert "leader" not in [role for _, role in changes(one, "b2", "role")]
     assert (logs(one), status(one)["durability"]) == (["1a"] * 3, "holds")
 
 
@@ -306,7 +296,7 @@ def campaign(numbers):
         reached["election"] += state(one, "c")["leader_epoch"] > 1
         reached["commit"] += bool(confirmed(one))
         reached["commit by a later leader"] += any(record[0] != "1" for record in confirmed(one))
-        reached["eligible leader replica"] += bool(values(one, "c", "elr"))
+        reached["eligible leader replica"] += bool(changes(one, "c", "elr"))
         starts = {clean for _, clean in registrations(one)}
         reached["unclean shutdown"] += False in starts
         reached["controlled shutdown"] += True in starts
