@@ -202,18 +202,22 @@ function budget({ report, header }) {
   const kinds = [...new Set([...Object.keys(tolerated), ...Object.keys(used)])];
   const promise = header?.mutation ? "With a deliberate bug, nothing is guaranteed"
     : inside ? "The protocol tolerates these faults" : "The protocol does not tolerate these faults";
+  // A counted fault is limited by the nodes that it hits, not by how often it happens.
+  const tooManyNodes = used.nodes > Number(tolerated.nodes);
   return el("div", { id: "budget" },
     el("h3", {}, "Faults used / tolerated"),
     el("p", { class: "muted" }, "The protocol guarantees its properties only within this fault budget."),
-    el("dl", { class: "meters" }, ...kinds.map((kind) => budgetRow(kind, used[kind] ?? 0, tolerated[kind] ?? 0))),
+    el("dl", { class: "meters" },
+      ...kinds.map((kind) => budgetRow(kind, used[kind] ?? 0, tolerated[kind] ?? 0, tooManyNodes))),
     el("p", { class: `budget-word ${inside ? "inside" : "beyond"}` }, `${promise}.`),
     ...broken.map((/** @type {string} */ text) => el("p", { class: "reason small" }, text)));
 }
 
-/** @param {string} kind @param {number} used @param {number | string} tolerated a number, or “any” */
-function budgetRow(kind, used, tolerated) {
+/** @param {string} kind @param {number} used @param {number | string} tolerated a number, or “any”
+ * @param {boolean} tooManyNodes */
+function budgetRow(kind, used, tolerated, tooManyNodes) {
   if (used === 0 && (tolerated === 0 || tolerated === "any")) return null;
-  const over = typeof tolerated === "number" && used > tolerated;
+  const over = typeof tolerated === "number" && used > tolerated && (tolerated === 0 || tooManyNodes);
   const count = tolerated === "any" ? `${used} / any number` : `${used} / ${tolerated}`;
   return el("div", { class: over ? "over-budget" : "" },
     el("dt", {}, kind === "nodes" ? "faulty nodes" : faultsWord(kind)), el("dd", {}, count));
