@@ -50,6 +50,40 @@ def test_late_metadata_does_not_bring_back_an_earlier_leader(node):
     assert changes(one, node, "leader") == [(3, "b3")]
 
 
+@pytest.mark.parametrize(
+    "schedule",
+    [
+        "crash:b2@0 crash:b3@0 request:p:produce:value=a@15",
+        "request:c:move:to=b2@2 request:p:produce:value=a@2",
+    ],
+)
+def test_the_producer_asks_for_the_leader_only_if_its_own_leader_denies_to_lead(schedule):
+    one = run(schedule, "until=20")
+    assert (len(sends(one, "Refused")), sends(one, "FindLeader")) == (1, [])
+
+
+def test_the_producer_keeps_its_last_leader_while_the_partition_has_none():
+    one = run(f"request:c:move:to=b2@0 drop:c~p.Metadata crash:b1@2 crash:b2@2 {A}", "n=2 until=30")
+    assert (sends(one, "Metadata")[-1].body.leader, state(one, "p")["leader"]) == (None, "b1")
+
+
+# --- Confirming records --------------------------------------------------------------------
+
+
+def test_the_leader_confirms_only_the_records_that_the_whole_isr_stores():
+    one = run(f"{A} request:p:produce:value=b@3 cut:b1~b3@5", "until=12")
+    assert (logs_of(one, "b1")[-1], confirmed(one)) == ("1a 1b", ["1a"])
+
+
+def test_with_acks_1_a_small_isr_refuses_no_record():
+    one = run("crash:b2@0 crash:b3@0 request:p:produce:value=a@15", "acks=1 until=20")
+    assert (confirmed(one), state(one, "b1")["high_watermark"]) == (["1a"], 0)
+
+
+def test_a_follower_that_has_missed_the_high_watermark_gets_it_with_its_next_fetch():
+    assert changes(run(f"{A} drop:b1~b2.Fetched.2"), "b2", "high_watermark") == [(11, 1)]
+
+
 # --- Joining and leaving the ISR -----------------------------------------------------------
 
 
@@ -93,6 +127,11 @@ def test_the_controller_rejects_the_proposal_of_a_former_leader():
     assert (isrs(one), status(one)["durability"]) == (["b2 b3"], "holds")
 
 
+def test_a_fenced_leader_steps_down_when_its_proposal_is_rejected():
+    one = run("cut:b1/b3@0 drop:b1~c.Heartbeat drop:b1~c.Heartbeat.2", "until=14")
+    assert (state(one, "c")["fenced"], state(one, "b1")["role"]) == (["b1"], "follower")
+
+
 def test_the_leader_keeps_its_proposal_until_the_controller_answers():
     one = run("cut:b1/b3@0 cut:b1/b2@3 cut:b1~c@11", "session=30 until=24")
     assert [event.body.isr for event in sends(one, "AlterIsr")] == [("b1", "b2")] * 3
@@ -120,6 +159,30 @@ def test_the_leader_ignores_a_fetch_from_an_earlier_epoch():
     )
     assert logs_of(one, "b2") == ["1a", ""]
     assert list(state(one, "b1")["fetched"]["b2"]) == [1, 0]
+
+
+def test_a_former_leader_answers_no_fetch_while_the_partition_has_no_leader():
+    """B2 has the only copy of record a, and still takes B1 for the leader of epoch 1."""
+    one = run(f"{A} cut:b2/c@7 powerloss:b1@20 recover:b1@21", "n=2 until=35")
+    assert (state(one, "b1")["leader_epoch"], logs_of(one, "b2")) == (1, ["1a"])
+
+
+@pytest.mark.parametrize(
+    ("schedule", "log"),
+    [
+        (f"{A} delay:b1~b2.Fetched:20 crash:b2@4 crash:b1@5 recover:b2@6", []),
+        (
+            (
+                f"cut:b1/b2@0 request:c:move:to=b2@0 {A} request:c:move:to=b1@4 heal@5"
+                " delay:b1~b2.Diverged:20 crash:b2@8 crash:b1@9 recover:b2@10"
+            ),
+            ["2a"],
+        ),
+    ],
+)
+def test_a_follower_ignores_a_reply_while_the_partition_has_no_leader(schedule, log):
+    follower = state(run(schedule, "n=2 min_isr=1 until=30"), "b2")
+    assert (follower["leader"], follower["log"]) == (None, log)
 
 
 @pytest.mark.parametrize("reply", ["Fetched", "Fetched.2"])
@@ -180,5 +243,6 @@ def test_the_leadership_moves_only_to_a_running_follower_in_the_isr(schedule, qu
     assert state(run(schedule, f"{query} until=27"), "c")["leader_epoch"] == 1
 
 
-def test_a_restarted_controller_watches_the_brokers_again():
-    assert isrs(run("crash:b3@1 crash:c@2 recover:c@3", "lag=60")) == ["b1 b2"]
+@pytest.mark.parametrize("bug", ["", "mutation=last-replica-stays"])
+def test_a_restarted_controller_watches_the_brokers_again(bug):
+    assert isrs(run("crash:b3@1 crash:c@2 recover:c@3", f"lag=60 {bug}")) == ["b1 b2"]

@@ -132,7 +132,7 @@ def masters(one):
 @pytest.mark.parametrize(
     ("do", "kept"),
     [
-        (f"{A}&do=cut:s1,r1/s2,s3@8&do=request:c2:write:value=b@40", "ab"),
+        (f"{A}&do=cut:s1,r1/s2,s3@8&do=request:c2:write:value=b@32", "ab"),
         ("do=cut:s1/s2,s3@6&do=crash:r1@8&do=recover:r1@45", ""),
     ],
 )

@@ -43,6 +43,15 @@ def test_a_confirmation_after_the_timeout_does_not_answer_another_write():
     assert (values(state(one, "c1")["confirmed"]), state(one, "c1")["unanswered"]) == ("a", ["b"])
 
 
+def test_a_further_write_does_not_postpone_the_timeout_of_the_first():
+    one = run(f"{A} crash:r1@2 request:c1:write:value=b@6", 15)
+    assert changes(one, "c1", "master") == [(3, "r1"), (11, None)]
+
+
+def test_a_late_answer_of_a_sentinel_starts_no_timeout():
+    assert changes(run(f"{A} delay:s1~c1.MasterIs:15", 30), "c1", "master") == [(11, "r1")]
+
+
 def test_a_former_master_refuses_a_write_and_the_client_finds_the_new_one():
     one = run(
         f"{A} crash:r1@6 recover:r1@30 request:c1:write:value=b@50 request:c1:write:value=c@53", 60
@@ -55,7 +64,8 @@ def test_a_former_master_refuses_a_write_and_the_client_finds_the_new_one():
 
 
 def test_a_restarted_replica_fetches_what_it_has_missed():
-    assert data_of(run(f"{A} crash:r2@2 recover:r2@8", 12), "r2") == ["a"]
+    one = run(f"{A} crash:r2@2 recover:r2@8", 12)
+    assert (data_of(one, "r2"), sends(one, "FullCopy")) == (["a"], [])
 
 
 def test_a_replica_appends_no_write_after_a_gap():
@@ -98,6 +108,15 @@ def test_a_sentinel_that_alone_suspects_the_master_starts_no_failover():
 def test_a_late_agreement_does_not_renew_a_suspicion_that_has_ended():
     one = run("pause:r1@3-14 delay:s2~s1.DownReply:4 delay:s3~s1.DownReply:4", 20)
     assert (state(one, "s1")["suspecting"], phases(one, "s1")) == ([], [])
+
+
+def test_a_late_agreement_about_the_former_master_does_not_count_for_the_new_one():
+    one = run("crash:r1@3 delay:s3~s1.DownReply:19 cut:s1/r2@22", 34)
+    assert (state(one, "s1")["master"], state(one, "s1")["suspecting"]) == ("r2", ["s1"])
+
+
+def test_a_sentinel_asks_for_no_agreement_during_a_failover():
+    assert {event.at for event in sends(run("crash:r1@3", 25), "IsDown")} == {12}
 
 
 def test_a_pong_before_the_election_cancels_the_failover():
