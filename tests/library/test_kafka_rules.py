@@ -245,4 +245,4 @@ def test_the_leadership_moves_only_to_a_running_follower_in_the_isr(schedule, qu
 
 @pytest.mark.parametrize("bug", ["", "mutation=last-replica-stays"])
 def test_a_restarted_controller_watches_the_brokers_again(bug):
-    assert isrs(run("crash:b3@1 crash:c@2 recover:c@3", f"lag=60 {bug}")) == ["b1 b2"]
+    assert isrs(run("crash:b3@1 crash:c@2 recover:c@3", f"until=20 lag=60 {bug}")) == ["b1 b2"]
