@@ -29,13 +29,17 @@ export function goalCount(goal, { properties }) {
 /** @param {unknown} value */
 const written = (value) => (typeof value === "string" ? value.replaceAll(" ", "_") : JSON.stringify(value));
 
-/** A sentence if the goal names a node or a field that the run lacks, else "".
+/** A sentence if the goal names a node or a field that the run lacks, or a field with several values; else "".
  * @param {string} goal @param {Report} report */
 export function unknownInGoal(goal, { nodes }) {
-  for (const { node, name } of conditionsOf(goal).filter((one) => one.node)) {
+  for (const { node, name, value } of conditionsOf(goal).filter((one) => one.node)) {
     const state = nodes[node]?.state;
     if (!state) return `There is no node “${node.slice(0, 40)}”. Known: ${Object.keys(nodes).join(", ")}.`;
     if (!Object.hasOwn(state, name)) return `${node} has no field “${name.slice(0, 40)}”. Known: ${Object.keys(state).join(", ")}.`;
+    if (state[name] instanceof Object && value !== "null") {
+      return `${node}.${name} holds several values, so a goal cannot ask for “${value.slice(0, 40)}” there. `
+        + "Name a field that holds one number or text, or a property.";
+    }
   }
   return "";
 }

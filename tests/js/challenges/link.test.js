@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { challengeResult } from "../../../static/js/challenges/check-solution.js";
+import { unknownInGoal } from "../../../static/js/challenges/goal.js";
 import { challengeKey, readChallenge, withoutFaults, writeChallenge } from "../../../static/js/challenges/link.js";
 import { solvedText, whyUnsolved } from "../../../static/js/challenges/task-and-result-texts.js";
 
@@ -76,4 +77,10 @@ test("praise claims no more than the search has proven", () => {
   assert.equal(solvedText(1, answer(1, 1)), "Solved with 1 fault: no solution needs fewer.");
   assert.equal(solvedText(2, answer(1, 1)), "Solved with 2 faults. There is a solution with fewer.");
   assert.equal(solvedText(2, answer(2, 0)), "Solved with 2 faults. The search found no solution with fewer.");
+});
+
+test("a goal on a list is refused when the link opens", () => {
+  const report = { nodes: { b: { state: { log: ["a"], role: "backup", leader: null } } } };
+  assert.match(unknownInGoal("b.log=a", report), /^b\.log holds several values/);
+  assert.equal(unknownInGoal("b.role=primary,b.leader=p", report), "");
 });
