@@ -748,8 +748,11 @@ class Swim(Protocol):
     def answered(self, view: View) -> str | None:
         """The Ack must come from the pinged member and name the number of the latest ping."""
         for one in view.each(Member):
-            if one.answer not in ("", f"{one.target} {one.number}"):
-                target = one.name_of(one.target or "")
+            if one.answer and one.target is None:
+                said = f"{one.title} waits for no Ack, but accepts the Ack to an earlier ping."
+                return Violation(said, f"{one.id}.answer")
+            if one.target and one.answer not in ("", f"{one.target} {one.number}"):
+                target = one.name_of(one.target)
                 said = f"{one.title} has sent ping number {one.number} to {target}"
                 said += ", but accepts the Ack to another ping."
                 cells = {(one.id, one.target): "accepted the Ack to another ping"}

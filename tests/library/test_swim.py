@@ -191,3 +191,9 @@ def test_the_statuses_of_a_node_and_the_result():
 def test_the_view_shows_who_has_heard_a_refutation():
     rows = cells_at(opened("swim", "rumour"), 18)
     assert (rows["a"], rows["b"]) == (["alive", "suspect final"], ["alive", "alive (1)"])
+
+
+def test_with_any_ack_a_restarted_member_accepts_an_ack_that_it_does_not_wait_for():
+    query = f"n=3&until=8&{A_TO_C}&do=crash:a@3&do=recover:a@3"
+    assert red(run(f"{query}&mutation=any-ack")) == {"answered": 3}
+    assert not red(run(query))
