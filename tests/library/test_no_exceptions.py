@@ -1,0 +1,24 @@
+"""No handler, property or view raises: not with a deliberate bug, nor beyond the fault budget."""
+
+import pytest
+
+import protocols
+from tests.support.library.exception_campaign import disturbed_scenario, search, show, variants
+
+VARIANTS = [(slug, bug) for slug in protocols.catalogue() for bug in variants(slug)]
+RUNS_WITH_BUG = 5
+RUNS_WITHOUT_BUG = 12
+
+
+@pytest.mark.parametrize(("slug", "bug"), VARIANTS)
+def test_random_runs_raise_nothing(slug, bug, scale):
+    for number in range((RUNS_WITH_BUG if bug else RUNS_WITHOUT_BUG) * scale):
+        scenario = disturbed_scenario(slug, bug, number)
+        assert show(scenario) == [], scenario.text
+
+
+@pytest.mark.parametrize(("slug", "bug"), VARIANTS)
+def test_short_searches_raise_nothing(slug, bug, scale):
+    for seed in range(scale):
+        for found in search(slug, bug, seed):
+            assert show(found) == [], found.text
