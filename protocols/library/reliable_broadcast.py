@@ -394,7 +394,9 @@ class ReliableBroadcast(Protocol):
 
     def result_of(self, view: View) -> str:
         """Which honest nodes deliver which value."""
-        delivered = [one for one in view.correct(Peer) if one.delivered]
+        delivered = [one for one in _honest(view) if one.delivered]
+        if not delivered and view.faulty - view.traitors - {SENDER}:
+            return "No honest node remembers a delivered value."
         if not delivered:
             allowed = ", which is allowed if the sender is faulty" if SENDER in view.faulty else ""
             return f"No honest node delivers a value{allowed}."
@@ -432,7 +434,7 @@ class ReliableBroadcast(Protocol):
     @safety("No two honest nodes deliver different values")
     def consistency(self, view: View) -> str | None:
         """Holds even if the sender sent different values."""
-        delivered = [one for one in view.correct(Peer) if one.delivered]
+        delivered = [one for one in _honest(view) if one.delivered]
         for one, two in combinations(delivered, 2):
             if one.delivered != two.delivered:
                 said = (f"{node.title} delivers value {node.delivered}" for node in (one, two))
@@ -448,14 +450,14 @@ class ReliableBroadcast(Protocol):
         """Traitors cannot replace the value of an honest sender."""
         if SENDER in view.faulty:
             return None
-        odd = (one for one in view.correct(Peer) if one.delivered not in ("", self.value))
+        odd = (one for one in _honest(view) if one.delivered not in ("", self.value))
         one = next(odd, None)
         if one is None:
             return None
         said = f"The honest sender sent {self.value}, but {one.title} delivers {one.delivered}."
         return Violation(said, cells={one.id: f"delivered {one.delivered}, not {self.value}"})
 
-    @liveness("If one honest node delivers a value, every honest node delivers a value")
+    @liveness("Of the honest nodes that do not crash, all deliver a value if one of them does")
     def totality(self, view: View) -> str | None:
         """Satisfied as long as no honest node, or every honest node, has delivered."""
         peers = view.correct(Peer)
@@ -463,7 +465,10 @@ class ReliableBroadcast(Protocol):
         first = next((one for one in peers if one.delivered), None)
         return still_missing(behind, f"delivered a value, but {first.title} has") if first else None
 
-    @liveness("If the sender is honest and does not crash, every honest node delivers a value")
+    @liveness(
+        "If the sender is honest and does not crash, every honest node that does not crash "
+        "delivers a value"
+    )
     def validity(self, view: View) -> str | None:
         """A traitor as the sender may prevent every delivery."""
         behind = [one for one in view.correct(Peer) if not one.delivered]
@@ -604,3 +609,8 @@ class ReliableBroadcast(Protocol):
                 ("consistency=holds", "totality=holds", "1.delivered=")),
         ),
     )  # fmt: skip
+
+
+def _honest(view: View) -> list[Peer]:
+    """The nodes that do not lie, also those that have crashed."""
+    return [one for one in view.each(Peer) if one.id not in view.traitors]

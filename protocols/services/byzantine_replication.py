@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Any, ClassVar, Final, TypeVar
 
 from protocols.kernel import (
@@ -32,6 +32,7 @@ from protocols.services import quorums
 from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
 A = TypeVar("A", bound=Protocol)
+N = TypeVar("N", bound=Node[Any])
 P = TypeVar("P", bound="ReplicatedService")
 CLIENT: Final = "client"
 OPERATIONS: Final = ("a", "b", "c")
@@ -217,11 +218,29 @@ def _why_ask_all(me: Client[P]) -> str:
     return f"{me.title} has not received {need} for operation {me._current} in time"
 
 
+def _honest(view: View, role: type[N]) -> list[N]:
+    """The nodes of a role that do not lie, also those that have crashed."""
+    return [one for one in view.each(role) if one.id not in view.traitors]
+
+
+def _has_forgotten(view: View) -> bool:
+    """Whether a crash may have erased what an honest replica had executed."""
+    crashed = (one for one in _honest(view, Executor) if one.id in view.faulty)
+    return any(not one.fields[one.field_numbers["executed"]].durable for one in crashed)
+
+
+def _results(replicas: Iterable[Executor[Any]], op: str) -> set[int]:
+    """The results that these replicas have computed for the operation and still remember."""
+    return {one.executed.index(op) + 1 for one in replicas if op in one.executed}
+
+
 def executed_in_words(view: View) -> str:
     """Which honest replicas have executed the most, and what."""
-    everyone, honest = list(view.each(Executor)), view.correct(Executor)
+    everyone, honest = list(view.each(Executor)), _honest(view, Executor)
     unit = everyone[0].unit
     most = max((one.executed for one in honest), key=len, default=[])
+    if not most and _has_forgotten(view):
+        return f"No honest replica remembers any executed {unit}."
     if not most:
         return f"No honest replica has executed any {unit}."
     who = all_or_named([one for one in honest if one.executed == most], len(everyone), "replica")
@@ -234,7 +253,7 @@ def executed_in_words(view: View) -> str:
 )
 def same_order(_: Any, view: View) -> str | None:
     """One replica may have executed fewer operations than another, but no different ones."""
-    replicas = view.correct(Executor)
+    replicas = _honest(view, Executor)
     if not replicas:
         return None
     first = max(replicas, key=lambda one: len(one.executed))
@@ -256,22 +275,37 @@ def same_order(_: Any, view: View) -> str | None:
 @safety("An honest replica computed every result that the client accepts", title="Reply integrity")
 def believed(_: Any, view: View) -> str | None:
     """Of f + 1 replicas that report the same result, at least one is honest."""
-    orders = [one.executed for one in view.correct(Executor)]
-    for client in view.correct(Client):
+    for client in _honest(view, Client):
         for op, result in client.results.items():
-            if not any(op in order and order.index(op) + 1 == result for order in orders):
+            if _is_invented(view, op, result, client.protocol.f):
                 said = f"{client.title} has accepted result {result} for operation {op}"
                 return f"{said}, but no honest replica computed this result."
     return None
 
 
-@liveness("A live client gets a result for every operation that it requests", title="Termination")
+def _is_invented(view: View, op: str, result: int, f: int) -> bool:
+    """Whether no honest replica has ever computed a result that f + 1 replicas have reported.
+
+    After a crash, the replicas that computed it may have forgotten it. The result then counts as
+    invented only if f + 1 replicas lie and all replicas that remember a result have another one.
+    """
+    if not _has_forgotten(view):
+        return result not in _results(_honest(view, Executor), op)
+    remembered = _results(view.each(Executor), op)
+    return len(view.traitors) > f and bool(remembered) and result not in remembered
+
+
+@liveness(
+    "A live client gets a result for every operation that it has requested since its last start",
+    title="Termination",
+)
 def answered(protocol: Any, view: View) -> str | None:
     """Needs a quorum of honest replicas and messages that arrive in time.
 
-    A client that is down cannot receive a result, and none is demanded.
+    A crash erases the client's requests and results, so only those since its restart count.
     """
-    waiting = view.up(Client)
-    got = sum(len(one.results) for one in waiting)
-    done = not waiting or (got >= protocol.requests and not any(one.asking for one in waiting))
-    return None if done else f"The client has no result for operation {_operation(got)}."
+    for one in view.up(Client):
+        got = len(one.results)
+        if one.asking or (got < protocol.requests and one.id not in view.faulty):
+            return f"The client has no result for operation {_operation(got)}."
+    return None

@@ -41,7 +41,8 @@ class GeneralsProtocol(Protocol):
         """What the loyal lieutenants do; they agree, because IC1 is not violated."""
         lieutenants = _decided_lieutenants(view)
         if not lieutenants:
-            return "No loyal lieutenant has decided."
+            crashed = view.faulty - view.traitors - {COMMANDER}
+            return f"No loyal lieutenant{' that never crashed' if crashed else ''} has decided."
         order = lieutenants[0].decision
         if not view.faulty:
             return f"All {self.n} generals {order}."
