@@ -653,14 +653,18 @@ class Choreography(Protocol):
         return ""
 
     @safety(
-        "The customer is charged at most once, and at most one parcel is shipped",
+        "The customer is charged and refunded at most once, and at most one parcel is shipped",
         title="At-most-once execution",
     )
     def at_most_once(self, view: View) -> str | None:
         """Needs deduplication as soon as a message can arrive twice."""
-        charged, shipped = view.get("payment", Payment).charged, _books(view)[1]
+        payment = view.get("payment", Payment)
+        charged, shipped = payment.charged, _books(view)[1]
         if max(charged, shipped) <= 1:
-            return None
+            if payment.refunded <= 1:
+                return None
+            said = f"The customer has received {payment.refunded} refunds for one payment."
+            return Violation(said, "payment.refunded", cells={"payment": "repeated its refund"})
         cells = {"payment" if charged > 1 else "shipping": "repeated its step"}
         said = repeated_effect(charged, shipped, "parcel")
         return Violation(said, "payment.charged", "shipping.shipped", cells=cells)
@@ -671,10 +675,10 @@ class Choreography(Protocol):
         title="Termination",
     )
     def ends_well(self, view: View) -> str | None:
-        """Compares the databases of the services with what the customer was told."""
+        """The customer's email must be true. Repeated steps are left to `at_most_once`."""
         news = view.get("customer", Customer).news
         paid, shipped, reserved = _books(view)
-        if news and (paid, shipped, reserved) == ((1, 1, 1) if news == SHIPPED else (0, 0, 0)):
+        if (news == SHIPPED and shipped) or (news == CANCELLED and not shipped and paid <= 0):
             return None
         counts = (
             quantity_or_no(abs(paid), "payment" if paid >= 0 else "extra refund"),

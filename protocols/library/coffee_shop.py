@@ -454,18 +454,19 @@ class CoffeeShop(WorkflowProtocol):
         return Violation(said, "payment.charged", "barista.brewed", cells=cells)
 
     @safety(
-        "No order ends with a payment but no brewed coffee, with a served coffee but no payment, "
-        "or with missing ingredients",
+        "No order ends with a payment but no brewed coffee, with a coffee that is neither paid for "
+        "nor discarded, with a second refund, or with a wrong stock",
         title="Atomicity",
     )
     def settled(self, view: View) -> str | None:
-        """A served customer has paid; otherwise the order is compensated."""
+        """A second charge or coffee for a paid order is left to `at_most_once`."""
         result, payment = view.get("server", Counter).result, view.get("payment", Payment)
         barista, used = view.get("barista", Barista), BEANS - view.get("inventory", Inventory).stock
         paid, drinks = payment.charged - payment.refunded, barista.brewed - barista.discarded
         late = result == CANCELLED and not self.refund_late and barista.discarded
         good = (1, 1) if result in (SERVED, EXPIRED) else (int(bool(late)), 0)
-        if result is None or ((paid, drinks) == good and used == barista.brewed):
+        right_stock = used in (barista.brewed, min(barista.brewed, 1))
+        if result is None or ((min(paid, 1), min(drinks, 1)) == good and right_stock):
             return None
         payments, coffees = quantity_or_no(paid, "payment"), quantity_or_no(drinks, "coffee")
         said = f"The result is “{result}”, but there are {payments}, {coffees} and "
@@ -473,14 +474,11 @@ class CoffeeShop(WorkflowProtocol):
         cells = wrong_effects(EFFECTS, (paid, used, drinks), (good[0], barista.brewed, good[1]))
         return Violation(said, "server.result", *BOOKS, cells=cells)
 
-    @liveness(
-        "The order eventually ends, with a correct payment and a correct stock",
-        title="Termination",
-    )
+    @liveness("The order eventually ends", title="Termination")
     def ends_well(self, view: View) -> str | None:
         """Needs the server, the worker and the services to restart after a crash."""
         if view.get("server", Counter).result:
-            return self.settled.judge(self, view)
+            return None
         return Violation("The order has not ended yet.", "server", *BOOKS)
 
     @witness(

@@ -384,14 +384,15 @@ class DurableExecution(WorkflowProtocol):
         return 4 * self.steps + 5 + (self.steps == len(STEPS))
 
     @safety(
-        "When the workflow has ended, all its activities have taken effect, or all are compensated",
+        "When the workflow has ended, the stock is correct, and the payment, the reservation and "
+        "the shipment have all taken effect or are each compensated once",
         title="Atomicity",
     )
     def settled(self, view: View) -> str | None:
-        """Compares the databases of the services with the result in the history."""
+        """A second charge or parcel for a completed order is left to `at_most_once`."""
         result, books = view.get("server", Server).result, _books(view)
         good = (0, 0, 0) if result == CANCELLED else tuple(int(self.steps > i) for i in range(3))
-        if result is None or books == good:
+        if result is None or (min(books[0], 1), books[1], min(books[2], 1)) == good:
             return None
         nouns = ("payment", "reservation", "parcel")
         paid, reserved, shipped = map(quantity_or_no, books, nouns)
@@ -399,18 +400,18 @@ class DurableExecution(WorkflowProtocol):
         return Violation(said, "server.result", *BOOKS, cells=wrong_effects(EFFECTS, books, good))
 
     @liveness(
-        "The workflow eventually ends, and all its activities have taken effect or are compensated",
+        "The workflow eventually ends, and its email is sent unless the order is cancelled",
         title="Termination",
     )
     def ends_well(self, view: View) -> str | None:
-        """Holds as soon as the workflow has ended and the services agree with its result."""
+        """Only a workflow with all four activities has an email."""
         result, mails = view.get("server", Server).result, view.get("notification", Notification)
         announced = self.steps < len(STEPS) or mails.mails or result == CANCELLED
         if not result:
             return Violation("The workflow is still running.", "server")
         if not announced:
             return Violation("No email was sent to the customer.", "notification.mails")
-        return self.settled.judge(self, view)
+        return None
 
     @witness(
         "A situation to look for: changed workflow code no longer matches the history",

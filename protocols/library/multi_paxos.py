@@ -761,11 +761,14 @@ class MultiPaxos(Protocol):
         return _out_of_order(list(view.each(Replica)))
 
     @liveness(
-        "Eventually a live replica leads and has executed every command that it proposes",
+        "If a replica starts a ballot, eventually a live replica leads and has executed every "
+        "command that it proposes",
         title="Termination",
     )
     def done(self, view: View) -> str | None:
         """The other replicas learn about chosen commands from a Commit or the next Accept."""
+        if view.quiet and not any(one.ballot for one in view.each(Replica)):
+            return None
         leader = _newest_leader(view.up(Replica))
         if leader is None:
             return "No live replica is the leader."

@@ -599,8 +599,8 @@ class Paxos(AcceptorProtocol):
         return f"Value {odd[0]} is chosen, but no proposer has proposed it." if odd else None
 
     @liveness(
-        "Every live learner learns the chosen value; without learners, every live proposer with a "
-        "value does",
+        "If a value is proposed, every live learner learns a value; without learners, every live "
+        "proposer with a value does",
         title="Termination",
     )
     def decided(self, view: View) -> str | None:
@@ -608,7 +608,7 @@ class Paxos(AcceptorProtocol):
         asked = [one for one in view.up(Proposer) if one.wish and not self.learners]
         waiting = [one.title for one in (*asked, *view.up(Learner)) if one.decision is None]
         if not any(one.wished for one in view.each(Proposer)):
-            return "No proposer has proposed a value yet."
+            return None if view.quiet else "No proposer has proposed a value yet."
         if not waiting:
             return None
         verb = "wait" if len(waiting) > 1 else "waits"

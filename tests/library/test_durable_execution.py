@@ -166,8 +166,7 @@ def test_without_keys_it_charges_twice_though_the_history_shows_one_completion(n
     assert status(one)["at_most_once"] == "violated"
     assert history(one).count("ActivityTaskCompleted ProcessPayment") == 1
     assert not one.report()["budget"]["inside"]
-    reasons = {row["name"]: row["reason"] for row in one.report()["properties"]}
-    assert reasons["ends_well"] == reasons["settled"]  # the email was sent
+    assert status(one)["ends_well"] == status(one)["settled"] == "holds"
     assert books(preset(name, keys=1)) == SHIPPED
 
 
