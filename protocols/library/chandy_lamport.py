@@ -413,7 +413,8 @@ class ChandyLamport(Protocol):
         return None
 
     @liveness(
-        "If a live bank has recorded its state, every live bank completes its part of the snapshot",
+        "If a live bank has recorded its state, every live bank eventually holds its complete part "
+        "of the snapshot",
         title="Termination",
     )
     def completed(self, view: View) -> str | None:
@@ -423,7 +424,7 @@ class ChandyLamport(Protocol):
         waiting = [one.title for one in banks if one.recorded is None or one.awaited]
         if not begun or not waiting:
             return None
-        return f"{with_verb(waiting)} not completed the snapshot."
+        return f"{with_verb(waiting)} no complete part of the snapshot."
 
     @witness("A situation to look for: all banks complete the snapshot", title="Complete snapshot")
     def total(self, view: View) -> str | None:

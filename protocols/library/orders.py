@@ -909,7 +909,7 @@ class Orders(Protocol):
 
     @safety(
         "Once the system is idle and no order is pending, only confirmed orders have taken stock "
-        "or money",
+        "or money, and no order has taken another amount than its price",
         title="Atomicity",
     )
     def belongs(self, view: View) -> str | None:

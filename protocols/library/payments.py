@@ -1026,7 +1026,11 @@ class Payments(ServiceCalls):
         said = f"The refund of the payment {payment} has been paid {refunds.count(twice[0])} times."
         return Violation(said, cells=_lines_of(view, twice[0]))
 
-    @liveness("Every payment ends as succeeded, failed, or in review", title="Termination")
+    @liveness(
+        "Every payment ends as succeeded, failed, or in review, and every payer learns the result "
+        "or gives up",
+        title="Termination",
+    )
     def ends(self, view: View) -> str | None:
         book = view.get("gateway", Gateway).book.items()
         left = [

@@ -432,8 +432,11 @@ class PrimaryBackup(Protocol):
         rows = update_rows(updates, logs, confirmed)
         return Grid(rows, result=CONFIRMED, notes=notes, caption=caption)
 
-    @safety("A server that serves clients has applied every update that was confirmed to a client",
-        title="Durability")  # fmt: skip
+    @safety(
+        "A server that serves clients, or is the only live one, has applied every update that was "
+        "confirmed to a client",
+        title="Durability",
+    )
     def kept(self, view: View) -> str | None:
         """Once the primary is down, the backup counts as serving, even before it takes over."""
         up = view.up(Server)
