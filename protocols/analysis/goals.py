@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any, Final
+from types import NoneType, UnionType
+from typing import Any, Final, Union, get_args, get_origin, get_type_hints
 
 from protocols.analysis.conditions import (
     HOLDS,
@@ -14,16 +15,20 @@ from protocols.analysis.conditions import (
     is_met,
     parse_condition,
 )
+from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.property import Nature, Property, View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import Malformed
 from protocols.kernel.common.limits import goal_max_chars
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.search.counterexample.counterexample import property_numbers
+from protocols.kernel.search.find import PartialJudge
 
 GOAL_CONDITION: Final = re.compile(r"\w+(=holds|=violated)?|\w+\.\w+=[\w.-]+", re.ASCII)
 """The forms that fit into a link and that the page can look up in a report."""
 Condition = PropertyIs | FieldIs
+CONTAINERS: Final = (list, tuple, dict, set, frozenset)
+SAME_TICK: Final = "its limit: it finds only runs that meet all conditions of this goal at one tick"
 
 
 def is_property(goal: str) -> bool:
@@ -78,11 +83,15 @@ def with_goal(scenario: Scenario, goal: str) -> Scenario:
     """The scenario with a property named `goal`, so that the searches can look for it.
 
     The added witness occurs when all conditions are met at one tick. The caller checks with
-    `reaches` that they still are at the end. Raises Malformed.
+    `reaches` that they still are at the end. Raises Malformed, also for a value that a field cannot
+    have. `read_goal` accepts such a value, because a lesson may offer it as a wrong answer.
     """
     conditions = read_goal(goal, scenario)
     if is_property(goal):
         return scenario
+    for one in conditions:
+        if isinstance(one, FieldIs):
+            _check_value(one, scenario.protocol.places[one.node].seat.role)
     base = type(scenario.protocol)
     sentence = f"The run reaches {goal.replace(',', ' and ')}"
 
@@ -93,8 +102,49 @@ def with_goal(scenario: Scenario, goal: str) -> Scenario:
     # A subclass, because runs share their cached verdicts by the class of their protocol.
     extended: Any = type(base.__name__, (base,), {"__module__": base.__module__})
     witness = Property(goal, Nature.WITNESS, sentence, judge, title="Goal")
+    if conditions[1:] and any(_stays_met(one, scenario.protocol) for one in conditions):
+        witness = witness._replace(judge=PartialJudge(judge, SAME_TICK))
     extended.properties = (*base.properties, witness)
     return scenario._replace(protocol=extended(**scenario.values))
+
+
+def _check_value(condition: FieldIs, role: type[Node[Any]]) -> None:
+    """Raises Malformed if the field holds a container or a truth value that the text cannot be."""
+    field, kinds = f"{condition.node}.{condition.name}", _kinds(role, condition.name)
+    if condition.text == "null" and NoneType in kinds:
+        return
+    kinds -= {NoneType}
+    if kinds and all(issubclass(kind, CONTAINERS) for kind in kinds):
+        said = f"{field} holds several values, so a goal cannot ask for “{condition.text}” there."
+        raise Malformed(said, "Name a field that holds one number or text, or a property.")
+    if kinds == {bool} and condition.text not in ("true", "false"):
+        said = f"{field} cannot be “{condition.text}”."
+        raise Malformed(said, f"Write {field}=true or {field}=false.")
+
+
+def _kinds(role: type[Node[Any]], name: str) -> set[type]:
+    """The types of a field's values, by its annotation and its default; `object` if unknown."""
+    default = type(role.fields[role.field_numbers[name]].default)
+    try:
+        hint = get_type_hints(role)[name]
+    except (
+        AttributeError,
+        NameError,
+        SyntaxError,
+        TypeError,
+    ):  # an author's annotation need not be valid
+        return {object if default is NoneType else default}
+    members = get_args(hint) if get_origin(hint) in (Union, UnionType) else (hint,)
+    origins = (get_origin(one) or one for one in members)
+    return {default, *(one if isinstance(one, type) else object for one in origins)}
+
+
+def _stays_met(condition: Condition, protocol: Protocol) -> bool:
+    """Whether the condition counts at the end of a run although it was true only at some tick."""
+    if isinstance(condition, FieldIs):
+        return False
+    nature = _declared(protocol, condition.name).nature
+    return nature is Nature.WITNESS or (nature is Nature.SAFETY and condition.statuses != HOLDS)
 
 
 def _is_met_now(condition: Condition, protocol: Protocol, view: View) -> bool:

@@ -49,3 +49,39 @@ def test_a_search_finds_the_same_for_both_spellings_of_a_violation():
     )
     bare, explicit = (list(run_job(job, lambda: 0.0)) for job in jobs)
     assert explicit == bare and bare[-1]["finding"]["verdict"] == "found"
+
+
+def finding(scenario, goal):
+    return list(run_job(Find(scenario, (goal,), {}, fair=True), lambda: 0.0))[-1]["finding"]
+
+
+@pytest.mark.parametrize(
+    ("scenario", "goal", "sentence"),
+    [
+        ("primary-backup/?do=request:c1:update:value=a@0", "b.log=a", "holds several values"),
+        ("raft/?", "s1.role=leader,s1.log=1a", "s1.log holds several values"),
+        ("paxos/?", "a1.accepted=1.x", "holds several values"),
+        ("choreography/?", "payment.refuses=True", "Write payment.refuses=true or"),
+    ],
+)
+def test_a_search_refuses_a_value_that_the_field_cannot_have(scenario, goal, sentence):
+    with pytest.raises(protocols.errors.Malformed, match=sentence):
+        finding(scenario, goal)
+
+
+def test_a_field_for_several_values_may_be_asked_to_be_null():
+    assert finding("paxos/?", "a1.accepted=null")["verdict"] == "found"
+
+
+def test_a_goal_whose_conditions_are_met_at_different_ticks_is_not_called_impossible():
+    link = "lamport-mutex/?n=2&mutation=no-tie-break&do=request:0:want@0&do=request:1:want@0"
+    goal = "mutual_exclusion=violated,0.section=outside"
+    run = protocols.Run(protocols.parse(link)).finish()
+    assert reaches(goal, run.scenario, run.report())
+    result = finding(link, goal)
+    assert (result["verdict"], result["clean"]) == ("gave up", 0)
+    assert "all conditions of this goal at one tick" in result["said"]
+
+
+def test_a_goal_that_no_run_reaches_is_called_impossible():
+    assert finding(AGREED, "agreement=holds,a.decision=hold")["verdict"] == "none"

@@ -12,6 +12,8 @@ from itertools import islice
 from typing import Final, Literal, NamedTuple
 
 from protocols.kernel.authoring.fault import AnyFault
+from protocols.kernel.authoring.property import Judge, View
+from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.search.counterexample.counterexample import (
     Fingerprint,
@@ -32,6 +34,19 @@ TURNS: Final = 8
 WALKS_EACH: Final = 25
 """walks of one turn"""
 STEPS_MAX: Final = 10_000
+
+
+class PartialJudge(NamedTuple):
+    """The judge of a property that recognises only some of the runs that are asked for.
+
+    A search for it proves nothing; `bound` says which runs it can find, as in `Finding`.
+    """
+
+    judge: Judge
+    bound: str
+
+    def __call__(self, protocol: Protocol, view: View) -> str | None:
+        return self.judge(protocol, view)
 
 
 class Progress(NamedTuple):
@@ -103,12 +118,14 @@ def find(
         scenario, faults, properties=names, states_max=states_max, steps_max=steps_max,
         fewer_than=fewer_than, wanted=wanted.accepts, shorten=shorten,
     )  # fmt: skip
+    judges = (one.judge for one in scenario.protocol.properties if one.name in names)
+    partial = next((one for one in judges if isinstance(one, PartialJudge)), None)
     ways = [_walks(query, seed), _macro_steps(query)]
     far, moves = Progress("exhaustive", 0, 0, 0, 0, 0, None), 0
     for came in search:
         far = far._replace(
             method="exhaustive", states=came.unique, moves=far.moves + came.generated - moves,
-            depth=came.depth, clean=came.clean, best=came.found or far.best,
+            depth=came.depth, clean=0 if partial else came.clean, best=came.found or far.best,
         )  # fmt: skip
         moves = came.generated
         yield far
@@ -119,7 +136,8 @@ def find(
                 far = yield from _quick_turn(ways, far)
     while came.verdict == "gave up" and ways and not far.best and not stop():
         far = yield from _quick_turn(ways, far)
-    yield _finding(came, far)
+    finding = _finding(came, far)
+    yield _without_proof(finding, partial.bound) if partial else finding
 
 
 def _finding(came: Exploration, far: Progress) -> Finding:
@@ -128,6 +146,13 @@ def _finding(came: Exploration, far: Progress) -> Finding:
         return Finding("found", came.found, came.timeouts is None, "", *far[1:6])
     verdict = "found" if far.best else came.verdict
     return Finding(verdict, far.best, False, came.bound, *far[1:6], came.timeouts)
+
+
+def _without_proof(finding: Finding, bound: str) -> Finding:
+    """The result without any claim about runs that were not found."""
+    if finding.verdict == "none":
+        finding = finding._replace(verdict="gave up", bound=bound)
+    return finding._replace(minimal=False, timeouts=None)
 
 
 class Wanted(NamedTuple):
