@@ -225,7 +225,8 @@ def test_accidents(name, plain):
     one, mended = run(do), run(f"{MENDED}&{do}")
     assert one.report()["ineffective"] == mended.report()["ineffective"] == []
     assert books(one) == plain
-    assert status(one)["ends_well"] == "violated"
+    violated = {name for name, verdict in status(one).items() if verdict == "violated"}
+    assert violated == {"at_most_once" if plain[0] > 1 else "ends_well"}
     assert books(mended) == (UNDONE if name in ("out-of-stock", "cannot-ship") else DONE)
     assert status(mended)["ends_well"] == "holds"
     assert mended.report()["budget"]["inside"]
