@@ -125,14 +125,10 @@ def _check_value(condition: FieldIs, role: type[Node[Any]]) -> None:
 def _kinds(role: type[Node[Any]], name: str) -> set[type]:
     """The types of a field's values, by its annotation and its default; `object` if unknown."""
     default = type(role.fields[role.field_numbers[name]].default)
+    # An author's annotation need not be valid, because the kernel never evaluates it.
     try:
         hint = get_type_hints(role)[name]
-    except (
-        AttributeError,
-        NameError,
-        SyntaxError,
-        TypeError,
-    ):  # an author's annotation need not be valid
+    except (AttributeError, NameError, SyntaxError, TypeError):
         return {object if default is NoneType else default}
     members = get_args(hint) if get_origin(hint) in (Union, UnionType) else (hint,)
     origins = (get_origin(one) or one for one in members)
