@@ -709,5 +709,4 @@ class BenOr(Protocol):
 
 def _decided(view: View) -> list[Peer]:
     """The nodes that have decided, without traitors; a node that crashed later is included."""
-    peers = (one for one in view.each(Peer) if one.id not in view.traitors)
-    return [one for one in peers if one.decision is not None]
+    return [one for one in view.honest(Peer) if one.decision is not None]

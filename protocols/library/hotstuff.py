@@ -611,7 +611,7 @@ class HotStuff(Protocol):
             for one in proposals
             if (under := below(one)) is not None
         }
-        executed = [set(one.executed) for one in _honest(view)]
+        executed = [set(one.executed) for one in view.honest(Replica)]
         rows: dict[Chain, tuple[Chain | None, Cell, tuple[()]]] = {
             (): (None, Cell(_last_block(()), state=FINAL), ())
         }
@@ -638,7 +638,7 @@ class HotStuff(Protocol):
     )
     def one_certificate(self, view: View) -> str | None:
         """Two quorums share an honest replica, which votes once in a view."""
-        for one in _honest(view):
+        for one in view.honest(Replica):
             for a, b in combinations(self._certified(one), 2):
                 if view_of(a) == view_of(b):
                     both = f"block {a[-1]} and for block {b[-1]}"
@@ -654,7 +654,7 @@ class HotStuff(Protocol):
     )
     def kept(self, view: View) -> str | None:
         """Otherwise replicas could execute conflicting blocks."""
-        for one, two in product(_honest(view), repeat=2):
+        for one, two in product(view.honest(Replica), repeat=2):
             done = tuple(one.executed)
             for block in self._certified(two):
                 if view_of(block) > view_of(done) and block[: len(done)] != done:
@@ -775,8 +775,3 @@ class HotStuff(Protocol):
             action=Action("Fix the bug", "views=4&do=crash:2@3&do=recover:2@4",
                 ("one_certificate=holds",))),
     )  # fmt: skip
-
-
-def _honest(view: View) -> list[Replica]:
-    """The replicas that do not lie, also those that have crashed."""
-    return [one for one in view.each(Replica) if one.id not in view.traitors]

@@ -668,7 +668,7 @@ class PBFT(byzantine_replication.ReplicatedService):
     def result_of(self, view: View) -> str:
         """What is executed, and the new primary after a view change."""
         executed = byzantine_replication.executed_in_words(view)
-        newest = max(_honest(view), key=lambda one: one.entered, default=None)
+        newest = max(view.honest(Replica), key=lambda one: one.entered, default=None)
         if newest is None or not newest.entered:
             return executed
         primary = newest.name_of(newest.primary(newest.entered))
@@ -706,7 +706,7 @@ class PBFT(byzantine_replication.ReplicatedService):
                 rows.setdefault(number, {})[one.id] = Cell(op, op, state, derived=True)
         moments = {
             (number, op): Cell(op, op, FINAL, f"first to commit {op} as number {number}")
-            for one in _honest(view)
+            for one in view.honest(Replica)
             for number, op in one.committed.items()
         }
         columns = {one.id: one.title for one in view.each(Replica)}
@@ -719,7 +719,7 @@ class PBFT(byzantine_replication.ReplicatedService):
         title="Agreement",
     )
     def agreement(self, view: View) -> str | None:
-        for one, two in combinations(_honest(view), 2):
+        for one, two in combinations(view.honest(Replica), 2):
             for number, op in one.committed.items():
                 if (other := two.committed.get(number, op)) != op:
                     said = f"{one.title} has committed operation {op} for sequence number {number}"
@@ -823,8 +823,3 @@ class PBFT(byzantine_replication.ReplicatedService):
             action=Action("Fix the bug", "requests=2&do=drop:0~3.PrePrepare",
                 ("same_order=holds", "3.executed=[]"))),
     )  # fmt: skip
-
-
-def _honest(view: View) -> list[Replica]:
-    """The replicas that do not lie, also those that have crashed."""
-    return [one for one in view.each(Replica) if one.id not in view.traitors]

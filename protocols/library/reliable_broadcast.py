@@ -394,7 +394,7 @@ class ReliableBroadcast(Protocol):
 
     def result_of(self, view: View) -> str:
         """Which honest nodes deliver which value."""
-        delivered = [one for one in _honest(view) if one.delivered]
+        delivered = [one for one in view.honest(Peer) if one.delivered]
         if not delivered and view.faulty - view.traitors - {SENDER}:
             return "No honest node remembers a delivered value."
         if not delivered:
@@ -434,7 +434,7 @@ class ReliableBroadcast(Protocol):
     @safety("No two honest nodes deliver different values")
     def consistency(self, view: View) -> str | None:
         """Holds even if the sender sent different values."""
-        delivered = [one for one in _honest(view) if one.delivered]
+        delivered = [one for one in view.honest(Peer) if one.delivered]
         for one, two in combinations(delivered, 2):
             if one.delivered != two.delivered:
                 said = (f"{node.title} delivers value {node.delivered}" for node in (one, two))
@@ -450,7 +450,7 @@ class ReliableBroadcast(Protocol):
         """Traitors cannot replace the value of an honest sender."""
         if SENDER in view.faulty:
             return None
-        odd = (one for one in _honest(view) if one.delivered not in ("", self.value))
+        odd = (one for one in view.honest(Peer) if one.delivered not in ("", self.value))
         one = next(odd, None)
         if one is None:
             return None
@@ -609,8 +609,3 @@ class ReliableBroadcast(Protocol):
                 ("consistency=holds", "totality=holds", "1.delivered=")),
         ),
     )  # fmt: skip
-
-
-def _honest(view: View) -> list[Peer]:
-    """The nodes that do not lie, also those that have crashed."""
-    return [one for one in view.each(Peer) if one.id not in view.traitors]

@@ -683,7 +683,7 @@ class Tendermint(Protocol):
 
     def result_of(self, view: View) -> str:
         """The decided value, and the round that the validators were in when they decided."""
-        decided = [one for one in _honest(view) if one.decision is not None]
+        decided = [one for one in view.honest(Validator) if one.decision is not None]
         if not decided:
             return "No honest validator has decided."
         who = all_or_named(decided, self.n, "validator", "decides", "decide")
@@ -723,7 +723,7 @@ class Tendermint(Protocol):
     @safety("No two honest validators decide different values")
     def agreement(self, view: View) -> str | None:
         """Holds also for decisions in different rounds."""
-        for one, two in combinations(_honest(view), 2):
+        for one, two in combinations(view.honest(Validator), 2):
             if None not in (one.decision, two.decision) and one.decision != two.decision:
                 decided = (f"{node.title} decides value {node.decision}" for node in (one, two))
                 said = f"{', but '.join(decided)}."
@@ -734,7 +734,7 @@ class Tendermint(Protocol):
     @safety("No honest validator decides an invalid value")
     def validity(self, view: View) -> str | None:
         """Holds also if a traitor proposes an invalid value."""
-        found = next((one for one in _honest(view) if one.decision == BAD), None)
+        found = next((one for one in view.honest(Validator) if one.decision == BAD), None)
         if found is None:
             return None
         cells = {(DECIDED, found.id): "an invalid value"}
@@ -876,8 +876,3 @@ class Tendermint(Protocol):
                 ("agreement=holds", "2.decision=b")),
         ),
     )  # fmt: skip
-
-
-def _honest(view: View) -> list[Validator]:
-    """The validators that do not lie, also those that have crashed."""
-    return [one for one in view.each(Validator) if one.id not in view.traitors]

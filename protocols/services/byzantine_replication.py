@@ -32,7 +32,6 @@ from protocols.services import quorums
 from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
 A = TypeVar("A", bound=Protocol)
-N = TypeVar("N", bound=Node[Any])
 P = TypeVar("P", bound="ReplicatedService")
 CLIENT: Final = "client"
 OPERATIONS: Final = ("a", "b", "c")
@@ -218,14 +217,9 @@ def _why_ask_all(me: Client[P]) -> str:
     return f"{me.title} has not received {need} for operation {me._current} in time"
 
 
-def _honest(view: View, role: type[N]) -> list[N]:
-    """The nodes of a role that do not lie, also those that have crashed."""
-    return [one for one in view.each(role) if one.id not in view.traitors]
-
-
 def _has_forgotten(view: View) -> bool:
     """Whether a crash may have erased what an honest replica had executed."""
-    crashed = (one for one in _honest(view, Executor) if one.id in view.faulty)
+    crashed = (one for one in view.honest(Executor) if one.id in view.faulty)
     return any(not one.fields[one.field_numbers["executed"]].durable for one in crashed)
 
 
@@ -236,7 +230,7 @@ def _results(replicas: Iterable[Executor[Any]], op: str) -> set[int]:
 
 def executed_in_words(view: View) -> str:
     """Which honest replicas have executed the most, and what."""
-    everyone, honest = list(view.each(Executor)), _honest(view, Executor)
+    everyone, honest = list(view.each(Executor)), view.honest(Executor)
     unit = everyone[0].unit
     most = max((one.executed for one in honest), key=len, default=[])
     if not most and _has_forgotten(view):
@@ -253,7 +247,7 @@ def executed_in_words(view: View) -> str:
 )
 def same_order(_: Any, view: View) -> str | None:
     """One replica may have executed fewer operations than another, but no different ones."""
-    replicas = _honest(view, Executor)
+    replicas = view.honest(Executor)
     if not replicas:
         return None
     first = max(replicas, key=lambda one: len(one.executed))
@@ -275,7 +269,7 @@ def same_order(_: Any, view: View) -> str | None:
 @safety("An honest replica computed every result that the client accepts", title="Reply integrity")
 def believed(_: Any, view: View) -> str | None:
     """Of f + 1 replicas that report the same result, at least one is honest."""
-    for client in _honest(view, Client):
+    for client in view.honest(Client):
         for op, result in client.results.items():
             if _is_invented(view, op, result, client.protocol.f):
                 said = f"{client.title} has accepted result {result} for operation {op}"
@@ -290,7 +284,7 @@ def _is_invented(view: View, op: str, result: int, f: int) -> bool:
     invented only if f + 1 replicas lie and all replicas that remember a result have another one.
     """
     if not _has_forgotten(view):
-        return result not in _results(_honest(view, Executor), op)
+        return result not in _results(view.honest(Executor), op)
     remembered = _results(view.each(Executor), op)
     return len(view.traitors) > f and bool(remembered) and result not in remembered
 

@@ -86,6 +86,10 @@ class View(NamedTuple):
         away = self.down | self.traitors
         return [node for node in self.each(role) if node.id not in away]
 
+    def honest(self, role: type[N]) -> list[N]:
+        """The nodes of a role that are not traitors, also those that have crashed."""
+        return [node for node in self.each(role) if node.id not in self.traitors]
+
     def correct(self, role: type[N]) -> list[N]:
         """The nodes of a role that have never crashed and are not traitors."""
         return [node for node in self.each(role) if node.id not in self.faulty]
