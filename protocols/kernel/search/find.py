@@ -8,6 +8,7 @@ faults, or proves that there is none. A small state space is searched exhaustive
 from __future__ import annotations
 
 from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from itertools import islice
 from typing import Final, Literal, NamedTuple
 
@@ -36,7 +37,8 @@ WALKS_EACH: Final = 25
 STEPS_MAX: Final = 10_000
 
 
-class PartialJudge(NamedTuple):
+@dataclass(frozen=True)
+class PartialJudge:
     """The judge of a property that recognises only some of the runs that are asked for.
 
     A search for it proves nothing; `bound` says which runs it can find, as in `Finding`.
