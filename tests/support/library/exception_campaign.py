@@ -37,9 +37,10 @@ def disturbed_scenario(slug: str, bug: str, number: int) -> Scenario:
     here = Occurring(scenario, undisturbed, rng)
     kinds = makers(type(scenario.protocol))
     scenario = edited(scenario, here, kinds, rng.randint(0, FAULTS_MAX))
+    stops = [kind for kind in ("powerloss", "wipe") if kind in kinds] + ["crash"]
     arrivals = [event for event in undisturbed.events if event.kind == "message-delivered"]
     for arrival in rng.sample(arrivals, min(len(arrivals), rng.randint(0, RESTARTS_MAX))):
-        scenario = _with_restart(scenario, arrival)
+        scenario = _with_restart(scenario, arrival, rng.choice(stops))
     return scenario.as_live()._replace(until=3 * here.last + 30) if number % 2 else scenario
 
 
@@ -69,11 +70,12 @@ def _small(slug: str, bug: str) -> Scenario:
     return without_faults(protocols.parse(free_play.text.replace("&live=1", "")))
 
 
-def _with_restart(scenario: Scenario, arrival: Event) -> Scenario:
-    """The message reaches a node that has just lost its volatile state, if the protocol allows."""
+def _with_restart(scenario: Scenario, arrival: Event, stop: str) -> Scenario:
+    """The message reaches a node that has just restarted, if the protocol allows restarts."""
     when = f"{arrival.receiver}@{arrival.at}"
     try:
-        return scenario.add(f"crash:{when}").add(f"recover:{when}")
+        stopped = scenario.add(f"{stop}:{when}")
+        return stopped if stop == "wipe" else stopped.add(f"recover:{when}")
     except errors.Refused:
         return scenario
 
