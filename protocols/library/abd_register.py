@@ -562,7 +562,10 @@ class AbdRegister(Protocol):
     def tolerates(self) -> Budget:
         """A minority of the servers may crash; messages may be lost, late or duplicated."""
         free = self.faults - {Fault.CRASH}
-        return Budget(quorums.crashes_tolerated(self.n), faults(Fault.CRASH), free, of=self.n)
+        clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
+        return Budget(
+            quorums.crashes_tolerated(self.n), faults(Fault.CRASH), free, of=self.n, exempt=clients
+        )
 
     def result_of(self, view: View) -> str:
         """The value of each client's last request, and how many servers store the newest value."""

@@ -716,7 +716,8 @@ class ChainReplication(Protocol):
 
     def tolerates(self) -> Budget:
         """All servers but one may crash; no message may be lost or late."""
-        return Budget(self.n - 1, faults(Fault.CRASH), delay=self.delay, of=self.n)
+        clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
+        return Budget(self.n - 1, faults(Fault.CRASH), delay=self.delay, of=self.n, exempt=clients)
 
     def result_of(self, view: View) -> str:
         """What the live servers have applied, and whom the master has removed."""

@@ -501,9 +501,9 @@ class Paxos(AcceptorProtocol):
     def tolerates(self) -> Budget:
         """A minority of the acceptors may crash; the network may fail in any way."""
         free = self.faults - {Fault.CRASH}
-        return Budget(
-            quorums.crashes_tolerated(self.acceptors), faults(Fault.CRASH), free, of=self.acceptors
-        )
+        crashes = quorums.crashes_tolerated(self.acceptors)
+        others = frozenset(seat.id for seat in self.seats() if seat.role is not Acceptor)
+        return Budget(crashes, faults(Fault.CRASH), free, of=self.acceptors, exempt=others)
 
     @formula(
         "messages sent", "4N, for N acceptors", source=PAPER, over="acceptors",

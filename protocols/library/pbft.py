@@ -663,7 +663,8 @@ class PBFT(byzantine_replication.ReplicatedService):
 
     def tolerates(self) -> Budget:
         """Up to f faulty replicas; safety needs nothing else, not even messages in time."""
-        return quorums.byzantine_budget(self.f, self.faults, quorums.nodes_needed(self.f))
+        budget = quorums.byzantine_budget(self.f, self.faults, quorums.nodes_needed(self.f))
+        return budget._replace(exempt=frozenset({byzantine_replication.CLIENT}))
 
     def result_of(self, view: View) -> str:
         """What is executed, and the new primary after a view change."""

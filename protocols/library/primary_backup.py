@@ -391,7 +391,8 @@ class PrimaryBackup(Protocol):
     def tolerates(self) -> Budget:
         """One of the two servers may crash; no message may be lost or late."""
         delay = min((self.silence - 1) // 2, (self.patience - self.silence - 1) // 4)
-        return Budget(1, faults(Fault.CRASH), delay=delay, of=2)
+        clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
+        return Budget(1, faults(Fault.CRASH), delay=delay, of=2, exempt=clients)
 
     def result_of(self, view: View) -> str:
         """What the live servers have applied, and which of them serve clients."""

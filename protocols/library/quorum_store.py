@@ -398,7 +398,10 @@ class QuorumStore(Protocol):
             said += "miss a finished write."
             return Budget(nothing=said)
         slow = self.faults - faults(Fault.CRASH, Fault.DROP, Fault.PARTITION)
-        return Budget(self.n - max(self.w, self.r), faults(Fault.CRASH), slow, of=self.n)
+        clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
+        return Budget(
+            self.n - max(self.w, self.r), faults(Fault.CRASH), slow, of=self.n, exempt=clients
+        )
 
     def result_of(self, view: View) -> str:
         """The last finished request, and how many servers store the newest value."""

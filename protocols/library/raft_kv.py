@@ -1170,7 +1170,15 @@ class RaftKv(RaftProtocol):
             nothing = f"With {self.reads} reads, a read can return an outdated value."
         if self.confirm == "leader":
             nothing = "A write that only the leader stores is confirmed, but can still be lost."
-        return Budget(quorums.crashes_tolerated(self.n), stops, free, nothing=nothing, of=self.n)
+        clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
+        return Budget(
+            quorums.crashes_tolerated(self.n),
+            stops,
+            free,
+            nothing=nothing,
+            of=self.n,
+            exempt=clients,
+        )
 
     def check(self) -> str | None:
         """A lease must end before the followers may vote again."""

@@ -1219,7 +1219,10 @@ class RedisSentinel(Protocol):
             "" if self.persistence else "Without persistence, one restart can delete all data."
         )
         free = self.faults - {Fault.CRASH}
-        return Budget(spare, faults(Fault.CRASH), free, nothing=nothing, of=2 * self.n)
+        clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
+        return Budget(
+            spare, faults(Fault.CRASH), free, nothing=nothing, of=2 * self.n, exempt=clients
+        )
 
     def result_of(self, view: View) -> str:
         """Who is master, and what has become of the writes."""

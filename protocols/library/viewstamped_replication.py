@@ -1230,7 +1230,10 @@ class ViewstampedReplication(Protocol):
         crashes = quorums.crashes_tolerated(self.n) if self.saves_view else 1
         if self.start == "lost-log":  # R1 has already crashed
             crashes -= 1
-        return Budget(crashes, faults(Fault.CRASH), self.faults - {Fault.CRASH}, of=self.n)
+        clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
+        return Budget(
+            crashes, faults(Fault.CRASH), self.faults - {Fault.CRASH}, of=self.n, exempt=clients
+        )
 
     def check(self) -> str | None:
         """A heartbeat must arrive before the view timeout that it prevents."""

@@ -1451,7 +1451,8 @@ class Zab(Protocol):
         """A minority of the servers may fail; a power loss only if the history is flushed."""
         counting = faults(Fault.CRASH, *([HardwareFault.POWER_LOSS] if self.force_sync else []))
         free = self.faults - {Fault.CRASH, HardwareFault.POWER_LOSS, HardwareFault.EMPTY_DISK}
-        return Budget(quorums.crashes_tolerated(self.n), counting, free, of=self.n)
+        clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
+        return Budget(quorums.crashes_tolerated(self.n), counting, free, of=self.n, exempt=clients)
 
     def check(self) -> str | None:
         """A ping must arrive before the timeout, and a leader must outwait two disk writes."""
