@@ -14,10 +14,12 @@ A protocol derives its clients from `RecordingClient`, and declares `linearizabi
 
 from __future__ import annotations
 
+import re
 from bisect import bisect_left
 from collections import deque
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from functools import lru_cache
+from itertools import islice
 from math import inf
 from typing import Any, Final, NamedTuple, TypeVar
 
@@ -38,7 +40,13 @@ from protocols.kernel import (
 
 P = TypeVar("P")
 STEPS_MAX: Final = 1_000_000
-"""applications of the specification in one search; the problem is NP-complete"""
+"""applications of the specification in one check, with its explanation; it is NP-complete"""
+_EXPLANATION_STEPS_MAX: Final = STEPS_MAX // 4
+"""of these, in one of the searches for the explanation"""
+_RESULTS_SHOWN_MAX: Final = 3
+"""possible results in a sentence"""
+_WORD: Final = re.compile(r"(?!True$|False$)[^\W\d][\w=.-]*")
+"""a text that looks like no other value, even without quotes"""
 ORDER_SHOWN_MAX: Final = 4
 """operations of the order under the view"""
 INVOKED, RETURNED, FAILED, GAVE_UP = "invoked", "returned", "failed", "gave up"
@@ -89,9 +97,12 @@ REGISTER: Final = register()
 class Conflict(NamedTuple):
     """Why a history is not linearizable.
 
-    `operation` got the first answer that fits no order; `possible` are the results that would have
-    fitted. Its result would also fit if it had started before `earlier` ended. If no earlier start
-    helps, `earlier` is None.
+    `operation` got the first answer that fits no order; `possible` are up to four results that
+    would have fitted. Its result would also fit if it had started before `earlier` ended. If no
+    earlier start helps, `earlier` is None.
+
+    If finding these takes too many steps, `possible` is empty, and `operation` is the last one
+    whose answer the search for an order has rejected.
     """
 
     operation: Operation
@@ -114,7 +125,8 @@ class Verdict(NamedTuple):
 def check(history: Iterable[Operation], specification: Specification = REGISTER) -> Verdict:
     """Whether the history is linearizable.
 
-    Raises ValueError if an operation ends before its start, or a search exceeds STEPS_MAX.
+    Raises ValueError if an operation ends before its start, or the verdict needs more than
+    STEPS_MAX steps.
     """
     operations = tuple(history)
     for one in operations:
@@ -125,18 +137,61 @@ def check(history: Iterable[Operation], specification: Specification = REGISTER)
 
 @lru_cache(256)  # a property is evaluated at every tick, and most ticks leave the history as it is
 def _check(history: tuple[Operation, ...], specification: Specification) -> Verdict:
-    search, order = _searched(history, specification)
-    if order is None:
-        return Verdict((), _conflict(history, specification), search.steps)
-    return Verdict(order, None, search.steps)
+    search = _Search(history, specification, STEPS_MAX)
+    order = search.order()
+    if order is not None:
+        return Verdict(order, None, search.steps)
+    try:
+        conflict = _conflict(history, _Searches(specification, STEPS_MAX - search.steps))
+    except _TooManySteps:
+        conflict = Conflict(search.obstacle(), (), None)
+    return Verdict((), conflict, search.steps)
+
+
+class _TooManySteps(Exception):
+    """The explanation has reached its limit."""
+
+
+class _Searches:
+    """The searches for one explanation, which share a number of steps.
+
+    A search from the cache counts too, so that the explanation depends only on the history.
+    """
+
+    def __init__(self, specification: Specification, steps_max: int) -> None:
+        self._specification = specification
+        self._steps_max = steps_max
+        self._steps: dict[tuple[Operation, ...], int] = {}
+
+    def finished(self, operations: Sequence[Operation]) -> _Search:
+        """The search in this history. Raises _TooManySteps."""
+        history = tuple(operations)
+        left = self._steps_max - sum(self._steps.values())
+        affordable = history in self._steps or left >= _EXPLANATION_STEPS_MAX
+        search = _finished_search(history, self._specification) if affordable else None
+        if search is None:
+            raise _TooManySteps
+        self._steps[history] = search.steps
+        return search
+
+    def fits(self, operations: Sequence[Operation]) -> bool:
+        """Whether this history is linearizable. Raises _TooManySteps."""
+        return self.finished(operations).found
 
 
 @lru_cache(256)  # a conflict stays the same while the history grows, and so do its searches
-def _searched(
+def _finished_search(
     history: tuple[Operation, ...], specification: Specification
-) -> tuple[_Search, tuple[Operation, ...] | None]:
-    search = _Search(history, specification)
-    return search, search.order()
+) -> _Search | None:
+    """None if it needs too many steps."""
+    search = _Search(history, specification, _EXPLANATION_STEPS_MAX)
+    try:
+        search.order()
+    except ValueError:
+        if search.steps <= search.steps_max:
+            raise  # from the specification
+        return None
+    return search
 
 
 class _Configuration(NamedTuple):
@@ -165,12 +220,15 @@ class _Search:
     Without this, each unanswered write would double the work.
     """
 
-    def __init__(self, history: Sequence[Operation], specification: Specification) -> None:
+    def __init__(
+        self, history: Sequence[Operation], specification: Specification, steps_max: int
+    ) -> None:
         by_start = sorted(history, key=lambda one: one.start)
         self.answered = [one for one in by_start if one.end is not None]
         self.unanswered = [one for one in by_start if one.end is None]
         self.specification = specification
-        self.steps = 0
+        self.steps, self.steps_max = 0, steps_max
+        self.found = False
         self.rejected: dict[Operation, dict[Hashable, None]] = {}  # results other than the answer
 
     def order(self) -> tuple[Operation, ...] | None:
@@ -180,6 +238,7 @@ class _Search:
         while waiting:
             at = waiting.popleft()
             if at.answered == everything:
+                self.found = True
                 return at.order()
             known = cache.setdefault((at.answered, at.state), [])
             if any(used & ~at.unanswered == 0 for used in known):
@@ -191,6 +250,10 @@ class _Search:
                 else:
                     waiting.append(after)
         return None
+
+    def obstacle(self) -> Operation:
+        """If there is no order: the last to end of the operations whose answers were rejected."""
+        return max(self.rejected, key=_end)
 
     def _extensions(self, at: _Configuration) -> Iterator[_Configuration]:
         first_end = inf
@@ -218,11 +281,11 @@ class _Search:
 
     def _apply(self, state: Hashable, one: Operation) -> tuple[Hashable, Hashable]:
         self.steps += 1
-        if self.steps > STEPS_MAX:
+        if self.steps > self.steps_max:
             raise ValueError(
-                f"the linearizability check needs more than {STEPS_MAX:,} steps for "
+                f"the linearizability check needs more than {self.steps_max:,} steps for "
                 f"{len(self.answered)} operations with an answer and {len(self.unanswered)} "
-                "without one; let fewer operations overlap"
+                "without one; let fewer operations overlap, or check each key of a store alone"
             )
         return self.specification.apply(state, one.action, one.argument)
 
@@ -231,12 +294,9 @@ def _end(operation: Operation) -> float:
     return inf if operation.end is None else operation.end
 
 
-def _conflict(history: Sequence[Operation], specification: Specification) -> Conflict:
+def _conflict(history: Sequence[Operation], searches: _Searches) -> Conflict:
     """Finds the first answer that fits no order, and then what would have made it fit."""
-
-    def fits(operations: Sequence[Operation]) -> bool:
-        return _searched(tuple(operations), specification)[1] is not None
-
+    fits = searches.fits
     by_end = sorted(history, key=_end)
 
     def until_answer(place: int) -> list[Operation]:
@@ -248,16 +308,16 @@ def _conflict(history: Sequence[Operation], specification: Specification) -> Con
     others = until_answer(place)
     wrong = others.pop(place)
 
-    search, _ = _searched((*others, wrong), specification)
-    results = search.rejected.get(wrong, {})
-    possible = [one for one in results if fits([*others, wrong._replace(result=one)])]
+    results = sorted(searches.finished([*others, wrong]).rejected.get(wrong, {}), key=str)
+    fitting = (one for one in results if fits([*others, wrong._replace(result=one)]))
+    possible = tuple(islice(fitting, _RESULTS_SHOWN_MAX + 1))  # one more tells that there are more
 
     preceding = [one for one in reversed(by_end) if _end(one) < wrong.start]
     overlapping = bisect_left(
         preceding, True, key=lambda one: fits([*others, wrong._replace(start=one.end or 0)])
     )
     earlier = preceding[overlapping] if overlapping < len(preceding) else None
-    return Conflict(wrong, tuple(sorted(possible, key=str)), earlier)
+    return Conflict(wrong, possible, earlier)
 
 
 # The history of a run
@@ -371,17 +431,23 @@ def operations_view(specification: Specification = REGISTER) -> Any:
 
 def why_not_linearizable(conflict: Conflict) -> str:
     """Two sentences: which answer fits no order, and which answers would have."""
-    wrong, earlier = conflict.operation, conflict.earlier
+    wrong, possible, earlier = conflict
+    if not possible:
+        return "No order of the operations explains all answers. Too many overlap to say why."
     said = f"{_named(wrong)} returned {_value(wrong.result)}, "
     if earlier is None:
         said += "but no order of the operations gives this result."
     else:
-        ended = "ended" if earlier.result is None else f"returned {earlier.result}"
+        ended = "ended" if earlier.result is None else f"returned {_value(earlier.result)}"
         said += f"although it started after {_named(earlier)} had {ended}."
-    return f"{said} It had to return {' or '.join(map(_value, conflict.possible))}."
+    results = " or ".join(map(_value, possible[:_RESULTS_SHOWN_MAX]))
+    examples = "a result such as " if len(possible) > _RESULTS_SHOWN_MAX else ""
+    return f"{said} It had to return {examples}{results}."
 
 
 def _violation(conflict: Conflict, view: View) -> Violation:
+    if not conflict.possible:
+        return Violation(why_not_linearizable(conflict))
     ids = {client.title: client.id for client in view.each(RecordingClient)}
     wrong, earlier = conflict.operation, conflict.earlier
     cells = {(ids[wrong.client], wrong.start): f"got {_value(wrong.result)}, which fits no order"}
@@ -407,15 +473,18 @@ def _cell(one: Operation, state: Any) -> Cell:
 
 def _label(one: Operation) -> str:
     """“write a”, “read”, “read a” or “add 1: 3”."""
-    values = [str(value) for value in (one.argument, one.result) if value is not None]
+    values = [_value(value) for value in (one.argument, one.result) if value is not None]
     return f"{one.action} {': '.join(values)}".strip()
 
 
 def _named(one: Operation) -> str:
     """“C1's write of a”."""
-    argument = "" if one.argument is None else f" of {one.argument}"
+    argument = "" if one.argument is None else f" of {_value(one.argument)}"
     return f"{one.client}'s {one.action}{argument}"
 
 
-def _value(result: Hashable) -> str:
-    return "no value" if result is None else str(result)
+def _value(value: Hashable) -> str:
+    """A text has quotes unless it is a word, so that “”, “1” and 1 look different."""
+    if isinstance(value, str) and not _WORD.fullmatch(value):
+        return f"“{repr(str(value))[1:-1]}”"
+    return "no value" if value is None else str(value)

@@ -1,5 +1,6 @@
 """The linearizability check, and the order that clients' operations get in runs and searches."""
 
+import re
 from itertools import combinations, permutations
 from random import Random
 
@@ -33,6 +34,7 @@ from protocols.services.linearizability import (
 from tests.support.library.opening import red
 from tests.support.library.shown import cells_at
 from tests.support.services.running import run, state
+from tests.support.serving import ROOT
 
 REGISTER = register("v0")
 
@@ -129,6 +131,48 @@ def test_it_agrees_with_trying_all_orders(specification, count):
 )  # fmt: skip
 def test_it_explains_the_first_answer_that_fits_no_order(history, sentence):
     assert why_not_linearizable(check(history, REGISTER).conflict) == sentence
+
+
+@pytest.mark.parametrize(
+    ("written", "got", "said"),
+    [("a", "", "“”"), (1, "1", "“1”"), ("a", "a ", "“a ”"), (None, "no value", "“no value”"),
+     (True, "True", "“True”"), ("", None, "no value"), ("a b", "a\nb", "“a\\nb”")],
+)  # fmt: skip
+def test_different_values_look_different(written, got, said):
+    conflict = check([write("C1", written, 1, 2), read("C2", got, 3, 4)], REGISTER).conflict
+    first, _, expected = why_not_linearizable(conflict).partition(" It had to return ")
+    assert first.startswith(f"C2's read returned {said}, ")
+    assert expected not in (".", f"{said}.")
+
+
+def appends_and_a_stale_read(clients):
+    """The history, a specification of a text, and a list with an item for each of its steps."""
+    steps = []
+
+    def apply(text, action, letter):
+        steps.append(action)
+        return (text, text) if action == "read" else (text + letter, None)
+
+    appends = [write(letter.upper(), letter, 0, 1) for letter in "abcdefgh"[:clients]]
+    return [*appends, read("A", "", 2, 3)], Specification("", apply), steps
+
+
+def test_of_many_possible_results_it_names_three():
+    history, specification, steps = appends_and_a_stale_read(6)
+    _, conflict, steps_of_verdict = check(history, specification)
+    assert why_not_linearizable(conflict).endswith(" such as abcdef or abcdfe or abcedf.")
+    assert len(steps) < 10 * steps_of_verdict
+
+
+@pytest.mark.parametrize("one_search_max", [100, 800])
+def test_a_verdict_whose_explanation_is_too_costly_comes_without_it(one_search_max, monkeypatch):
+    monkeypatch.setattr(service, "STEPS_MAX", 1_500)
+    monkeypatch.setattr(service, "_EXPLANATION_STEPS_MAX", one_search_max)
+    history, specification, steps = appends_and_a_stale_read(5)
+    conflict = check(history, specification).conflict
+    assert conflict.operation == history[-1]
+    assert why_not_linearizable(conflict).startswith("No order of the operations explains")
+    assert len(steps) <= 1_500
 
 
 def test_a_write_without_an_answer_may_take_effect_late_or_never_but_only_once():
@@ -283,6 +327,37 @@ def test_searches_know_the_order_of_operations_without_ticks(reads, stale):
     scenario = run(Copies, WRITE, "request:c2:read@0", query=f"reads={reads}").scenario
     assert protocols.explore(scenario).verdict == ("found" if stale else "none")
     assert any(one.path for one in MacroStepSearch(scenario, {}, [0]).search()) == stale
+
+
+class StoreClient(RecordingClient):
+    @request("Write", key=("x", "y"))
+    def write(self, key):
+        self.invoked("write", (key, "a"))
+        self.returned()
+
+    @request("Read the initial value", key=("x", "y"))
+    def read(self, key):
+        self.invoked("read", (key, None))
+        self.returned()
+
+
+def test_the_manuals_property_checks_each_key_alone():
+    manual = (ROOT / "docs" / "protocol-reference.md").read_text("utf-8")
+    [code] = re.findall(r'```python\n(@safety\("Each key .*?)```', manual, re.DOTALL)
+    names = dict(vars(service))
+    exec(code, names)
+
+    class Store(Protocol):
+        title, roles, linearizable = "Store", (StoreClient,), names["linearizable"]
+
+        def seats(self):
+            return [Seat("c", StoreClient, "C")]
+
+        def tolerates(self):
+            return Budget()
+
+    reads = ("request:c:read:key=x@2", "request:c:read:key=y@3")
+    assert red(run(Store, "request:c:write:key=y@1", *reads)) == {"linearizable": 3}
 
 
 def test_a_run_with_100_operations_applies_the_specification_rarely():
