@@ -13,6 +13,7 @@ from protocols.pictures.themes import THEMES
 
 ORIGIN: Final = re.compile(r"https?://[\w.:\[\]-]{1,260}", re.ASCII)
 VIEW_ID: Final = re.compile(r"[\w:-]{0,120}")
+RANGE: Final = "two whole numbers from 0, the smaller one first"
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +36,7 @@ class PictureOptions:
         if self.theme not in tuple(THEMES):
             raise _refusal("theme", "light, dark or print", self.theme)
         if self.ticks is not None and not _is_range(self.ticks):
-            raise _refusal("ticks", "two whole numbers from 0, the smaller one first", self.ticks)
+            raise _refusal("ticks", RANGE, self.ticks)
         if self.events is not None and not _is_count(self.events):
             raise _refusal("events", "a whole number from 0", self.events)
         if self.origin != "" and not ORIGIN.fullmatch(str(self.origin)):
@@ -52,9 +53,15 @@ class PictureOptions:
 
 
 def parse_ticks(text: str) -> tuple[int, int] | None:
-    """The first and the last tick in a text such as “10-40”; None for any other text."""
+    """The first and the last tick in a text such as “10-40”; None for any other text.
+
+    Raises Malformed if the last tick is before the first.
+    """
     found = re.fullmatch("([0-9]{1,9})-([0-9]{1,9})", text)
-    return (int(found[1]), int(found[2])) if found else None
+    ticks = (int(found[1]), int(found[2])) if found else None
+    if ticks and not _is_range(ticks):
+        raise _refusal("ticks", RANGE, text)
+    return ticks
 
 
 def parse_panels(text: str) -> tuple[int, ...]:

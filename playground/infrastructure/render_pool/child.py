@@ -26,7 +26,6 @@ from protocols.lessons.reader import read_lesson
 from protocols.lessons.tasks import solution_steps
 
 GZIP_LEVEL: Final = 6
-SMALLER: Final = "Choose a shorter run, or a part of it, for example with ticks=0-50."
 FROM_RUN: Final[dict[str, Callable[[Run, pictures.PictureOptions], str | bytes]]] = {
     "run.svg": pictures.svg,
     "run.png": pictures.png,
@@ -69,7 +68,7 @@ def answer(job: Job) -> Body | Refused | RenderBug:
     except Refused as refused:
         return refused
     except MemoryError:
-        return errors.LimitReached("This picture needs too much memory.", SMALLER)
+        return errors.LimitReached("This picture needs too much memory.", job.advice)
     except Exception as error:
         if job.version and isinstance(error, errors.ProtocolMistake):
             return Refused(error.sentence)
@@ -84,7 +83,7 @@ def _render(job: Job) -> bytes:
     content = made.encode() if isinstance(made, str) else made
     if len(content) > (most := render_limits.file_max_bytes):
         sentence = f"This file has {len(content):,} bytes; the server sends at most {most:,}."
-        raise errors.LimitReached(sentence, SMALLER)
+        raise errors.LimitReached(sentence, job.advice)
     return content
 
 

@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from protocols import Refused
 from protocols.pictures import PictureOptions
+
+KINDS_WITH_TICKS: Final = frozenset(
+    {"run.svg", "run.png", "run.gif", "run.mmd", "run.txt", "storyboard.svg", "storyboard.png"}
+)
+"""those that show only the ticks that the option `ticks` selects"""
 
 
 class Job(NamedTuple):
@@ -19,6 +24,13 @@ class Job(NamedTuple):
     subject: str
     options: PictureOptions = PictureOptions()
     version: str = ""  # of the file of `parley FILE`; the renderer sets it
+
+    @property
+    def advice(self) -> str:
+        """How to ask for less, after the job has reached a limit."""
+        if self.kind in KINDS_WITH_TICKS:
+            return "Choose a shorter run, or a part of it, for example with ticks=0-50."
+        return "Choose a shorter run with a smaller “until”, for example until=50."
 
 
 class RenderBug(Exception):

@@ -33,7 +33,7 @@ class RenderProcess:
             self.stop()
             raise Interrupted(
                 f"The server could not draw this picture within {self.seconds_max:g} seconds.",
-                "Try again, or choose a part of the run, for example with ticks=0-50.",
+                f"{job.advice} Or try again later.",
             ) from error
         if isinstance(answer, Exception):
             raise answer

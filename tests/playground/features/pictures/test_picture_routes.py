@@ -62,6 +62,7 @@ def test_options_alone_apply_to_the_first_preset(web: Client, query: str) -> Non
         ("/raft/run.svg?theme=blue", 400, "light, dark or print"),
         ("/raft/run.svg?ticks=5", 400, "such as 10-40"),
         ("/raft/run.svg?ticks=9-2", 400, "the smaller one first"),
+        ("/raft/storyboard.svg?ticks=30-20", 400, "not “30-20”"),
         ("/raft/run.svg?events=-1", 400, "whole number"),
         ("/raft/storyboard.gif", 404, "Known: svg, png."),
         ("/raft/storyboard.svg?panels=1,2,3,4,5,6,7", 400, "at most 6 ticks"),

@@ -1,6 +1,7 @@
 """The renderer with real child processes, which are paused to make a job slow."""
 
 import os
+import re
 import resource
 import signal
 from collections.abc import Iterator
@@ -15,6 +16,7 @@ from playground.infrastructure.render_pool.job import Interrupted, Job, RenderBu
 from playground.infrastructure.render_pool.render_process import RenderProcess
 from playground.infrastructure.render_pool.renderer import Renderer
 from protocols import errors
+from protocols.pictures import PictureOptions
 from scripts.local_servers import wait_for
 from tests.support.labworkers import children
 from tests.support.serving import Site
@@ -68,11 +70,28 @@ def test_a_slow_animation_does_not_delay_a_picture(renderer: Renderer) -> None:
 def test_a_slow_job_moves_to_the_slow_queue_and_is_stopped_there(renderer: Renderer) -> None:
     pids = [pause(renderer.quick.process), pause(renderer.slow.process)]
     renderer.quick.process.seconds_max = renderer.slow.process.seconds_max = 0.05
-    with pytest.raises(Interrupted, match="ticks=0-50"):
+    with pytest.raises(Interrupted, match="Choose a shorter run"):
         renderer.render(job(1), "a")
     assert not any(map(is_running, pids))
     renderer.quick.process.seconds_max = render_limits.slow_seconds
     assert renderer.render(job(1), "a")
+
+
+@pytest.mark.parametrize("kind", ["run.json", "view.svg", "run.svg", "run.txt"])
+def test_the_advice_for_a_file_that_is_too_large_makes_it_smaller(kind, monkeypatch) -> None:
+    job = Job(kind, "token-ring/?n=3&live=1&until=400&do=request:1:want@0")
+    monkeypatch.setattr(render_limits, "file_max_bytes", 0)
+    refusal = child.answer(job)
+    if "ticks=0-50" in refusal.hint:
+        job = job._replace(options=PictureOptions(ticks=(0, 50)))
+    else:
+        assert "until=50" in refusal.hint
+        job = job._replace(subject=job.subject.replace("until=400", "until=50"))
+    before, after = (
+        int(re.search(r"[\d,]+", one.sentence)[0].replace(",", ""))
+        for one in (refusal, child.answer(job))
+    )
+    assert after < before / 2
 
 
 def test_a_job_for_which_nobody_waits_is_not_rendered(
