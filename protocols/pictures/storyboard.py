@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from math import ceil
 from typing import Final, NamedTuple
@@ -11,9 +12,18 @@ from protocols.kernel.graphics.shapes import Box, Line, Shape, Text
 from protocols.kernel.graphics.text_width import shorten, text_width, wrap
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.link_parser import parse_scenario
-from protocols.kernel.views.layout.parts import Body, Group, Groups, Look, cell_shapes, stacked
+from protocols.kernel.views.layout.parts import (
+    Body,
+    Group,
+    Groups,
+    Look,
+    cell_shapes,
+    sign_in,
+    stacked,
+)
 from protocols.kernel.views.layout.view_layout import lay_out_body, legend_items
 from protocols.kernel.views.palette import HUES
+from protocols.kernel.views.view_state import ShownCell
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
 from protocols.pictures.selection import headline
 from protocols.pictures.storyboard_panels import Caption, Panel, Topic, read_panels
@@ -206,8 +216,10 @@ def _legend_entries(panels: list[Panel], bodies: list[Body], theme: Theme) -> li
     cells = [group.cell for _, group in groups if group.cell]
     state = next((one.state for one in panels if one.state), None)
     looks = {cell.colour: Look("", cell.hue, FINAL) for cell in cells if cell.colour}
-    if len(looks) > len(HUES) or theme is PRINT:
+    if len(looks) > len(HUES):
         looks = {}
+    elif theme is PRINT:
+        looks = _looks_without_colour(cells)
     items = legend_items(state.declared, cells) if state else ()
     named = [*looks.items(), *((name, look) for name, look in items if look.hue is None)]
     if any(cell.broken for cell in cells):
@@ -217,6 +229,17 @@ def _legend_entries(panels: list[Panel], bodies: list[Body], theme: Theme) -> li
         plain = cell_shapes(Look("", None, HELD), 19, 14)
         entries.append(("changed", (*plain, CHANGED._replace(x=18, y=1))))
     return entries
+
+
+def _looks_without_colour(cells: list[ShownCell]) -> dict[str, Look]:
+    """The meanings of colours that a reader can also tell by a cell's state or its sign, as “×”."""
+    found: dict[str, set[Look]] = {}
+    for cell in cells:
+        found.setdefault(cell.colour, set()).add(Look(sign_in(cell.text), 0, cell.state))
+    uses = Counter(look for looks in found.values() for look in looks)
+    only = {colour: looks.pop() for colour, looks in found.items() if colour and len(looks) == 1}
+    written = {cell.colour for cell in cells if cell.colour in cell.text}
+    return {name: look for name, look in only.items() if uses[look] == 1 and name not in written}
 
 
 def _legend(entries: list[LegendEntry], remark: str, theme: Theme) -> Iterator[Shape]:

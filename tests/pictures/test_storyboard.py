@@ -76,6 +76,16 @@ def test_no_text_overlaps_or_leaves_the_picture(slug, count):
         assert size(picture) == (1280, 720)
 
 
+def test_a_crowded_grid_in_print_has_all_headings_its_signs_and_a_legend():
+    run = protocols.Run(protocols.parse("swim/?n=20&do=crash:b@3&until=60"))
+    picture = storyboard_svg(run, PictureOptions(theme="print"))
+    *_, last = panels(picture).values()
+    assert set("ABCDEFGHIJKLMNOPQRST") < set(last)
+    assert last.count("×") > 19 and last.count("✓") > 19 * 18
+    assert "✓ alive" in words(picture) and "× dead" in words(picture)
+    assert defects(picture) == []
+
+
 def test_the_default_view_is_the_first_that_changes():
     election = run_of("raft/?n=3")
     assert "Who has a majority?" in words(storyboard_svg(election))

@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.state_view import MISSING, Grid, StateView
 from protocols.kernel.common.values import text
-from protocols.kernel.graphics.shapes import Box, Line
+from protocols.kernel.graphics.shapes import Box, Line, Text
 from protocols.kernel.views.layout import parts
 from protocols.kernel.views.layout.parts import (
     FOLD,
@@ -159,13 +159,9 @@ def _placed(
 def _headings(corner: str, columns: tuple[Column, ...], left: int) -> tuple[Groups, int]:
     """The headings, and their height. Of very narrow columns only some have one."""
     blocks = [(small(0, 0, "", "start"), parts.wrap(corner, left, SMALL_PX, False, 2))]
-    free = 0.0
-    for column in columns:
-        lines, middle = _heading_lines(column), column.x + column.width / 2
-        half = widest(lines) / 2
-        if middle - half >= free and middle + half <= max(parts.WIDTH_PX, column.x + column.width):
-            blocks.append((small(middle, 0, ""), list(lines)))
-            free = middle + half + (1 if 2 * half <= column.width else 5)
+    sizes = (_heading_blocks(columns, size) for size in range(SMALL_PX, parts.SMALLEST_PX - 1, -1))
+    complete = next((one for one in sizes if len(one) == len(columns)), None)
+    blocks += complete or _heading_blocks(columns, SMALL_PX)
     height = LINE_PX * max(len(lines) for _, lines in blocks)
     texts = [
         one
@@ -177,6 +173,18 @@ def _headings(corner: str, columns: tuple[Column, ...], left: int) -> tuple[Grou
         if column.key is FOLD:
             groups[f"fold column {place}"] = parts.fold_group(column.x - 2, 0)
     return groups, height + 7
+
+
+def _heading_blocks(columns: Sequence[Column], size: int) -> list[tuple[Text, list[str]]]:
+    """The style and the lines of each heading for which there is room at this size."""
+    blocks, free = [], 0.0
+    for column in columns:
+        lines, middle = _heading_lines(column), column.x + column.width / 2
+        half = widest(lines, size) / 2
+        if middle - half >= free and middle + half <= max(parts.WIDTH_PX, column.x + column.width):
+            blocks.append((small(middle, 0, "")._replace(size=size), list(lines)))
+            free = middle + half + (1 if 2 * half <= column.width else 5)
+    return blocks
 
 
 def _heading_lines(column: Column) -> Sequence[str]:

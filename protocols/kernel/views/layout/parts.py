@@ -5,6 +5,7 @@ Colours are the names of tokens in static/css/tokens.css.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
 from functools import lru_cache
 from typing import Any, Final, NamedTuple
@@ -26,6 +27,7 @@ NOTES_MIN_PX: Final = 54  # so that cells do not move when a node becomes a “c
 ROWS_MAX: Final = 8
 FOLD: Final = ...
 """stands for the rows or columns that are folded away"""
+SIGN: Final = re.compile(r"[^\w\s+−-]\d*")
 
 width_of = lru_cache(4096)(text_width.text_width)
 shorten = lru_cache(1024)(text_width.shorten)
@@ -143,7 +145,16 @@ def _fitted(
         if 2 * smaller + 4 <= height and widest(lines, smaller, bold) <= width:
             return lines, smaller
     short = shorten(words, width, SMALLEST_PX, bold)
-    return (() if short == "…" else (short,)), SMALLEST_PX
+    if short != "…":
+        return (short,), SMALLEST_PX
+    letter = words if len(words) == 1 else sign_in(words)
+    fits = letter and width_of(letter, SMALLEST_PX, bold) <= width + 2  # it may use the padding
+    return ((letter,) if fits else ()), SMALLEST_PX
+
+
+def sign_in(words: str) -> str:
+    """The sign in a text such as “×” or “✓2”; empty for words and numbers."""
+    return words[0] if SIGN.fullmatch(words) else ""
 
 
 @lru_cache(1024)
