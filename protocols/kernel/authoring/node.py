@@ -191,6 +191,7 @@ class Node(Generic[P]):
     protocol: P
     desk: Desk | None
     frozen: State
+    _thaw = staticmethod(thaw)  # the nodes that a view reads have another
 
     def __init_subclass__(cls) -> None:
         """Reads the declared fields and the handlers, once."""
@@ -207,7 +208,10 @@ class Node(Generic[P]):
 
     def __setattr__(self, name: str, value: object) -> None:
         """Only declared fields can be assigned, and only inside a handler."""
-        if self.desk is None or name not in self.field_numbers:
+        if self.desk is None:
+            said = f"only a handler can assign `{name}`. A view or a property cannot change a node"
+            raise AttributeError(said, name="")
+        if name not in self.field_numbers:
             said = f"{type(self).__name__}.{name} is not a declared field to change"
             raise AttributeError(said, name=name, obj=self)
         self.__dict__[name] = value
@@ -225,7 +229,7 @@ class Node(Generic[P]):
                 better = f"Declare it in the class: `{name}: int = 0`"
                 raise AttributeError(f"{said}, because `__init__` never runs. {better}", name="")
             raise AttributeError(said, name=name, obj=self)
-        value = self.__dict__[name] = thaw(self.frozen[self.field_numbers[name]])
+        value = self.__dict__[name] = self._thaw(self.frozen[self.field_numbers[name]])
         return value
 
     if TYPE_CHECKING:  # `__getattr__` finds these, so that a role may use the names for its own

@@ -48,6 +48,10 @@ class Cell(NamedTuple):
     note: str = ""
     derived: bool = False
 
+    def __repr__(self) -> str:
+        """Short, for the sentences about a view's mistakes."""
+        return f"Cell({self.text!r})" if self == Cell(self.text) else f"Cell({self.text!r}, …)"
+
 
 @dataclass(frozen=True, kw_only=True)
 class Content:
@@ -86,12 +90,13 @@ class Tally(Content):
 
 @dataclass(frozen=True)
 class Tree(Content):
-    """Cells with a parent: `{key: (parent, Cell, inputs)}`. The parent of a root is None.
+    """Cells with a parent: `{key: (parent, Cell)}`. The parent of a root is None.
 
-    Inputs are leaves that are drawn in one line. `headings` stand above the levels and the inputs.
+    In `(parent, Cell, inputs)`, the inputs are leaves that are drawn in one line. `headings` stand
+    above the levels and the inputs.
     """
 
-    rows: Mapping[Any, tuple[Hashable, Cell, Sequence[Cell]]]
+    rows: Mapping[Any, tuple[Hashable, Cell] | tuple[Hashable, Cell, Sequence[Cell]]]
     headings: Sequence[str] = ()
 
 

@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import Final
+
+QUOTED_MAX_CHARS: Final = 70
 
 
 def listed(names: Iterable[str], word: str = "and") -> str:
@@ -12,6 +15,12 @@ def listed(names: Iterable[str], word: str = "and") -> str:
     """
     *some, last = names
     return f"{', '.join(some)} {word} {last}" if some else last
+
+
+def quoted(value: object) -> str:
+    """An author's value as code in a sentence, cut off if it is long."""
+    code = repr(value)
+    return f"`{code[:QUOTED_MAX_CHARS]}…`" if len(code) > QUOTED_MAX_CHARS else f"`{code}`"
 
 
 def quantity(number: int, noun: str, plural: str = "") -> str:

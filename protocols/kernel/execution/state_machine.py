@@ -21,6 +21,7 @@ from protocols.kernel.common.author_lines import file_of, first_line, mistake_in
 from protocols.kernel.common.errors import ProtocolMistake
 from protocols.kernel.common.limits import memo_entries_max, memo_values_max, sends_per_handler_max
 from protocols.kernel.common.values import FrozenList, weight
+from protocols.kernel.execution.crash_note import with_crash_note
 from protocols.kernel.execution.handler_step import context_of, handler_for, run_handler
 
 TossCoin = Callable[[str, str, tuple[Hashable, ...]], Hashable]
@@ -165,7 +166,10 @@ class StateMachine:
         try:
             said: object = one.judge(self.protocol, view)
         except (Exception, SystemExit) as error:
-            raise self.mistake(error, f"in the property `{one.name}`") from error
+            found = self.mistake(error, f"in the property `{one.name}`")
+            if isinstance(found, ProtocolMistake):
+                found = with_crash_note(found, error, view)
+            raise found from error
         if said is None or isinstance(said, str):
             return said
         wrong = f"The property `{one.name}` returned {said!r}. Return None or a sentence."

@@ -9,11 +9,13 @@ from copy import copy
 from functools import lru_cache
 from typing import Any, Final, Self
 
-from protocols.kernel.common.author_lines import first_line, mistake_in
+from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import ProtocolMistake
 from protocols.kernel.common.limits import view_groups_max, view_work_max
 from protocols.kernel.graphics.shapes import Box, Line, Text
+from protocols.kernel.reporting.display_mistakes import is_too_early, raised_in, stop_json
 from protocols.kernel.simulation.event import Event
+from protocols.kernel.views.expected_forms import wrong_forms
 from protocols.kernel.views.layout.parts import Group, Shape
 from protocols.kernel.views.layout.view_layout import ViewLayout, lay_out
 from protocols.kernel.views.past import Past
@@ -47,13 +49,16 @@ class ViewChanges:
         """The change that an event makes, which may be empty, and the cells for the diagram."""
         if self.stopped:
             return None
+        update = None
         try:
             update = self.tracker.read(number, event)
             if update is None:
                 return None
             layout = lay_out(self.tracker.state) if self.tracker.state else HIDDEN
         except (Exception, SystemExit) as error:
-            return self._stop(self._mistake(error)), []
+            if update is None and is_too_early(error, self.tracker.past):
+                return None
+            return self._stop(self._mistake(error, event.at)), []
         if len(layout.groups) > view_groups_max:
             count = f"This view has {len(layout.groups):,} parts; at most {view_groups_max:,}"
             return self._stop(ProtocolMistake(f"{count} can be drawn.")), []
@@ -82,15 +87,19 @@ class ViewChanges:
 
     def _stop(self, why: ProtocolMistake) -> Json:
         self.stopped = True
-        stopped = {"sentence": why.said, "file": why.file, "line": why.line}
-        return self._change_to(HIDDEN) | {"stopped": stopped}
+        return self._change_to(HIDDEN) | {"stopped": stop_json(why)}
 
-    def _mistake(self, error: BaseException) -> ProtocolMistake:
+    def _mistake(self, error: BaseException, tick: int) -> ProtocolMistake:
         """The line that raised the error, or the view's own if it returned something malformed."""
-        name, method = self.tracker.declared.name, self.tracker.declared.method
-        found = mistake_in(error, method.__code__.co_filename, f"in the view `{name}`")
-        sentence = f"The view `{name}` cannot be drawn: {error}."
-        return found or ProtocolMistake(sentence, *first_line(method))
+        tracker, name, method = (
+            self.tracker,
+            self.tracker.declared.name,
+            self.tracker.declared.method,
+        )
+        if found := raised_in(method, error, f"in the view `{name}` at tick {tick}", tracker.past):
+            return found
+        wrong = next(wrong_forms(tracker.declared, tracker.returned), error)
+        return ProtocolMistake(f"The view `{name}` cannot be drawn: {wrong}.", *first_line(method))
 
 
 def _group_json(group: Group) -> Json:

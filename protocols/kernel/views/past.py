@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from copy import copy
 from itertools import islice
-from typing import Final, Self
+from typing import Any, Final, Self
 
 from protocols.kernel.authoring.message import Message
+from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.node_status import Status
+from protocols.kernel.authoring.property import View
 from protocols.kernel.authoring.scene import Transfer
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event
@@ -35,6 +37,7 @@ class Past:
         self.states = {node: place.fresh() for node, place in machine.places.items()}
         self.statuses: dict[str, Status | None] = dict.fromkeys(self.states)
         self.down = self.paused = self.traitors = self.faulty = frozenset[str]()
+        self.unstarted = frozenset(machine.places)  # that have neither started nor crashed
         self.replay: Replay | None = None
         self._skipped = 0  # events whose messages were not kept
         self._asked = False
@@ -93,6 +96,10 @@ class Past:
         """What the sender should have sent, if the event's message, or its original, is a lie."""
         return self._honest.get((event.message or "").partition("*")[0])
 
+    def view_of(self, nodes: dict[str, Node[Any]]) -> View:
+        """These nodes with the faults so far."""
+        return View(nodes, self.down, self.faulty, self.traitors, quiet=False, idle=False)
+
     def fault_of(self, node: object) -> str:
         """“down”, “traitor”, “paused” or nothing."""
         if node in self.down:
@@ -106,7 +113,10 @@ class Past:
 
     def _read_fault(self, kind: str, node: str) -> None:
         match kind:
+            case "node-started":
+                self.unstarted -= {node}
             case "node-crashed":
+                self.unstarted -= {node}
                 self.down |= {node}
                 self.faulty |= {node}
                 self.paused -= {node}

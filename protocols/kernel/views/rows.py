@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Hashable, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.state_view import (
@@ -38,15 +38,12 @@ def rows_of(content: Content, before: Rows, event: Event, titles: Mapping[str, s
     match content:
         case Grid():
             if not all(isinstance(cells, dict) for cells in content.rows.values()):
-                raise TypeError("a row of a Grid is a dict: write `{column: Cell(…)}`")
+                raise TypeError("a row of a Grid is a dict")
             return {key: Row(cells) for key, cells in content.rows.items()}
         case Tally():
             return {key: _votes(*row, titles) for key, row in content.rows.items()}
         case Tree():
-            return {
-                key: Row({MAIN: cell, **dict(enumerate(inputs))}, parent)
-                for key, (parent, cell, inputs) in content.rows.items()
-            }
+            return {key: _tree_row(*row) for key, row in content.rows.items()}
         case Ledger():
             totals = {text: (text, cell) for text, cell in content.totals.items()}
             lines = {**content.rows, **totals}.items()
@@ -79,6 +76,10 @@ def with_retained(rows: Rows, before: Rows, keep: bool | CellState) -> Rows:
     return dict(sorted(merged.items())) if set(map(type, merged)) == {int} else merged
 
 
+def _tree_row(parent: Hashable, cell: Cell, inputs: Sequence[Cell] = ()) -> Row:
+    return Row({MAIN: cell, **dict(enumerate(inputs))}, parent)
+
+
 def _votes(
     subject: Cell | None,
     phases: Mapping[str, tuple[Collection[str], int]],
@@ -88,6 +89,8 @@ def _votes(
     cells: dict[Any, Cell] = {MAIN: subject} if subject else {}
     colour = subject.colour if subject else None
     for phase, (given, needed) in phases.items():
+        if isinstance(given, str) and len(given) > 1:
+            raise TypeError("each letter of a text would count as a voter")
         voters = sorted(given, key=order) if isinstance(given, set | frozenset) else list(given)
         state = FINAL if len(voters) >= needed else HELD
         for place, voter in enumerate(voters):

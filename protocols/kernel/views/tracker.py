@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Hashable, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
-from typing import Any, NamedTuple, Self
+from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.message import tint_name
 from protocols.kernel.authoring.node import Node
-from protocols.kernel.authoring.property import View, Violation
+from protocols.kernel.authoring.property import Violation
 from protocols.kernel.authoring.scene import Scene, Transfer
 from protocols.kernel.authoring.state_view import (
     FINAL,
@@ -24,10 +24,14 @@ from protocols.kernel.authoring.state_view import (
 )
 from protocols.kernel.common.limits import view_text_max_chars
 from protocols.kernel.common.values import freeze, text
+from protocols.kernel.common.wording import quoted
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.views.past import Past, concerns_node
 from protocols.kernel.views.rows import NO_ROW, Row, Rows, rows_of, with_retained
+from protocols.kernel.views.sorted_sets import thaw_sorted
 from protocols.kernel.views.view_state import MAIN, CellKey, ShownCell, ShownRow, ViewState
+
+STATES: Final = tuple(CellState)
 
 
 class Update(NamedTuple):
@@ -43,14 +47,18 @@ class Update(NamedTuple):
 
 
 class ViewTracker:
-    """`state` is the view after the events read so far, or None while the view is hidden."""
+    """`state` is the view after the events read so far, or None while the view is hidden.
+
+    `returned` is what the last call of the view has returned, whatever that is.
+    """
 
     def __init__(self, declared: StateView, node: str | None, past: Past) -> None:
         """`node` is the subject of a view with `per`."""
         self.declared, self.node = declared, node
         self.question = declared.question.replace("{node}", past.titles.get(node or "", ""))
         self.state: ViewState | None = None
-        self._past = past
+        self.returned: object = None
+        self.past = past
         self._rows: Rows = {}
         self._moments: frozenset[Hashable] = frozenset()
         # A node thaws a field when it is first read, so these know which fields the view uses.
@@ -61,7 +69,7 @@ class ViewTracker:
     def copy(self, past: Past) -> Self:
         """A copy that follows a copy of the past."""
         made = copy(self)
-        made._past, made._results, made._transfers_read = past, {}, set(self._transfers_read)
+        made.past, made._results, made._transfers_read = past, {}, set(self._transfers_read)
         made._nodes = {one: made._thawed(one) for one in self._nodes}
         for one, node in made._nodes.items():
             node.__dict__.update(self._nodes[one].__dict__)
@@ -78,14 +86,16 @@ class ViewTracker:
         outdated = concerns_node(event) and self._refresh(event.node or "", event)
         if not (outdated or number == 0 or (event.kind, event.node) in self._transfers_read):
             return None
-        content = self._call()
+        content = self.returned = self._call()
         if content is not None:
             return self._show(content, number, event)
         shown, self.state, self._rows = self.state, None, {}
         return Update(False, [], 1) if shown else None
 
     def _thawed(self, node: str) -> Node[Any]:
-        return self._past.machine.places[node].thawed(self._past.states[node], None)
+        thawed = self.past.machine.places[node].thawed(self.past.states[node], None)
+        thawed.__dict__["_thaw"] = thaw_sorted
+        return thawed
 
     def _refresh(self, node: str, event: Event) -> bool:
         """Gives the node its new state, and says whether that can change the view."""
@@ -94,7 +104,7 @@ class ViewTracker:
             self._nodes[node] = self._thawed(node)
             self._results.pop(node, None)
             return True
-        thawed["frozen"] = self._past.states[node]
+        thawed["frozen"] = self.past.states[node]
         if event.kind.startswith("node-"):
             return True
         if self.state is None or node not in self.state.rows:
@@ -102,23 +112,21 @@ class ViewTracker:
         return self.state.rows[node].note != self._note(self.state.content, node)
 
     def _call(self) -> Content | None:
-        past = self._past
-        view = View(self._nodes, past.down, past.faulty, past.traitors, quiet=False, idle=False)
-        scene = Scene(view, self._transfers, self._results)
+        scene = Scene(self.past.view_of(self._nodes), self._transfers, self._results)
         subject = () if self.node is None else (self._nodes[self.node],)
-        return self.declared.method(past.machine.protocol, scene, *subject)
+        return self.declared.method(self.past.machine.protocol, scene, *subject)
 
     def _transfers(self, kind: str, node: str) -> Sequence[Transfer]:
         self._transfers_read.add((kind, node))
-        return self._past.transfers(kind, node)
+        return self.past.transfers(kind, node)
 
     def _note(self, content: Content, key: Any) -> str:
-        status = self._past.statuses.get(key)
+        status = self.past.statuses.get(key)
         lasting = status.name if status and status.lasts else ""
-        return self._past.fault_of(key) or str(content.notes.get(key, lasting))
+        return self.past.fault_of(key) or str(content.notes.get(key, lasting))
 
     def _show(self, content: Content, number: int, event: Event) -> Update:
-        old, titles = self.state, self._past.titles
+        old, titles = self.state, self.past.titles
         if old and type(old.content) is not type(content):
             old, self._rows = None, {}
         rows = rows_of(content, self._rows, event, titles)
@@ -133,6 +141,7 @@ class ViewTracker:
             if was and row == self._rows[key] and (was.title, was.note) == (title, note):
                 shown[key] = was
                 continue
+            _check_key(key)
             cells, changed = self._cells(content, row, was, number, event)
             since = was.since if was else event.at
             shown[key] = ShownRow(key, title, note, cells, row.detail, since)
@@ -158,6 +167,7 @@ class ViewTracker:
         for column, cell in row.cells.items():
             if given.get(column, NO_ROW) == cell:
                 continue
+            _check_key(column)
             old, new = cells.get(column), self._shown(cell, number)
             if old and old[:2] == new[:2] and (old.state == MISSING) == (new.state == MISSING):
                 same = old.state == new.state
@@ -176,11 +186,17 @@ class ViewTracker:
         """A cell that this event has written."""
         if not isinstance(cell, Cell):
             raise TypeError(f"expected a Cell, not {cell!r:.40}")
+        if isinstance(cell.colour, CellState):
+            better = f"write `state={cell.colour.name}`"
+            raise TypeError(f"the second argument of a Cell is its colour; {better}")
+        if cell.state not in STATES:
+            known = "HELD, FINAL, MISSING or GONE"
+            raise ValueError(f"the state of a Cell is {known}, not {quoted(cell.state)}")
         state = CellState(cell.state)
         colour = "" if cell.colour is None else self.declared.colour.format(_words(cell.colour))
         wrote = None if state == MISSING and cell.text == "" else number
         final = number if state == FINAL else None
-        hue = self._past.palette[colour]
+        hue = self.past.palette[colour]
         return ShownCell(_words(cell.text), colour, hue, state, _words(cell.note), wrote, final)
 
     def _casts(self, column: Any, event: Event) -> bool:
@@ -191,12 +207,12 @@ class ViewTracker:
         if column == MAIN or event.body is None:
             return True
         phase, voter, _ = column
-        other_kinds = {one.kind for one in self._past.machine.protocol.messages} - {event.body.kind}
+        other_kinds = {one.kind for one in self.past.machine.protocol.messages} - {event.body.kind}
         return voter == event.sender and phase not in other_kinds
 
     def _is_falsified(self, cell: ShownCell, event: Event) -> bool:
         """Whether the cell shows a value in which the event's message is a lie."""
-        honest = self._past.honest_version(event)
+        honest = self.past.honest_version(event)
         if honest is None or event.body is None:
             return False
         return any(
@@ -208,6 +224,9 @@ class ViewTracker:
         """Marks the cells of a violation. A cell keeps its first mark until it changes."""
         if self.state is None:
             return None
+        given: object = named
+        if not isinstance(given, Mapping):
+            raise TypeError("write `cells` of a Violation as `{(row, column): words}`")
         rows, marks, marked = dict(self.state.rows), dict(self.state.marks), []
         for name, words in named.items():
             if (found := _find(self.state, name)) and not marks.get(found):
@@ -221,8 +240,16 @@ class ViewTracker:
         return Update(False, marked, len(marked))
 
 
+def _check_key(key: object) -> None:
+    if isinstance(key, Node):
+        raise TypeError("a node cannot be the key of a row or a column; write `node.id`")
+
+
 def _words(value: object) -> str:
-    return (value if type(value) is str else text(freeze(value)))[:view_text_max_chars]
+    try:
+        return (value if type(value) is str else text(freeze(value)))[:view_text_max_chars]
+    except TypeError:
+        raise TypeError(f"a Cell shows a text or a whole number, not {quoted(value)}") from None
 
 
 def _broken(rows: Mapping[Any, ShownRow], at: CellKey) -> bool:

@@ -44,7 +44,7 @@ def test_a_node_has_no_other_attributes_than_its_fields() -> None:
     assert isinstance(node, Follower)
     with pytest.raises(AttributeError, match="no field 'patience'"):
         _ = node.patience
-    with pytest.raises(AttributeError, match="not a declared field"):
+    with pytest.raises(AttributeError, match="only a handler can assign"):
         node.patience = 3
 
 

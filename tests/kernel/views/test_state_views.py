@@ -5,6 +5,7 @@ import pytest
 import protocols
 from protocols import Run
 from protocols.kernel import (
+    FINAL,
     GONE,
     Budget,
     Cell,
@@ -25,6 +26,8 @@ from protocols.kernel import (
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.views.layout.view_layout import lay_out
 from tests.support.library.shown import cells_at
+
+X = Cell("x")
 
 
 class Clock(Node):
@@ -153,11 +156,33 @@ def test_a_protocol_without_a_view_shows_its_fields():
 @pytest.mark.parametrize(
     ("content_at", "words"),
     [
-        (lambda t: Grid({"a": {1: Cell(6 // (2 - t))}}), "ZeroDivisionError in the view `time`"),
+        (lambda t: Grid({"a": {1: Cell(6 // (2 - t))}}), "in the view `time` at tick 2: "),
         (lambda _: {"a": 1}, "returns a Grid, Tally, Tree, Intervals, Ledger or None, not dict"),
-        (lambda _: Grid({"a": {1: "x"}}), "expected a Cell, not 'x'"),
-        (lambda _: Grid({"a": [Cell("x")]}), "a row of a Grid is a dict"),
-        (lambda _: Grid({"a": {1: Cell("x", state="done")}}), "'done' is not a valid CellState"),
+        (lambda _: Grid({"a": {1: "x"}}), "`{row: {column: Cell(…)}}`, not `{'a': {1: 'x'}}`"),
+        (lambda _: Grid({"a": {}, "b": [X]}), "not `{'b': [Cell('x')]}`"),
+        (lambda _: Grid([[X]]), "`rows` of Grid as `{row: {column"),
+        (lambda _: Grid({"a": {1: X}}, [1]), "`columns` of Grid as `{column: heading}`"),
+        (lambda _: Grid({"a": {1: X}}, titles=["A"]), "`titles` of Grid as `{row: text}`"),
+        (lambda _: Grid({"a": {1: X}}, notes="x"), "`notes` of Grid as `{row: text}`"),
+        (lambda _: Grid({}, moments={1: "x"}), "`moments` of Grid as `{key: Cell(…)}`"),
+        (lambda _: Tally({1: {"Votes": (["a"], 2)}}), "{phase: ([voter, …], needed)}"),
+        (lambda _: Tally({1: (X, {"Votes": (1, 2)})}), "{phase: ([voter, …], needed)}"),
+        (lambda _: Tally({1: (X, {"Votes": ("s1", 2)})}), "{phase: ([voter, …], needed)}"),
+        (lambda _: Tree({1: X}), "`{key: (parent or None, Cell(…))}`"),
+        (lambda _: Tree({1: (X, None)}), "`{key: (parent or None, Cell(…))}`"),
+        (lambda _: Tree({1: (None, X)}, [1]), "`headings` of Tree as `[text, …]`"),
+        (lambda _: Intervals({"a": X}), "`{row: (key, Cell(…)) or None}`"),
+        (lambda _: Intervals({"a": (1, X)}, {("a", 1): "x"}), "`{(row, key): Cell(…)}`"),
+        (lambda _: Ledger({1: "a line"}), "`{key: (text, Cell(…) or None)}`"),
+        (lambda _: Ledger(["a line"]), "`{key: (text, Cell(…) or None)}`"),
+        (lambda _: Ledger({1: ("x", X)}, cursor=1), "`cursor` of Ledger as `(key, text)`"),
+        (lambda _: Ledger({}, totals={"Sum": 3}), "`totals` of Ledger as `{text: Cell(…)}`"),
+        (lambda _: Grid({"a": {1: Cell("x", state="done")}}), "MISSING or GONE, not `'done'`"),
+        (lambda _: Grid({"a": {1: Cell(3, FINAL)}}), "write `state=FINAL`"),
+        (lambda _: Ledger({1: ("x", Cell(3, GONE))}), "write `state=GONE`"),
+        (lambda _: Grid({"a": {1: Cell(0.5)}}), "a text or a whole number, not `0.5`"),
+        (lambda _: Grid({Clock(): {1: X}}), "write `node.id`"),
+        (lambda _: Grid({"a": {Clock(): X}}), "write `node.id`"),
         (lambda _: Tree({1: (1, Cell("x"), ())}), "its own ancestor"),
     ],
 )
@@ -167,6 +192,25 @@ def test_a_mistake_in_a_view_names_its_line_and_the_run_goes_on(content_at, word
     assert words in stopped["sentence"]
     assert __file__.endswith(stopped["file"]) and stopped["line"] > 1
     assert run.digest() == run_with(None).digest()
+
+
+@pytest.mark.parametrize(
+    ("options", "words"),
+    [
+        ({"per": Clock}, "write `def time(self, view, node)`"),
+        ({"columns": ["a"]}, "`columns` in @state_view is a text, not `['a']`"),
+        ({"colour": "term {term}"}, 'a template such as "term {}"'),
+    ],
+)
+def test_a_mistake_in_the_declaration_of_a_view_says_what_to_write(options, words):
+    run = run_with(lambda _: Grid({"a": {1: Cell("x", 1)}}), **options)
+    [change] = found(run, "views")[-1].values()
+    assert words in change["stopped"]["sentence"]
+
+
+def test_the_inputs_of_a_tree_are_optional():
+    run = run_with(lambda _: Tree({1: (None, Cell("root")), 2: (1, Cell("leaf"), [X])}))
+    assert cells_at(run) == {1: ["root"], 2: ["leaf", "x"]}
 
 
 def test_a_view_with_too_many_cells_says_so():
