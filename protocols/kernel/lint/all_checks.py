@@ -1,14 +1,15 @@
-"""Applies all checks of this package."""
+"""Applies all checks of this package, and that for unused declarations."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 from contextlib import redirect_stdout, suppress
 from io import StringIO
 from types import ModuleType
 from typing import Final
 
 from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.authoring.unused_declarations import unused_declarations
 from protocols.kernel.common.errors import ProtocolWarning
 from protocols.kernel.lint.declarations import initialisers, special_dicts, undefined_annotations
 from protocols.kernel.lint.link_names import coin_names, link_names
@@ -22,7 +23,7 @@ WARNINGS_MAX: Final = 20
 
 
 def warnings_for(
-    modules: Iterable[ModuleType], protocols: Iterable[type[Protocol]]
+    modules: Sequence[ModuleType], protocols: Sequence[type[Protocol]]
 ) -> tuple[ProtocolWarning, ...]:
     """The first WARNINGS_MAX warnings about these loaded files, by file and line."""
     program = Program(modules)
@@ -31,6 +32,7 @@ def warnings_for(
         shared_state(program), outside_values(program, types), set_order(program, types),
         special_dicts(program), initialisers(program), undefined_annotations(program),
         coin_names(program), *map(link_names, protocols),
+        unused_declarations(protocols, modules) if protocols else (),
     )  # fmt: skip
     found: set[ProtocolWarning] = set()
     for check in checks:
