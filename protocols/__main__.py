@@ -182,7 +182,7 @@ def _run(options: argparse.Namespace, plain: list[str]) -> int:
         head = protocols.header(scenario)
         told = summary(head, report, run.digest(), options.width, options.run_command)
         _write([*draw(run, options.width, picture), *told])
-    for sentence in run_output.view_mistakes(run):
+    for sentence in run_output.display_mistakes(run):
         _complain(sentence, 0)
     broken = [one for one in report["properties"] if one["status"] == "violated"]
     return int(any(one["type"] == "safety" for one in broken))

@@ -29,9 +29,9 @@ from protocols.kernel.common.errors import (
 from protocols.kernel.common.source_modules import SourceModules
 from protocols.kernel.declaration_checks import check, check_links, protocol_in
 from protocols.kernel.own_protocols import own_protocols_in
+from protocols.kernel.reporting.free_play import first_scenario
 from protocols.kernel.reporting.protocol_json import describe as _describe
 from protocols.kernel.run import Run
-from protocols.kernel.scenario.link_parser import parse_scenario
 
 NEAR_MAX = 4  # names of protocols in an answer to somebody who has mistyped one
 
@@ -66,7 +66,7 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
     `files` has the text of each new or edited file by its path, such as `library/raft.py` or
     `services/quorums.py`. Returns the slug of the first protocol. A later call replaces them all.
     Raises ProtocolMistake with such a path and a line; the protocols from before then stay.
-    With `trial_run`, a mistake in the run of each protocol's first preset counts too.
+    With `trial_run`, a mistake in the run of each protocol's first scenario counts too.
     """
     text = files[main] if main in files else _library_text(main)
     modules, before = SourceModules(main, {**files, main: text}), _own
@@ -77,18 +77,13 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
             check(one, [*_files(), *(other.slug() for other in found)])
         loaded = {one.slug(): _described(one) for one in found}
         for one in found if trial_run else ():
-            _run_first_scenario(one)
+            Run(first_scenario(one)).finish().report()
     except (Exception, SystemExit) as error:
         mistake = _mistake(error, main)  # reads the new text, so it comes before the next line
         _activate(before)
         raise mistake from error
     _activate(_Own(modules, loaded))
     return found[0].slug()
-
-
-def _run_first_scenario(protocol: type[Protocol]) -> None:
-    query = protocol.presets[0].query if protocol.presets else ""
-    Run(parse_scenario(f"{protocol.slug()}/?{query}", lambda _: protocol)).finish().report()
 
 
 def forget_source() -> None:

@@ -12,6 +12,7 @@ import protocols
 from protocols.cli.measure_output import SEEDS
 from protocols.cli.run_output import STANDARD_OUTPUT
 from protocols.cli.search_arguments import DEFAULT_SECONDS
+from protocols.kernel.authoring.free_play import free_play_of
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 from protocols.kernel.scenario.link_parser import protocol_and_pieces
 from protocols.kernel.scenario.link_text import split_link
@@ -146,7 +147,24 @@ def scenario_text(options: argparse.Namespace, plain: list[str]) -> str:
     pairs = [(key, value) for key, _, value in (word.partition("=") for word in given)]
     pairs += [(key, value) for key in KEYS if (value := getattr(options, key)) is not None]
     pairs += [("do", word) for word in options.do if word not in given]
-    return _changed(_place(places[0], options.preset), pairs)
+    place = _place(places[0], options.preset)
+    if options.command == "run" and "?" not in place and "do" not in dict(pairs):
+        return _from_free_play(place, pairs) or _changed(place, pairs)
+    return _changed(place, pairs)
+
+
+def _from_free_play(place: str, pairs: list[tuple[str, str]]) -> str | None:
+    """A protocol without presets starts with the query of its free play, if the values fit it."""
+    protocol, _ = protocol_and_pieces(place, protocols.get)
+    declared = None if protocol.presets else free_play_of(protocol)
+    if declared is None:
+        return None
+    text = _changed(f"{protocol.slug()}/?{declared.query}", pairs)
+    try:
+        protocols.parse(text)
+    except protocols.Refused:
+        return None
+    return text
 
 
 def _place(place: str, preset: str | None) -> str:

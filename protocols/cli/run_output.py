@@ -10,6 +10,7 @@ import warnings
 from typing import Final
 
 from protocols import Refused, Run, errors, pictures
+from protocols.kernel.authoring.free_play import usual_requests_of
 
 FORMAT_OF_SUFFIX: Final = {
     "svg": "svg",
@@ -61,12 +62,18 @@ def storyboard_format(name: str) -> str:
     return f"storyboard.{name}"
 
 
-def view_mistakes(run: Run) -> list[str]:
-    """Why state views of the run have stopped, with file and line. A limit is no mistake."""
-    if not run.scenario.protocol.state_views:
+def display_mistakes(run: Run) -> list[str]:
+    """Why state views or the button of free play have stopped, with file and line.
+
+    A limit is no mistake.
+    """
+    protocol = type(run.scenario.protocol)
+    if not (protocol.state_views or usual_requests_of(protocol)):
         return []
     changes = (
-        one for n in range(len(run.events)) for one in run.beside(n).get("views", {}).values()
+        one
+        for beside in map(run.beside, range(len(run.events)))
+        for one in (*beside.get("views", {}).values(), beside.get("button", {}))
     )
     stops = (one["stopped"] for one in changes if "stopped" in one and one["stopped"]["file"])
     mistakes = (errors.ProtocolMistake(one["sentence"], one["file"], one["line"]) for one in stops)

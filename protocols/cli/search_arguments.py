@@ -16,6 +16,7 @@ from protocols.kernel.authoring.fault import ALL_FAULTS, COUNTED
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.errors import Malformed, Refused
+from protocols.kernel.reporting.free_play import first_scenario
 from protocols.kernel.search.mutation_setting import Setting, without_faults
 
 TRAITOR, CRASH, RECOVER = protocols.Fault.TRAITOR, protocols.Fault.CRASH, protocols.Fault.RECOVER
@@ -74,12 +75,10 @@ def setting_for(scenario: protocols.Scenario) -> Setting:
 def with_requests(scenario: protocols.Scenario) -> protocols.Scenario:
     """The scenario without faults, but with requests.
 
-    If it has none, those of the first preset are added, as far as they are valid.
+    If it has none, those of the protocol's first scenario are added, as far as they are valid.
     """
     scenario = without_faults(scenario)
-    if not scenario.protocol.presets:
-        return scenario
-    first = protocols.parse(f"{scenario.slug}/?{scenario.protocol.presets[0].query}")
+    first = first_scenario(type(scenario.protocol))
     for one in () if scenario.do else without_faults(first).do:
         try:
             scenario = scenario.add(str(one))

@@ -173,7 +173,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * Why a view is no longer drawn: its author's mistake, or a limit, which has no file.
+ * Why a view or the button has stopped: its author's mistake, or a limit, which has no file.
  *
  * @typedef {object} ViewStop
  * @property {string} sentence
@@ -229,12 +229,13 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * The button for the usual request, from this event on.
  *
  * `do`: the interventions of the next clicks, without their ticks. If it is empty, `why_not` says
- * why the request is not possible now.
+ * why the request is not possible now. `stopped`: its author's mistake, which ends the button.
  *
  * @typedef {object} RequestButton
  * @property {string} label
  * @property {string[]} do
  * @property {string} why_not
+ * @property {ViewStop} [stopped]
  */
 
 /**
@@ -676,6 +677,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `tolerates`: what it tolerates with default parameters, such as "1 traitor of 4"; `budget`: the
  * same by kinds of fault, each a number of nodes or "any". `free_play`: the canonical text of its
  * normal case; `default_strategy`: what the traitor switch applies, empty without traitors.
+ * `first_scenario`: the run at an address without a query.
  *
  * @typedef {object} Description
  * @property {string} slug
@@ -702,6 +704,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {FormulaDescription[]} formulas
  * @property {MutationDescription[]} mutations
  * @property {string} free_play
+ * @property {string} first_scenario
  * @property {Preset[]} presets
  * @property {Challenge[]} challenges
  * @property {string[]} compare

@@ -14,7 +14,7 @@ from tests.browser.conftest import PYTHON_START_MS
 from tests.browser.test_share_and_import import DROP, saved
 from tests.support.browser.lesson import play_on
 from tests.support.browser.stage import Stage, choose
-from tests.support.own_file.texts import STEP_LINE, with_step
+from tests.support.own_file.texts import STEP_LINE, WRONG_BUTTON, line_of, with_step
 
 TEMPLATE = protocol_text("my_protocol")
 COUNTS_TWICE = TEMPLATE.replace("if sender not in self.counted:", "if True:")
@@ -244,6 +244,20 @@ def test_a_new_protocol_has_free_play(python_page):
     page.locator("#speed").select_option("8")
     expect(page.locator("#place")).to_contain_text("wait")
     wait_for_run(page)
+
+
+def test_a_dropped_file_starts_its_free_play_and_hears_of_its_mistakes(python_page, watch):
+    watch.allow("404")  # the library has no protocol of this name
+    page = opened(python_page, "/new/")
+    drop(page, "greetings.py", WRONG_BUTTON.encode())
+    line = line_of(WRONG_BUTTON, "@usual_request")
+    expect(page.locator("#source-status")).to_contain_text(
+        f"line {line}: Parley cannot offer the button", timeout=PYTHON_START_MS
+    )
+    expect(page.locator("#warnings")).to_contain_text("what has no effect, because it never")
+    expect(page.locator(".dg-arrow")).to_have_count(3)
+    write(page, WRONG_BUTTON.replace('["B"]', '["b"]').replace("Grid(", "return Grid("))
+    expect(page.locator("#source-status")).to_contain_text("state=FINAL")
 
 
 def test_warnings_and_prints_are_shown_and_the_edit_after_exit_runs(python_page, accessible):

@@ -14,7 +14,14 @@ from websockets.sync.client import connect
 from playground.infrastructure.transport.listening import listen_at
 from tests.support.browser.lesson import start_class
 from tests.support.browser.stage import Stage
-from tests.support.own_file.texts import COUNTS_TWICE, GOOD, STEP_LINE, with_step
+from tests.support.own_file.texts import (
+    COUNTS_TWICE,
+    GOOD,
+    STEP_LINE,
+    WRONG_BUTTON,
+    line_of,
+    with_step,
+)
 from tests.support.serving import ROOT, environment
 
 # As `parley`, but with the static files that the tests have collected already.
@@ -154,3 +161,19 @@ def test_the_stage_lists_the_warnings_of_the_saved_file(site, stage):
     expect(warnings).to_be_visible()
     site.save(GOOD)
     expect(warnings).to_be_hidden()
+
+
+def test_a_mistake_in_the_usual_request_is_listed_and_free_play_goes_on(site, stage):
+    page, warnings = stage.page, stage.page.locator("#file-warnings")
+    site.save(WRONG_BUTTON)
+    expect(warnings).to_contain_text("what has no effect")
+    page.goto(site.url)
+    expect(page.locator(".dg-arrow")).to_have_count(3)
+    line = line_of(WRONG_BUTTON, "@usual_request")
+    expect(warnings).to_contain_text(f"Raft.py, line {line}: Parley cannot offer the button")
+    page.locator("#scenario-open").click()
+    page.locator("#free-play").click()
+    expect(page.locator("#usual-request")).to_contain_text("has an error")
+    site.save(WRONG_BUTTON.replace('["B"]', '["b"]'))
+    expect(page.locator("#usual-request")).to_contain_text("Greet at B")
+    expect(warnings).not_to_contain_text("the button")

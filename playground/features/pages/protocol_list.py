@@ -6,7 +6,7 @@ from functools import cache
 from typing import Any, Final
 
 from playground.infrastructure.monitoring.bug_log import logger
-from protocols import catalogue, describe, mistakes, own_slugs, parse
+from protocols import catalogue, describe, mistakes, own_slugs
 
 OWN_FAMILY: Final = "Your protocols"
 """those of `parley FILE`, whatever family they declare"""
@@ -47,9 +47,8 @@ def families() -> dict[str, list[dict[str, str]]]:
 
 
 def first_scenario(slug: str) -> str:
-    """The run at an address without a query: the first preset, else all defaults."""
-    presets = description(slug)["presets"]
-    return presets[0]["query"] if presets else parse(f"{slug}/?").text
+    """The run at an address without a query."""
+    return str(description(slug)["first_scenario"])
 
 
 @cache

@@ -163,6 +163,7 @@ REPLIES: Final[dict[str, Any]] = {
 BOUNDS: Final[dict[tuple[str, str], dict[str, Any]]] = {
     ("Description", "slug"): {"pattern": f"^{SLUG}$"},
     ("Description", "compare"): {"items": {"type": "string", "pattern": f"^{SLUG}$"}},
+    ("Description", "first_scenario"): {"pattern": LINK},
     ("Description", "free_play"): {"pattern": LINK},
     ("FrameTrace", "until"): {"minimum": 0, "maximum": limits.ticks_max},
     ("MessageDescription", "label"): {"maxLength": LABEL_MAX_CHARS},

@@ -208,6 +208,7 @@ class Description(TypedDict):
     `tolerates`: what it tolerates with default parameters, such as "1 traitor of 4"; `budget`: the
     same by kinds of fault, each a number of nodes or "any". `free_play`: the canonical text of its
     normal case; `default_strategy`: what the traitor switch applies, empty without traitors.
+    `first_scenario`: the run at an address without a query.
     """
 
     slug: str
@@ -234,6 +235,7 @@ class Description(TypedDict):
     formulas: list[FormulaDescription]
     mutations: list[MutationDescription]
     free_play: str
+    first_scenario: str
     presets: list[Preset]
     challenges: list[Challenge]
     compare: list[str]

@@ -43,7 +43,7 @@ class ViewGroup(TypedDict):
 
 
 class ViewStop(TypedDict):
-    """Why a view is no longer drawn: its author's mistake, or a limit, which has no file."""
+    """Why a view or the button has stopped: its author's mistake, or a limit, which has no file."""
 
     sentence: str
     file: str
@@ -95,12 +95,13 @@ class RequestButton(TypedDict):
     """The button for the usual request, from this event on.
 
     `do`: the interventions of the next clicks, without their ticks. If it is empty, `why_not` says
-    why the request is not possible now.
+    why the request is not possible now. `stopped`: its author's mistake, which ends the button.
     """
 
     label: str
     do: list[str]
     why_not: str
+    stopped: NotRequired[ViewStop]
 
 
 class Countdown(TypedDict):

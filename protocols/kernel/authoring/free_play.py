@@ -12,7 +12,7 @@ from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.property import View
 from protocols.kernel.common.errors import Misdeclared
 
-Recipients = Callable[[Any, View], Iterable[Node[Any]] | str]
+Recipients = Callable[[Any, View], Iterable[Node[Any] | str] | Node[Any] | str]
 
 
 class FreePlay(NamedTuple):
@@ -40,8 +40,8 @@ class UsualRequest(NamedTuple):
 def usual_request(
     request: str, label: str, suffix: str = "at {node}", /, **choices: tuple[str, ...]
 ) -> Callable[[Recipients], UsualRequest]:
-    """The button for a request. `def f(self, view)` returns the nodes that can take it now, or a
-    sentence that says why none can.
+    """The button for a request. `def f(self, view)` returns the nodes that can take it now, or
+    their ids, or a sentence that says why none can.
 
     The running nodes among them take turns, and so do the choices of each argument; `choices`
     narrows those. `suffix` follows the label and names the recipient: “to {node}”.

@@ -1,4 +1,4 @@
-"""A protocol's free play and the strategy of its traitor switch, declared or by default."""
+"""A protocol's free play, first scenario and traitor strategy, declared or by default."""
 
 from __future__ import annotations
 
@@ -17,6 +17,12 @@ def free_play_scenario(protocol: type[Protocol]) -> Scenario:
     return scenario.as_live()
 
 
+def first_scenario(protocol: type[Protocol]) -> Scenario:
+    """The first preset, else the query of the free play, else all defaults."""
+    first = protocol.presets[0] if protocol.presets else free_play_of(protocol) or FreePlay()
+    return _parsed(protocol, first.query)
+
+
 def default_strategy(protocol: type[Protocol]) -> str:
     """The strategy of the traitor switch; empty for a protocol without traitors."""
     return (free_play_of(protocol) or FreePlay()).strategy if protocol.strategies() else ""
@@ -28,7 +34,7 @@ def _normal_case(protocol: type[Protocol]) -> Scenario:
         scenario = _parsed(protocol, preset.query)
         if (preset.group or group_of(scenario)) == "normal":
             return scenario
-    first = _parsed(protocol, protocol.presets[0].query if protocol.presets else "").mended()
+    first = first_scenario(protocol).mended()
     requests = tuple(one for one in first.do if isinstance(one, Request))
     return first._replace(do=requests, network=protocol.network._replace(loss="0"))
 

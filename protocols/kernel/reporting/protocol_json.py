@@ -17,7 +17,11 @@ from protocols.kernel.authoring.seat import Place
 from protocols.kernel.authoring.strategy import Strategy
 from protocols.kernel.common.errors import Misdeclared
 from protocols.kernel.common.values import plain
-from protocols.kernel.reporting.free_play import default_strategy, free_play_scenario
+from protocols.kernel.reporting.free_play import (
+    default_strategy,
+    first_scenario,
+    free_play_scenario,
+)
 from protocols.kernel.reporting.preset_groups import group_of
 from protocols.kernel.reporting.sentences import intervention_sentence
 from protocols.kernel.reporting.tolerance_phrase import tolerance
@@ -84,6 +88,7 @@ def describe(
             for name, one in protocol.mutations.items()
         ],
         "free_play": free_play_scenario(protocol).text,
+        "first_scenario": first_scenario(protocol).text,
         "presets": [_preset(protocol, one, find) for one in protocol.presets],
         "challenges": [_challenge(protocol, one, find) for one in challenges],
         "compare": list(protocol.compare),

@@ -8,6 +8,7 @@ import { createStage } from "../stage/create-stage.js";
 import { rerun, shownRun } from "../stage/rerun.js";
 import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 import { followDescription } from "./described-parts.js";
+import { buttonMistake, viewMistake } from "./display-mistakes.js";
 import { createDescribedForm } from "./parameter-form.js";
 import { scenarioAfterEdit } from "./scenario-after-edit.js";
 
@@ -16,12 +17,12 @@ import { scenarioAfterEdit } from "./scenario-after-edit.js";
 /**
  * @typedef {object} Options
  * @property {typeof import("../player/undo-history.js").addressOf} address
- * @property {string} [scenario] without a query: the first preset
+ * @property {string} [scenario] without a query: the first scenario
  * @property {string} [fragment]
  * @property {boolean} [startsOnServer] shows the library's run until Python is ready
  * @property {boolean} [accumulatesEdits] compares with the run before the first edit, not the last
  * @property {(mistake: Mistake | null) => void} onMistake null: a run of the newest code has ended
- * @property {(mistake: Mistake) => void} [onViewMistake] that run is complete, but one of its views failed
+ * @property {(mistake: Mistake) => void} [onViewMistake] that run is complete, but a view or the button failed
  * @property {(text: string) => void} [onOutput]
  * @property {(sentence: string) => void} [onProgress]
  */
@@ -86,7 +87,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
     const state = store.get();
     const current = sameRun(state.scenario, postponed.shown) ? postponed.wanted : state.scenario;
     // A link names its run exactly, even if the library has that run as a preset.
-    const wanted = text ?? scenarioAfterEdit(current, loaded ? state.description.presets : [], description);
+    const wanted = text ?? scenarioAfterEdit(current, loaded ? state.description : null, description);
     const { scenario: possible, problems } = await nearest(wanted);
     const edited = loaded || Object.keys(source.files).length > 0;
     const earliest = accumulatesEdits && state.whatif.other === null ? state.whatif.past : null;
@@ -119,7 +120,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
     lastGood = shownRun(stage);
     if (!loaded || outdated) return;
     report(null);
-    const stop = trace.events.flatMap(({ views = {} }) => Object.values(views)).find(({ stopped }) => stopped?.file)?.stopped;
+    const stop = viewMistake(trace.events) ?? buttonMistake(trace.events);
     if (stop) onViewMistake?.(stop);
   });
   return { stage, sandbox, run };

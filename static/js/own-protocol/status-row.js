@@ -31,7 +31,7 @@ export function createStatusRow(goTo) {
   return {
     waiting: (/** @type {string} */ sentence) => draw("waiting", sentence),
     /** @param {import("../sandbox/sandbox.js").Mistake} mistake */
-    mistake: (mistake) => draw("broken", place(mistake), ` ${mistake.sentence}`),
+    mistake: (mistake) => draw("broken", place(mistake), " ", ...withCode(mistake.sentence)),
     /** @param {import("../sandbox/sandbox.js").Mistake[]} warnings */
     warnings: (warnings) => drawWarnings(byId("warnings"), warnings.map((one) => [place(one), " ", ...withCode(one.sentence)])),
     /** @param {import("../store.js").State} state */

@@ -62,7 +62,7 @@ function startEditor({ source, originals, isForeign }) {
   });
   const { stage, sandbox, run } = createSandboxStage({
     address: (...place) => saved.address(addressOf(...place)),
-    scenario: saved.opened ? `${original.slug}/${location.search}` : scenarioAfterEdit(location.search, [], original),
+    scenario: saved.opened ? `${original.slug}/${location.search}` : scenarioAfterEdit(location.search, null, original),
     startsOnServer: inLibrary && !saved.opened, accumulatesEdits: inLibrary,
     onOutput: status.print, onProgress: status.waiting,
     onMistake: showMistake, onViewMistake: showMistake,

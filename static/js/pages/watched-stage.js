@@ -2,6 +2,7 @@
 // file is saved, and keeps the last good run while the file has a mistake.
 import { request } from "../connection/request.js";
 import { followDescription } from "../own-protocol/described-parts.js";
+import { buttonMistake } from "../own-protocol/display-mistakes.js";
 import { createDescribedForm } from "../own-protocol/parameter-form.js";
 import { drawWarnings, withCode } from "../own-protocol/warning-list.js";
 import { createStage } from "../stage/create-stage.js";
@@ -16,7 +17,10 @@ const notice = el("div", { id: "file-mistake", class: "notice notice-bad", role:
 const warningList = el("details", { class: "warnings", open: true });
 const warningNotice = el("div", { id: "file-warnings", class: "notice", role: "status" }, warningList);
 byId("notices").prepend(notice, warningNotice);
-showWarnings(renderedState().warnings);
+/** @type {string | undefined} */
+let shownWarnings;
+let fileWarnings = renderedState().warnings;
+showWarnings(fileWarnings);
 let fileMistake = renderedState().mistake;
 /** The scenario whose run failed. The next version of the file runs it, because it may be the correction. */
 let failed = "";
@@ -38,9 +42,13 @@ stage.store.watch(["trace"], ({ trace }) => {
   if (!trace.done) return;
   failed = "";
   showMistake(fileMistake);
+  // A view shows its mistake in its own place, but the button has no room for one.
+  const stop = buttonMistake(trace.events);
+  showWarnings(stop ? [...fileWarnings, `${stop.file}, line ${stop.line}: ${stop.sentence}`] : fileWarnings);
 });
 
 void followFile(ASK_EVERY_MS, async ({ mistake, warnings }) => {
+  fileWarnings = warnings;
   showWarnings(warnings);
   fileMistake = mistake;
   showMistake(mistake || await runAgain());
@@ -71,6 +79,8 @@ function showMistake(sentence) {
 
 /** @param {string[]} sentences */
 function showWarnings(sentences) {
+  if (shownWarnings === sentences.join("\n")) return; // a screen reader would read them again
+  shownWarnings = sentences.join("\n");
   drawWarnings(warningList, sentences.map(withCode));
   show(warningNotice, sentences.length > 0);
 }

@@ -31,11 +31,20 @@ test("pasted editor links are found with their source", () => {
 });
 
 test("after an edit a preset follows its definition, and another scenario stays", () => {
-  const before = [{ name: "b", query: "lock/?n=2" }];
-  const edited = { slug: "lock", presets: [{ name: "a", query: "lock/?n=1" }, { name: "b", query: "lock/?n=3" }] };
+  const before = { presets: [{ name: "b", query: "lock/?n=2" }] };
+  const presets = [{ name: "a", query: "lock/?n=1" }, { name: "b", query: "lock/?n=3" }];
+  const edited = { slug: "lock", presets, first_scenario: "lock/?n=1" };
   assert.equal(scenarioAfterEdit("lock/?n=2", before, edited), "lock/?n=3");
-  assert.equal(scenarioAfterEdit("lock/?n=9", [{ name: "deleted", query: "lock/?n=9" }], edited), "lock/?n=1");
+  assert.equal(scenarioAfterEdit("lock/?n=9", { presets: [{ name: "deleted", query: "lock/?n=9" }] }, edited), "lock/?n=1");
   assert.equal(scenarioAfterEdit("/?n=5", before, edited), "lock/?n=5");
   assert.equal(scenarioAfterEdit("/", before, edited), "lock/?n=1");
-  assert.equal(scenarioAfterEdit("/", [], { slug: "lock", presets: [] }), "lock/?");
+  assert.equal(scenarioAfterEdit("/", null, { slug: "lock", presets: [] }), "lock/?");
+});
+
+test("without presets the editor opens the first scenario, and follows it until the user changes the run", () => {
+  const before = { slug: "lock", presets: [], first_scenario: "lock/?n=2" };
+  const edited = { ...before, first_scenario: "lock/?n=2&do=request:a:start@1" };
+  assert.equal(scenarioAfterEdit("/", null, edited), edited.first_scenario);
+  assert.equal(scenarioAfterEdit("lock/?n=2", before, edited), edited.first_scenario);
+  assert.equal(scenarioAfterEdit("lock/?n=3", before, edited), "lock/?n=3");
 });

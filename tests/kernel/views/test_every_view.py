@@ -36,6 +36,11 @@ def changes_of(run):
     return [change for one in annotations_of(run) for change in one.get("views", {}).values()]
 
 
+def stops_of(run):
+    buttons = [one["button"] for one in annotations_of(run) if "button" in one]
+    return [one["stopped"] for one in (*changes_of(run), *buttons) if "stopped" in one]
+
+
 def text_boxes(layout):
     """Left, top, right and bottom of each text but the small badges on cells."""
     for group in layout.groups.values():
@@ -65,15 +70,15 @@ def test_the_presets_have_readable_views(slug):
     assert protocols.get(slug).state_views
     for preset in protocols.get(slug).presets:
         run = begun(protocols.preset(slug, preset.name))
-        changes = msgspec.convert(changes_of(run), list[ViewChange])
-        assert [one["stopped"] for one in changes if "stopped" in one] == []
+        msgspec.convert(changes_of(run), list[ViewChange])
+        assert stops_of(run) == []
         assert_readable(run, len(run.events) - 1)
 
 
 def test_a_view_is_the_same_whether_or_not_later_events_are_known(slug, scale):
     for scenario in scenarios(slug, count=4 * scale):
         run = begun(scenario)
-        assert not [one["stopped"] for one in changes_of(run) if "stopped" in one], scenario.text
+        assert not stops_of(run), scenario.text
         count = Random(scenario.text).randint(1, len(run.events))
         truncated = Annotations(run.machine, run.events[:count])
         assert [truncated.beside(n) for n in range(count)] == annotations_of(run)[:count]
