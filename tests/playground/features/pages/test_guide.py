@@ -15,6 +15,8 @@ from playground.features.pages.markdown import render_markdown
 from protocols import kernel
 from protocols.__main__ import main
 from protocols.browser.example import run_example
+from tests.support.library.shown import cells_at
+from tests.support.own_file.texts import greetings
 from tests.support.serving import ROOT
 
 BLOCK = re.compile(r"^```python (\S+) ?(\S*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
@@ -24,6 +26,7 @@ BROKEN_AS_PRINTED = {
     "deposit.py": ["Integrity"],
     "election.py": ["Election safety"],
     "minimum.py": ["Agreement"],
+    "replicas.py": ["Log matching"],
     "stop_and_wait.py": [],
     "stale_read.py": ["Linearizability"],
 }
@@ -39,6 +42,7 @@ def broken(file: str, query: str, code: str) -> list[str]:
     slug = protocols.use_source(f"library/{file}", {f"library/{file}": code})
     run = run_example(f"{slug}/?{query}")
     assert run["ineffective"] == []
+    assert protocols.own_warnings() == ()
     return [one["title"] for one in run["properties"] if one["status"] == "violated"]
 
 
@@ -66,6 +70,24 @@ def test_the_default_search_finds_the_bug(name: str, capsys: pytest.CaptureFixtu
     path = f"library/{name}.py"
     main(["find", protocols.use_source(path, {path: EXAMPLES[f"{name}.py"][1]})])
     assert "Counterexample found" in capsys.readouterr().out
+
+
+def test_the_example_with_a_view_and_free_play_shows_what_the_guide_says():
+    query, code = EXAMPLES["replicas.py"]
+    slug = protocols.use_source("replicas.py", {"replicas.py": code})
+    cells = cells_at(protocols.Run(protocols.parse(f"{slug}/?{query}")).finish())
+    assert cells == {"r1": ["a", "b"], "r2": ["a", "b"], "r3": ["b"]}
+    playing = protocols.Run(protocols.parse(protocols.describe(slug)["free_play"])).finish()
+    assert cells_at(playing)["r3"] == ["a final"]
+    assert f"“{playing.beside(0)['button']['label']}”" in guide_text()
+
+
+def test_the_references_example_of_each_kind_of_view_can_be_drawn():
+    [lines] = re.findall(r"```python\n(Tally.*?)\n```", guide_text(), re.DOTALL)
+    for line in lines.splitlines():
+        text = greetings(f'@state_view("What?")\ndef what(self, view):\n    return {line}')
+        slug = protocols.use_source("a.py", {"a.py": text})
+        assert any(cells_at(protocols.Run(protocols.parse(f"{slug}/?")).finish()).values())
 
 
 def test_an_intervention_without_effect_is_named():
