@@ -28,6 +28,7 @@ from protocols.kernel.common.errors import (
 )
 from protocols.kernel.common.source_modules import SourceModules
 from protocols.kernel.declaration_checks import check, check_links, protocol_in
+from protocols.kernel.hidden_views import hidden_views
 from protocols.kernel.own_protocols import own_protocols_in
 from protocols.kernel.reporting.free_play import first_scenario
 from protocols.kernel.reporting.protocol_json import describe as _describe
@@ -101,7 +102,8 @@ def own_warnings() -> tuple[ProtocolWarning, ...]:
     from protocols.kernel.lint.all_checks import warnings_for  # noqa: PLC0415 (only for own files)
 
     modules = _own.modules.imported() if _own.modules else []
-    return warnings_for(modules, [one.protocol for one in _own.loaded.values()])
+    protocols = [one.protocol for one in _own.loaded.values()]
+    return warnings_for(modules, protocols, map(hidden_views, protocols))
 
 
 def _activate(own: _Own) -> None:

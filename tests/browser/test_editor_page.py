@@ -254,7 +254,7 @@ def test_a_dropped_file_starts_its_free_play_and_hears_of_its_mistakes(python_pa
     expect(page.locator("#source-status")).to_contain_text(
         f"line {line}: Parley cannot offer the button", timeout=PYTHON_START_MS
     )
-    expect(page.locator("#warnings")).to_contain_text("what has no effect, because it never")
+    expect(page.locator("#warnings")).to_contain_text("The view what shows nothing")
     expect(page.locator(".dg-arrow")).to_have_count(3)
     write(page, WRONG_BUTTON.replace('["B"]', '["b"]').replace("Grid(", "return Grid("))
     expect(page.locator("#source-status")).to_contain_text("state=FINAL")

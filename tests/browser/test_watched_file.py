@@ -166,7 +166,7 @@ def test_the_stage_lists_the_warnings_of_the_saved_file(site, stage):
 def test_a_mistake_in_the_usual_request_is_listed_and_free_play_goes_on(site, stage):
     page, warnings = stage.page, stage.page.locator("#file-warnings")
     site.save(WRONG_BUTTON)
-    expect(warnings).to_contain_text("what has no effect")
+    expect(warnings).to_contain_text("The view what shows nothing")
     page.goto(site.url)
     expect(page.locator(".dg-arrow")).to_have_count(3)
     line = line_of(WRONG_BUTTON, "@usual_request")

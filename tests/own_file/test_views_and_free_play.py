@@ -1,6 +1,7 @@
 """An author's mistakes in a view or in free play: each is named, and the run stays the same."""
 
 import json
+import sys
 
 import pytest
 
@@ -159,6 +160,7 @@ def test_without_presets_a_search_has_the_requests_of_free_play(command):
 # --- Declarations without effect
 
 VIEW = '@state_view("What?")\ndef what(self, view):\n    return Grid({})'
+AFTER_CRASH = VIEW.replace("return", "if view.down: return")
 BUTTON = '@usual_request("greet", "Greet")\ndef {}(self, view):\n    return "a"\n'
 UNUSED = [
     (greetings(f'free_play = "{START}"'), "free_play", 'Write `free_play = FreePlay("…")`'),
@@ -166,23 +168,21 @@ UNUSED = [
     (greetings("def free_play(self):\n    return FreePlay()"), "free_play", "FreePlay("),
     (greetings(top="normal = FreePlay()"), "normal", "into the class Greetings"),
     (greetings(role="normal = FreePlay()"), "normal", "into the class Greetings"),
-    (greetings("first = FreePlay()\nsecond = FreePlay()"), "second", "Keep one of them"),
+    (greetings("first = FreePlay()\nsecond = FreePlay()"), "second", "`first` is the free play"),
     (greetings('play = FreePlay(strategy="split")'), "play", "Fault.TRAITOR"),
     (greetings(role=VIEW), "what", "into the class Greetings"),
     (greetings(top=VIEW), "what", "into the class Greetings"),
-    (greetings(VIEW.replace("return ", "")), "what", "never returns anything"),
-    (greetings(VIEW.replace('?"', '?", per=Hello')), "what", "`per` is none of"),
-    (greetings(VIEW.partition("\n")[2]), "what", "`@state_view(…)`"),
+    (greetings(VIEW.replace("return ", "")), "state_view", "Is `return` missing?"),
+    (greetings(VIEW.replace('?"', '?", per=Hello')), "state_view", "its `per`"),
     (greetings(role=BUTTON.format("who")), "who", "into the class Greetings"),
     (greetings(BUTTON.format("who") + BUTTON.format("too")), "too", "the same request"),
     (greetings(BUTTON.format("who") + "play = FreePlay(button=False)"), "who", "button=False"),
     (greetings(role='@safety("Fine")\ndef fine(self, view): pass'), "fine", "into the class"),
-    (greetings(role="size: int = param(1, lo=1, hi=2)"), "size", "the protocol's class"),
+    (greetings(role="size: int = param(1, lo=1, hi=2)"), "size", "into the class Greetings"),
     (greetings("@started\ndef go(self): pass"), "go", "the class of a role"),
     (greetings("preset = ()"), "preset", "Did you mean `presets`?"),
     (greetings("def tolerate(self): pass"), "tolerate", "Did you mean `tolerates`?"),
     (greetings(role="def show_as(self): pass"), "show_as", "Did you mean `shown_as`?"),
-    (greetings(role='display = {"herd": "list"}'), "display", "“herd”, which is no field"),
 ]
 
 
@@ -191,20 +191,30 @@ def test_a_declaration_without_effect_gets_a_warning(text, name, words):
     assert run_of(text, START).report()["counts"]["sent"] == 3
     (warning,) = protocols.own_warnings()
     assert name in text.splitlines()[warning.line - 1]
-    assert warning.said.startswith(f"`{name}` has no effect") and words in warning.said
+    assert words in warning.said
 
 
 @pytest.mark.parametrize(
     "text",
     [
         greetings("play = NORMAL", top="NORMAL = FreePlay()"),
-        greetings(VIEW.replace("Grid({})", "Grid({}) if view.down else None")),
-        greetings(VIEW.replace("return", "if view.down: return")),
+        greetings(f"{AFTER_CRASH}\npresets = (Preset('crash', 'A', 'do=crash:a@3', 'B'),)"),
+        greetings(f"{AFTER_CRASH}\nplay = FreePlay('do=crash:a@3')"),
         greetings("def rows(self, view): pass\n" + VIEW.replace("{}", "self.rows(view)")),
-        greetings("fault = 1\ndef rounds(self): return self.fault - 1"),
+        greetings("def seat(self, number): pass"),
     ],
-    ids=["shared", "hidden", "sometimes", "helper", "constant"],
+    ids=["shared", "in a preset", "in free play", "helper", "similar name"],
 )
 def test_a_declaration_that_is_used_gets_no_warning(text):
     protocols.use_source("a.py", {"a.py": text})
     assert protocols.own_warnings() == ()
+
+
+def test_the_trial_of_the_views_prints_nothing_and_changes_no_variable(capsys):
+    text = greetings(VIEW, top="STARTS = []").replace(
+        "self.counts = [0]", "print(STARTS.append(1))"
+    )
+    slug = protocols.use_source("a.py", {"a.py": text})
+    protocols.own_warnings()
+    assert sys.modules[protocols.get(slug).__module__].STARTS == []
+    assert capsys.readouterr().out == ""

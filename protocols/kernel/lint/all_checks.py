@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import redirect_stdout, suppress
 from io import StringIO
 from types import ModuleType
@@ -23,16 +23,21 @@ WARNINGS_MAX: Final = 20
 
 
 def warnings_for(
-    modules: Sequence[ModuleType], protocols: Sequence[type[Protocol]]
+    modules: Iterable[ModuleType],
+    protocols: Sequence[type[Protocol]],
+    others: Iterable[Iterable[ProtocolWarning]] = (),
 ) -> tuple[ProtocolWarning, ...]:
-    """The first WARNINGS_MAX warnings about these loaded files, by file and line."""
+    """The first WARNINGS_MAX warnings about these loaded files, by file and line.
+
+    `others` are further checks.
+    """
     program = Program(modules)
     types = ValueTypes(program)
     checks = (
         shared_state(program), outside_values(program, types), set_order(program, types),
         special_dicts(program), initialisers(program), undefined_annotations(program),
         coin_names(program), *map(link_names, protocols),
-        unused_declarations(protocols, modules) if protocols else (),
+        unused_declarations(protocols) if protocols else (), *others,
     )  # fmt: skip
     found: set[ProtocolWarning] = set()
     for check in checks:

@@ -91,11 +91,8 @@ class ViewChanges:
 
     def _mistake(self, error: BaseException, tick: int) -> ProtocolMistake:
         """The line that raised the error, or the view's own if it returned something malformed."""
-        tracker, name, method = (
-            self.tracker,
-            self.tracker.declared.name,
-            self.tracker.declared.method,
-        )
+        tracker = self.tracker
+        name, method = tracker.declared.name, tracker.declared.method
         if found := raised_in(method, error, f"in the view `{name}` at tick {tick}", tracker.past):
             return found
         wrong = next(wrong_forms(tracker.declared, tracker.returned), error)

@@ -1,0 +1,54 @@
+"""Warns about a view in a person's own file that no run shows, as when `return` is forgotten."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.author_lines import first_line
+from protocols.kernel.common.errors import ProtocolWarning
+from protocols.kernel.reporting.annotations import Annotations
+from protocols.kernel.reporting.free_play import free_play_scenario
+from protocols.kernel.scenario.link_parser import parse_scenario
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.search.counterexample.fresh_run import fresh_simulation
+
+TRIAL_EVENTS_MAX: Final = 2_000
+"""of each scenario"""
+
+
+def hidden_views(protocol: type[Protocol]) -> Iterator[ProtocolWarning]:
+    """Runs the protocol's scenarios until each view has appeared, which usually takes one tick."""
+    hidden = {view.name for view in protocol.state_views}
+    try:
+        for scenario in _scenarios(protocol):
+            if not hidden:
+                return
+            hidden = _still_hidden(scenario, hidden)
+    except (Exception, SystemExit):
+        return  # the run that the author opens reports the mistake
+    for view in protocol.state_views:
+        if view.name in hidden:
+            said = f"The view `{view.name}` shows nothing in free play or in any preset."
+            advice = "Check its `return` and its `per`." if view.per else "Is `return` missing?"
+            yield ProtocolWarning(*first_line(view.method), f"{said} {advice}")
+
+
+def _scenarios(protocol: type[Protocol]) -> Iterator[Scenario]:
+    yield free_play_scenario(protocol).with_ending()
+    for preset in protocol.presets:
+        yield parse_scenario(f"{protocol.slug()}/?{preset.query}", lambda _: protocol)
+
+
+def _still_hidden(scenario: Scenario, hidden: set[str]) -> set[str]:
+    """The run is a fresh one, so it prints nothing and changes no variable of the author's."""
+    with fresh_simulation(scenario) as simulation:
+        annotations, count = Annotations(simulation.live.machine, simulation.events), 0
+        while hidden and count < TRIAL_EVENTS_MAX and not simulation.done:
+            simulation.advance()
+            for number in range(count, len(simulation.events)):
+                shown = annotations.beside(number).get("views", ())
+                hidden = hidden - {view.partition(":")[0] for view in shown}
+            count = len(simulation.events)
+    return hidden
