@@ -19,6 +19,8 @@
  * @property {ReturnType<typeof import("./drag.js").createDragging>} drag
  */
 
+import { isSpaceAfterClick } from "../../ui/pointer-focus.js";
+
 const PRESS_MS = 500;
 const STRAY = 8;
 const MESSAGE = "[data-name], [data-message]";
@@ -193,7 +195,7 @@ export function messageAt(event, paper, hands) {
 function key(event, hands) {
   const edge = inside(event.target, ".dg-edge");
   const mark = edge ?? inside(event.target, ".dg-arrow");
-  if (!mark || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (!mark || event.ctrlKey || event.metaKey || event.altKey || isSpaceAfterClick(event.key)) return;
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const opens = event.key === "Enter" || event.key === " ";
   if (!step && !opens) return;
