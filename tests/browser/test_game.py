@@ -5,6 +5,7 @@ from collections.abc import Callable
 
 from playwright.sync_api import Locator, Page, expect
 
+from tests.support.browser.labels import WHOLE
 from tests.support.browser.lesson import Class, Profile, begin, confirm
 from tests.support.browser.stage import Stage
 
@@ -111,7 +112,7 @@ def accuse_and_vote(host: Stage, screen: Stage, players: dict[str, Stage]) -> No
     expect(screen.page.locator(".game-arrow")).to_have_count(0)
     press(host, "Show the accusations and vote")
     press(host, "Start a countdown")
-    expect(screen.page.locator("#projector-clock .game-clock")).to_be_in_viewport(ratio=1)
+    expect(screen.page.locator("#projector-clock .game-clock")).to_be_in_viewport(ratio=WHOLE)
     projected(screen, "Who is the traitor?")
     expect(screen.page.locator(".game-arrow")).to_have_count(2)
     expect(screen.page.locator(".game-suspect").nth(1)).to_contain_text("told me: retreat")

@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
+from tests.support.browser.labels import WHOLE
 from tests.support.browser.stage import Stage, choose, promised
 
 RUN = "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=traitor:3:always_retreat"
@@ -159,13 +160,13 @@ def test_the_words_of_a_violation_are_in_sight(stage: Stage):
     page = stage.page
     page.keyboard.press("End")
     plate = page.locator(".dg-plate")
-    expect(plate).to_be_in_viewport(ratio=1)
+    expect(plate).to_be_in_viewport(ratio=WHOLE)
     stage.open("/byzantine-generals/?n=6&m=1&order=attack&seed=1&do=traitor:0:split_odd"
                "&do=traitor:3:split_odd")  # fmt: skip
     page.keyboard.press("End")
     expect(page.locator("#diagram")).to_have_attribute("data-more", "")
     if plate.count():
-        expect(plate.first).to_be_in_viewport(ratio=1)
+        expect(plate.first).to_be_in_viewport(ratio=WHOLE)
     page.locator(".dg-scroll").evaluate("it => it.scrollTo({left: 9999, behavior: 'instant'})")
     expect(page.locator("#diagram")).not_to_have_attribute("data-more", "")
 
@@ -175,7 +176,7 @@ def test_the_chosen_scenario_is_wholly_in_sight(stage: Stage):
     link = page.locator("#presets a").last.get_attribute("href")
     stage.open(link or "")
     choose(page, "[data-drawer=scenarios]:not(.narrow-only)")
-    expect(page.locator("#presets a[aria-current]")).to_be_in_viewport(ratio=1)
+    expect(page.locator("#presets a[aria-current]")).to_be_in_viewport(ratio=WHOLE)
 
 
 def test_titles_are_not_cut(stage: Stage):

@@ -2,6 +2,7 @@
 
 from playwright.sync_api import expect
 
+from tests.support.browser.labels import WHOLE
 from tests.support.browser.stage import Stage
 
 SPLIT = "/raft/?n=4&do=crash:s1@0&do=fire:s2.election@14&do=fire:s3.election@14"
@@ -19,7 +20,7 @@ def test_a_refused_vote_names_its_reason_its_rule_and_its_cause(page):
     parts = (page.locator("#selected-title"), why.locator(".because"), stage.action("drop"))
     tops = [part.bounding_box()["y"] for part in parts]
     assert tops == sorted(tops)
-    expect(stage.action("drop")).to_be_in_viewport(ratio=1)
+    expect(stage.action("drop")).to_be_in_viewport(ratio=WHOLE)
 
 
 def test_closing_it_returns_to_the_tab_and_keeps_the_playhead(page):

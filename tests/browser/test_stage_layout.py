@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.support.browser.labels import WHOLE
 from tests.support.browser.stage import Stage, choose, unfold
 
 BLOCKED = "/two-phase-commit/"
@@ -72,5 +73,5 @@ def test_the_rows_at_the_foot_of_the_panel_stay_under_the_pointer(person):
     before = page.evaluate(PLACES, ".foot-fold > summary, .broken-card")
     for fold in ("#properties-fold", "#changes-fold"):
         unfold(page, fold)
-        expect(page.locator(".foot-fold[open] > div")).to_be_in_viewport(ratio=1)
+        expect(page.locator(".foot-fold[open] > div")).to_be_in_viewport(ratio=WHOLE)
         assert page.evaluate(PLACES, ".foot-fold > summary, .broken-card") == before

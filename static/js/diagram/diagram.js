@@ -56,7 +56,8 @@ import { shiftOf } from "../run/causal-steps.js";
 import { stateAt } from "../run/messages-and-faults.js";
 import { setAttributes, textMeasure } from "../ui/svg.js";
 
-const FONT = "600 13px system-ui, sans-serif";
+/** As diagram.css draws the label of a request. */
+const LABEL_STYLE = "600 13px";
 /** A live run is laid out from at least so many events above what is drawn. */
 const PAST_EVENTS = 16;
 /** A phone on its side, where diagram.css makes the heads lower. */
@@ -67,7 +68,7 @@ export function createDiagram(root, callbacks = {}) {
   const frame = createLayers(root);
   const motion = createPlayheadAnimation();
   const eye = createViewport(frame, () => draw(), () => measureUp(), callbacks.led);
-  const measure = textMeasure(FONT);
+  const measure = textMeasure(`${LABEL_STYLE} ${getComputedStyle(document.body).fontFamily}`);
   const view = blankView();
   let marks = layout(view.trace, view.story, { ...view, width: 0, measure });
   /** What the diagram is moving the focus to. */

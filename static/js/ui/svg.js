@@ -86,14 +86,15 @@ function drop(known, key, element) {
 /** @param {Element} layer @param {string} key @returns {Element|undefined} */
 export const elementByKey = (layer, key) => kept.get(layer)?.get(key);
 
-/** Measures text as the labels are drawn; answers are remembered. @param {string} font */
+/** Measures text as the labels are drawn; answers are remembered. The page draws all digits equally
+ * wide, which a canvas cannot do, so each counts as a zero. @param {string} font */
 export function textMeasure(font) {
   const context = document.createElement("canvas").getContext("2d");
   if (context) context.font = font;
   /** @type {Map<string, number>} */
   const known = new Map();
   return (/** @type {string} */ text) => {
-    const width = known.get(text) ?? context?.measureText(text).width ?? text.length * 7.1;
+    const width = known.get(text) ?? context?.measureText(text.replace(/\d/g, "0")).width ?? text.length * 7.1;
     known.set(text, width);
     return width;
   };

@@ -117,12 +117,18 @@ export async function judge(runs, widths) {
   return found;
 }
 
-/** The ink of a text in the window, turned as it stands there. */
-function boxInWindow(text) {
-  const { x, y, width, height } = text.getBBox();
+/** The ink of a text in the window, turned as it stands there. The height of `getBBox` would include
+ * the empty space that a font asks for around its lines: 15 px in DejaVu Sans, 18 px in Noto Sans. */
+function boxInWindow(text, pen) {
+  const { x, width } = text.getBBox();
+  const { fontWeight, fontSize, fontFamily } = getComputedStyle(text);
+  pen.font = `${fontWeight} ${fontSize} ${fontFamily}`;
+  const ink = pen.measureText(text.textContent);
+  const top = text.getStartPositionOfChar(0).y - ink.actualBoundingBoxAscent;
+  const bottom = text.getStartPositionOfChar(text.getNumberOfChars() - 1).y + ink.actualBoundingBoxDescent;
   const matrix = text.getScreenCTM();
-  const middle = new DOMPoint(x + width / 2, y + height / 2).matrixTransform(matrix);
-  return box(middle.x, middle.y, width, height - AIR, Math.atan2(matrix.b, matrix.a));
+  const middle = new DOMPoint(x + width / 2, (top + bottom) / 2).matrixTransform(matrix);
+  return box(middle.x, middle.y, width, bottom - top, Math.atan2(matrix.b, matrix.a));
 }
 
 /** What is wrong with the texts that the page's diagram has drawn. */
@@ -130,8 +136,9 @@ export function judgeDrawn() {
   const paper = document.querySelector(".dg-paper");
   const { left, top, width } = paper.getBoundingClientRect();
   const texts = [...paper.querySelectorAll("text")].filter((text) => text.getBBox().width > 0);
+  const pen = document.createElement("canvas").getContext("2d");
   const things = texts.map((text) => {
-    const seen = boxInWindow(text);
+    const seen = boxInWindow(text, pen);
     return { what: `“${text.textContent}”`, box: { ...seen, x: seen.x - left, y: seen.y - top } };
   });
   const small = texts.filter((text) => parseFloat(getComputedStyle(text).fontSize) < 12);

@@ -19,6 +19,9 @@ JUDGE = """async ([runs, widths]) =>
     (await import("/js-as-it-is/geometry.js")).judge(JSON.parse(runs), widths)"""
 LEAST_SHOWN = 0.5  # of the labels of a run that is no thicket
 THICKET = 60  # arrows
+# The ratio of `to_be_in_viewport` for all of an element. Chromium computes it in single precision,
+# so a box around a text may give 0.99999994, depending on the font.
+WHOLE = 0.9999
 
 
 def as_it_is(route: Route) -> None:
