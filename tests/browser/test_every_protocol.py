@@ -1,5 +1,5 @@
-"""Every protocol's stage, in one page each: clean and accessible in every dress, showing of each
-preset what the kernel says of it, and letting a message be lost. One page for all, for a new one
+"""Every protocol's stage, in one page each: clean and accessible in every dress, showing of its
+presets what the kernel says of them, and letting a message be lost. One page for all, for a new one
 costs more than most of this. How fast it opens: `./dev bench benchmarks/stage.py`.
 """
 
@@ -51,12 +51,16 @@ def stage(only_stage: Stage, site: Site, watch: Watch) -> Iterator[Stage]:
 def test_the_stage_of(
     slug: str, stage: Stage, accessible: Callable[..., None], ruler: Page
 ) -> None:
-    """Each protocol shows its presets in one of the windows, in turn."""
+    """Each protocol shows its first and its longest preset in one of the windows, in turn.
+
+    The labels of all presets are judged in the layout; the soak test also opens all of them."""
+    first, *others = describe(slug)["presets"]
+    others.sort(key=lambda preset: len(promised(preset["query"]).events))
     page = stage.open(f"/{slug}/").page
     assert page.context.cookies() == []
     fits_and_is_accessible(page, accessible, dark=slug in ONE_PER_FAMILY)
     resize(page, *WINDOWS[catalogue().index(slug) % len(WINDOWS)])
-    shows_what_the_kernel_says_of_every_preset(stage, describe(slug)["presets"])
+    shows_what_the_kernel_says(stage, [first, *others[-1:]])
     resize(page, 1024, 400)  # there is less to paint
     loses_a_message(stage)
     assert not judged(ruler, slug)
@@ -71,7 +75,7 @@ def test_the_stage_in_dark_colours_and_in_every_window(
     fits_and_is_accessible(page, accessible, dark=True)
     for window in WINDOWS:
         resize(page, *window)
-        shows_what_the_kernel_says_of_every_preset(stage, describe(slug)["presets"])
+        shows_what_the_kernel_says(stage, describe(slug)["presets"])
 
 
 def fits_and_is_accessible(page: Page, accessible: Callable[..., None], *, dark: bool) -> None:
@@ -136,7 +140,7 @@ SHOW_ALL = """async ([presets, promises, patience]) => {
 PATIENCE_MS = 10_000
 
 
-def shows_what_the_kernel_says_of_every_preset(stage: Stage, presets: list[Any]) -> None:
+def shows_what_the_kernel_says(stage: Stage, presets: list[Any]) -> None:
     """Opens each preset once: no labels overlap on its first screen, and it ends as in Python."""
     presets = [*presets[1:], presets[0]]  # the first is open already
     promises = [promise(one) for one in presets]
