@@ -7,8 +7,8 @@ export {
 } from "@codemirror/commands";
 export { python, pythonLanguage } from "@codemirror/lang-python";
 export {
-  bracketMatching, codeFolding, foldEffect, foldKeymap, HighlightStyle, indentOnInput, indentUnit,
-  syntaxHighlighting, syntaxTree,
+  bracketMatching, codeFolding, foldEffect, foldKeymap, forceParsing, HighlightStyle, indentOnInput,
+  indentUnit, syntaxHighlighting, syntaxTree,
 } from "@codemirror/language";
 export { Chunk, getChunks, unifiedMergeView } from "@codemirror/merge";
 export { openSearchPanel, search, searchKeymap } from "@codemirror/search";

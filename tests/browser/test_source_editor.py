@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import Locator, Page, expect
 
 
@@ -43,44 +44,79 @@ def test_an_example_is_run_corrected_and_opened_in_the_editor(
     expect(page.get_by_label("Source of")).to_contain_text("if sender not in self.paid:")
 
 
-def test_tabs_changes_help_and_keys(python_page: Page, accessible: Callable[..., None]):
-    page, keys = python_page, python_page.keyboard
-    page.goto("/raft/edit/")
-    editor = page.locator(".source-editor")
-    code = editor.get_by_label("Source of")
+@pytest.fixture
+def editor(python_page: Page) -> Locator:
+    """The editor of Raft, with the cursor at the end of the service quorums.py."""
+    python_page.goto("/raft/edit/")
+    editor = python_page.locator(".source-editor")
     editor.get_by_role("tab", name="quorums.py").click()
+    editor.get_by_label("Source of").press("Control+End")
+    return editor
 
-    replace_line(page, code.get_by_text("return n // 2 + 1"), "return n // 2")
+
+def test_a_changed_line_is_marked_and_restored(editor: Locator, accessible: Callable[..., None]):
+    code = editor.get_by_label("Source of")
+    code.press("Control+Home")
+    replace_line(editor.page, code.get_by_text("return n // 2 + 1"), "return n // 2")
     expect(code.locator(".cm-deletedLine")).to_have_text("return n // 2 + 1")
-    accessible(page, ".source-editor")
+    accessible(editor.page, ".source-editor")
     editor.get_by_role("button", name="1 line changed").click()
     editor.get_by_role("button", name="Restore quorums.py").click()
     expect(editor.get_by_role("button", name="changed")).to_be_hidden()
+    expect(code).to_be_focused()
 
-    keys.press("Control+End")
+
+def test_an_imported_service_gets_a_tab_completions_and_help(editor: Locator):
+    keys = editor.page.keyboard
     keys.insert_text("from protocols.services import vote_count\n")
     expect(editor.get_by_role("tab", name="vote_count.py")).to_be_attached()
-    for line in ("if True:", "if False: print()"):
-        keys.insert_text(line)
-        keys.press("Enter")
-    assert code.locator(".cm-line").last.text_content() == "    "
     keys.insert_text("vote_count.")
     keys.type("mo")
     editor.get_by_role("option", name="most_votes").click()
+    expect(editor.locator(".cm-line").last).to_have_text("vote_count.most_votes")
     keys.press("F1")
     expect(editor.locator(".cm-tooltip-hover")).to_contain_text("The value with the most votes")
 
-    # Outside the editor, "?" opens the help and a pasted link opens its run.
-    keys.type(" #?")
+
+# CodeMirror parses for 20 ms after a change, and the rest when the browser is idle. On a busy
+# machine, these 20 ms may pass without any work, and the browser is never idle.
+BUSY_MACHINE = """window.requestIdleCallback = () => 0;
+const now = Date.now;
+let lostMs = 0;
+Date.now = () => now() + (lostMs += window.isStalled ? 25 : 0);"""
+
+
+def test_enter_indents_also_when_the_parser_has_fallen_behind(python_page: Page):
+    page = python_page
+    page.add_init_script(BUSY_MACHINE)
+    page.goto("/raft/edit/")
+    code = page.get_by_label("Source of")
+    code.press("Control+End")
+    for line in ("if True:", "if False: print()"):
+        page.evaluate("window.isStalled = true")
+        page.keyboard.insert_text(line)
+        expect(code.locator(".cm-line").last).to_have_text(line)
+        page.evaluate("window.isStalled = false")
+        page.keyboard.press("Enter")
+        expect(code.locator(".cm-line").last).to_have_js_property("textContent", "    ")
+
+
+def test_keys_and_pasted_links_stay_in_the_editor(editor: Locator):
+    """Outside the editor, "?" opens the help and a pasted link opens its run."""
+    code = editor.get_by_label("Source of")
+    editor.page.keyboard.type("#?")
     code.evaluate("""(code) => {
       const clipboardData = new DataTransfer();
       clipboardData.setData("text/plain", "/bully/?n=3");
       const options = { clipboardData, bubbles: true, cancelable: true, composed: true };
       code.dispatchEvent(new ClipboardEvent("paste", options));
     }""")
-    expect(code).to_contain_text("vote_count.most_votes #?/bully/?n=3")
-    expect(page.get_by_role("dialog")).to_be_hidden()
+    expect(code).to_contain_text("#?/bully/?n=3")
+    expect(editor.page.get_by_role("dialog")).to_be_hidden()
 
+
+def test_tab_leaves_the_editor_after_escape_or_before_any_other_key(editor: Locator):
+    code, keys = editor.get_by_label("Source of"), editor.page.keyboard
     keys.press("Tab")
     expect(code).to_be_focused()
     keys.press("Escape")

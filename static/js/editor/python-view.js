@@ -1,8 +1,8 @@
 // CodeMirror set up for Python: what the source editor and the code fields have in common.
 import {
   acceptCompletion, autocompletion, bracketMatching, closeBrackets, closeBracketsKeymap, defaultKeymap,
-  EditorState, EditorView, highlightSpecialChars, history, historyKeymap, indentOnInput, indentUnit,
-  indentWithTab, keymap, lineNumbers, python, search, searchKeymap, syntaxTree,
+  EditorState, EditorView, forceParsing, highlightSpecialChars, history, historyKeymap, indentOnInput,
+  indentUnit, indentWithTab, keymap, lineNumbers, python, search, searchKeymap, syntaxTree,
 } from "../../vendor/codemirror/codemirror.js";
 import { completionAndHelp } from "./completion-and-help.js";
 import { mistakeLine, nearestLine } from "./mistake-line.js";
@@ -12,6 +12,8 @@ import { theme } from "./theme.js";
 
 /** Room for an error's sentence below the line being typed. */
 const CURSOR_MARGIN_PX = 48;
+/** The longest time for which Enter waits for the parser. */
+const PARSE_MAX_MS = 1_000;
 const KEYS = "Tab indents. Escape, then Tab leaves the editor. F1 explains the name at the cursor.";
 
 /** @param {string} text @param {string} label for screen readers @param {Extension} extensions */
@@ -25,6 +27,7 @@ export function pythonState(text, label, extensions) {
       search({ top: true, scrollToMatch: (match) => EditorView.scrollIntoView(match, { y: "center" }) }),
       EditorView.cursorScrollMargin.of({ x: 0, y: CURSOR_MARGIN_PX }),
       keymap.of([
+        { key: "Enter", run: finishParsing },
         { key: "Enter", run: newLineAfterOneLineBlock },
         ...closeBracketsKeymap, ...searchKeymap, ...defaultKeymap, ...historyKeymap,
         { key: "Tab", run: acceptCompletion }, indentWithTab,
@@ -32,6 +35,13 @@ export function pythonState(text, label, extensions) {
       EditorView.contentAttributes.of({ "aria-label": label, "aria-description": KEYS, tabindex: "0" }),
     ],
   });
+}
+
+/** CodeMirror indents by the syntax tree, but after a change it parses for only 20 ms, and the rest when
+ * the browser is idle. Leaves the key to the other bindings. @param {EditorView} view */
+function finishParsing(view) {
+  forceParsing(view, view.state.doc.length, PARSE_MAX_MS);
+  return false;
 }
 
 /** Keeps the indentation after `if done: return`, where CodeMirror would indent.
