@@ -1,4 +1,5 @@
 // The narration: one large sentence about the event at the playhead, with a word for its kind.
+import { createAnnouncements } from "./announcements.js";
 import { exactKind } from "../run/hardware-faults.js";
 import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
@@ -42,6 +43,8 @@ const START = "Nothing has happened yet.";
 /** @param {Store} store @param {() => void} [startAgain] offered at the limits of a live run */
 export function createNarration(store, startAgain) {
   store.watch(["trace", "count", "whatif", "playing"], draw);
+  createAnnouncements(store, byId("narration"), (state) =>
+    (resultAt(state) ?? narratedEvent(state.trace.events, state.count))?.text);
   store.watch(["playing"], ({ playing }) => {
     byId("narration").setAttribute("aria-live", playing ? "off" : "polite");
   });
