@@ -10,6 +10,7 @@ from tests.support.browser.live import RAFT, changes, leader, pause, play, reach
 from tests.support.browser.stage import Stage, choose, promised
 
 LECTURE_CLICKS_MAX = 18
+CHROMIUM_ENTRIES_MAX = 50
 
 
 @pytest.mark.timeout(300)
@@ -136,6 +137,44 @@ def test_a_hidden_page_does_not_extend_its_run(page: Page):
     assert stage.last()["until"] == 40
     page.evaluate("window.seen = true")
     reach_tick(page, 45)
+
+
+def test_undo_reaches_every_change_and_back_leaves_free_play(page: Page):
+    page.emulate_media(reduced_motion="reduce")
+    page.goto("/glossary/")
+    stage = Stage(page).open("/crdt/?live=1")
+    for count in range(1, CHROMIUM_ENTRIES_MAX + 3):
+        page.keyboard.press("r")
+        expect(stage.rows()).to_have_count(count)
+    for count in reversed(range(CHROMIUM_ENTRIES_MAX + 2)):
+        page.keyboard.press("Control+z")
+        expect(stage.rows()).to_have_count(count)
+    expect(page.locator("#undo")).to_be_disabled()
+    page.locator("#redo").click()
+    expect(stage.rows()).to_have_count(1)
+    assert len(changes(page)) == 1
+    page.go_back()
+    expect(page).to_have_url(re.compile("/glossary/$"))
+
+
+def test_the_address_is_written_at_an_action_a_pause_and_on_leaving_but_not_while_playing(
+    page: Page,
+):
+    play(page)
+    leader(page)
+    page.keyboard.press("r")
+    Stage(page).until(lambda: changes(page))
+    address = page.url
+    reach_tick(page, tick(page) + 60)
+    assert page.url == address
+    pause(page)
+    page.keyboard.press("k")
+    reached = tick(page) + 30
+    reach_tick(page, reached + 5)
+    page.goto("/glossary/")
+    page.go_back()
+    reach_tick(page, reached)
+    expect(page.locator("#place")).to_contain_text("paused")
 
 
 def test_a_full_link_offers_to_start_again(page: Page):

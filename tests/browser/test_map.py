@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.stage import Stage, choose, promised
+from tests.support.browser.wire import Wire
 
 RUN = (
     "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=drop:2~1.Order&do=traitor:3:always_retreat"
@@ -92,3 +93,14 @@ def test_a_large_run_opens_on_the_map_and_fills_the_informed_nodes(page: Page):
     expect(page.locator(".mp-node[data-filled]")).to_have_count(14)
     choose(page, "#view-map")
     expect(page.locator("#diagram")).to_be_visible()
+
+
+def test_end_goes_to_the_end_of_a_run_that_is_still_arriving(page: Page):
+    wire = Wire(page, holds_after_first_frame=True)
+    page.goto("/gossip/?n=14&mode=push#e=0")
+    expect(page.locator(".mp-node")).to_have_count(14)
+    page.keyboard.press("End")
+    assert " of " not in page.locator("#place").inner_text()
+    wire.release()
+    expect(page.locator(".mp-node[data-filled]")).to_have_count(14)
+    assert Stage(page).at() == len(promised("gossip/?n=14&mode=push").events)

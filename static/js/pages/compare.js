@@ -58,7 +58,7 @@ const panes = SIDES.map((side) => createPane(side, told()[side] ?? "", {
   },
 }));
 
-const browser = createHistory(window.history, told().pair ?? "", compareAddress);
+const browser = createHistory(window.history, told().pair ?? "", returnTo, compareAddress);
 const joint = createSharedPlayhead({
   move: (spot, rate) => {
     for (const pane of panes) pane.move(spot, rate);
@@ -189,14 +189,17 @@ function settle() {
   byId("redo").toggleAttribute("disabled", !browser.canRedo());
 }
 
-window.addEventListener("popstate", ({ state }) => {
+/** @param {any} state of the history */
+function returnTo(state) {
   const text = browser.moved(state);
   const tick = readTick(fragmentOf(location));
   if (text !== null && text !== told().pair) {
     joint.want(tick);
     ask(text, false);
   } else if (tick !== null) joint.seekTick(tick);
-});
+}
+
+window.addEventListener("popstate", ({ state }) => returnTo(state));
 window.addEventListener("online", retry);
 byId("notices").addEventListener("click", ({ target }) => {
   const close = /** @type {Element} */ (target).closest("[data-dismiss]");

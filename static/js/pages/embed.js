@@ -22,6 +22,7 @@ import { addressOf, createHistory, memoryHistory } from "../player/undo-history.
 import { createStore } from "../store.js";
 import { fragmentOf } from "../text/link-text.js";
 import { byId, set, show } from "../ui/dom.js";
+import { pageHidden } from "../ui/page-visibility.js";
 import { createToasts } from "../ui/toast.js";
 
 const fragment = fragmentOf(location);
@@ -83,9 +84,11 @@ const playback = createPlayback({
 const session = createSession({
   store, socket, playback, diagram, memory: createRunCache(),
   // A frame shares the browser's history with the page around it, so this history is in memory.
-  history: createHistory(memoryHistory(() => false, () => {}), original),
+  history: createHistory(memoryHistory(() => false, () => {}), original, () => {}),
+  isHidden: pageHidden,
   changed: () => toast("The protocol has changed since this run was embedded.", { bad: true }),
 }, fragment);
+document.addEventListener("visibilitychange", session.visibilityChanged);
 
 const menu = createMenu(byId("menu"), () => viewOf(store), {
   act,

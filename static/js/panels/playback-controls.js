@@ -33,7 +33,7 @@ export function listenToControls(player) {
   click("step-back", () => player.step(-1));
   click("step-on", () => player.step(1));
   click("play", player.toggle);
-  scrubber.addEventListener("input", () => player.seek(Number(scrubber.value)));
+  scrubber.addEventListener("input", () => player.seek(scrubber.value === scrubber.max ? Infinity : Number(scrubber.value)));
   const speed = inputById("speed");
   speed.addEventListener("change", () => player.speed(Number(speed.value)));
 }
@@ -53,7 +53,8 @@ function drawMarks({ trace, spoilers }) {
 /** @param {State} state */
 function drawPlace({ trace, count, tick, playing }) {
   const last = trace.events.at(-1)?.at ?? 0;
-  const activity = !playing ? "paused" : isAtEnd({ trace, count }) ? "waiting" : "running";
+  const waits = isAtEnd({ trace, count }) || (trace.done && count >= trace.events.length);
+  const activity = !playing ? "paused" : waits ? "waiting" : "running";
   const text = isLive(trace) ? `Tick ${tick}, ${activity}`
     : `Tick ${trace.events[count - 1]?.at ?? 0}${trace.done ? ` of ${last}` : ""}`;
   drawPosition({ count, length: trace.events.length }, text, positionText(trace, count));

@@ -51,7 +51,7 @@ export function playbackShortcuts(store, { toggle, seek, step, speed }) {
     bind("[", "[", "to the previous key event: a round, fault, decision or violation", () => leap(-1)),
     bind("]", "]", "to the next key event", () => leap(1)),
     bind("Home", "Home", "to the start", () => seek(0)),
-    bind("End", "End", "to the end", () => seek(length())),
+    bind("End", "End", "to the end", () => seek(Infinity)),
     bind("0 1 2 3 4 5 6 7 8 9", "0 … 9", "jump to 0–90 % of the run", ({ key }) => seek(part(key))),
     bind("<", "<", "slower", () => speed(speedAfter(store.get().speed, -1))),
     bind(">", ">", "faster", () => speed(speedAfter(store.get().speed, 1))),

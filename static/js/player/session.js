@@ -34,6 +34,7 @@ import { stateAt } from "../run/state.js";
  *   times: () => number[]}} diagram
  * @property {import("./run-cache.js").RunCache} memory
  * @property {(text: string) => void} [returning] told before Undo or Redo shows this run
+ * @property {() => boolean} isHidden whether the page is in a background tab, where a live run is not extended
  * @property {() => boolean} [hasTask] the run is judged, so an action shows its result and keeps `until`
  * @property {(tick: number) => void} [replayed] told when an action has moved the playhead of a live run back
  * @property {() => void} changed told once, when the link's digest is not this run's
@@ -66,11 +67,7 @@ export function createSession(parts, fragment) {
     sent: [], plays: false, extendsAfter: 0,
     follows: false, ignoresUntil: "", draw: () => drawNow(session, () => showEverywhere(session, session.trace)),
   };
-  // A live run goes on from where it was when the page was hidden.
-  globalThis.document?.addEventListener("visibilitychange", () => {
-    const { playback } = parts;
-    if (isLive(session.trace) && playback.playing && !session.follows) playback.seek(playback.count);
-  });
+  parts.store.watch(["playing"], () => writeAddressSoon(session));
   return {
     hear: (/** @type {FrameTrace} */ frame) => takeFrames(session, frame),
     moved: (/** @type {number} */ count, fraction = 0) => playheadMoved(session, count, fraction),
@@ -88,6 +85,8 @@ export function createSession(parts, fragment) {
     own: () => stopFollowing(session),
     rerun: (/** @type {string} */ text) => rerun(session, text),
     noted: () => writeAddressSoon(session),
+    writeAddress: () => writeAddress(session),
+    visibilityChanged: () => visibilityChanged(session),
     flip: (/** @type {string} */ text) => flip(session, text),
     understood: (/** @type {{id: string, revision: number}} */ ack) => acknowledged(session, ack),
     /** @param {Refusal} [refusal] @param {{id: string}} [command] */
@@ -95,6 +94,11 @@ export function createSession(parts, fragment) {
     opening: () => opening(session, withSent(parts.store.get().scenario, session.sent.filter((one) => "revision" in one))),
     connected: () => connected(session),
   };
+}
+
+/** A live run goes on from where it was when the page was hidden. @param {Session} session */
+function visibilityChanged({ trace, follows, parts: { playback } }) {
+  if (isLive(trace) && playback.playing && !follows) playback.seek(playback.count, playback.fraction);
 }
 
 /** A new connection counts its revisions from the start. @param {Session} session */
@@ -187,7 +191,10 @@ function startRun(session, old, { header, keep }, changes = []) {
   const same = header?.live ? withoutUntil(text) === withoutUntil(history.current()) : text === history.current();
   if (old.header && !same) {
     if (!isLive(old) || !isAction(changes)) writeAddress(session);
-    for (const one of [...scenariosBetween(text, changes), text]) history.push(one, session.untouched ? null : store.get().count);
+    // Free play has so many changes that they would push earlier pages out of the browser's history.
+    const entry = { sameEntry: isLive(old) && header?.live, aim: store.get().aim };
+    const count = session.untouched ? null : store.get().count;
+    for (const one of [...scenariosBetween(text, changes), text]) history.push(one, count, entry);
   } else history.settle(text);
   store.set({ scenario: text, canUndo: history.canUndo(), canRedo: history.canRedo(), full: false });
 }
@@ -255,9 +262,9 @@ function playheadMoved(session, count, fraction = 0) {
 
 /** Asks for more of a live run that is being watched. @param {Session} session @param {number} count */
 function extendAhead(session, count) {
-  const { playback, socket } = session.parts;
+  const { playback, socket, isHidden } = session.parts;
   const busy = session.sent.length > 0 || performance.now() < session.extendsAfter;
-  if (!playback.playing || session.follows || busy || globalThis.document?.hidden) return;
+  if (!playback.playing || session.follows || busy || isHidden()) return;
   const until = untilNeeded(session.trace, count, playback.speed);
   if (until === null) return;
   session.extendsAfter = Infinity;
@@ -274,10 +281,12 @@ export function viewOf(store) {
   return { trace, story, description, count, now, next: isLive(trace) && count > 0 ? tick + 1 : nextTick(count, now) };
 }
 
-/** A person moved the playhead. @param {Session} session @param {number} count */
+/** A person moved the playhead.
+ * @param {Session} session @param {number} count Infinity: the end of the run, also if it has yet to arrive */
 function seek(session, count) {
   const { playback, store } = session.parts;
-  session.wanted = null;
+  const arriving = !session.follows && (!store.get().trace.done || session.sent.length > 0);
+  session.wanted = count === Infinity && arriving ? count : null;
   session.untouched = false;
   session.plays = false;
   playback.pause();
@@ -293,7 +302,6 @@ function toggle(session) {
   session.untouched = false;
   session.wanted = null;
   playback.toggle();
-  writeAddressSoon(session);
 }
 
 /** @param {Session} session @param {Change} change */
@@ -311,8 +319,6 @@ function act(session, { add, remove, also = [] }) {
     const text = until === null ? changed : withUntil(changed, until);
     session.sent.push({ ...change, text, id: socket.open(opening(session, text)) });
   }
-  // Saving the entry for Undo takes milliseconds, which the page has while it waits for the server.
-  if (isLive(session.trace)) writeAddress(session);
 }
 
 /** An action at the end of a run that is not live gets so many ticks, if it has less than half of them. */
@@ -460,14 +466,14 @@ export function refused(session, refusal, command) {
 }
 
 const WRITE_MS = 250;
-const WRITE_WHILE_PLAYING_MS = 1_000;
 
-/** The address follows the playhead, not at every frame. @param {Session} session */
+/** The address follows the playhead once that stands still: a browser lists each address as a visited page.
+ * @param {Session} session */
 function writeAddressSoon(session) {
-  const { playing } = session.parts.playback;
-  if (playing && session.timer !== undefined) return;
+  const { playback, store } = session.parts;
   clearTimeout(session.timer);
-  session.timer = setTimeout(() => writeAddress(session), playing ? WRITE_WHILE_PLAYING_MS : WRITE_MS);
+  if (playback.playing && !isAtEnd(store.get())) return;
+  session.timer = setTimeout(() => writeAddress(session), WRITE_MS);
 }
 
 /** @param {Session} session */
@@ -475,7 +481,6 @@ function writeAddress(session) {
   const { history, store } = session.parts;
   const { trace, count, whatif, aim } = store.get();
   clearTimeout(session.timer);
-  session.timer = undefined;
   if (trace.header?.text !== history.current()) return;
   const written = history.write(session.untouched ? null : count, trace.done ? trace.digest : "", whatif.other, aim);
   if (!written) writeAddressSoon(session);

@@ -1,10 +1,15 @@
-// Undo and redo are the browser's Back and Forward buttons: each change of the scenario is an entry
-// of the history; moving the playhead only changes the current entry.
+// Undo and Redo. A change of the scenario is usually an entry of the browser's history, so Back undoes it.
+// A browser keeps few entries, so changes can also share one; the page then keeps them as its steps.
 import { escapeMarkup } from "../text/link-text.js";
 import { writeFragment } from "./opening-position.js";
 
-/** @typedef {{index: number, text: string}} Entry */
+/** @typedef {{index: number, text: string, step?: number}} Entry the state of an entry of the browser's history */
+/** @typedef {{text: string, count: number | null, digest: string, other?: string | null, aim?: string}} Step */
+/** @typedef {{steps: Step[], at: number}} Steps those of one entry, and which of them it shows */
 /** @typedef {Pick<History, "state" | "pushState" | "replaceState" | "back" | "forward">} Browser */
+
+/** Chromium keeps 50 entries for a tab; the rest is left to the pages that were visited before. */
+const ENTRIES_MAX = 25;
 
 /** The address of a run and a moment in it, of the run that it is compared with, and of what there
  * is to do to it. @param {string} text @param {number | null} count @param {string} digest
@@ -43,58 +48,94 @@ function allowed(change) {
   }
 }
 
+/** @param {string} text @returns {Steps} */
+const onlyStep = (text) => ({ steps: [{ text, count: null, digest: "" }], at: 0 });
+
 /** @param {Browser} browser @param {string} text the scenario the page was opened with
+ * @param {(state: any, fragment: string) => void} stepped told as by `popstate` when Undo or Redo stays
+ *   within an entry; nothing changes until it calls `moved`
  * @param {typeof addressOf} [address] */
-export function createHistory(browser, text, address = addressOf) {
+export function createHistory(browser, text, stepped, address = addressOf) {
   const first = entryOf(browser.state) ?? { index: 0, text };
   let { index } = first;
   let last = index;
-  let current = first.text;
+  let here = onlyStep(first.text);
+  /** By their index; a reload loses all but the step that an entry shows. @type {Steps[]} */
+  let entries = [];
+  entries[index] = here;
+
+  const shown = () => here.steps[here.at];
+  const addressFor = (/** @type {Step} */ step) => address(step.text, step.count, step.digest, step.other, step.aim);
+  const stateFor = (/** @type {number} */ step) => ({ parley: { index, text: here.steps[step].text, step } });
+  const replace = () => allowed(() => browser.replaceState(stateFor(here.at), "", addressFor(shown())));
 
   /** @param {number | null} count @param {string} digest @param {string | null} [other]
    * @param {string} [aim] @returns {boolean} whether the browser allowed it */
   function write(count, digest, other, aim) {
-    const place = address(current, count, digest, other, aim);
-    return allowed(() => browser.replaceState({ parley: { index, text: current } }, "", place));
+    here.steps[here.at] = { text: shown().text, count, digest, other, aim };
+    return replace();
   }
 
-  /** A new scenario after this one. @param {string} next @param {number | null} count */
-  function push(next, count) {
-    if (next === current) return;
-    current = next;
-    const entry = { index: index + 1, text: next };
-    if (!allowed(() => browser.pushState({ parley: entry }, "", address(next, count, "")))) return;
-    index += 1;
+  /** A new scenario after this one. @param {string} next @param {number | null} count
+   * @param {{sameEntry?: boolean, aim?: string}} [more] */
+  function push(next, count, { sameEntry = false, aim = "" } = {}) {
+    if (next === shown().text) return;
+    const step = { text: next, count, digest: "", aim };
+    const state = { parley: { index: index + 1, text: next } };
+    here.steps.length = here.at + 1;
+    if (!sameEntry && index < ENTRIES_MAX && allowed(() => browser.pushState(state, "", addressFor(step)))) {
+      index += 1;
+      here = { steps: [step], at: 0 };
+      entries[index] = here;
+    } else {
+      here.at = here.steps.push(step) - 1;
+      replace();
+    }
     last = index;
   }
 
   /** The canonical spelling of what was pushed. @param {string} text */
   function settle(text) {
-    current = text;
+    if (text !== shown().text) here.steps[here.at] = { ...shown(), text, digest: "" };
   }
 
   /** Undo goes back no further than to this scenario. @param {string} text */
   function restart(text) {
-    [index, last, current] = [0, 0, text];
+    here = onlyStep(text);
+    [index, last, entries] = [0, 0, [here]];
   }
 
-  /** The browser went to another entry. @param {any} state @returns {string | null} its scenario */
+  /** Goes to another entry or step. @param {any} state @returns {string | null} its scenario */
   function moved(state) {
     const entry = entryOf(state);
     if (!entry) return null;
+    const { step = 0 } = entry;
     ({ index } = entry);
     last = Math.max(last, index);
-    current = entry.text;
-    return current;
+    const known = step < entries[index]?.steps.length;
+    here = known ? entries[index] : onlyStep(entry.text);
+    entries[index] = here;
+    if (known && step !== here.at) {
+      here.at = step;
+      replace();
+    }
+    return shown().text;
   }
 
+  /** @param {number} at */
+  function stepTo(at) {
+    const { count, digest, aim } = here.steps[at];
+    stepped(stateFor(at), writeFragment(count, digest, "", aim));
+  }
+
+  const hasLaterStep = () => here.at + 1 < here.steps.length;
   return {
     push, write, settle, restart, moved,
-    undo: () => index > 0 && browser.back(),
-    redo: () => index < last && browser.forward(),
-    canUndo: () => index > 0,
-    canRedo: () => index < last,
-    current: () => current,
+    undo: () => (here.at > 0 ? stepTo(here.at - 1) : index > 0 && browser.back()),
+    redo: () => (hasLaterStep() ? stepTo(here.at + 1) : index < last && browser.forward()),
+    canUndo: () => here.at > 0 || index > 0,
+    canRedo: () => hasLaterStep() || index < last,
+    current: () => shown().text,
   };
 }
 

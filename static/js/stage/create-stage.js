@@ -13,6 +13,7 @@ import { createStageInRoom } from "../room/stage-in-room.js";
 import { createStore } from "../store.js";
 import { fragmentOf } from "../text/link-text.js";
 import { byId } from "../ui/dom.js";
+import { pageHidden } from "../ui/page-visibility.js";
 import { createToasts } from "../ui/toast.js";
 import { connectDiagram } from "./connect-diagram.js";
 import { connectPanels } from "./connect-panels.js";
@@ -58,7 +59,12 @@ export function createStage(options = {}) {
     fold: panels.fold,
   }));
 
-  const history = createHistory(options.history ?? inRoom.browser, scenario, options.address ?? inRoom.address);
+  const history = createHistory(
+    options.history ?? inRoom.browser,
+    scenario,
+    (state, hash) => session.back(state, hash),
+    options.address ?? inRoom.address,
+  );
   const memory = createRunCache();
   const unguardedSession = createSession(
     {
@@ -68,6 +74,7 @@ export function createStage(options = {}) {
       diagram,
       memory,
       history,
+      isHidden: pageHidden,
       hasTask: () => store.get().aim !== "" || document.body.matches(".tour, [data-lesson]"),
       returning: (text) => branches.returning(text),
       replayed: (tick) => toast(`This changes the past, so the run goes back to tick ${tick}.`),
@@ -113,6 +120,8 @@ export function createStage(options = {}) {
   });
   store.watch(["trace"], ({ trace: { header } }) => header && loadGlossary([header.slug]));
   window.addEventListener("popstate", ({ state }) => session.back(state, fragmentOf(location)));
+  window.addEventListener("pagehide", session.writeAddress);
+  document.addEventListener("visibilitychange", session.visibilityChanged);
   window.addEventListener("online", socket.retry);
   return stage;
 

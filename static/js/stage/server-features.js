@@ -11,6 +11,7 @@ import { byId, set } from "../ui/dom.js";
 export function addServerFeatures(stage) {
   byId("share").addEventListener("click", async () => {
     const link = stage.link();
+    stage.session.writeAddress();
     const copied = copyText(link); // before any `await`, for Safari
     (await import("../share/dialog.js")).openShareDialog(stage.store.get(), link, copied);
   });

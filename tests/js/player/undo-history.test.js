@@ -9,6 +9,7 @@ function browser() {
   let at = 0;
   return {
     get state() { return entries[at]?.state; },
+    get length() { return entries.length; },
     get url() { return entries[at]?.url; },
     pushState(/** @type {any} */ state, /** @type {string} */ _, /** @type {any} */ url) {
       entries.splice(at + 1, Infinity, { state, url });
@@ -36,7 +37,7 @@ test("an address is the scenario, the playhead and the digest", () => {
 
 test("changes push, the playhead replaces, Back undoes and Forward does again", () => {
   const window = browser();
-  const history = createHistory(window, "x/?a");
+  const history = createHistory(window, "x/?a", () => {});
   assert.equal(history.canUndo(), false);
   history.write(5, "");
   history.push("x/?b", 5);
@@ -54,7 +55,7 @@ test("changes push, the playhead replaces, Back undoes and Forward does again", 
 
 test("a new change after an undo ends what could be redone", () => {
   const window = browser();
-  const history = createHistory(window, "x/?a");
+  const history = createHistory(window, "x/?a", () => {});
   history.write(0, "");
   history.push("x/?b", 0);
   history.undo();
@@ -67,8 +68,39 @@ test("a new change after an undo ends what could be redone", () => {
 });
 
 test("entries of somebody else are left alone", () => {
-  const history = createHistory(browser(), "x/?a");
+  const history = createHistory(browser(), "x/?a", () => {});
   assert.equal(history.moved(null), null);
   assert.equal(history.moved({ parley: { text: 3 } }), null);
   assert.equal(history.current(), "x/?a");
+});
+
+for (const [sameEntry, entries] of /** @type {const} */ ([[true, 1], [false, 26]])) {
+  test(`Undo and Redo reach each of 200 changes, which take ${entries} of the browser's entries`, () => {
+    const window = browser();
+    const history = createHistory(window, "x/?0", (state) => history.moved(state));
+    const numbers = [...Array(200).keys()];
+    /** @param {() => void} go @param {number} number */
+    function reaches(go, number) {
+      go();
+      assert.equal(history.moved(window.state), `x/?${number}`);
+      assert.equal(window.url, `/x/?${number}#e=${number}`);
+    }
+    history.write(0, "");
+    for (const number of numbers) history.push(`x/?${number + 1}`, number + 1, { sameEntry });
+    assert.equal(window.length, entries);
+    for (const number of numbers) reaches(history.undo, 199 - number);
+    assert.equal(history.canUndo(), false);
+    for (const number of numbers) reaches(history.redo, number + 1);
+    assert.equal(history.canRedo(), false);
+  });
+}
+
+test("a step keeps no digest of a shorter run", () => {
+  const window = browser();
+  const history = createHistory(window, "x/?until=40", (state) => history.moved(state));
+  history.write(3, "0123456789");
+  history.settle("x/?until=60");
+  history.push("x/?until=60&do=heal@1", 3, { sameEntry: true });
+  history.undo();
+  assert.equal(window.url, "/x/?until=60#e=3");
 });
