@@ -117,7 +117,7 @@ def test_an_idle_run_waits_and_replays_a_change_of_its_past(page: Page):
     page.locator('#parameters [name="n"]').fill("5")
     page.keyboard.press("Enter")
     expect(stage.head("4")).to_be_attached()
-    expect(stage.rows()).to_have_count(0)
+    expect(stage.rows()).to_have_count(1)
     expect(page.locator("#place")).to_have_text("Tick 0, running")
 
 

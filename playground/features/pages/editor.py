@@ -34,7 +34,7 @@ def sandbox_stage(slug: str | None) -> dict[str, Any]:
         "slug": about["slug"],
         "description": about,
         "families": families(),
-        "form": ScenarioForm(EMPTY_DESCRIPTION, []),
+        **ScenarioForm(EMPTY_DESCRIPTION, []).template_context(),
     }
 
 

@@ -8,6 +8,8 @@ from protocols import Scenario, errors, link_text, parse
 
 ATTEMPTS_MAX: Final = 64
 """Readings of one link, each a few milliseconds at most: a hostile link must not cost seconds."""
+PIECE_MAX_CHARS: Final = 120
+"""A page quotes so much of each piece that was left out."""
 
 
 class Problem(NamedTuple):
@@ -27,8 +29,29 @@ def nearest_scenario(slug: str, query: str) -> tuple[Scenario, Problem | None]:
     except errors.Refused as refused:
         salvage = _Salvage(slug)
         scenario = salvage.best(_pieces(query))
-        dropped = [piece[:120] for piece in salvage.dropped]
+        dropped = [piece[:PIECE_MAX_CHARS] for piece in salvage.dropped]
         return scenario, Problem(refused.code, refused.sentence, refused.hint, dropped)
+
+
+def with_fitting(scenario: Scenario, interventions: list[str]) -> tuple[Scenario, Problem | None]:
+    """The scenario with each of these interventions that its parameters allow, instead of its own.
+
+    Each is tried alone, so none is lost when there are too many wrong ones for `ATTEMPTS_MAX`.
+    """
+    bare = scenario.doing(())
+    fitting, refusals = [], {}
+    for one in interventions:
+        try:
+            bare.add(one)
+            fitting.append(f"do={one}")
+        except errors.Refused as refused:
+            refusals[f"do={one}"[:PIECE_MAX_CHARS]] = refused
+    changed, problem = nearest_scenario(bare.slug, "&".join([bare.query, *fitting]))
+    if not refusals:
+        return changed, problem
+    first = next(iter(refusals.values()))
+    dropped = [*refusals, *(problem.dropped if problem else ())]
+    return changed, Problem(first.code, first.sentence, first.hint, dropped)
 
 
 def _pieces(query: str) -> list[str]:

@@ -93,13 +93,23 @@ class ScenarioForm(forms.Form):
         for name, field in _world().items():
             self.fields.setdefault(name, field)  # a protocol may have a parameter `live`
 
-    @property
-    def parameters(self) -> list[str]:
+    def template_context(self) -> dict[str, Any]:
+        """For parameter-form.html. In a template, `form.changes` would be the field of a parameter
+        with that name.
+        """
+        parts = {
+            "changes": self.changes,
+            "errors": self.non_field_errors,
+            "parameters": self._parameter_rows,
+            "world": self._world_rows,
+        }
+        return {"form": self, "form_parts": parts}
+
+    def _parameter_rows(self) -> list[str]:
         """The HTML of the fields for the protocol's own parameters."""
         return [self._row(name) for name in self.names]
 
-    @property
-    def world(self) -> list[str]:
+    def _world_rows(self) -> list[str]:
         """The HTML of the fields for seed, network and last tick."""
         return [self._row(name) for name in WORLD if name not in self.names]
 
@@ -115,10 +125,10 @@ class ScenarioForm(forms.Form):
         return str(caches["form_fields"].get_or_set(key, render, timeout=None))
 
     def query(self) -> str:
-        """The query that the sent values stand for; a missing or empty value is the default."""
+        """The query without the interventions; a missing or empty value is the default."""
         values = ((name, self.cleaned_data[name]) for name in self.fields if name in self.data)
         pairs = [f"{name}={_literal(value)}" for name, value in values if value not in ("", None)]
-        return "&".join(pairs + [f"do={change}" for change in self.changes])
+        return "&".join(pairs)
 
 
 def form_of(scenario: Scenario, description: dict[str, Any]) -> ScenarioForm:

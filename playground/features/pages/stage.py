@@ -16,7 +16,7 @@ from playground.features.pages.errors import unknown
 from playground.features.pages.essay_sources import split_source
 from playground.features.pages.first_frame import first_frame
 from playground.features.pages.link_preview import preview_path, results, vary_by_crawler
-from playground.features.pages.link_repair import Problem, nearest_scenario
+from playground.features.pages.link_repair import Problem, nearest_scenario, with_fitting
 from playground.features.pages.page_cache import cached_page
 from playground.features.pages.parameter_form import ScenarioForm, form_of
 from playground.features.pages.protocol_list import (
@@ -64,7 +64,7 @@ def on_stage(scenario: Scenario) -> dict[str, Any]:
         "scenario": scenario.text,
         "header": head,
         "editable": slug not in own_slugs(),
-        "form": form_of(scenario, description(slug)),
+        **form_of(scenario, description(slug)).template_context(),
     }
 
 
@@ -81,7 +81,7 @@ def parameters(request: HttpRequest, slug: str) -> HttpResponse:
     if scenario:
         form = form_of(scenario, description(slug))
     context = _about(slug) | {
-        "form": form,
+        **form.template_context(),
         "scenario": scenario.text if scenario else "",
         "problem": problem and problem._asdict(),
     }
@@ -115,7 +115,7 @@ def _judged(form: ScenarioForm) -> tuple[Scenario | None, Problem | None]:
     ignored.
     """
     scenario, problem = nearest_scenario(form.slug, form.query())
-    if problem and any(not piece.startswith("do=") for piece in problem.dropped):
+    if problem:
         form.add_error(None, f"{problem.sentence} {problem.hint}".strip())
         return None, None
-    return scenario, problem
+    return with_fitting(scenario, form.changes)

@@ -55,7 +55,7 @@ export function connectPanels(parts, selection, { shortcuts = [], onFirstOpen })
   createOverview(store, {
     select: selection.take,
     visit: selection.visit,
-    open: openers.openChanged,
+    open: (text) => openers.openWithParameters(text, true),
     remove: (texts) => session.act({ add: null, remove: texts }),
   });
   createNextStep(store, { perform: openers.openChanged, show: session.flip, dismiss: branches.dismiss });

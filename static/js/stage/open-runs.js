@@ -1,8 +1,10 @@
 // The ways to put another run on the stage. They differ in what becomes of the original run.
+import { createLostChangesNotice } from "../panels/lost-changes.js";
 import { isLive, restarted, untilOf, withUntil } from "../player/live.js";
 
 /** @param {import("./parts.js").Parts} parts @param {() => void} closeDrawer */
 export function createRunOpeners({ store, session, branches, inRoom }, closeDrawer) {
+  const noteLostChanges = createLostChangesNotice(store);
   return { open, openChanged, openWithParameters, startAgain };
 
   /** Opens a run, which becomes the original. @param {string} text */
@@ -18,17 +20,16 @@ export function createRunOpeners({ store, session, branches, inRoom }, closeDraw
     session.open(text, atResult);
   }
 
-  /** Free play starts again, because the user's changes were made for another history.
-   * @param {string} text from the parameter form */
-  function openWithParameters(text) {
-    const { trace, scenario: shown, description } = store.get();
+  /** The faults and requests are those of the text. Free play plays them again from tick 0, and stays as
+   * long as it was, so that the report covers all of them.
+   * @param {string} text @param {boolean} [atResult] outside free play */
+  function openWithParameters(text, atResult = false) {
+    const { trace, scenario, description } = store.get();
     const live = /&live=1(&|$)/.test(text) && !description.parameters.some(({ name }) => name === "live");
-    if (!live && !isLive(trace)) return openChanged(text, false);
-    const next = !isLive(trace)
-      ? text
-      : live
-        ? restarted(text, description.free_play)
-        : withUntil(text, untilOf(shown));
+    const next = isLive(trace) ? withUntil(text, Math.max(untilOf(text), untilOf(scenario))) : text;
+    if (next === scenario) return;
+    if (!inRoom.reins.held) noteLostChanges(next);
+    if (!live && !isLive(trace)) return openChanged(next, atResult);
     if (!inRoom.reins.held) branches.opening(next);
     return session.open(next, true);
   }

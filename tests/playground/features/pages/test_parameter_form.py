@@ -10,7 +10,7 @@ import pytest
 from django.http import HttpResponse
 from django.test import Client
 
-from protocols import parse
+from protocols import catalogue, describe, parse
 from protocols.browser.stage_commands import nearest
 
 ORDERS = "byzantine-generals"
@@ -97,6 +97,24 @@ def test_changes_ride_along_and_those_that_no_longer_fit_are_told() -> None:
     assert shown(answer).endswith("&do=traitor:2:flip")
     assert answer.context["problem"]["dropped"] == ["do=traitor:6:flip"]
     assert answer.context["form"].changes == ["traitor:2:flip"]
+
+
+@pytest.mark.parametrize("slug", catalogue())
+def test_the_form_of_every_protocol_carries_the_faults_and_requests(slug: str) -> None:
+    scenario = max(
+        (parse(one["query"]) for one in describe(slug)["presets"]), key=lambda s: len(s.do)
+    )
+    answer = Client(headers={"host": "localhost"}).get(f"/{slug}/parameters/?{scenario.query}")
+    carried = re.findall(r'name="do" value="([^"]*)"', answer.content.decode())
+    assert shown(answer) == scenario.text
+    assert [html.unescape(one) for one in carried] == [str(one) for one in scenario.do]
+
+
+def test_every_change_that_fits_is_kept_among_many_that_do_not() -> None:
+    changes = [f"drop:{node}~1.Order.{nth}" for nth in range(2, 102) for node in (2, 6)]
+    answer = ask("n=4&do=" + "&do=".join(changes))
+    assert set(answer.context["form"].changes) == set(changes[::2])
+    assert answer.context["problem"]["dropped"] == [f"do={one}" for one in changes[1::2]]
 
 
 def test_an_unknown_protocol_has_no_form() -> None:
