@@ -73,7 +73,7 @@ def lay_out(state: ViewState, whole: bool) -> Body:
             x = xs.get(start, left)
             box = (x + 1, tops[row.key], max(2, xs[end] - x - 2), height)
             groups[parts.cell_id((row.key, column))] = parts.cell_group(cell, name, box, 11)
-    return Body(groups, xs[NOW], bottom)
+    return Body(groups, xs[NOW], bottom + parts.LINE_PX)
 
 
 def _bar(row: ShownRow, column: Any) -> Bar:
@@ -119,12 +119,26 @@ def _distances(bars: list[Bar], labelled: list[Bar], room: float, tall: bool) ->
 
 
 def _axis_group(xs: dict[Instant, int], bottom: int, first: int) -> Group:
-    """A line and a number for each tick that has room for one, to the right of `first`."""
-    shapes: list[parts.Shape] = [small(0, 7, "tick", "start"), small(xs[NOW] + 4, 7, "now", "end")]
+    """A line and a number for each tick that has room for one, to the right of `first`.
+
+    A tick in which an interval begins and ends has a width: it gets a line at each side, and a
+    bracket under its number.
+    """
+    shapes: list[parts.Shape] = [
+        small(0, 7, "tick", "start"),
+        small(xs[NOW], bottom + parts.LINE_PX / 2, "ticks not to scale", "end"),
+        small(xs[NOW] + 4, 7, "now", "end"),
+    ]
+    places = defaultdict(list)
+    for (tick, _), x in xs.items():
+        places[tick].append(x)
     free = xs[NOW] - widest(["now"])
-    for (tick, count), x in xs.items():
-        half = widest([str(tick)]) / 2
-        if not count and first <= x - half and x + half <= free:
-            shapes += [Line(x, 15, x, bottom, "line", 1), small(x, 7, str(tick))]
-            free = x - half - 5
+    for tick, own in places.items():
+        start, end, half = min(own), max(own), widest([str(tick)]) / 2
+        middle = (start + end) / 2
+        if tick != NOW[0] and first <= middle - half and middle + half <= free:
+            shapes += [Line(x, 15, x, bottom, "line", 1) for x in sorted({start, end})]
+            shapes += [Line(start, 15, end, 15, "muted", 1)] if start < end else []
+            shapes.append(small(middle, 7, str(tick)))
+            free = middle - half - 5
     return Group(0, 0, tuple(shapes))
