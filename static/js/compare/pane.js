@@ -75,6 +75,7 @@ export function createPane(side, scenario, hands) {
       if (link === "open") pane.trace = { ...pane.trace, revision: 0 };
       hands.link(link, loss);
     },
+    onSilence: (silent) => hands.link(silent ? "lost" : "open"),
   });
 
   const diagram = createDiagram(picture, {

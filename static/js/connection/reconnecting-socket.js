@@ -17,6 +17,9 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {(frame: any) => void} onFrame
  * @property {(link: "connecting" | "open" | "lost", loss?: {wait: number, code: number}) => void}
  *   onLink how it stands; a loss with how long until the next try, in ms, and the code of the close
+ * @property {(silent: boolean) => void} [onSilence] with it, a command that is not answered in `ANSWER_MS` starts
+ *   a second connection; told false if the first one answers after all
+ * @property {(frame: any) => boolean} [isFollowed] whether another frame is expected after this one
  * @property {(code: number) => boolean} [final] closed so, nobody is to knock again
  * @property {() => number} [random]
  */
@@ -30,6 +33,9 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {number} heard when the server last said anything
  * @property {number | null} pinged when a ping was sent, if nothing has been heard since
  * @property {ReturnType<typeof setTimeout> | undefined} timer
+ * @property {ReturnType<typeof setTimeout> | undefined} deadline of the answer that is expected
+ * @property {boolean} silent the deadline has passed
+ * @property {Wire | null} spare the second connection
  */
 
 const OPEN = 1;
@@ -40,6 +46,7 @@ const FULL_MS = 5_000;
 const RESTART_MS = 1_000;
 const QUIET_MS = 12_000;
 const PONG_MS = 8_000;
+const ANSWER_MS = 2_000;
 
 /** How long to wait before the n-th try: doubling, with jitter so that a class does not stampede.
  * @param {number} attempt @param {number} random in [0, 1) @param {number} code of the close */
@@ -63,6 +70,7 @@ export function createReconnectingSocket(options) {
   /** @type {Client} */
   const client = {
     options, wire: null, pending: [], sent: 0, attempt: 0, heard: Date.now(), pinged: null, timer: undefined,
+    deadline: undefined, silent: false, spare: null,
   };
   const heartbeat = setInterval(() => watch(client), BEAT_MS);
   if (!options.idle) connect(client);
@@ -107,8 +115,49 @@ function command(client, what) {
 }
 
 /** @param {Client} client @param {Command} next */
-function transmit({ wire }, next) {
-  if (wire && wire.readyState === OPEN) wire.send(JSON.stringify(next));
+function transmit(client, next) {
+  const { wire } = client;
+  if (wire?.readyState !== OPEN) return;
+  wire.send(JSON.stringify(next));
+  if (!next.ping) expectAnswer(client);
+}
+
+/** After sleep or a change of network, a connection can be dead without closing. Half-way to the deadline a
+ * ping tells that from a command that only takes long. @param {Client} client */
+function expectAnswer(client) {
+  if (!client.options.onSilence || client.deadline !== undefined || client.wire?.readyState !== OPEN) return;
+  client.deadline = setTimeout(() => {
+    client.deadline = setTimeout(() => connectSpare(client), ANSWER_MS / 2);
+    transmit(client, numbered(client, { ping: true }));
+  }, ANSWER_MS / 2);
+}
+
+/** The connection on which the server speaks first is kept. A slow server answers on the old one, and so
+ * does not have to simulate the run again. @param {Client} client */
+function connectSpare(client) {
+  if (!client.silent) client.options.onSilence?.(true);
+  const spare = client.options.connect();
+  Object.assign(client, { silent: true, spare });
+  spare.addEventListener("message", () => {
+    if (client.spare !== spare) return;
+    client.spare = null;
+    hangUp(client);
+    adopt(client, spare);
+    opened(client);
+  });
+  spare.addEventListener("close", () => {
+    if (client.spare !== spare) return;
+    client.spare = null;
+    client.deadline = setTimeout(() => connectSpare(client), ANSWER_MS);
+  });
+}
+
+/** @param {Client} client */
+function stopExpecting(client) {
+  const { spare } = client;
+  clearTimeout(client.deadline);
+  Object.assign(client, { deadline: undefined, silent: false, spare: null });
+  spare?.close();
 }
 
 /** @param {Client} client */
@@ -117,7 +166,11 @@ function connect(client) {
   clearTimeout(client.timer);
   if (client.wire) return;
   options.onLink("connecting");
-  const wire = options.connect();
+  adopt(client, options.connect());
+}
+
+/** @param {Client} client @param {Wire} wire */
+function adopt(client, wire) {
   const mine = (/** @type {(event: any) => void} */ act) => (/** @type {Event} */ event) => {
     if (client.wire === wire) act(event);
   };
@@ -143,6 +196,7 @@ function opened(client) {
 function closed(client, code) {
   const { options } = client;
   client.wire = null;
+  stopExpecting(client);
   const wait = backoff(client.attempt, (options.random ?? Math.random)(), code);
   options.onLink("lost", { wait, code });
   if (options.final?.(code)) return;
@@ -152,9 +206,14 @@ function closed(client, code) {
 
 /** @param {Client} client @param {string} data */
 function hear(client, data) {
+  const { options, silent } = client;
+  const frame = JSON.parse(data);
   client.heard = Date.now();
   client.pinged = null;
-  client.options.onFrame(JSON.parse(data));
+  stopExpecting(client);
+  if (silent) options.onSilence?.(false);
+  options.onFrame(frame);
+  if (client.pending.length > 0 || options.isFollowed?.(frame)) expectAnswer(client);
 }
 
 /** @param {Client} client @param {string} id */
@@ -188,6 +247,7 @@ function lose(client) {
 /** @param {Client} client */
 function hangUp(client) {
   clearTimeout(client.timer);
+  stopExpecting(client);
   const old = client.wire;
   client.wire = null;
   old?.close();

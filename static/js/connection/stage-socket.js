@@ -23,6 +23,7 @@ import { openConnection } from "./transport.js";
  * @property {(fault: ServerFault) => void} onFault
  * @property {(link: "connecting" | "open" | "lost", loss?: {wait: number, code: number}) => void}
  *   onLink how it stands; a loss with how long until the next try, in ms, and the code of the close
+ * @property {(silent: boolean) => void} [onSilence] an answer is overdue; false: it has come on the same connection
  * @property {() => number} [random]
  */
 
@@ -36,6 +37,7 @@ export function createStageSocket(options) {
   const line = createReconnectingSocket({
     connect: () => (options.connect ?? stageWire)(options.origin),
     onFrame: (frame) => hearStage(options, line, frame), onLink: options.onLink,
+    onSilence: options.onSilence, isFollowed: ({ ack, trace }) => Boolean(ack || (trace && !trace.done)),
     random: options.random, idle: options.idle,
     greet: (pending, number) => (pending[0] && "open" in pending[0] ? pending
       : [number(line.client, { open: options.opening() }), ...pending]),

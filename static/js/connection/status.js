@@ -10,8 +10,11 @@ import { CLOSE_CODES } from "../wire.js";
 
 const WORKS = "You can still play and read this run. Your changes are sent when the connection is back.";
 const LOST = ["The connection is lost.", WORKS];
+/** The connection is open, but an answer is overdue. No close has this code. @type {Loss} */
+const SILENCE = { wait: 0, code: -1 };
 /** @type {Map<number, string[]>} */
 const REASONS = new Map([
+  [SILENCE.code, ["The server does not answer.", WORKS]],
   [CLOSE_CODES.flood, ["The server closed the connection because this page sent too many requests.", WORKS]],
   [CLOSE_CODES.full, ["The server is full: as many people are here as it can serve.",
     "This page connects as soon as somebody leaves."]],
@@ -65,7 +68,7 @@ export function createConnectionBanner(banner, retry, patience = 1_200) {
     code = loss?.code ?? code;
     count();
     if (link === "lost") clock = setInterval(count, 1000);
-    if (banner.hidden) soon = setTimeout(appear, patience);
+    if (banner.hidden) soon = setTimeout(appear, loss === SILENCE ? SETTLED_MS : patience);
     else appear();
     return undefined;
   }
@@ -101,8 +104,10 @@ export function createStatus(toast, retry) {
     const close = /** @type {Element} */ (target).closest("[data-dismiss]");
     close?.closest(".notice")?.remove();
   });
+  const link = createConnectionBanner(byId("connection"), retry);
   return {
-    link: createConnectionBanner(byId("connection"), retry),
+    link,
+    silence: (/** @type {boolean} */ silent) => (silent ? link("lost", SILENCE) : link("open")),
     broke: (/** @type {Fault} */ what) => {
       show(byId("loading"), false);
       fault(what);

@@ -58,6 +58,7 @@ const socket = createStageSocket({
     if (link === "open") session.connected();
     status.link(link, loss);
   },
+  onSilence: status.silence,
 });
 
 const diagram = createDiagram(byId("diagram"), {

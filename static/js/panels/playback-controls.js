@@ -20,7 +20,7 @@ import { svg } from "../ui/svg.js";
 export function createPlaybackControls(store, player) {
   listenToControls(player);
   store.watch(["trace", "spoilers"], drawMarks);
-  store.watch(["trace", "count", "tick", "playing"], drawPlace);
+  store.watch(["trace", "count", "tick", "playing", "link"], drawPlace);
   store.watch(["playing", "trace", "count"], (state) => drawPlay(state.playing, isAtEnd(state)));
   store.watch(["speed"], (state) => void (inputById("speed").value = String(state.speed)));
 }
@@ -51,10 +51,10 @@ function drawMarks({ trace, spoilers }) {
 }
 
 /** @param {State} state */
-function drawPlace({ trace, count, tick, playing }) {
+function drawPlace({ trace, count, tick, playing, link }) {
   const last = trace.events.at(-1)?.at ?? 0;
   const waits = isAtEnd({ trace, count }) || (trace.done && count >= trace.events.length);
-  const activity = !playing ? "paused" : waits ? "waiting" : "running";
+  const activity = !playing ? "paused" : link === "lost" ? "reconnecting" : waits ? "waiting" : "running";
   const text = isLive(trace) ? `Tick ${tick}, ${activity}`
     : `Tick ${trace.events[count - 1]?.at ?? 0}${trace.done ? ` of ${last}` : ""}`;
   drawPosition({ count, length: trace.events.length }, text, positionText(trace, count));

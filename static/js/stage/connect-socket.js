@@ -30,5 +30,9 @@ export function connectSocket({ store, toast, status, connect, idle, onFault = s
       status.link(link, loss);
       store.set({ link });
     },
+    onSilence: (silent) => {
+      status.silence(silent);
+      store.set({ link: silent ? "lost" : "open" });
+    },
   });
 }

@@ -118,3 +118,68 @@ test("faults of the server and traces are handed on", () => {
   assert.deepEqual(told.slice(-2).map(([what]) => what), ["fault", "trace"]);
   socket.close();
 });
+
+/** A socket whose run has arrived, and which has just sent a change. */
+function afterChange() {
+  const silences = [];
+  const { socket, peers } = stand({ onSilence: (silent) => silences.push(silent) });
+  peers[0].open();
+  peers[0].say({ ack: { id: "c1", revision: 1 } });
+  peers[0].say({ trace: { done: true } });
+  socket.add("heal@1");
+  return { socket, peers, silences };
+}
+
+/** @param {number} ms */
+function wait(ms) {
+  for (let passed = 0; passed < ms; passed += 100) mock.timers.tick(100);
+}
+
+test("a change that is not answered in two seconds is sent on a new connection", () => {
+  const { socket, peers, silences } = afterChange();
+  wait(1_900);
+  assert.deepEqual([peers.length, silences], [1, []]);
+  wait(100);
+  assert.deepEqual([peers.length, silences], [2, [true]]);
+  peers[1].open();
+  peers[1].say({ hello: {} });
+  assert.deepEqual(peers[1].heard.map((one) => one.open ?? one.add), [OPENING, "heal@1"]);
+  assert.equal(peers[0].readyState, 3);
+  socket.close();
+});
+
+test("a run that stops arriving half-way is noticed too, and a failed second connection is tried again", () => {
+  const { socket, peers, silences } = afterChange();
+  peers[0].say({ ack: { id: "c2", revision: 2 } });
+  peers[0].say({ trace: { done: false } });
+  wait(2_000);
+  peers[1].drop();
+  wait(2_000);
+  assert.deepEqual([peers.length, silences], [3, [true]]);
+  socket.close();
+  assert.equal(peers[2].readyState, 3);
+});
+
+test("a slow server keeps its connection, and is not asked for the run again", () => {
+  const { socket, peers, silences } = afterChange();
+  wait(5_000);
+  peers[1].open();
+  peers[0].say({ ack: { id: "c2", revision: 2 } });
+  peers[0].say({ trace: { done: true } });
+  wait(5_000);
+  assert.deepEqual(silences, [true, false]);
+  assert.deepEqual(peers.map(({ readyState }) => readyState), [1, 3]);
+  assert.deepEqual(peers[1].heard, []);
+  socket.close();
+});
+
+test("a long command is no silence while pings are answered, here with a round trip of 0.8 s", () => {
+  const { socket, peers, silences } = afterChange();
+  for (let round = 0; round < 10; round += 1) {
+    wait(1_800);
+    assert.equal(peers[0].heard.pop().ping, true);
+    peers[0].say({ pong: {} });
+  }
+  assert.deepEqual([peers.length, silences], [1, []]);
+  socket.close();
+});
