@@ -18,7 +18,7 @@
  * @property {Story} story
  * @property {number} count how many events lie before the playhead
  * @property {import("./run/state.js").State} now the state after them
- * @property {number} tick at the playhead, which may be between two events
+ * @property {number} tick now; in a live run it may be between two events
  * @property {boolean} playing also while a live run waits for the user
  * @property {boolean} full the link has reached a limit
  * @property {number} speed

@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support.browser.live import RAFT, changes, leader, pause, play, reach_tick, tick
 from tests.support.browser.stage import Stage, choose, promised
+from tests.support.browser.wire import Wire
 
 LECTURE_CLICKS_MAX = 18
 CHROMIUM_ENTRIES_MAX = 50
@@ -121,6 +122,53 @@ def test_an_idle_run_waits_and_replays_a_change_of_its_past(page: Page):
     expect(page.locator("#place")).to_have_text("Tick 0, running")
 
 
+def test_bar_diagram_and_actions_agree_on_a_tick_without_events(page: Page):
+    stage = Stage(page).open("/bully/?live=1&until=200&do=crash:1@0&do=recover:1@190#e=0")
+    stage.seek(sum(event.at < 190 for event in promised(stage.text()).events))
+    last_event = tick(page)
+    page.locator("#speed").select_option("0.25")
+    page.locator("#play").click()
+    reach_tick(page, last_event + 5)
+    page.locator("#play").click()
+    expect(page.locator("#place")).to_contain_text("paused")
+    now = tick(page)
+    expect(page.locator(".dg-pointer")).to_have_text(str(now))
+    stage.seize("2")
+    expect(page.locator("#selected-kind")).to_have_text(f"Node, tick {now}")
+    expect(page.locator("#actions-when")).to_have_text(f"Takes effect at tick {now + 1}.")
+    page.keyboard.press("Escape")
+    stage.after(page.get_by_role("button", name="Restart Node 1").click)
+    assert f"recover:1@{now + 1}" in stage.changes()
+    assert tick(page) == now + 1
+    stage.after(page.locator("#undo").click)
+    assert tick(page) == now + 1
+    expect(page.locator(".dg-pointer")).to_have_text(str(now + 1))
+    expect(page.locator("#toasts > *")).to_have_count(0)
+
+
+@pytest.mark.parametrize("link", ["pbft/?live=1", "hotstuff/?views=14&live=1"])
+def test_a_traitor_starts_now_in_a_protocol_that_keeps_going(page: Page, link: str):
+    stage = Stage(page).open(f"/{link}#e=0")
+    stage.seek(sum(event.at <= 10 for event in promised(stage.text()).events))
+    now = tick(page)
+    stage.after(page.locator('#diagram .node-control[data-node="2"]').click)
+    assert re.fullmatch(rf"traitor:2:\w+@{now + 1}", *stage.changes())
+    assert tick(page) == now + 1
+    expect(page.locator("#toasts > *")).to_have_count(0)
+
+
+@pytest.mark.timeout(300)
+def test_at_the_limit_of_events_nothing_can_be_requested_or_crashed(page: Page):
+    page.goto("/raft/?n=5&t=6&h=3&seed=8&live=1&until=6830#e=60000")
+    expect(page.locator("#cut")).to_contain_text("This run has stopped", timeout=200_000)
+    expect(page.locator("#usual-request")).to_be_disabled()
+    expect(page.get_by_role("button", name="Crash S1")).to_be_disabled()
+    page.keyboard.press("r")
+    Stage(page).head("s1").press("x")
+    expect(page.locator("#toasts")).to_contain_text("the run has reached its limit")
+    assert changes(page) == []
+
+
 def test_changes_are_listed_in_the_order_of_time(page: Page):
     changes = ["crash:2@19", "drop:4~5.Election", "crash:1@100", "request:4:elect@30"]
     stage = Stage(page).open("/bully/?live=1&until=110&do=" + "&do=".join(changes))
@@ -175,6 +223,25 @@ def test_the_address_is_written_at_an_action_a_pause_and_on_leaving_but_not_whil
     page.go_back()
     reach_tick(page, reached)
     expect(page.locator("#place")).to_contain_text("paused")
+
+
+@pytest.mark.parametrize("connection", ["dead", "slow"])
+def test_an_unanswered_action_waits_in_its_tick_and_is_not_blamed(page: Page, connection: str):
+    wire, stage = Wire(page), Stage(page)
+    play(page)
+    first = leader(page)
+    wire.hold(also_new=connection == "slow")
+    stage.head(first).press("x")
+    clicked = tick(page)
+    if connection == "slow":
+        expect(page.locator("#connection")).to_contain_text("The server does not answer.")
+        expect(page.locator("#place")).to_have_text(f"Tick {clicked}, reconnecting")
+        wire.release()
+    expect(stage.head(first)).to_have_attribute("data-status", "down")
+    expect(page.locator("#connection")).to_be_hidden()
+    assert changes(page) == [f"crash:{first}@{clicked + 1}"]
+    reach_tick(page, clicked + 60)
+    expect(page.locator("#toasts > *")).to_have_count(0)
 
 
 def test_a_full_link_offers_to_start_again(page: Page):

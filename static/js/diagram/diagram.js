@@ -52,7 +52,7 @@ import { isPrinted } from "./before-and-after-print.js";
 import { createViewport } from "./scrolling.js";
 import { hasNodeControls, hasRingAndSwitch } from "./controls/quick-actions.js";
 import { countAt } from "../player/playback.js";
-import { shiftOf } from "../run/causal-steps.js";
+import { flagOf, shiftOf } from "../run/causal-steps.js";
 import { stateAt } from "../run/messages-and-faults.js";
 import { setAttributes, textMeasure } from "../ui/svg.js";
 
@@ -191,7 +191,8 @@ export function createDiagram(root, callbacks = {}) {
     const before = view.count;
     // After an action the playhead stops only until the consequences have arrived.
     const waits = rate === 0 && marks.live && !marks.done;
-    const turned = count !== before || (rate !== view.rate && !waits) || spot?.tick !== view.spot?.tick;
+    const otherFlag = rate === 0 && flagOf(marks, view) !== flagOf(marks, { count, fraction, spot: spot ?? null });
+    const turned = count !== before || (rate !== view.rate && !waits) || spot?.tick !== view.spot?.tick || otherFlag;
     const shifted = spot?.place !== view.spot?.place;
     Object.assign(view, { count, fraction, rate, spot: spot ?? null });
     // Scrolling comes first, or a jump would draw the old place and then the new one.

@@ -1,5 +1,5 @@
 // All actions for the selected thing, and what the menu says about it.
-import { nextTick, tickOfChange } from "./intervention.js";
+import { nextTick, tickOfChange, withinLimit } from "./intervention.js";
 import { messageActions } from "./message-actions.js";
 import { nodeActions } from "./node-actions.js";
 import { bandActions, gapActions, partitionAt, partitionSpan, partitionTitle } from "./partition-actions.js";
@@ -21,7 +21,10 @@ export function viewFor(held, view) {
 }
 
 /** @param {Held} held @param {View} view @returns {Action[]} */
-export function actionsFor(held, view) {
+export const actionsFor = (held, view) => allActions(held, view).map((action) => withinLimit(action, view));
+
+/** @param {Held} held @param {View} view @returns {Action[]} */
+function allActions(held, view) {
   if (held.type === "gap") return gapActions(held.side, view);
   if (held.type === "node") return nodeActions(held.id, view);
   const node = held.type === "event" && view.trace.events[held.seq]?.node;
@@ -35,7 +38,7 @@ export function actionsFor(held, view) {
 /** What the menu says of the thing in hand. @param {Held} held @param {View} view */
 export function describeSelected(held, view) {
   const { trace, story, description } = view;
-  if (held.type === "node") return { title: nodeTitle(trace, held.id), text: tickOfChange(view, true) };
+  if (held.type === "node") return { title: nodeTitle(trace, held.id), text: tickOfChange(view, held.id) };
   if (held.type === "gap") return { title: "Partition", text: tickOfChange(view) };
   const band = held.type === "band" ? partitionAt(view, held.seq) : undefined;
   if (band) return { title: partitionTitle(band, trace), text: `Lasts ${partitionSpan(band)}.` };

@@ -67,10 +67,36 @@ function isLate({ trace, next }) {
   return trace.done && !trace.header?.live && next > last;
 }
 
+/** Whether a limit stops the run before a change at the playhead would take effect.
+ * @param {Pick<View, "trace" | "next">} view */
+export function isPastLimit({ trace: { report }, next }) {
+  return Boolean(report?.end?.reason?.startsWith("limit:")) && next > report?.end.at;
+}
+
+/** The action, with a reason against it if it would take effect after a limit has stopped the run.
+ * @param {Action} action @param {View} view @returns {Action} */
+export function withinLimit(action, view) {
+  if (action.reason || !isPastLimit(view)) return action;
+  const values = Object.fromEntries((action.fields ?? []).map(({ name, value }) => [name, value]));
+  const isNow = action.change(values).add?.includes(`@${view.next}`);
+  return isNow ? { ...action, reason: "the run has reached its limit" } : action;
+}
+
+/** When a node that becomes a traitor begins to lie, as the end of the intervention's text. In a live run
+ * that keeps going it is the next tick. In an agreement that runs once, in rounds, or that has no
+ * further message from the node, it is the start.
+ * @param {string} id @param {View} view @returns {string} */
+export function startOfLies(id, view) {
+  const { trace, story, next } = view;
+  if (!trace.header?.live || trace.header.rounds || next === 0 || isPastLimit(view)) return "";
+  const goesOn = trace.events[0]?.button || trace.report?.end?.reason === "horizon";
+  return goesOn || story.messages.some(({ from, sentAt }) => from === id && sentAt >= next) ? `@${next}` : "";
+}
+
 /** When a change at the playhead takes effect.
- * @param {View} view @param {boolean} [ofNode] a node's actions include its lies, which change the past */
-export function tickOfChange(view, ofNode = false) {
-  const lies = ofNode && view.next > 0 && !whyNoSuchFault(view.description, "traitor");
+ * @param {View} view @param {string | null} [node] whose actions include its lies, which may change the past */
+export function tickOfChange(view, node = null) {
+  const lies = node && view.next > 0 && !whyNoSuchFault(view.description, "traitor") && !startOfLies(node, view);
   const when = `${lies ? "Lies apply from the start. Other changes take" : "Takes"} effect at tick ${view.next}`;
   return isLate(view) ? `${when}, after the last event. Step back to act earlier.` : `${when}.`;
 }
@@ -81,7 +107,7 @@ export function lateHelp(view) {
   return isLate(view) ? `at tick ${view.next}` : undefined;
 }
 
-/** The first tick that lies wholly after the playhead. @param {number} count @param {Now} now */
+/** The first tick that lies wholly after the playhead. @param {number} count @param {{at: number}} now */
 export function nextTick(count, now) {
   return count === 0 ? now.at : now.at + 1;
 }

@@ -1,6 +1,6 @@
 // What can be done to a node.
 import {
-  additionOf, inForce, isDuring, lateHelp, undoAction, whyNoSuchFault, withUndo,
+  additionOf, inForce, isDuring, lateHelp, startOfLies, undoAction, whyNoSuchFault, withUndo,
 } from "./intervention.js";
 import { isolate } from "./partition-actions.js";
 import { REAL_SPEED } from "../run/hardware-faults.js";
@@ -117,7 +117,8 @@ function mergedPause(trace, id, from, to) {
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */
-function traitor(id, { trace, description, next }) {
+function traitor(id, view) {
+  const { trace, description, next } = view;
   const held = inForce(trace, `traitor:${id}:`);
   const start = `traitor:${id}:`;
   /** @type {Action} */
@@ -125,8 +126,8 @@ function traitor(id, { trace, description, next }) {
     id: "traitor", label: held.length ? "Choose another strategy" : "Make it lie",
     key: held.length ? undefined : "T",
     reason: whyNoSuchFault(description, "traitor"),
-    fields: [strategyField(description), whenField(next)],
-    change: ({ strategy, when }) => ({ add: `${start}${strategy}${when}`, remove: held }),
+    fields: [strategyField(description), whenField(next, startOfLies(id, view))],
+    change: ({ strategy, when }) => ({ add: `${start}${strategy}${when && `@${next}`}`, remove: held }),
   };
   return withUndo(action, "Make it honest again", held);
 }
@@ -149,11 +150,11 @@ function strategyField({ strategies = [], default_strategy: usual }) {
   return { name: "strategy", label: "Strategy", type: "choice", value, choices };
 }
 
-/** @param {number} next @returns {Field} */
-function whenField(next) {
+/** @param {number} next @param {string} value @returns {Field} */
+function whenField(next, value) {
   const choices = [{ value: "", label: "from the start" }];
   if (next > 0) choices.push({ value: `@${next}`, label: `from now on (tick ${next})` });
-  return { name: "when", label: "When", type: "choice", value: "", choices };
+  return { name: "when", label: "When", type: "choice", value, choices };
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */

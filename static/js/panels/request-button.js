@@ -1,17 +1,20 @@
 // The button for the protocol's usual request in a live run. Python sends its label and its next
 // requests beside the events.
+import { isPastLimit } from "../interventions/intervention.js";
 import { isLive } from "../player/live.js";
 import { viewOf } from "../player/session.js";
 import { interventionsOf } from "../text/run-names.js";
 import { byId, set, setText, show } from "../ui/dom.js";
 
-/** @param {import("../store.js").State} state */
-function buttonAt({ trace, count }) {
+/** @param {import("../interventions/intervention.js").View} view */
+function buttonAt(view) {
+  const { trace, count } = view;
   const { events } = trace;
   if (!isLive(trace) || !events[0]?.button) return undefined;
   let seq = Math.max(count - 1, 0);
   while (!events[seq]?.button) seq -= 1;
-  return events[seq].button;
+  const { button } = events[seq];
+  return button && isPastLimit(view) ? { ...button, do: [], why_not: "The run has reached its limit." } : button;
 }
 
 /** Each click counts, also within one tick and before the server has answered.
@@ -36,7 +39,7 @@ export function createRequestButton(store, act) {
   let clicked = [];
 
   function send() {
-    const offered = buttonAt(store.get())?.do ?? [];
+    const offered = buttonAt(viewOf(store))?.do ?? [];
     if (offered.length === 0) return;
     const add = nextRequest(offered, viewOf(store).next, clicked, interventionsOf(store.get().scenario));
     clicked.push(add);
@@ -47,8 +50,8 @@ export function createRequestButton(store, act) {
   store.watch(["scenario"], ({ scenario }) => {
     clicked = clicked.slice(clicked.findLastIndex((one) => interventionsOf(scenario).includes(one)) + 1);
   });
-  store.watch(["trace", "count"], (state) => {
-    const button = buttonAt(state);
+  store.watch(["trace", "count", "tick"], () => {
+    const button = buttonAt(viewOf(store));
     show(element, button !== undefined);
     if (!button) return;
     const possible = button.do.length > 0;

@@ -6,7 +6,8 @@ import { countAfterAction } from "./after-change.js";
 
 /** Where to stand: after so many events, where most is to be seen, where we stood before, after an action, or at a message. */
 /** @typedef {number | "best" | Stand | Action | {message: string, arrived?: string}} Wanted */
-/** @typedef {{events: WireEvent[], count: number, unless?: boolean}} Stand unless something is broken */
+/** @typedef {{events: WireEvent[], count: number, tick?: number, unless?: boolean}} Stand unless something is
+ * broken; in a live run, the tick may be later than that of the last event */
 /** @typedef {import("./after-change.js").Position & {added: string[]}} Action */
 
 /** No query is longer: the server would not read it. */
@@ -85,8 +86,9 @@ export function countToShow(wanted, events, asked) {
   }
   const { count, events: before, unless } = wanted;
   if (unless && events.some(isViolation)) return bestCount(events);
-  if (before.slice(0, count).every((event, seq) => same(event, events[seq]))) return count;
-  const tick = before[count - 1]?.at ?? 0;
+  const last = before[count - 1]?.at ?? 0;
+  const { tick = last } = wanted;
+  if (tick === last && before.slice(0, count).every((event, seq) => same(event, events[seq]))) return count;
   const later = events.findIndex((event) => event.at > tick);
   return later < 0 ? events.length : later;
 }

@@ -6,6 +6,10 @@
  * Only a live run slows down there, so that one sees its timeouts run down.
  */
 
+import { fractionAtTick } from "../run/ticks.js";
+
+export { tickAt } from "../run/ticks.js";
+
 /** Places on the axis passed in one second at speed 1. */
 export const PACE = 64;
 /** From this pace on (places per millisecond) the view glides along, so every frame is needed. */
@@ -16,6 +20,8 @@ const LIVE_GLANCE = 50;
 /** At speed 1 a tick of a live run takes at least so long; a long time without events is cut short. */
 const LIVE_SECONDS = { tick: 0.25, gap: 2 };
 const FRAME = 17;
+/** A playhead that must stay within a tick goes through this share of it. */
+const HELD_TICK_SHARE = 0.99;
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8];
 
 /**
@@ -48,13 +54,6 @@ export function fractionAt(times, count, place) {
   const from = count > 0 ? times[count - 1] : 0;
   const span = times[count] - from;
   return span > 0 ? Math.min(Math.max((place - from) / span, 0), 0.9999) : 0;
-}
-
-/** The tick at the playhead, with its fraction.
- * @param {{at: number}[]} events @param {number} count @param {number} fraction */
-export function tickAt(events, count, fraction) {
-  const from = events[count - 1]?.at ?? 0;
-  return from + fraction * ((events[count]?.at ?? from) - from);
 }
 
 /** The places of a live run, moved apart where its ticks would pass too fast.
@@ -115,6 +114,7 @@ export function createPlayback({
   let playing = false;
   let last = 0;
   let withdraw = () => {};
+  let lastTick = () => Infinity;
 
   const rate = () => (playing ? (PACE * speed) / 1000 : 0);
   const start = (/** @type {number} */ n) => (n > 0 ? times[n - 1] : 0);
@@ -127,14 +127,24 @@ export function createPlayback({
 
   /** How fast the playhead moves in the diagram. It stands while it waits for events. */
   function drawnRate() {
-    if (count >= times.length) return 0;
+    if (count >= times.length || place >= lastPlace()) return 0;
     const span = times[count] - start(count);
     return span > 0 ? rate() * ((drawn[count] - (drawn[count - 1] ?? 0)) / span) : rate();
   }
 
+  /** The end of `lastTick` in a live run; Infinity if the playhead may go on. */
+  function lastPlace() {
+    const tick = lastTick();
+    if (!slowed || tick === Infinity) return Infinity;
+    let next = count;
+    while (slowed.events[next]?.at <= tick) next += 1;
+    if (next >= times.length) return Infinity;
+    return start(next) + fractionAtTick(slowed.events, next, tick + HELD_TICK_SHARE) * (times[next] - start(next));
+  }
+
   /** The place moves with the time. @param {number} now */
   function advance(now) {
-    const end = times.length > 0 ? times[times.length - 1] : 0;
+    const end = Math.min(times.length > 0 ? times[times.length - 1] : 0, Math.max(lastPlace(), place));
     place = Math.min(place + Math.max(now - last, 0) * rate(), end);
     last = now;
     count = Math.max(count, countAt(times, place));
@@ -211,6 +221,10 @@ export function createPlayback({
       if (playing) tell();
     },
     setTimes,
+    /** A live run does not play beyond the tick that this function returns. @param {() => number} tick */
+    holdAt: (tick) => {
+      lastTick = tick;
+    },
     /** Moves on as if so many more milliseconds had passed. */
     skip: (/** @type {number} */ ms) => {
       last -= ms;

@@ -6,7 +6,7 @@ import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import {
   AHEAD_TICKS, goesOn, isLive, playbackOptions, sameSettings, untilNeeded, untilOf, withoutUntil, withUntil,
 } from "./live.js";
-import { reduced, tickAt } from "./playback.js";
+import { reduced } from "./playback.js";
 import { scenariosBetween, takeArrived, withSent } from "./sent-changes.js";
 import { withChanges } from "./undo-history.js";
 import {
@@ -15,6 +15,7 @@ import {
 } from "./opening-position.js";
 import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
+import { fractionAtTick, tickNow } from "../run/ticks.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
 /** @typedef {import("../types.js").Trace} Trace */
@@ -67,6 +68,8 @@ export function createSession(parts, fragment) {
     sent: [], plays: false, extendsAfter: 0,
     follows: false, ignoresUntil: "", draw: () => drawNow(session, () => showEverywhere(session, session.trace)),
   };
+  // If playback went on until the server answers, an action would take effect in the past.
+  parts.playback.holdAt(() => Math.min(...session.sent.map(({ tick = Infinity }) => tick)));
   parts.store.watch(["playing"], () => writeAddressSoon(session));
   return {
     hear: (/** @type {FrameTrace} */ frame) => takeFrames(session, frame),
@@ -145,7 +148,7 @@ function showEverywhere(session, trace) {
   const before = store.get();
   const story = readStory(trace, before.story);
   if (isLive(trace)) prepareLive(session, trace);
-  const count = countIn(session, trace, before.count);
+  const { count, fraction, tick } = placeIn(session, trace, before.count);
   const { selection } = before;
   const lost = selection?.type === "message" && trace.done && !story.byName.has(selection.name);
   const held = lost ? null : selection;
@@ -155,7 +158,8 @@ function showEverywhere(session, trace) {
   playback.setTimes(diagram.times(), playbackOptions(trace));
   const onlyGrew = isLive(trace) && trace.events === before.trace.events && count === before.count;
   const moves = playback.playing ? count !== before.count && !session.follows : !onlyGrew;
-  if (moves) playback.seek(count);
+  const displaced = tick !== undefined && tick !== tickNow(trace, playback.count, playback.fraction);
+  if (moves || displaced) playback.seek(count, fraction);
   else if (count !== playback.count) playheadMoved(session, playback.count);
   if (session.plays && session.wanted === null) {
     session.plays = false;
@@ -217,8 +221,8 @@ function positionAfterAction(session, old, changes) {
 
 /** @param {Session} session @param {Trace} old @param {number} keep @returns {Wanted} */
 function positionInOtherRun(session, old, keep) {
-  const { count, description, playing } = session.parts.store.get();
-  if (isLive(old)) return { events: old.events, count };
+  const { count, tick, description, playing } = session.parts.store.get();
+  if (isLive(old)) return { events: old.events, count, tick };
   if (playing) return count;
   if (!session.untouched) return countAfterChange(old.events, keep, count);
   const asked = presetTick(description, old.header?.text);
@@ -226,20 +230,24 @@ function positionInOtherRun(session, old, keep) {
   return countWhenUntouched(old.events, count, asked);
 }
 
-/** @param {Session} session @param {Trace} trace @param {number} count */
-function countIn(session, trace, count) {
+/** Where the playhead goes. A changed live run keeps its tick if it can, also one without events.
+ * @param {Session} session @param {Trace} trace @param {number} count
+ * @returns {{count: number, fraction?: number, tick?: number}} */
+function placeIn(session, trace, count) {
   const { wanted } = session;
-  if (wanted === null || (isLive(trace) && isReplaced(session))) return Math.min(count, trace.events.length);
+  if (wanted === null || (isLive(trace) && isReplaced(session))) return { count: Math.min(count, trace.events.length) };
   const action = typeof wanted === "object" && "added" in wanted ? wanted : null;
   const arrived = typeof wanted === "number" ? trace.events.length >= wanted
     : action && hasEffectArrived(action, trace.events, action.added);
   if (arrived || trace.done) session.wanted = null;
   const { description } = session.parts.store.get();
   const shown = countToShow(wanted, trace.events, presetTick(description, trace.header?.text));
-  const tick = trace.events[shown - 1]?.at ?? 0;
-  const wentBack = action && session.wanted === null && tick < (action.events[action.count - 1]?.at ?? 0);
-  if (wentBack && isLive(trace)) session.parts.replayed?.(tick);
-  return shown;
+  const before = typeof wanted === "object" && "events" in wanted ? wanted.tick : undefined;
+  if (!isLive(trace) || before === undefined) return { count: shown };
+  const fraction = fractionAtTick(trace.events, shown, before + 0.5);
+  const tick = tickNow(trace, shown, fraction);
+  if (action && session.wanted === null && tick < before) session.parts.replayed?.(tick);
+  return { count: shown, fraction, tick };
 }
 
 /** @param {Session} session @param {Trace} trace */
@@ -253,7 +261,7 @@ function compareDigest(session, trace) {
 function playheadMoved(session, count, fraction = 0) {
   const { store } = session.parts;
   const { trace } = store.get();
-  const tick = Math.floor(tickAt(trace.events, count, fraction));
+  const tick = tickNow(trace, count, fraction);
   extendAhead(session, count);
   if (count === store.get().count) return store.set({ tick });
   store.set({ count, tick, now: stateAt(trace, count) });
@@ -278,7 +286,7 @@ export const isAtEnd = ({ trace, count }) => trace.done && !goesOn(trace) && cou
 /** What the actions are judged by. @param {Store} store @returns {import("../interventions/intervention.js").View} */
 export function viewOf(store) {
   const { trace, story, description, count, now, tick } = store.get();
-  return { trace, story, description, count, now, next: isLive(trace) && count > 0 ? tick + 1 : nextTick(count, now) };
+  return { trace, story, description, count, now, next: nextTick(count, { at: tick }) };
 }
 
 /** A person moved the playhead.
@@ -311,7 +319,7 @@ function act(session, { add, remove, also = [] }) {
   store.set({ fresh: false });
   const added = add === null ? also : [add, ...also];
   const until = untilForAction(session, Math.max(...added.map(tickOf)));
-  const change = { added, removed: remove };
+  const change = { added, removed: remove, tick: store.get().tick };
   if (until === null && added.length + remove.length === 1) {
     session.sent.push({ ...change, id: added.length ? socket.add(added[0]) : socket.remove(remove[0]) });
   } else {

@@ -3,11 +3,12 @@
  * length of the longest chain of causes before it.
  *
  * @typedef {import("../types.js").WireEvent} WireEvent
- * @typedef {{events: WireEvent[], scale: {steps: string[] | null}}} Marks what it reads of a layout
+ * @typedef {{events: WireEvent[], scale: {steps: string[] | null}, live?: boolean}} Marks what it reads of a layout
  * @typedef {"ticks"|"steps"} Axis
  */
 
 import { clocksOf } from "./clocks.js";
+import { tickNow } from "./ticks.js";
 
 /** From the events of one tick to those of the next, however long that takes. */
 export const STEP = 31;
@@ -30,10 +31,10 @@ export function stepAt(events, ids, seq) {
 }
 
 /** What the flag at the playhead says. @param {Marks} marks
- * @param {{count: number, spot: {tick: number}|null}} view */
-export function flagOf({ events, scale }, { count, spot }) {
+ * @param {{count: number, fraction?: number, spot: {tick: number}|null}} view */
+export function flagOf({ events, scale, live }, { count, fraction = 0, spot }) {
   if (scale.steps) return count > 0 ? stepAt(events, scale.steps, count - 1) : 0;
-  return spot?.tick ?? events[Math.min(count, events.length) - 1]?.at ?? 0;
+  return spot?.tick ?? tickNow({ events, header: { live } }, Math.min(count, events.length), fraction);
 }
 
 /** The causal step at the playhead, in words; empty while the axis shows ticks.

@@ -6,11 +6,12 @@
  * @typedef {import("../../interventions/intervention.js").View} View
  */
 
-import { additionOf, inForce, nextTick } from "../../interventions/intervention.js";
+import { inForce, nextTick, startOfLies, withinLimit } from "../../interventions/intervention.js";
 import { drop } from "../../interventions/message-actions.js";
 import { crash, recover } from "../../interventions/node-actions.js";
 import { heal } from "../../interventions/partition-actions.js";
 import { stateAt } from "../../run/state.js";
+import { tickNow } from "../../run/ticks.js";
 
 /** @param {DiagramView} view */
 const allowedFaults = ({ description, controls, faults }) =>
@@ -30,7 +31,8 @@ export function actionView(view, now = stateAt(view.trace, view.count)) {
   const { trace, story, description, count } = view;
   const menu = allowedFaults(view);
   if (!description || menu.length === 0) return null;
-  return { trace, story, description: { ...description, menu }, count, now, next: nextTick(count, now) };
+  const next = nextTick(count, { at: tickNow(trace, count, view.fraction) });
+  return { trace, story, description: { ...description, menu }, count, now, next };
 }
 
 /** The traitor switch where there may be traitors, else Crash. A node that is down has Restart.
@@ -38,11 +40,14 @@ export function actionView(view, now = stateAt(view.trace, view.count)) {
 export function nodeControl(id, view) {
   const { menu, default_strategy: strategy } = view.description;
   const down = view.now.nodes[id]?.up === false;
-  if (down && menu.includes("recover")) return recover(id, view)[0];
-  if (!menu.includes("traitor") || !strategy) return !down && menu.includes("crash") ? crash(id, view)[0] : null;
+  if (down && menu.includes("recover")) return withinLimit(recover(id, view)[0], view);
+  if (!menu.includes("traitor") || !strategy) {
+    return !down && menu.includes("crash") ? withinLimit(crash(id, view)[0], view) : null;
+  }
   const turned = inForce(view.trace, `traitor:${id}:`);
   if (turned.length === 0) {
-    return { id: "traitor", label: "Traitor?", checked: false, change: additionOf(`traitor:${id}:${strategy}`) };
+    const change = () => ({ add: `traitor:${id}:${strategy}${startOfLies(id, view)}`, remove: [] });
+    return { id: "traitor", label: "Traitor?", checked: false, change };
   }
   const remove = [...turned, ...inForce(view.trace, `say:${id}~`)];
   return { id: "traitor", label: "Traitor", checked: true, change: () => ({ add: null, remove }) };
@@ -55,4 +60,5 @@ export function messageControl(name, view) {
 }
 
 /** @param {View} view @returns {Action | null} */
-export const healControl = (view) => heal(view).find(({ id, reason }) => id === "heal" && !reason) ?? null;
+export const healControl = (view) =>
+  heal(view).find((action) => action.id === "heal" && !withinLimit(action, view).reason) ?? null;

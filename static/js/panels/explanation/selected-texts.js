@@ -29,7 +29,7 @@ export function subjectOf(state) {
       return message ? messageSubject(message, state) : null;
     }
     case "node": return {
-      kind: `Node, tick ${state.now.at}`, title: nodeTitle(trace, selection.id),
+      kind: `Node, tick ${state.tick}`, title: nodeTitle(trace, selection.id),
       text: statusSentence(state, selection.id),
       seq: trace.events.slice(0, count).findLastIndex((event) => event.node === selection.id && reasoned(event)),
       node: selection.id,
@@ -41,7 +41,7 @@ export function subjectOf(state) {
         seq: selection.seq, node: null } : null;
     }
     case "property": return propertySubject(state, selection.name);
-    default: return { kind: `Network, tick ${state.now.at}`, title: "Partition the network",
+    default: return { kind: `Network, tick ${state.tick}`, title: "Partition the network",
       text: "A partition divides the nodes into two groups that cannot reach each other.", seq: -1, node: null };
   }
 }
@@ -92,5 +92,5 @@ const reasoned = ({ why, kind }) => (Boolean(why) && !/^timer-(set|cancelled)/.t
 export function stateOfSubject(state, { seq }) {
   const { selection, trace } = state;
   if (seq < 0 || selection?.type === "node") return state;
-  return { ...state, count: seq + 1, now: stateAt(trace, seq + 1) };
+  return { ...state, count: seq + 1, tick: trace.events[seq].at, now: stateAt(trace, seq + 1) };
 }

@@ -87,11 +87,11 @@ export function createSelectedPanel(store, hands) {
       { class: "cause", "data-key": "cause" }, () => hands.visit(cause),
       el("b", {}, "1"), `Tick ${trace.events[cause].at}: ${trace.events[cause].text}`));
     const timed = ["node", "event", "gap"].includes(selection.type);
-    setText(byId("actions-when"), timed ? tickOfChange(viewFor(selection, viewOf(store)), selection.type !== "gap") : "");
+    setText(byId("actions-when"), timed ? tickOfChange(viewFor(selection, viewOf(store)), subject.node) : "");
     if (another || !list.querySelector("form")) listActions();
     const then = stateOfSubject(state, subject);
     fill(byId("node"), ...subject.node === null ? [] : [
-      el("h3", {}, `${nodeTitle(trace, subject.node)} at tick ${then.now.at}`), ...nodeDetails(then, subject.node)]);
+      el("h3", {}, `${nodeTitle(trace, subject.node)} at tick ${then.tick}`), ...nodeDetails(then, subject.node)]);
     fill(byId("selected-chain"), chainOf(state, subject.seq, {
       visit: hands.visit, redraw: () => draw(store.get()), showPast: () => store.set({ causality: true }),
     }));
@@ -110,7 +110,7 @@ export function createSelectedPanel(store, hands) {
     else if (!keyInActions(list, event)) return;
     event.stopPropagation();
   });
-  store.watch(["trace", "count", "selection", "clocks"], draw);
+  store.watch(["trace", "count", "tick", "selection", "clocks"], draw);
   return { close, open: listActions, focus: () => byId("selected-title").focus() };
 }
 
