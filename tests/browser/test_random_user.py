@@ -94,7 +94,7 @@ class RandomUser:
         if self.page.locator("#undo").is_enabled():
             link = self.stage.text()
             self.undo()
-            self.stage.after(self.page.go_forward)
+            self.submit(self.page.locator("#redo"))
             assert self.stage.text() == link
 
     def send_request(self) -> None:

@@ -3,6 +3,7 @@ import { nextClock } from "../diagram/draw/clock-labels.js";
 import { SPEEDS } from "../player/playback.js";
 import { keyEvents } from "../run/key-events.js";
 import { keyName } from "../ui/keyboard-layouts.js";
+import { isSpaceAfterClick } from "../ui/pointer-focus.js";
 
 /** @typedef {import("../store.js").Store} Store */
 
@@ -145,7 +146,7 @@ export function isForElement(target, word) {
   if (tagName === "INPUT" && TYPED.has(type)) return true;
   if (tagName === "INPUT" && type === "radio" && word.startsWith("Arrow")) return true;
   if (tagName === "INPUT" && type === "range") return /^(Arrow|Home|End)/.test(word);
-  return PRESSED.has(tagName) && (word === " " || word === "Enter");
+  return PRESSED.has(tagName) && (word === " " || word === "Enter") && !isSpaceAfterClick(word);
 }
 
 /**
