@@ -17,7 +17,7 @@ def test_the_switch_makes_a_general_lie_and_honest_again(page: Page):
     stage.after(switch.click)
     expect(switch).to_be_checked()
     expect(page.locator(".dg-arrow[data-lie]").first).to_be_attached()
-    assert stage.after(lambda: switch.press("Space")).changes() == []
+    assert stage.after(lambda: switch.press("Enter")).changes() == []
 
 
 @pytest.mark.parametrize("picture", ["#diagram", "#map"])

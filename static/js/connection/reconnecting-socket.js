@@ -83,7 +83,7 @@ export function createReconnectingSocket(options) {
       client.attempt = 0;
       for (const one of client.pending) transmit(client, one);
     },
-    retry: () => connect(client),
+    retry: () => (client.silent ? connectSpare(client) : connect(client)),
     /** Comes back at once: something is wrong with what was heard. */
     again: () => lose(client),
     /** Until the next `retry` there is nothing to say, so nothing is missing either. */
@@ -136,6 +136,7 @@ function expectAnswer(client) {
  * does not have to simulate the run again. @param {Client} client */
 function connectSpare(client) {
   if (!client.silent) client.options.onSilence?.(true);
+  stopExpecting(client);
   const spare = client.options.connect();
   Object.assign(client, { silent: true, spare });
   spare.addEventListener("message", () => {

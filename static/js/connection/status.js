@@ -14,7 +14,7 @@ const LOST = ["The connection is lost.", WORKS];
 const SILENCE = { wait: 0, code: -1 };
 /** @type {Map<number, string[]>} */
 const REASONS = new Map([
-  [SILENCE.code, ["The server does not answer.", WORKS]],
+  [SILENCE.code, ["The server does not answer.", "Your changes are kept, and the run goes on when it answers."]],
   [CLOSE_CODES.flood, ["The server closed the connection because this page sent too many requests.", WORKS]],
   [CLOSE_CODES.full, ["The server is full: as many people are here as it can serve.",
     "This page connects as soon as somebody leaves."]],

@@ -156,8 +156,10 @@ test("a run that stops arriving half-way is noticed too, and a failed second con
   peers[1].drop();
   wait(2_000);
   assert.deepEqual([peers.length, silences], [3, [true]]);
+  socket.retry();
+  assert.deepEqual(peers.map(({ readyState }) => readyState), [1, 3, 3, 0]);
   socket.close();
-  assert.equal(peers[2].readyState, 3);
+  assert.equal(peers[3].readyState, 3);
 });
 
 test("a slow server keeps its connection, and is not asked for the run again", () => {
