@@ -21,7 +21,7 @@ const withoutEffect = (trace) => trace.report?.ineffective ?? [];
 
 /** @param {Trace} trace before the change @param {string} text
  * @param {ParameterChange | null} earlier one whose notice is still shown @returns {ParameterChange} */
-export function parameterChange(trace, text, earlier) {
+function parameterChange(trace, text, earlier) {
   const all = trace.header?.do ?? [];
   const kept = new Set(interventionsOf(text));
   const idle = new Set(withoutEffect(trace).map((one) => one.text));
@@ -33,7 +33,7 @@ export function parameterChange(trace, text, earlier) {
 }
 
 /** Empty if all faults and requests still apply. @param {ParameterChange} change @param {Trace} trace after it */
-export function lostChangesText({ leftOut, effective }, trace) {
+function lostChangesText({ leftOut, effective }, trace) {
   const idle = withoutEffect(trace).filter(({ text }) => effective.has(text));
   const lists = [
     named("Left out", leftOut),
