@@ -67,6 +67,7 @@ export const ROOM_COMMANDS = /** @type {readonly string[]} */ ([
   "follow",
   "people",
   "show",
+  "extend",
   "add",
   "remove",
   "playhead",
@@ -1424,6 +1425,15 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * The room's live run with a higher `until`, and how far the projector has played it.
+ *
+ * @typedef {object} RoomExtend
+ * @property {string} scenario
+ * @property {number} count
+ * @property {number} [fraction]
+ */
+
+/**
  * What a client asks for: an id that it chose and exactly one of the rest.
  *
  * `takeback`: the person who created the room becomes host again, whoever is host now. `nudge`:
@@ -1448,6 +1458,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} [follow]
  * @property {boolean} [people]
  * @property {RoomShow} [show]
+ * @property {RoomExtend} [extend]
  * @property {string} [add]
  * @property {string} [remove]
  * @property {PlayheadSet} [playhead]

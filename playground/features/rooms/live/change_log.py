@@ -16,7 +16,7 @@ from typing import Final
 from playground.features.rooms.live.hub import Hub
 from playground.features.rooms.live.live_room import LiveRoom
 from playground.features.rooms.model import room_limits
-from playground.features.rooms.model.commands import Decision, Request, decide
+from playground.features.rooms.model.commands import UNCHANGED, Decision, Request, decide
 from playground.features.rooms.model.refusals import no_room
 from playground.features.rooms.storage import store
 from playground.features.rooms.storage.store import Outcome
@@ -72,10 +72,10 @@ async def _out_of_step(tried: int) -> None:
 
 async def _decided(hub: Hub, room: LiveRoom, change_id: str, asked: Request) -> Decision | int:
     """What to write. For a command that was sent again and can only be done once: the revision that
-    it has already.
+    it has already. For one that changes nothing: the room's revision.
     """
     try:
-        return decide(room.state, asked, room.play)
+        decided = decide(room.state, asked, room.play)
     except errors.Refused:
         if room.state.kind_of(asked.seat) == "viewer":
             raise
@@ -83,6 +83,7 @@ async def _decided(hub: Hub, room: LiveRoom, change_id: str, asked: Request) -> 
         if not revision:
             raise
         return revision
+    return room.state.revision if decided == UNCHANGED else decided
 
 
 async def _write(

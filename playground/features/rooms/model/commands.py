@@ -12,7 +12,7 @@ from typing import Any, Final, NamedTuple
 import msgspec
 from msgspec import UNSET
 
-from playground.features.rooms.model import lessons, polls, room_limits
+from playground.features.rooms.model import extensions, lessons, polls, room_limits
 from playground.features.rooms.model.frames import PlayheadSet, RoomCommand
 from playground.features.rooms.model.game import commands as game_commands
 from playground.features.rooms.model.game import start_and_end
@@ -33,10 +33,15 @@ class Decision(NamedTuple):
     body: dict[str, Any]
 
 
+UNCHANGED: Final = Decision("", {})
+"""The command is acknowledged, and nothing is written."""
+
+
 class Request(NamedTuple):
     """A command from a seat; `other` is the seat that it names, if there is one. `chance`: random
     bits for commands that need them. `creators`: the seats of the person who created the room, for
     commands that need them. `lesson`: the one that the command opens, else the open one.
+    `now_ms`: the server's clock. `events_sent`: how many events the socket has been sent.
     """
 
     seat: Seated
@@ -46,6 +51,8 @@ class Request(NamedTuple):
     chance: int = 0
     creators: tuple[int, ...] = ()
     lesson: lessons.StoredLesson | None = None
+    now_ms: int = 0
+    events_sent: int = 0
 
     @property
     def wanted(self) -> Any:
@@ -86,16 +93,20 @@ def _show(state: RoomState, asked: Request) -> Decision:
         body["playhead"] = _plain(asked.wanted.playhead)
     if asked.wanted.found:
         body["found"] = True
-    return Decision("show", _longer(state, body) if asked.wanted.longer else body)
+    return _longer(state, body) if asked.wanted.longer else Decision("show", body)
 
 
-def _longer(state: RoomState, body: dict[str, Any]) -> dict[str, Any]:
+def _longer(state: RoomState, body: dict[str, Any]) -> Decision:
     """The page of each host sends this by itself, so it must not undo another's change or pause."""
     if not continues(body["scenario"], state.scenario):
-        body = {"scenario": state.scenario}
-    elif not (state.playhead.playing and body.get("playhead", {}).get("playing")):
+        return UNCHANGED
+    if not (state.playhead.playing and body.get("playhead", {}).get("playing")):
         body = {"scenario": body["scenario"]}
-    return body | {"longer": True}
+    return Decision("show", body | {"longer": True})
+
+
+def _extend(state: RoomState, asked: Request) -> Decision:
+    return Decision("show", extensions.extend(state, asked.wanted, asked.now_ms, asked.events_sent))
 
 
 def _add(state: RoomState, asked: Request) -> Decision:
@@ -202,6 +213,7 @@ def _somebody_else(state: RoomState, asked: Request) -> Seated:
 
 _deciders: Final[dict[str, Callable[[RoomState, Request], Decision]]] = {
     "show": _show,
+    "extend": _extend,
     "add": _add,
     "remove": _remove,
     "playhead": _playhead,

@@ -98,6 +98,14 @@ class RoomShow(Struct, forbid_unknown_fields=True, frozen=True):
     longer: bool = False
 
 
+class RoomExtend(Struct, forbid_unknown_fields=True, frozen=True):
+    """The room's live run with a higher `until`, and how far the projector has played it."""
+
+    scenario: Text
+    count: Annotated[int, Meta(ge=0, le=limits.events_max)]
+    fraction: Annotated[float, Meta(ge=0, le=1)] = 0.0
+
+
 class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     """What a client asks for: an id that it chose and exactly one of the rest.
 
@@ -123,6 +131,7 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     follow: bool | UnsetType = UNSET
     people: bool | UnsetType = UNSET
     show: RoomShow | UnsetType = UNSET
+    extend: RoomExtend | UnsetType = UNSET
     add: Text | UnsetType = UNSET
     remove: Text | UnsetType = UNSET
     playhead: PlayheadSet | UnsetType = UNSET

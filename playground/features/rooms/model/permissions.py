@@ -25,6 +25,7 @@ ALLOWED: Final[dict[str, frozenset[Power]]] = {
     "follow": PEOPLE,
     "people": HOSTS | SCREEN,  # the lobby shows the pseudonyms
     "show": HOSTS,
+    "extend": HOSTS | SCREEN,  # the projector links of earlier releases give a co-host's seat
     "add": HOSTS,
     "remove": HOSTS,
     "playhead": HOSTS,

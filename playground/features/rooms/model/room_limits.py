@@ -41,6 +41,10 @@ strikes_per_second: Final = 0.5
 """refusals for too many frames that are forgotten each second"""
 room_per_second: Final = 50.0
 """changes a second in one room, through this process"""
+extension_ticks_max: Final = 40
+"""ticks by which a projector extends a live run at once; times the speed, if that is above 1"""
+extension_interval_ms: Final = 2_000
+"""milliseconds from the last change of the playhead until a projector may extend a live run"""
 window_changes: Final = 64
 """changes sent and not yet acknowledged; no more are sent until some are"""
 seen_every: Final = 16

@@ -41,7 +41,7 @@ from playground.infrastructure.security.token_bucket import TokenBucket
 from playground.infrastructure.wire.frames import WIRE_VERSION, Ack
 from protocols import errors, parse
 
-SELDOM: Final = frozenset({"explore", "follow", "questions", "solve"})
+SELDOM: Final = frozenset({"explore", "follow", "questions", "solve", "extend"})
 """commands that need much work or are told to hosts: a member may send one of them a second"""
 NO_SEAT: Final = 0
 """seats count from 1, so this one has no player's card in a game"""
@@ -246,7 +246,8 @@ class Member:
         return write(people=RoomPeople(command.id, people))
 
     async def _change(self, name: str, command: RoomCommand) -> int:
-        if not self.room.pace.take(monotonic()):
+        # Extensions have their own limit, so that projectors cannot use up the host's.
+        if name != "extend" and not self.room.pace.take(monotonic()):
             raise TOO_FAST
         other = None
         if name in ABOUT_A_SEAT:
@@ -259,6 +260,7 @@ class Member:
         key = None if command.lesson is UNSET else command.lesson
         lesson = await lesson_requests.stored_lesson(self.hub, self.room, key)
         asked = Request(self.seat, name, command, other, randbits(64), creators, lesson)
+        asked = asked._replace(now_ms=milliseconds(), events_sent=self.run.has)
         return await append(self.hub, self.room, asked)
 
     async def _relink(self, command: RoomCommand) -> str:

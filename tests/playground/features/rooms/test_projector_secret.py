@@ -8,6 +8,8 @@ from typing import Any
 
 import pytest
 
+from playground.features.rooms.model import room_limits
+from protocols import limits, parse
 from tests.playground.features.rooms.test_permissions import forbidden, frame
 from tests.playground.features.rooms.test_prepared_lesson import (
     LESSON,
@@ -116,6 +118,35 @@ async def test_no_traitor_even_if_the_projector_has_a_node(host: Listener, proje
         assert '"traitor": true' not in projector.heard
         assert projector.game["you"] is None
         assert "do=traitor:" not in projector.heard
+
+
+async def test_an_extension_is_logged_once_whoever_asks_for_it(site: Site):
+    short, longer = (parse(f"raft/?n=3&live=1&until={until}").text for until in (40, 60))
+    room = await new_room(site.url, short)
+    secret = await projector_secret(site.url, room)
+    host, *screens = (
+        Listener([site.url], room["code"], secret=one) for one in (room["host"], secret, secret)
+    )
+    extend = {"scenario": longer, "count": limits.events_max}
+
+    async def both_extend() -> list[dict[str, Any]]:
+        return await asyncio.gather(*(one.do(extend=extend) for one in screens))
+
+    async with people(host, *screens):
+        await asyncio.gather(*(one.shown() for one in screens))
+        events = len(screens[0].run.events)
+        assert all("playing" in one["refusal"]["sentence"] for one in await both_extend())
+        played = await change(host, *screens, playhead={"count": 3, "playing": True})
+        await asyncio.sleep(room_limits.extension_interval_ms / 1_000)
+        assert sorted(key for one in await both_extend() for key in one) == ["ack", "refusal"]
+        await host.at(played + 1)
+        assert (host.state.scenario, host.state.playhead.count) == (longer, events)
+
+        late = {"scenario": longer, "playhead": {"count": 9, "playing": True}, "longer": True}
+        assert "ack" in await host.do(show=late)
+        assert await change(host, *screens, gather=True) == played + 2
+        await screens[1].shown()
+        assert len(screens[1].run.events) > events
 
 
 def pages_of(site: Site, room: dict[str, Any]) -> str:

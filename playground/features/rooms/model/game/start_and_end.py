@@ -21,7 +21,7 @@ from protocols import Scenario, errors, parse, playing
 
 GOES_ON: Final = errors.NotEnabled("A game is on.", "Reveal it, or end it, first.")
 LEAVING: Final = frozenset(
-    {"show", "add", "remove", "playhead", "ask", "phase", "lesson", "step", "disclose"}
+    {"show", "extend", "add", "remove", "playhead", "ask", "phase", "lesson", "step", "disclose"}
 )
 """commands that would show something else than the game"""
 

@@ -7,7 +7,13 @@ from msgspec.structs import replace
 
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.commands import CHANGING, GAME, Request, decide
-from playground.features.rooms.model.frames import ROOM_COMMANDS, PlayheadSet, RoomCommand, RoomShow
+from playground.features.rooms.model.frames import (
+    ROOM_COMMANDS,
+    PlayheadSet,
+    RoomCommand,
+    RoomExtend,
+    RoomShow,
+)
 from playground.features.rooms.model.game.shapes import RoomAct, RoomCast, RoomPlay
 from playground.features.rooms.model.game.state import GameState
 from playground.features.rooms.model.lesson_shapes import LessonPosition, RoomDisclose
@@ -20,6 +26,7 @@ from protocols import errors, parse
 from protocols.lessons.reader import read_lesson
 
 STATE = RoomState("bully/?n=5&do=crash:5@3")
+LIVE = "raft/?n=3&seed=1&live=1&until="
 VIEWER, COHOST, HOST = (
     Seated(1, "viewer", 0),
     Seated(2, "cohost", 0),
@@ -43,6 +50,7 @@ MAY = {
     "follow": "viewer cohost host",
     "people": "screen cohost host",
     "show": "cohost host",
+    "extend": "screen cohost host",
     "add": "cohost host",
     "remove": "cohost host",
     "playhead": "cohost host",
@@ -84,6 +92,7 @@ MAY = {
 """A deputy is host by a hand-over; where it does not stand, it may do what a co-host may."""
 ASKED: dict[str, Any] = {
     "show": RoomShow("gossip/?n=8", PlayheadSet(count=3)),
+    "extend": RoomExtend(parse(f"{LIVE}60").text, 0),
     "add": "crash:4@3",
     "remove": "crash:5@3",
     "playhead": PlayheadSet(count=7, playing=True),
@@ -119,7 +128,9 @@ HANDED = RoomChange(1, "handover", 3, 0, {"seat": 9})
 
 def asked(seat: Seated, name: str, value: Any = None, other: Any = None) -> Request:
     command = RoomCommand(id="c", **{name: ASKED[name] if value is None else value})
-    return Request(seat, name, command, other or Seated(9, "viewer", 0), lesson=LESSON)
+    return Request(
+        seat, name, command, other or Seated(9, "viewer", 0), lesson=LESSON, now_ms=60_000
+    )
 
 
 def may(who: str, name: str) -> bool:
@@ -129,6 +140,8 @@ def may(who: str, name: str) -> bool:
 
 def state_for(name: str) -> RoomState:
     """The role can be taken back while somebody else is host."""
+    if name == "extend":
+        return RoomState(parse(f"{LIVE}40").text, playhead=Playhead(playing=True))
     if name in ("step", "disclose"):
         return RoomState(STATE.scenario, lesson=LessonPosition(LESSON.key, 1, since=0, step=1))
     return fold(STATE, HANDED) if name == "takeback" else STATE
