@@ -4,6 +4,7 @@ import { encodeSource } from "../editor/source-link.js";
 import { lessonLinkIn } from "../lesson/link.js";
 import { rememberInTab } from "../ui/dom.js";
 import { showProblem } from "../ui/modal.js";
+import { openAddress } from "../ui/open-address.js";
 import { linksIn, pagesIn, textOfFile, writtenLink } from "./find-links.js";
 import { lessonPath } from "./lesson.js";
 import { asSlug, protocolNames } from "./protocol-names.js";
@@ -23,11 +24,11 @@ export async function openImported(files, texts, location) {
   if (files.length > 1) return refuseSeveral(files);
   const file = files.at(0);
   try {
-    if (file && isPython(file)) return go(await editorPath(file), location);
+    if (file && isPython(file)) return await openAddress(await editorPath(file), location);
     const contents = [...(file ? [await read(file)] : []), ...texts];
     const [text = ""] = contents;
     const path = (writtenLink(text) === undefined ? await lessonPath(text, file) : null) ?? await linkedPath(contents, location.host);
-    if (path) return go(path, location);
+    if (path) return await openAddress(path, location);
     showProblem(`There is no run in ${file ? `“${file.name}”` : "this text"}`,
       ALLOWED, ...(file?.type.startsWith("image/") ? [LOST_LINK] : []));
   } catch (error) {
@@ -112,12 +113,4 @@ async function firstPage(links, ownHost) {
     }
   }
   return null;
-}
-
-/** A browser does not load the page again if only the fragment differs.
- * @param {string} path @param {Location} location */
-function go(path, location) {
-  const samePage = path.startsWith(`${location.pathname}${location.search}#`);
-  location.assign(path);
-  if (samePage) location.reload();
 }

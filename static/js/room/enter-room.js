@@ -6,17 +6,21 @@ import { createFutureSwitch } from "./hidden-future.js";
 import { createHostPanel } from "./host-panel.js";
 import { forgetHostedRoom, rememberHostedRoom } from "./hosted-room.js";
 import { loadGameLazily, loadLessonLazily, loadPollsLazily } from "./lazy-loading.js";
-import { createFollower, createLeader, shownIn } from "./lead-and-follow.js";
+import { createFollower, createLeader, playsAlong, shownIn } from "./lead-and-follow.js";
 import { createLobby } from "./lobby.js";
 import { createLostButton } from "./lost-button.js";
 import { createMapSwitch } from "./map-switch.js";
 import { keepPlayheadInSight } from "./playhead-in-sight.js";
+import { extendRunForHost } from "./projector/extend-run.js";
 import { createProjector } from "./projector/view.js";
 import { createRoomRun } from "./run.js";
 import { createRoomSocket } from "./socket.js";
+import { watchForStall } from "./stalled-run.js";
 import { isPlayed } from "./state.js";
+import { createRunSwitch } from "./switch-run.js";
 import { createStudent } from "./viewer.js";
 import { createTokens, readSecrets } from "./tokens.js";
+import { continues } from "../text/live-text.js";
 import { byId, set } from "../ui/dom.js";
 
 /** @typedef {import("../wire.js").RoomState} RoomState */
@@ -49,7 +53,7 @@ function yieldTo({ own, session }, played) {
 /** @param {string} code @param {string} mode @param {string} shown @returns {Place} */
 const outside = (code, mode, shown) => ({
   code, mode, shown, me: null, state: null, crowd: NOBODY, people: [], told: {}, game: null,
-  known: new Set(), exploring: false, mine: "", offered: "", over: "", link: "connecting",
+  known: new Set(), exploring: false, mine: "", offered: "", over: "", link: "connecting", stalled: false,
 });
 
 /** @param {Stage} stage @param {InRoom} inRoom */
@@ -79,7 +83,9 @@ export function enterRoom(stage, inRoom) {
       if (kind !== "projector") desk?.linked();
     },
     onRefusal: ({ sentence, hint }, command) => {
+      if (command && "extend" in command) return; // usually somebody else was first
       stage.toast(sentence, { hint, bad: true });
+      runSwitch?.refused();
       questions.refused(command);
       game.refused(command);
     },
@@ -95,7 +101,9 @@ export function enterRoom(stage, inRoom) {
   const follower = createFollower(stage, socket.now, bring, () => leader?.known(stage.store.get()));
   const leader = mode === "host"
     ? createLeader(stage.store, socket.command,
-      () => !place.over && leads() && follower.settled(), () => stage.playback.fraction) : null;
+      () => !place.over && leads() && follower.settled() && !runSwitch?.isSwitching(),
+      () => stage.playback.fraction) : null;
+  const runSwitch = mode === "host" ? createRunSwitch({ stage, place, socket }, follower.follow) : null;
   const student = createStudent({ stage, place, put, socket, follower, reins: inRoom.reins });
   const desk = mode === "host"
     ? createHostPanel({ place, socket, keys, stage, showAsFound }) : null;
@@ -157,6 +165,8 @@ export function enterRoom(stage, inRoom) {
     student.greet();
     if (leader && state.revision === 0) begin(state);
     else if (first || !leader) changed(state, null);
+    else keepUp(state);
+    runSwitch?.seated();
   }
 
   /** Nobody has done anything yet: what this stage shows is what the room shall see.
@@ -178,13 +188,28 @@ export function enterRoom(stage, inRoom) {
     if (stepped && state.lesson?.since !== place.state?.lesson?.since) stage.branches.opening(state.scenario);
     const answered = place.state?.question && !state.question && !state.lesson && !place.game;
     if (answered && mode === "viewer") stage.closePanel(); // on a phone, the empty tab covers the narration
+    const gatheredBefore = place.state?.gathered;
     put({ state });
     if (leader && isPlayed(state) !== yielded) yieldTo(stage, yielded = !yielded);
     const actions = changes?.filter(({ body }) => !body.longer) ?? null; // each host extends a live run itself
     if (leader && (stepped || (parted && played) || changedByOthers(actions, place.me?.seat))) {
       follower.follow(leads() ? { ...state, curtain: null } : state); // a leading host has all events
-    }
+    } else if (leader) keepUp(state);
+    runSwitch?.hear(state, gatheredBefore);
     if (!leader) student.hear(state, stepped || parted || changedByOthers(changes));
+  }
+
+  /** A projector or another host has extended the run before this host did, so the class is ahead.
+   * @param {RoomState} state */
+  function keepUp(state) {
+    const shown = stage.store.get();
+    if (!page.hidden && playsAlong(shown, state) && continues(state.scenario, shown.scenario)) follower.follow(state);
+  }
+
+  /** A hidden tab does not play, but the class has played on. */
+  function becameVisible() {
+    socket.retry();
+    if (leads() && place.state && playsAlong(stage.store.get(), place.state)) follower.catchUp(place.state);
   }
 
   /** The server renders a page for one protocol, and a lesson may go on to another one.
@@ -209,7 +234,9 @@ export function enterRoom(stage, inRoom) {
 
   ready = true;
   keepPlayheadInSight(stage, follows);
+  if (mode === "screen") extendRunForHost({ stage, place, socket });
+  if (mode !== "host") watchForStall(stage.store, (stalled) => put({ stalled }));
   page.defaultView?.addEventListener("online", socket.retry);
-  page.addEventListener("visibilitychange", () => !page.hidden && !place.over && socket.retry());
+  page.addEventListener("visibilitychange", () => !page.hidden && !place.over && becameVisible());
   stage.store.watch(["scenario"], ({ scenario }) => put({ shown: scenario }));
 }

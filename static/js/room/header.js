@@ -54,7 +54,7 @@ export function createRoomHeader(hands) {
 }
 
 /** @param {Place} place */
-function wordsOf({ over, me, link, mode, exploring, crowd, state }) {
+function wordsOf({ over, me, link, mode, exploring, crowd, state, stalled }) {
   if (over) return over;
   if (!me) return "Joining…";
   if (link !== "open") return "The connection is lost. Coming back…";
@@ -65,6 +65,7 @@ function wordsOf({ over, me, link, mode, exploring, crowd, state }) {
   if (mode === "screen") return `This screen follows the host${hidden}`;
   if (isPlayed(state)) return `You are ${me.name}. The class plays this run`;
   if (exploring) return `You are ${me.name}. You explore a copy of your own`;
+  if (stalled) return `You are ${me.name}. The run waits for the host`;
   if (state?.lobby) return `You are ${me.name}. The class begins soon`;
   return `You are ${me.name}. You follow the host${hidden}`;
 }

@@ -1,6 +1,6 @@
 // The room that this browser has led last, so that a teacher who left its page finds the way back.
 import { pageStatus } from "../connection/page-status.js";
-import { el, recall, remember } from "../ui/dom.js";
+import { el, recall, recallInTab, remember, rememberInTab } from "../ui/dom.js";
 
 const KEY = "parley.hosted";
 
@@ -10,6 +10,17 @@ export const rememberHostedRoom = (code) => remember(KEY, code);
 /** @param {string} code */
 export function forgetHostedRoom(code) {
   if (recall(KEY, "") === code) remember(KEY, "");
+}
+
+/** The host's page will show this run to the class. It is not in the address, or a student's link could do that.
+ * @param {{scenario: string, count: number}} run */
+export const keepRunForHostedRoom = (run) => rememberInTab(`${KEY}.run.${recall(KEY, "")}`, JSON.stringify(run));
+
+/** @param {string} code @returns {{scenario: string, count: number} | null} only once */
+export function takeRunForHostedRoom(code) {
+  const kept = recallInTab(`${KEY}.run.${code}`, "");
+  if (kept) rememberInTab(`${KEY}.run.${code}`, "");
+  return kept ? JSON.parse(kept) : null;
 }
 
 /** The address of the host's page; null if there is no such room or the server does not answer. */

@@ -20,6 +20,8 @@ import { tickAt } from "../player/playback.js";
 const AGAIN_MS = 4_000;
 /** A follower of a live run that is this close to its host, at speed 1, does not jump. */
 const DRIFT_MAX_TICKS = 1;
+/** An older playhead does not say where the class is now. */
+const RECENT_MS = 1_000;
 
 /** Whether so much of the run is here as the room shows, and no more than it may show. Pure.
  * @param {import("../types.js").Trace} trace @param {RoomState} state */
@@ -28,6 +30,12 @@ export function hasReached({ done, header, events: { length } }, { scenario, pla
   return length <= curtain && length >= Math.min(count, curtain);
 }
 
+/** Whether the room and this stage both play the same live run. Pure.
+ * @param {Told} stage @param {RoomState} state */
+export const playsAlong = (stage, { scenario, playhead }) =>
+  stage.playing && playhead.playing && stage.speed === playhead.speed
+  && liveUntil(scenario) > 0 && sameRun(scenario, stage.scenario);
+
 /** @param {Stage} stage @param {() => number} now the server's milliseconds
  * @param {(state: RoomState) => void} bring the room's run is wanted on the stage
  * @param {() => void} settled the stage shows what the room shows */
@@ -35,6 +43,7 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
   /** @type {RoomState | null} */
   let target = null;
   let asked = "";
+  let needsWholeRun = false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
 
@@ -42,6 +51,13 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
   function follow(state) {
     target = state;
     settle();
+  }
+
+  /** After a time without playing. The class may be anywhere up to the end of the room's run.
+   * @param {RoomState} state */
+  function catchUp(state) {
+    needsWholeRun = true;
+    follow(state);
   }
 
   /** After exploring. The copy of a live run must give way to the room's, even if they are equal
@@ -54,6 +70,7 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
   function stop() {
     target = null;
     asked = "";
+    needsWholeRun = false;
     clearTimeout(timer);
   }
 
@@ -62,7 +79,8 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
     if (!target) return;
     const { trace, scenario } = store.get();
     const here = sameRun(trace.header?.text, target.scenario) && sameRun(scenario, target.scenario);
-    const enough = hasReached(trace, target);
+    const whole = trace.done && !continues(target.scenario, trace.header?.text);
+    const enough = needsWholeRun ? whole : hasReached(trace, target);
     if (here && asked !== "" && !sameRun(asked, target.scenario)) return ask(target);
     if (here && enough) arrive(target);
     else if (asked !== target.scenario) ask(target);
@@ -99,7 +117,7 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
   function moveInLiveRun({ count, fraction = 0, playing, speed, at }) {
     const { events } = store.get().trace;
     const drift = Math.abs(tickAt(events, count, fraction) - tickAt(events, playback.count, playback.fraction));
-    if (playing && playback.playing && drift <= DRIFT_MAX_TICKS * speed) return;
+    if (playing && playback.playing && drift <= DRIFT_MAX_TICKS * speed && now() - at < RECENT_MS) return;
     session.seek(count);
     playback.seek(count, fraction);
     if (!playing) return;
@@ -109,7 +127,7 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
 
   // The playback learns of new events after the store does.
   store.watch(["trace"], ({ trace }) => (trace.header?.live ? queueMicrotask(settle) : settle()));
-  return { follow, rejoin, stop, settled: () => target === null };
+  return { follow, catchUp, rejoin, stop, settled: () => target === null };
 }
 
 /** @typedef {ReturnType<typeof createFollower>} Follower */

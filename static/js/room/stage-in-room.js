@@ -15,11 +15,11 @@ import { byId } from "../ui/dom.js";
 /** @typedef {ReturnType<typeof createStageInRoom>} InRoom */
 
 /** What only looks, and what comes from the server, goes on. */
-const LED = /** @type {const} */ (["seek", "step", "toggle", "flip", "back", "open"]);
+const LED = /** @type {const} */ (["seek", "step", "toggle", "flip", "open"]);
 
 /** @param {Window & typeof globalThis} tab @param {(sentence: string) => void} say */
 export function createStageInRoom(tab, say) {
-  const { code, mode, count } = byId("stage").dataset;
+  const { code, mode, count, scenario = "" } = byId("stage").dataset;
   /** @type {Reins} */
   const reins = { held: null, loosen: null };
   /** @type {Session | null} */
@@ -32,7 +32,11 @@ export function createStageInRoom(tab, say) {
       browser: tab.history, address: addressOf,
     };
   }
-  tab.history.replaceState(tab.history.state, "", tab.location.pathname);
+  const protocol = `${scenario.split("/")[0]}/`;
+  /** The browser's history also has the runs of protocols that the room showed before. Undo does not
+   * go there, because this page cannot draw them. @param {any} state of an entry */
+  const isOwn = (state) => (state?.parley?.text ?? protocol).startsWith(protocol);
+  tab.history.replaceState(isOwn(tab.history.state) ? tab.history.state : null, "", tab.location.pathname);
   const free = () => !reins.held || (say(reins.held()), false);
   const browser = mode === "host" ? tab.history
     : memoryHistory(free, (state) => led?.back(state, ""));
@@ -44,7 +48,9 @@ export function createStageInRoom(tab, say) {
       free() && /** @type {any} */ (session[name])(...args)]);
     const act = (/** @type {Change} */ change) =>
       (reins.loosen?.() || free()) && session.act(change);
-    return { ...session, ...Object.fromEntries(guarded), act };
+    const back = (/** @type {any} */ state, /** @type {string} */ hash) =>
+      isOwn(state) && free() && session.back(state, hash);
+    return { ...session, ...Object.fromEntries(guarded), act, back };
   }
 
   /** @type {(act: (n: number) => void) => (n: number) => void} */

@@ -18,6 +18,7 @@
  * @property {string} shown the run on this stage
  * @property {import("./socket.js").Told} told what was said about questions last
  * @property {string} over why it is over; empty while it is not
+ * @property {boolean} stalled the live run should play, but nobody extends it
  * @property {"connecting" | "open" | "lost"} link
  */
 /** @typedef {import("./lead-and-follow.js").Stage & {diagram: {update: (patch: any) => void, turn: () => void},

@@ -8,6 +8,7 @@ import { byId, el, set, setText, show } from "../../ui/dom.js";
 /** @typedef {import("../types.js").Place} Place */
 
 const OFFLINE = "No connection. This picture may be out of date. Reconnecting…";
+const STALLED = "The run has stopped. To continue, go back to the host’s page.";
 
 /** @param {import("../types.js").Stage} stage @param {Place} place */
 export function createProjector({ store }, place) {
@@ -22,7 +23,7 @@ export function createProjector({ store }, place) {
     }
     set(body, { "data-side": Boolean(slide.side), "data-picture": Boolean(slide.picture) });
     drawProgress(slide.progress);
-    const warning = place.over || (place.me && place.link !== "open" ? OFFLINE : "");
+    const warning = place.over || (place.me && place.link !== "open" ? OFFLINE : place.stalled ? STALLED : "");
     setText(byId("projector-warning"), warning);
     show(byId("room-card"), !warning);
     resize();

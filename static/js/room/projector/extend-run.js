@@ -1,0 +1,32 @@
+// Keeps a live run going while no host's page extends it, for example because its tab is hidden.
+import { AHEAD_TICKS, untilNeeded, withUntil } from "../../player/live.js";
+import { byId } from "../../ui/dom.js";
+
+const LOOK_MS = 250;
+/** The server refuses an extension that comes too soon, so it is asked for again. */
+const AGAIN_MS = 1_000;
+
+/** The run that the projector must ask for now; null if none. It waits until half of the reserve is
+ * left at which a host's page extends the run, so that a visible host comes first.
+ * @param {Pick<import("../../store.js").State, "trace" | "count" | "speed">} stage
+ * @param {import("../../wire.js").RoomState} room */
+export function extensionNeeded({ trace, count, speed }, { scenario, playhead }) {
+  if (!playhead.playing || trace.header?.text !== scenario) return null;
+  const until = untilNeeded(trace, count, speed);
+  const left = (trace.events.at(-1)?.at ?? 0) - (trace.events[count - 1]?.at ?? 0);
+  return until !== null && left < (AHEAD_TICKS * Math.max(speed, 1)) / 2 ? withUntil(scenario, until) : null;
+}
+
+/** @param {Omit<import("../types.js").Parts, "reins">} parts */
+export function extendRunForHost({ stage: { store, playback }, place, socket }) {
+  const page = byId("stage").ownerDocument;
+  let askedAt = -Infinity;
+  setInterval(() => {
+    const mayAsk = place.me?.role !== "viewer" && place.link === "open" && !place.over;
+    if (!mayAsk || !place.state || !playback.playing || page.hidden) return;
+    const scenario = extensionNeeded(store.get(), place.state);
+    if (!scenario || performance.now() - askedAt < AGAIN_MS) return;
+    askedAt = performance.now();
+    socket.command({ extend: { scenario, count: playback.count, fraction: playback.fraction } });
+  }, LOOK_MS);
+}
