@@ -164,26 +164,25 @@ def ask_all(site: Site, links: list[tuple[str, bytes]]) -> dict[int, int]:
     return statuses
 
 
-def campaign(site: Site, number: int) -> None:
-    frames = drawn(FRAMES, number)
-    links = drawn(st.tuples(PATHS, QUERIES), number)
-    warm = max(100, number // 5)
-    send_all(site, frames[:warm])
-    ask_all(site, links[:warm])
-    before = resident_kb(site)
+def campaign(site: Site, frames: list[str | bytes], links: list[tuple[str, bytes]]) -> None:
     refused = send_all(site, frames)
     statuses = ask_all(site, links)
-    grown = resident_kb(site) - before
-    print(f"{len(frames)} frames, {refused} refused; links {statuses}; memory {grown:+} kB")
-    assert grown < FLAT_KB
-    assert number / 2 < refused < number, "neither all nonsense nor all sense"
+    print(f"{len(frames)} frames, {refused} refused; links {statuses}")
+    assert len(frames) / 2 < refused < len(frames), "neither all nonsense nor all sense"
 
 
-def test_strangers_get_clear_answers_and_leave_no_trace(site: Site) -> None:
-    campaign(site, 300)
+def test_strangers_get_clear_answers(site: Site) -> None:
+    campaign(site, drawn(FRAMES, 300), drawn(st.tuples(PATHS, QUERIES), 300))
 
 
 @pytest.mark.soak
 @pytest.mark.timeout(1_800)
-def test_five_thousand_strangers(site: Site) -> None:
-    campaign(site, 5_000)
+def test_five_thousand_strangers_leave_no_trace(own_site: Site) -> None:
+    """The first pass fills the caches of pages and runs, so only a second one can show a leak."""
+    frames, links = drawn(FRAMES, 5_000), drawn(st.tuples(PATHS, QUERIES), 5_000)
+    campaign(own_site, frames, links)
+    before = resident_kb(own_site)
+    campaign(own_site, frames, links)
+    grown = resident_kb(own_site) - before
+    print(f"memory {grown:+} kB")
+    assert grown < FLAT_KB
