@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from hypothesis import HealthCheck, settings
 
-from tests.support.serving import ROOT, Site, once, static_root
+from tests.support.serving import ROOT, SharedSite, Site, once, static_root
 
 pytest_plugins = ["tests.support.markers", "tests.support.retries"]
 
@@ -88,7 +88,7 @@ def statics(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
 
 @pytest.fixture(scope="session")
 def shared_site(statics: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    site = Site(statics, tmp_path_factory.mktemp("site") / "log")
+    site = SharedSite(statics, tmp_path_factory.mktemp("site") / "log")
     yield site
     site.stop()
 

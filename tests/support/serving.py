@@ -93,6 +93,7 @@ class Site:
     """One server process of the checkout `root`; `kill` and `start` again keep the address."""
 
     launcher: tuple[str, ...] = ()  # a command that runs the server's command
+    module = ""  # that is run instead of SERVER
 
     def __init__(self, statics: Path, log: Path, root: Path = ROOT, **more: str) -> None:
         self.statics, self.log, self.root = statics, log, root
@@ -119,9 +120,9 @@ class Site:
     def start(self) -> None:
         with listen_at("127.0.0.1", self.port) as listener, self.log.open("ab") as log:
             self.port = listener.getsockname()[1]
-            descriptor = listener.fileno()
+            descriptor, module = listener.fileno(), self.module or SERVER
             self.process = subprocess.Popen(
-                [*self.launcher, sys.executable, "-m", SERVER, "--fd", str(descriptor)],
+                [*self.launcher, sys.executable, "-m", module, "--fd", str(descriptor)],
                 cwd=self.root,
                 env=environment(self.statics, **self.more),
                 stdin=subprocess.DEVNULL,
@@ -153,3 +154,9 @@ class Site:
             log.seek(self.read)
             text = log.read().decode(errors="replace")
         return text if COMPLAINT.search(text) else ""
+
+
+class SharedSite(Site):
+    """A server for many tests, none of which may fail for the rooms that earlier ones opened."""
+
+    module = "tests.support.shared_server"

@@ -247,8 +247,10 @@ async def ask(url: str, *frames: Any, **options: Any) -> tuple[list[dict[str, An
             for frame in frames:
                 await wire.send(frame if isinstance(frame, str | bytes) else json.dumps(frame))
                 heard.append(await answer_from(wire))
-            with suppress(TimeoutError):
-                await asyncio.wait_for(wire.recv(), 0.2)
+            # The server answers in order, so a socket that it closes never answers this.
+            await wire.send(json.dumps({"id": "last", "ping": True}))
+            while '"last"' not in json.dumps(await answer_from(wire)):
+                pass
         except ConnectionClosed:
             return heard, wire.close_code
     return heard, None
@@ -277,6 +279,7 @@ async def upload(person: Person, file: bytes, token: str | None = None) -> dict[
 async def new_room(url: str, scenario: str = "bully/?", **options: Any) -> dict[str, Any]:
     """A room: its code and its secrets."""
     (made,), _ = await ask(url, {"id": "new", "create": scenario}, **options)
+    assert "created" in made, made
     return made["created"]
 
 

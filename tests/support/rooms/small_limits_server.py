@@ -7,9 +7,11 @@ NARROW_BYTES and NARROW_SECONDS set the limits.
 import os
 
 from playground import server
+from playground.features.rooms.model import room_limits
 from playground.infrastructure.transport import guarded_socket
 from playground.infrastructure.wire import socket_limits
 
 socket_limits.room_unread_bytes_max = int(os.environ["NARROW_BYTES"])
 guarded_socket.STUCK_S = float(os.environ["NARROW_SECONDS"])
+room_limits.stalled_seconds = 3_600  # so that only those two limits close a socket
 server.main()

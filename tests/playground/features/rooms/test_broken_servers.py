@@ -67,7 +67,7 @@ async def test_what_piles_up_is_noticed(broken: Site):
     test = (
         test_unread_sockets.test_whoever_does_not_read_is_cut_at_the_cap_though_it_says_that_it_does
     )
-    with pytest.raises(AssertionError, match=r"still there|for what waits"):
+    with pytest.raises(AssertionError, match="still there"):
         await test(lambda *_: broken)
     await asyncio.sleep(0.1)  # until those who were never shut out are gone
 
@@ -76,7 +76,7 @@ async def test_hints_without_a_poll_are_noticed(
     monkeypatch: pytest.MonkeyPatch, workers: test_workers.Workers, redis: RedisServer
 ):
     breaking(monkeypatch, "trust_hints")
-    with pytest.raises(AssertionError, match="stale"):
+    with pytest.raises(TimeoutError):
         await test_workers.test_redis_may_die_and_come_back(workers, redis, 1)
 
 

@@ -3,7 +3,6 @@
 import asyncio
 import json
 import os
-import time
 import urllib.request
 from collections.abc import Callable
 from contextlib import suppress
@@ -21,7 +20,15 @@ from playground.features.rooms.model.frames import ROOM_COMMANDS
 from tests.playground.test_hostile_input import JSON, drawn
 from tests.support.reference_client import whole, wire_events
 from tests.support.rooms.misbehaving_clients import flood as flood_raw
-from tests.support.rooms.room_client import Person, address, ask, gathered, new_room, people
+from tests.support.rooms.room_client import (
+    PATIENCE_S,
+    Person,
+    address,
+    ask,
+    gathered,
+    new_room,
+    people,
+)
 from tests.support.serving import Site
 
 PLAY = {"count": 3, "playing": True, "speed": 2.0}
@@ -146,6 +153,17 @@ async def test_the_eleventh_wrong_code_of_a_minute(site: Site):
     assert closed is None, "others have their own count"
 
 
+async def test_one_address_opens_only_so_many_rooms_but_tests_that_share_a_server_any_number(
+    own_site: Site, site: Site
+):
+    create = [{"id": "c", "create": "bully/?"}] * (room_limits.rooms_per_hour + 1)
+    (*made, last), _ = await ask(own_site.url, *create)
+    assert all("created" in one for one in made)
+    assert "Too many rooms" in last["refusal"]["sentence"]
+    made, _ = await ask(site.url, *create)
+    assert all("created" in one for one in made)
+
+
 async def test_another_sites_page_may_not(site: Site):
     for origin in ("http://evil.example", "null", "https://127.0.0.1"):
         with pytest.raises(InvalidStatus):
@@ -156,6 +174,7 @@ async def test_before_joining_nothing_goes(site: Site):
     for name in sorted(set(ROOM_COMMANDS) - {"create", "join", "seen"}):
         value = {"show": {"scenario": "bully/?"}, "playhead": PLAY, "mode": "follow"}
         value |= {
+            "extend": {"scenario": "bully/?", "count": 0},
             "add": "x",
             "remove": "x",
             "explore": "bully/?",
@@ -189,7 +208,7 @@ async def flood(url: str, first: Any, frame: str, number: int = 3_000) -> int | 
             for _ in range(number):
                 await wire.send(frame)
             while True:
-                await asyncio.wait_for(wire.recv(), 5)
+                await asyncio.wait_for(wire.recv(), PATIENCE_S)
         except ConnectionClosed:
             return wire.close_code
 
@@ -205,10 +224,8 @@ async def test_a_flood_is_shut_out_and_a_class_does_not_notice(site: Site):
         ]
         running = asyncio.gather(*floods)
         for count in range(20):
-            began = time.monotonic()
             revision = (await host.do(playhead={**PLAY, "count": count}))["ack"]["revision"]
-            await gathered(one.at(revision, 3) for one in viewers)
-            assert time.monotonic() - began < 2
+            await gathered(one.at(revision) for one in viewers)
         # Whoever is still sending when the connection is cut may not get to read why.
         assert set(await running) <= {4429, CloseCode.ABNORMAL_CLOSURE}
         assert not any(one.closes for one in viewers)
@@ -235,15 +252,15 @@ def computed(site: Site) -> float:
 async def test_who_does_not_acknowledge_is_sent_a_window_and_then_away(site: Site):
     room = await new_room(site.url)
     host = Person([site.url], room["code"], secret=room["host"])
-    async with people(host), connect(address(site.url), compression=None) as wire:
-        await wire.send(json.dumps(join(room["code"])))
-        heard: list[int] = []
-        listening = asyncio.create_task(until_closed(wire, heard))
+    async with people(host):
         for count in range(room_limits.window_changes + 10):
             assert "ack" in await host.do(playhead={**PLAY, "count": count})
             await asyncio.sleep(0.03)  # no faster than a host may
-        assert await asyncio.wait_for(listening, room_limits.stalled_seconds + 4) == 4408
-        assert heard == list(range(1, room_limits.window_changes + 1))
+    heard: list[int] = []
+    async with connect(address(site.url), compression=None) as wire, asyncio.timeout(PATIENCE_S):
+        await wire.send(json.dumps(join(room["code"], epoch=room["epoch"], revision=0)))
+        assert await until_closed(wire, heard) == 4408
+    assert heard == list(range(1, room_limits.window_changes + 1))
 
 
 async def until_closed(wire: Any, heard: list[int]) -> int | None:

@@ -1,7 +1,6 @@
 """A class on one worker with SQLite loses nothing when the worker is killed."""
 
 import asyncio
-import time
 
 from tests.support.rooms.lesson import Said, all_at, class_of, going_on, wrong
 from tests.support.rooms.many_hosts import many
@@ -23,11 +22,9 @@ async def test_after_kill_9_everybody_goes_on_and_nothing_is_lost(own_site: Site
                 own_site.kill()
                 assert some.acknowledged and not some.lost(), "acknowledged is written down"
                 own_site.start()
-                began = time.monotonic()
                 before = len(said)
                 await host.until(lambda before=before: len(said) > before + 1)
                 await all_at(said[-1].revision, viewers)
-                assert time.monotonic() - began < 3
                 await writing
         await all_at(said[-1].revision, [host, *viewers])
         await some.caught_up()

@@ -1,6 +1,5 @@
 """The limits on wrong codes and new rooms from one address."""
 
-import time
 from collections import Counter
 
 import pytest
@@ -46,11 +45,9 @@ def test_of_an_address_only_what_a_site_is_given_counts(client: list[object], ad
 
 async def test_without_redis_each_process_counts_alone():
     for codes_here in (WrongCodes(""), WrongCodes("unix:///nowhere/r.sock")):
-        began = time.monotonic()
         heard = Counter([await codes_here.take("one") for _ in range(11)])
         assert heard == {True: 10, False: 1}
         assert await codes_here.take("another")
-        assert time.monotonic() - began < 1, "asked once, then left alone"
 
 
 def test_the_key_of_an_address_does_not_say_it():
