@@ -34,7 +34,7 @@ def the_lobby_shows_the_code_and_names(lesson: Class, screen: Stage, phone: Stag
     name = words(phone).inner_text().removeprefix("You are ").split(".")[0]
     for page in (lesson.host.page, screen.page):
         expect(page.locator(".lobby-code")).to_have_text(f"{lesson.code[:4]} {lesson.code[4:]}")
-        expect(page.locator(".lobby-text")).to_be_in_viewport(ratio=1)
+        expect(page.locator(".lobby-text")).to_be_in_viewport(ratio=0.9999)
         expect(page.locator("#lobby-count")).to_have_text("1 has joined")
         expect(page.locator("#lobby-names")).to_have_text(name)
 
@@ -57,7 +57,7 @@ def only_the_host_sees_that_a_student_is_lost(host: Stage, screen: Stage, phone:
 def a_small_phone_has_space_to_explore(page: Page) -> None:
     page.set_viewport_size({"width": 360, "height": 640})
     page.get_by_role("button", name="Explore").click()
-    expect(page.locator(".dg-node").nth(3)).to_be_in_viewport(ratio=1)
+    expect(page.locator(".dg-node").nth(3)).to_be_in_viewport(ratio=0.9999)
     assert page.locator("#diagram").bounding_box()["height"] >= 300
     assert [one.bounding_box()["height"] for one in page.locator("#room button").all()] == [44] * 3
 

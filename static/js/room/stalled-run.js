@@ -9,6 +9,7 @@ export function watchForStall(store, tell) {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
   let stalled = false;
+  let until = 0;
 
   /** @param {boolean} next */
   function become(next) {
@@ -18,12 +19,14 @@ export function watchForStall(store, tell) {
   }
 
   store.watch(["trace", "count", "playing"], ({ trace, count, playing }) => {
-    if (playing && goesOn(trace) && count >= trace.events.length) {
-      timer ??= setTimeout(() => become(true), STALLED_AFTER_MS);
-      return;
+    const waits = playing && goesOn(trace) && count >= trace.events.length;
+    // An extension may bring no event.
+    if (!waits || trace.header?.until !== until) {
+      until = trace.header?.until ?? 0;
+      clearTimeout(timer);
+      timer = undefined;
+      become(false);
     }
-    clearTimeout(timer);
-    timer = undefined;
-    become(false);
+    if (waits) timer ??= setTimeout(() => become(true), STALLED_AFTER_MS);
   });
 }

@@ -28,7 +28,8 @@ export async function openOrReturn(open, fragment = "", run = undefined) {
   const dialog = openModal({ "aria-label": "Your room is open" },
     el("h2", {}, "Your room is open"),
     el("p", {}, "A new room has another code, so your students would have to join again."),
-    el("p", {}, show, " ", el("a", { class: show ? "button" : "button button-main", href }, "Return to your room"), " ",
+    show && el("p", {}, show),
+    el("p", {}, el("a", { class: show ? "button" : "button button-main", href }, "Return to your room"), " ",
       button({ class: "button" }, () => { dialog.close(); open(); }, "New room"), " ",
       button({ class: "button" }, () => dialog.close(), "Cancel")));
   return undefined;
