@@ -110,6 +110,8 @@ def give_lecture(profile: Profile, speed: str, hidden_s: float) -> None:
         wait_for_extension(lesson, phone)
         expect(screen.page.locator("#projector-warning")).to_be_empty()
     play_on(phone)
+    loaded = int(phone.scrubber.get_attribute("max") or 0)
+    phone.until(lambda: int(lesson.host.scrubber.get_attribute("max") or 0) >= loaded)
     print(f"ticks: host {tick(lesson.host)}, projector {tick(screen)}, phone {tick(phone)}")
     host_returns_and_pauses(lesson, screen, phone)
     logged = extensions(lesson, phone)

@@ -6,7 +6,7 @@ import { createFutureSwitch } from "./hidden-future.js";
 import { createHostPanel } from "./host-panel.js";
 import { forgetHostedRoom, rememberHostedRoom } from "./hosted-room.js";
 import { loadGameLazily, loadLessonLazily, loadPollsLazily } from "./lazy-loading.js";
-import { createFollower, createLeader, playsAlong, shownIn } from "./lead-and-follow.js";
+import { createFollower, createLeader, hasReached, playsAlong, shownIn } from "./lead-and-follow.js";
 import { createLobby } from "./lobby.js";
 import { createLostButton } from "./lost-button.js";
 import { createMapSwitch } from "./map-switch.js";
@@ -20,7 +20,7 @@ import { isPlayed } from "./state.js";
 import { createRunSwitch } from "./switch-run.js";
 import { createStudent } from "./viewer.js";
 import { createTokens, readSecrets } from "./tokens.js";
-import { continues } from "../text/live-text.js";
+import { continues, liveUntil } from "../text/live-text.js";
 import { byId, set } from "../ui/dom.js";
 
 /** @typedef {import("../wire.js").RoomState} RoomState */
@@ -148,7 +148,8 @@ export function enterRoom(stage, inRoom) {
   }
 
   /** Who leads opens it; to the others it comes. @param {RoomState} state */
-  function bring({ scenario, playhead: { count } }) {
+  function bring({ scenario, playhead: { count } }, onlyRest = false) {
+    if (onlyRest) return void stage.own.extend(liveUntil(scenario));
     if (leads()) return stage.session.led(scenario, count);
     stage.session.expect(count);
     run.again(scenario);
@@ -200,10 +201,14 @@ export function enterRoom(stage, inRoom) {
   }
 
   /** A projector or another host has extended the run before this host did, so the class is ahead.
+   * A hidden page only loads the events: after minutes, loading all of them at once would take seconds.
    * @param {RoomState} state */
   function keepUp(state) {
     const shown = stage.store.get();
-    if (!page.hidden && playsAlong(shown, state) && continues(state.scenario, shown.scenario)) follower.follow(state);
+    if (!playsAlong(shown, state) || !continues(state.scenario, shown.scenario)) return;
+    if (page.hidden) bring(state, true);
+    else if (hasReached(shown.trace, state)) follower.follow(state);
+    else follower.catchUp(state);
   }
 
   /** A hidden tab does not play, but the class has played on. */

@@ -37,7 +37,8 @@ export const playsAlong = (stage, { scenario, playhead }) =>
   && liveUntil(scenario) > 0 && sameRun(scenario, stage.scenario);
 
 /** @param {Stage} stage @param {() => number} now the server's milliseconds
- * @param {(state: RoomState) => void} bring the room's run is wanted on the stage
+ * @param {(state: RoomState, onlyRest?: boolean) => void} bring the room's run is wanted on the stage;
+ *   with `onlyRest`, the stage has its beginning
  * @param {() => void} settled the stage shows what the room shows */
 export function createFollower({ store, session, playback, diagram, setSpeed }, now, bring, settled) {
   /** @type {RoomState | null} */
@@ -83,13 +84,13 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
     const enough = needsWholeRun ? whole : hasReached(trace, target);
     if (here && asked !== "" && !sameRun(asked, target.scenario)) return ask(target);
     if (here && enough) arrive(target);
-    else if (asked !== target.scenario) ask(target);
+    else if (asked !== target.scenario) ask(target, here && needsWholeRun);
   }
 
   /** @param {RoomState} state */
-  function ask(state) {
+  function ask(state, onlyRest = false) {
     asked = state.scenario;
-    bring(state);
+    bring(state, onlyRest);
     clearTimeout(timer);
     timer = setTimeout(() => {
       asked = "";

@@ -145,8 +145,7 @@ async def test_an_extension_is_logged_once_whoever_asks_for_it(site: Site):
         late = {"scenario": longer, "playhead": {"count": 9, "playing": True}, "longer": True}
         assert "ack" in await host.do(show=late)
         assert await change(host, *screens, gather=True) == played + 2
-        await screens[1].shown()
-        assert len(screens[1].run.events) > events
+        await screens[1].until(lambda: len(screens[1].run.events) > events)
 
 
 def pages_of(site: Site, room: dict[str, Any]) -> str:
