@@ -81,7 +81,7 @@ def _with_restart(scenario: Scenario, arrival: Event, stop: str) -> Scenario:
 
 
 def show(scenario: Scenario) -> list[str]:
-    """Derives all that a page shows of the run; returns why state views have stopped.
+    """Derives all that a page shows of the run; returns why state views or the button have stopped.
 
     Raises ProtocolBug for an exception anywhere else.
     """
@@ -91,8 +91,9 @@ def show(scenario: Scenario) -> list[str]:
     run.report()
     for number in range(len(run.events)):
         run.tell(number)
-        views = run.beside(number).get("views", {}).values()
-        stopped += [view["stopped"] for view in views if "stopped" in view]
+        beside = run.beside(number)
+        parts = (*beside.get("views", {}).values(), beside.get("button", {}))
+        stopped += [part["stopped"] for part in parts if "stopped" in part]
     return [f"{one['file']}, line {one['line']}: {one['sentence']}" for one in stopped]
 
 
