@@ -126,12 +126,13 @@ def _axis_group(xs: dict[Instant, int], bottom: int, first: int) -> Group:
     """
     shapes: list[parts.Shape] = [
         small(0, 7, "tick", "start"),
-        small(xs[NOW], bottom + parts.LINE_PX / 2, "ticks not to scale", "end"),
         small(xs[NOW] + 4, 7, "now", "end"),
     ]
     places = defaultdict(list)
     for (tick, _), x in xs.items():
         places[tick].append(x)
+    if len(places) > 1:
+        shapes.append(small(xs[NOW], bottom + parts.LINE_PX / 2, "ticks not to scale", "end"))
     free = xs[NOW] - widest(["now"])
     for tick, own in places.items():
         start, end, half = min(own), max(own), widest([str(tick)]) / 2
