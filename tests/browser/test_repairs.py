@@ -101,6 +101,9 @@ def test_a_notice_names_what_fewer_nodes_leave_out_and_undo_brings_it_back(stage
     expect(notice).to_contain_text(re.compile("Left out: .*Node 4"))
     change(stage, "n", "3")
     expect(notice).to_contain_text(re.compile("Left out: .*Node 4.*Node 3"))
+    stage.page.locator("#parameters-open").click()
+    drawer = stage.page.locator("#setup").bounding_box()
+    assert notice.bounding_box()["x"] > drawer["x"] + drawer["width"]
     assert changes(stage.page) == ["request:1:want@0"]
     for _ in range(2):
         stage.after(stage.page.locator("#undo").click)

@@ -45,9 +45,9 @@ function lostChangesText({ leftOut, effective }, trace) {
 /** @param {string} heading @param {Intervention[]} interventions */
 function named(heading, interventions) {
   if (interventions.length === 0) return "";
-  const sentences = interventions.slice(0, SENTENCES_MAX).map(({ sentence }) => `“${sentence}”`);
+  const sentences = interventions.slice(0, SENTENCES_MAX).map(({ sentence }) => sentence);
   const more = interventions.length - sentences.length;
-  return `${heading}: ${sentences.join(", ")}${more > 0 ? ` and ${more} more` : ""}.`;
+  return `${heading}: ${sentences.join("; ")}${more > 0 ? `; and ${more} more` : ""}.`;
 }
 
 /** @param {import("../store.js").Store} store
