@@ -13,7 +13,7 @@ import { showAddressesWith } from "../ui/open-address.js";
 /** The commands that end what the class is doing and show the run, in an order that the server allows.
  * @param {Pick<Place, "state" | "game">} place @param {Run} run
  * @returns {import("../connection/reconnecting-socket.js").What[]} */
-export function commandsToSwitch({ state, game }, { scenario, count }) {
+function commandsToSwitch({ state, game }, { scenario, count }) {
   const question = isPlayed(state) ? null : state?.question; // the vote of a game ends with the game
   return [
     ...(question ? [{ phase: { question: question.number, to: "done" } }] : []),

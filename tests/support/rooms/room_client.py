@@ -247,10 +247,9 @@ async def ask(url: str, *frames: Any, **options: Any) -> tuple[list[dict[str, An
             for frame in frames:
                 await wire.send(frame if isinstance(frame, str | bytes) else json.dumps(frame))
                 heard.append(await answer_from(wire))
-            # The server answers in order, so a socket that it closes never answers this.
-            await wire.send(json.dumps({"id": "last", "ping": True}))
-            while '"last"' not in json.dumps(await answer_from(wire)):
-                pass
+            # The server closes a socket together with its last answer, so before it reads this.
+            async with asyncio.timeout(PATIENCE_S):
+                await (await wire.ping())
         except ConnectionClosed:
             return heard, wire.close_code
     return heard, None
