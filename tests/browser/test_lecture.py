@@ -142,7 +142,10 @@ def test_without_a_projector_the_phones_say_that_the_run_waits(profile: Profile)
     play_and_hide(lesson, phone, "8")
     expect(words(phone)).to_contain_text("The run waits for the host", timeout=30_000)
     expect(phone.page.locator("#place")).to_contain_text("waiting")
+    reached, known = int(phone.scrubber.input_value()), len(extensions(lesson, phone))
     host_returns_and_pauses(lesson, phone)
+    playheads = [one["body"].get("playhead") for one in extensions(lesson, phone)[known:]]
+    assert all(one["count"] >= reached for one in playheads if one), "the class was pulled back"
     expect(words(phone)).to_contain_text("You follow the host")
 
 
