@@ -36,7 +36,7 @@ def test_failures_are_retried_only_if_all_use_a_server(
     (tmp_path / "test_a.py").write_text(SERVER_FAILURE)
     (tmp_path / "test_b.py").write_text(other_file)
     (tmp_path / "list").touch()
-    options = "-p tests.support.retries -p xdist.plugin -n 1 --dist loadgroup --retry-list=list"
+    options = "-p tests.support.retries -p xdist.plugin -n 2 --dist loadgroup --retry-list=list"
     result = subprocess.run(
         [sys.executable, "-m", "pytest", *options.split()],
         cwd=tmp_path,

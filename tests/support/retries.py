@@ -22,6 +22,8 @@ def pytest_terminal_summary(
 ) -> None:
     if not config.option.retry_list or exitstatus != pytest.ExitCode.TESTS_FAILED:
         return
+    if hasattr(config, "workerinput"):  # a process of xdist knows only its own failures
+        return
     failures = terminalreporter.getreports("failed") + terminalreporter.getreports("error")
     # The report of a file that cannot be imported has no keywords.
     if all("real_server" in getattr(report, "keywords", ()) for report in failures):
