@@ -475,7 +475,7 @@ export function refused(session, refusal, command) {
 
 const WRITE_MS = 250;
 
-/** The address follows the playhead once that stands still: a browser lists each address as a visited page.
+/** The address follows the playhead once that has stopped: a browser lists each address as a visited page.
  * @param {Session} session */
 function writeAddressSoon(session) {
   const { playback, store } = session.parts;
