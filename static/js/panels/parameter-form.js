@@ -25,7 +25,8 @@ function answered(store, open) {
 function loadHtmxWithDrawer() {
   const script = byId("htmx");
   byId("setup").addEventListener("focusin", () => set(script, { src: script.dataset.src }), { once: true });
-  script.addEventListener("load", () => set(byId("drawer-parameters"), { disabled: false }));
+  // htmx starts in a timer of its own, and would miss a change that is made before that.
+  script.addEventListener("load", () => setTimeout(() => set(byId("drawer-parameters"), { disabled: false })));
 }
 
 /** The form carries the changes along, and shows the run that is on the stage.
