@@ -79,6 +79,8 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
   function settle() {
     if (!target) return;
     const { trace, scenario } = store.get();
+    // The list of events grows in place. The playhead can reach new ones once they are drawn.
+    if (trace.header?.live && playback.length < trace.events.length) return;
     const here = sameRun(trace.header?.text, target.scenario) && sameRun(scenario, target.scenario);
     const whole = trace.done && !continues(target.scenario, trace.header?.text);
     const enough = needsWholeRun ? whole : hasReached(trace, target);
