@@ -64,6 +64,7 @@ def send_without_end() -> None:
 def let_it_pile_up() -> None:
     socket_limits.room_unread_bytes_max = 10**9
     guarded_socket.STUCK_S = NEVER_S
+    room_limits.stalled_seconds = NEVER_S
 
 
 def trust_hints() -> None:
