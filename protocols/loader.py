@@ -15,7 +15,7 @@ from pkgutil import iter_modules
 from types import ModuleType
 from typing import Any, NamedTuple
 
-from protocols import challenges, library
+from protocols import library
 from protocols.kernel.authoring.challenge import Challenge
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.author_lines import mistake_in, shown, source
@@ -146,9 +146,10 @@ def _load(slug: str) -> _Loaded | ProtocolMistake:
     file = spec.origin if spec and spec.origin else name
     try:
         with _original_services():
-            protocol = protocol_in(import_module(f"{library.__name__}.{name}"))
+            package = import_module(f"{library.__name__}.{name}")
+        protocol = protocol_in(package)
         check(protocol, _files())
-        return _described(protocol, *_challenges(name))
+        return _described(protocol, *_challenges(package))
     except (Exception, SystemExit) as error:
         return _mistake(error, file)
 
@@ -170,11 +171,11 @@ def _mistake(error: BaseException, file: str) -> ProtocolMistake:
     return mistake_in(error, file) or ProtocolMistake(str(error), shown(file), 1)
 
 
-def _challenges(name: str) -> tuple[tuple[Challenge, ...], ModuleType | None]:
-    """The challenges of the protocol in the file `name`, and the module that defines them."""
-    if name not in {module.name for module in iter_modules(challenges.__path__)}:
+def _challenges(package: ModuleType) -> tuple[tuple[Challenge, ...], ModuleType | None]:
+    """The challenges of the protocol in that package, and the module that defines them."""
+    if not hasattr(package, "__path__") or not find_spec(".challenges", package.__name__):
         return (), None
-    module = import_module(f"{challenges.__name__}.{name}")
+    module = import_module(".challenges", package.__name__)
     if not isinstance(getattr(module, "CHALLENGES", None), tuple):
         said = "This file must define `CHALLENGES`, a tuple of challenges."
         raise Misdeclared(said, module, "CHALLENGES")

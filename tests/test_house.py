@@ -118,9 +118,9 @@ def test_literals_are_set_aside():
         ("protocols/kernel/authoring/node.py", "protocols.kernel.simulation.event"),
         ("protocols/kernel/run.py", "protocols"),
         ("protocols/services/saga.py", "protocols.library.orders"),
-        ("protocols/library/raft.py", "protocols.library.bully"),
-        ("protocols/library/raft.py", "protocols.kernel.common.values"),
-        ("protocols/library/raft.py", "protocols.catalogue"),
+        ("protocols/library/raft/rules.py", "protocols.library.bully"),
+        ("protocols/library/raft/rules.py", "protocols.kernel.common.values"),
+        ("protocols/library/raft/rules.py", "protocols.catalogue"),
         ("protocols/__init__.py", "protocols.cli.arguments"),
         ("playground/infrastructure/wire/frames.py", "playground.features.pages.stage"),
         ("playground/features/pages/stage.py", "playground.features.rooms.views"),
@@ -132,7 +132,9 @@ def test_literals_are_set_aside():
 )
 def test_a_folder_imports_only_those_below_it(name: str, module: str):
     assert allowed_imports(name, f"import {module}")
-    assert not allowed_imports("protocols/library/raft.py", "from protocols.kernel import Node")
+    assert not allowed_imports(
+        "protocols/library/raft/rules.py", "from protocols.kernel import Node"
+    )
     assert not allowed_imports("playground/urls.py", "from playground.features.rooms import views")
 
 

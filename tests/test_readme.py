@@ -11,7 +11,7 @@ def rows() -> list[str]:
     made = []
     for slug in protocols.catalogue():
         told = protocols.describe(slug)
-        path = f"../protocols/library/{slug.replace('-', '_')}.py"
+        path = f"../protocols/library/{slug.replace('-', '_')}/"
         made.append(f"| [{told['title']}]({path}) | {told['family']} | {told['subtitle']} |")
     return made
 

@@ -1,6 +1,7 @@
 """What a protocol file may use. The other modules of the kernel are internal."""
 
 from protocols.kernel.authoring.challenge import Challenge, Level
+from protocols.kernel.authoring.display import display_of
 from protocols.kernel.authoring.fault import Budget, Fault, HardwareFault, Timing, faults
 from protocols.kernel.authoring.formula import Formula, formula
 from protocols.kernel.authoring.free_play import FreePlay, usual_request
@@ -81,6 +82,7 @@ __all__ = [
     "buffered",
     "choice",
     "decimal",
+    "display_of",
     "durable",
     "faults",
     "formula",

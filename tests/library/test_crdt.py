@@ -6,7 +6,8 @@ from itertools import product
 import pytest
 
 import protocols
-from protocols.library.crdt import IN, OUT, larger
+from protocols.library.crdt.constants import IN, OUT
+from protocols.library.crdt.rules import larger
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.reading import inside, state, status
 from tests.support.library.shown import cells_at, headline, status_names

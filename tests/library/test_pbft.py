@@ -5,7 +5,7 @@ from itertools import combinations, product
 import pytest
 
 import protocols
-from protocols.library.pbft import proposals
+from protocols.library.pbft.rules import proposals
 from tests.support.library.opening import opened
 from tests.support.library.shown import cells_at, headline, statuses
 

@@ -59,13 +59,22 @@ def nodes(text: str) -> tuple[ast.AST, ...]:
 
 
 def imports(text: str) -> Iterator[str]:
-    """Every module that is imported, anywhere in the file; `from a import b` may mean a.b."""
+    """Every module that is imported by its full name; `from a import b` may mean a.b."""
     for node in nodes(text):
         if isinstance(node, ast.Import):
             yield from (alias.name for alias in node.names)
-        elif isinstance(node, ast.ImportFrom):
-            assert node.level == 0, "relative imports hide who imports whom"
+        elif isinstance(node, ast.ImportFrom) and not node.level:
             yield from (f"{node.module}.{alias.name}" for alias in node.names)
+
+
+def relative_imports(name: str, text: str) -> list[str]:
+    """They hide who imports whom. Only a protocol's package has them, so that it can be copied."""
+    levels_max = 1 if name.startswith("protocols/library/") else 0
+    return [
+        f"{name}:{node.lineno} has a relative import"
+        for node in nodes(text)
+        if isinstance(node, ast.ImportFrom) and node.level > levels_max
+    ]
 
 
 def within(module: str, *packages: str) -> bool:
@@ -183,7 +192,8 @@ def pinned(name: str, text: str) -> list[str]:
 
 
 PYTHON_RULES: dict[Rule, tuple[str, str]] = {  # with an example of what each must find
-    pure_imports: ("protocols/library/raft.py", "import simpy"),
+    relative_imports: ("protocols/services/saga.py", "from . import quorums"),
+    pure_imports: ("protocols/library/raft/rules.py", "import simpy"),
     deterministic: (
         "protocols/kernel/authoring/node.py",
         "def f():\n    from time import monotonic",

@@ -198,7 +198,7 @@ def server_blind(name: str, text: str) -> list[str]:
     if not script(name) or name.startswith(GENERATED):
         return []
     wrong = list(hits(name, bare(text), SERVER))
-    slugs = [path.stem.replace("_", "-") for path in (ROOT / "protocols/library").glob("[a-z]*.py")]
+    slugs = [path.stem.replace("_", "-") for path in (ROOT / "protocols/library").glob("[a-z]*/")]
     code = bare(text, strings=True)
     wrong += [
         f"{name} knows a protocol by name: {slug}"

@@ -52,7 +52,6 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.stage": (*KERNEL, *RUN),
     "protocols.pictures": (*KERNEL, *RUN),
     "protocols.glossary": (),
-    "protocols.challenges": ("protocols.kernel",),
     "protocols.services": ("protocols.kernel",),
     "protocols.library": ("protocols.kernel", "protocols.services"),
     "protocols.explain": (*KERNEL, *RUN),
@@ -65,7 +64,6 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.kernel.own_protocols",
         "protocols.kernel.hidden_views",
         "protocols.kernel.lint",
-        "protocols.challenges",
         "protocols.library",
     ),
     "protocols": (

@@ -15,7 +15,7 @@ test("a recorded link of format 1 is read", async () => {
 });
 
 test("a whole protocol becomes letters and digits, and comes back", async () => {
-  const text = readFileSync(new URL("../../../protocols/library/raft.py", import.meta.url), "utf8");
+  const text = readFileSync(new URL("../../../protocols/library/raft/rules.py", import.meta.url), "utf8");
   const encoded = await encodeSource({ text });
   assert.match(encoded, /^1[A-Za-z0-9]+$/);
   assert.deepEqual(await decodeSource(encoded), { text });

@@ -102,7 +102,7 @@ def unreached(slugs: list[str]) -> list[str]:
             if line not in missed and to not in missed:
                 found.add((path, line, f"never goes on to line {to}" if to > 0 else "never exits"))
     return [
-        f"{Path(path).name}:{line} {what}: {linecache.getline(path, line).strip()}"
+        f"{Path(path).relative_to(ROOT)}:{line} {what}: {linecache.getline(path, line).strip()}"
         for path, line, what in sorted(found)
     ]
 

@@ -1,1 +1,0 @@
-"""What a person is dared to do, one module per protocol; found by name, nothing to register."""

@@ -1,0 +1,149 @@
+"""ABD register: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    Arrow,
+    Cell,
+    Intervals,
+    Lasting,
+    Message,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    listed,
+    quantity,
+    state_view,
+)
+
+from .constants import FIRST
+from .narration import _stamp
+from .rules import ASKING, IDLE, STORING, Ack, Client, Server, Value, Write
+
+if TYPE_CHECKING:
+    from . import AbdRegister
+
+
+@display_of(Value).in_words
+def value_in_words(message: Value, name_of: Callable[[str], str]) -> str:
+    """The value and its timestamp."""
+    return f"I have value {message.value}, {_stamp(message.stamp)}"
+
+
+@display_of(Write).in_words
+def write_in_words(message: Write, name_of: Callable[[str], str]) -> str:
+    """The value and its timestamp."""
+    return f"Please store value {message.value}, {_stamp(message.stamp)}"
+
+
+@display_of(Ack).drawn_as
+def ack_drawn_as(message: Ack, sending: Sending) -> Arrow:
+    if not isinstance(sending.cause, Write):
+        return Message.drawn_as(message, sending)
+    return Arrow(f"Ack for {sending.cause.value}", sending.cause.value, reply=True)
+
+
+@display_of(Client).waits_for
+def client_waits_for(me: Client) -> Waits | None:
+    """For the answers that a majority still lacks."""
+    if me.phase == IDLE:
+        return None
+    silent = tuple(one for one in me.protocol.servers if one not in me.answers)
+    quorum = me.protocol.quorum
+    return Waits(f"{quorum - len(me.answers)} more of {quorum} answers", silent)
+
+
+@display_of(Client).shown_as
+def client_shown_as(me: Client) -> Status:
+    """The phase of its running request, or the value of the last one."""
+    if me.phase == IDLE:
+        return Status("done", f"value {me.result}") if me.result else Status(IDLE)
+    if me.doing == "read":
+        name = "reading" if me.phase == ASKING else "writing back"
+    else:
+        name = ASKING if me.phase == ASKING else f"writing {me.wish}"
+    answers = f"{len(me.answers)} of {quantity(me.protocol.quorum, 'answer')}"
+    colour = me.value if me.phase == STORING else ""
+    return Status(name, answers, Lasting.WAITING, "waits for a quorum", colour)
+
+
+@display_of(Server).shown_as
+def server_shown_as(me: Server) -> Status:
+    return Status(f"value {me.value}", f"timestamp {me.stamp[0]}", colour=me.value)
+
+
+def _stamped(node: Client | Server) -> str:
+    """The node's value in a cell: “a (1)”, or “a (1, C2)” if there are several writers."""
+    number, writer = node.stamp
+    name = f", {writer.upper()}" if node.protocol.many and writer != FIRST[1] else ""
+    return f"{node.value} ({number}{name})" if number else node.value
+
+
+def _phase_cells(client: Client) -> dict[str, Cell]:
+    """How each kind of phase is shown once its value is known."""
+    return {
+        "ask": Cell("ask"),
+        "write": Cell(f"write {_stamped(client)}", client.value),
+        "read": Cell(f"read {_stamped(client)}", client.value),
+        "write back": Cell("write back", client.value),
+    }
+
+
+def _phase_kinds(client: Client) -> tuple[str, str]:
+    return ("read", "write back") if client.doing == "read" else ("ask", "write")
+
+
+def _running_phase(client: Client) -> tuple[Hashable, Cell] | None:
+    """The key of a phase is its number and its kind."""
+    first, second = _phase_kinds(client)
+    if client.phase == STORING:
+        return (client.number, second), _phase_cells(client)[second]
+    return ((client.number, first), Cell(first)) if client.phase == ASKING else None
+
+
+def _finished_phase(client: Client) -> dict[tuple[int, str], Cell]:
+    """An idle client has forgotten the kind of its last phase, so this lists every kind."""
+    cells = {kind: cell._replace(state=FINAL) for kind, cell in _phase_cells(client).items()}
+    if client.phase == STORING:
+        first, _ = _phase_kinds(client)
+        return {(client.number - 1, first): cells[first]}
+    return {(client.number, kind): cell for kind, cell in cells.items() if client.result}
+
+
+def result_of(protocol: AbdRegister, view: View) -> str:
+    """The value of each client's last request, and how many servers store the newest value."""
+    ends = [
+        f"{one.title} still waits" if one.doing else f"{one.title} ends with {one.result}"
+        for one in view.up(Client)
+        if one.doing or one.result
+    ]
+    copies = [(one.stamp, one.value) for one in view.each(Server)]
+    stamp, value = newest = max(copies)
+    servers = f"{copies.count(newest)} of {quantity(protocol.n, 'server')}"
+    stored = f"Value {value} (timestamp {stamp[0]}) is on {servers}."
+    return f"{listed(ends)}. {stored}" if ends else stored
+
+
+@state_view("Can a later read return an older value?", final="a quorum has answered")
+def history(protocol: AbdRegister, view: Scene) -> Intervals:
+    """The phases of each request above the values of the servers."""
+    rows = view.by_node(Client, _running_phase)
+    for one in view.each(Server):
+        rows[one.id] = ((one.stamp, one.value), Cell(_stamped(one), one.value))
+    finished = view.by_node(Client, _finished_phase)
+    results = {(one, key): cell for one in finished for key, cell in finished[one].items()}
+    servers = sorted(view.each(Server), key=lambda one: (one.stamp, one.value))
+    oldest, newest = _stamped(servers[protocol.quorum - 1]), _stamped(servers[-1])
+    caption = f"Every quorum now includes a server with value {newest}."
+    if oldest != newest:
+        caption = (
+            f"A quorum of {protocol.quorum} can still miss value {newest} and return {oldest}."
+        )
+    return Intervals(rows, results, caption=f"{caption} Timestamps are in brackets.")

@@ -1,0 +1,220 @@
+"""ABD register: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, ClassVar
+
+from protocols.kernel import Explanation, Message, Node, durable, ghost, request, timeout, upon
+
+from .constants import FIRST, Stamp
+from .narration import (
+    ASK,
+    STORE,
+    why_acknowledge,
+    why_answer,
+    why_ask_before_write,
+    why_ask_for_read,
+    why_finish,
+    why_keep_value,
+    why_need_more,
+    why_retry,
+    why_set_retry_timer,
+    why_still_busy,
+    why_store,
+    why_use_next_number,
+    why_use_own_number,
+    why_write_back,
+)
+
+if TYPE_CHECKING:
+    from . import AbdRegister
+
+IDLE, ASKING, STORING = "idle", "asking", "storing"
+INITIAL = "v0"
+
+
+class Read(Message, says="Which value do you have?"):
+    """A client asks every server for its value and timestamp."""
+
+    number: int
+
+
+class Value(Message, label="Value {value}", tint="value", reply=True):
+    """A server tells the client its value and timestamp."""
+
+    number: int  # of the client's question
+    stamp: Stamp
+    value: str
+
+
+class Write(Message, label="Write {value}", tint="value"):
+    """A client asks every server to store a value, unless the server has a newer one."""
+
+    number: int
+    stamp: Stamp
+    value: str
+
+
+class Ack(Message, says="I have stored this value or a newer one"):
+    """A server tells the client that the server has stored the value or a newer one."""
+
+    number: int
+
+
+class Client(Node["AbdRegister"]):
+    """Reads and writes the register, one request at a time."""
+
+    chips: ClassVar[tuple[str, ...]] = ("result",)
+    doing: str = ""
+    phase: str = IDLE
+    result: str | None = None
+    wish: str = ""
+    stamp: Stamp = FIRST
+    value: str = INITIAL
+    answers: dict[str, Stamp] = {}
+    number: int = durable(0)
+    counter: int = durable(0)
+    finished: list[tuple[int, str, str]] = ghost([])
+    sent: dict[Stamp, list[str]] = ghost({})
+
+    @request("Write a value", value=("a", "b", "c"))
+    def write(self, value: str) -> None:
+        """{self} starts to write value {wish}."""
+        if self.phase != IDLE:
+            self.because(why_still_busy(self))
+            return
+        if not self.protocol.many and self.id != "c1":
+            self.narrate(f"{self.title} does not write: C1 is the only writer.")
+            return
+        self.doing, self.wish, self.result = f"write {value}", value, None
+        if self.protocol.many:
+            self.start_asking(why_ask_before_write(self))
+        else:
+            self.counter += 1
+            self.start_storing((self.counter, self.id), value, why_use_own_number(self))
+
+    @request("Read")
+    def read(self) -> None:
+        """{self} starts a read."""
+        if self.phase != IDLE:
+            self.because(why_still_busy(self))
+            return
+        self.doing, self.result = "read", None
+        self.start_asking(why_ask_for_read())
+
+    # First phase: find the highest timestamp at a majority
+
+    def start_asking(self, why: Explanation) -> None:
+        self.phase, self.stamp, self.value, self.answers = ASKING, FIRST, INITIAL, {}
+        self.number += 1
+        self.send(self.protocol.servers, Read(self.number), why)
+        self.set_retry_timer()
+
+    @upon(Value)
+    def on_value(self, sender: str, answer: Value) -> None:
+        """{self} learns that {sender} has value {value}."""
+        if answer.number != self.number or self.phase != ASKING:
+            self.because(f"{self.title} no longer needs this answer")
+            return
+        self.answers[sender] = answer.stamp
+        if answer.stamp >= self.stamp:
+            self.stamp, self.value = answer.stamp, answer.value
+        if len(self.answers) < self.protocol.quorum:
+            self.because(why_need_more(self, "answer"), ASK)
+        elif self.doing == "read":
+            self.write_back()
+        else:
+            self.write_with_next_number()
+
+    def write_back(self) -> None:
+        all_agree = len(set(self.answers.values())) == 1
+        if self.protocol.fast and all_agree:
+            self.because(f"a majority already has value {self.value}")
+            self.finish()
+        elif self.mutated("no-write-back"):
+            self.because(f"{self.title} returns the newest answer without a write-back")
+            self.finish()
+        else:
+            self.start_storing(self.stamp, self.value, why_write_back(self))
+
+    def write_with_next_number(self) -> None:
+        number, writer = self.stamp[0] + 1, self.id
+        if self.mutated("forgets-name"):
+            writer = FIRST[1]
+        self.start_storing((number, writer), self.wish, why_use_next_number(self, number))
+
+    # Second phase: store the value at a majority
+
+    def start_storing(self, stamp: Stamp, value: str, why: Explanation) -> None:
+        self.phase, self.stamp, self.value, self.answers = STORING, stamp, value, {}
+        self.number += 1
+        if value not in self.sent.setdefault(stamp, []):
+            self.sent[stamp].append(value)
+        self.because(why)
+        self.send(self.protocol.servers, Write(self.number, stamp, value), why)
+        self.set_retry_timer()
+
+    @upon(Ack)
+    def on_ack(self, sender: str, ack: Ack) -> None:
+        """{self} receives an Ack from {sender}."""
+        if ack.number != self.number or self.phase != STORING:
+            self.because(f"{self.title} no longer needs this Ack")
+            return
+        self.answers[sender] = self.stamp
+        if len(self.answers) < self.protocol.quorum:
+            self.because(why_need_more(self, "Ack"), STORE)
+        else:
+            self.because(f"{self.title} now has enough Acks, so its request can end", STORE)
+            self.finish()
+
+    def finish(self) -> None:
+        self.because(why_finish(self))
+        self.result = self.value
+        self.finished.append((*self.stamp, self.value))
+        self.phase, self.doing, self.answers = IDLE, "", {}
+        self.cancel_timer("again", why="enough servers have answered")
+
+    # Lost messages
+
+    @timeout("again", title="retry timeout", countdown=True)
+    def on_retry_timeout(self) -> None:
+        """{self} repeats its request to the servers that have not answered."""
+        silent = [one for one in self.protocol.servers if one not in self.answers]
+        if self.phase == STORING:
+            self.send(silent, Write(self.number, self.stamp, self.value), why_retry(self), STORE)
+        else:
+            self.send(silent, Read(self.number), why_retry(self), ASK)
+        self.set_retry_timer()
+
+    def set_retry_timer(self) -> None:
+        self.set_timer("again", self.protocol.wait, why=why_set_retry_timer(self))
+
+    def request_in_words(self) -> str:
+        """What the client is doing, such as “write of value a”."""
+        return "read" if self.doing == "read" else f"write of value {self.wish}"
+
+
+class Server(Node["AbdRegister"]):
+    """Keeps one copy of the value and its timestamp."""
+
+    chips: ClassVar[tuple[str, ...]] = ("value",)
+    value: str = durable(INITIAL)
+    stamp: Stamp = durable(FIRST)
+
+    @upon(Read)
+    def on_read(self, sender: str, read: Read) -> None:
+        """{self} answers {sender} with value {value}."""
+        self.send(sender, Value(read.number, self.stamp, self.value), why_answer(self))
+
+    @upon(Write)
+    def on_write(self, sender: str, write: Write) -> None:
+        """{self} stores value {value} for {sender}."""
+        is_newer = write.stamp > self.stamp
+        if self.mutated("overwrites"):
+            is_newer = True
+        if is_newer:
+            self.because(why_store(self, write))
+            self.stamp, self.value = write.stamp, write.value
+        else:
+            self.because(why_keep_value(self, write))
+        self.send(sender, Ack(write.number), why_acknowledge(self))

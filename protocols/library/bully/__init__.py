@@ -1,0 +1,246 @@
+"""The live node with the highest id becomes the leader.
+
+## The idea
+
+A group of nodes often needs one leader that coordinates the others. Every node has a unique id and
+knows the ids of all other nodes. In the bully algorithm, the live node with the highest id becomes
+the leader.
+
+The name of the algorithm comes from one rule: a node with a higher id always replaces a leader with
+a lower id, even if the leader works well.
+
+## How an election works
+
+- Start: a node that suspects a crash of the leader sends an Election message to all nodes with
+  higher ids.
+- Answer: a node that receives an Election message answers with an Ok message and starts an election
+  of its own.
+- Win: a node that receives no Ok before the timeout becomes the leader. The new leader sends a
+  Coordinator message to all nodes with lower ids.
+- Wait: a node that receives an Ok waits for a Coordinator message. If no Coordinator message
+  arrives before the timeout, the waiting node starts a new election.
+- Restart: a node that restarts after a crash starts an election. If the restarted node has the
+  highest id, the node becomes the leader immediately.
+
+## Why two timeouts are necessary
+
+The Ok timeout must be longer than the time that an Election message and its Ok need together. If no
+Ok arrives before the timeout, the waiting node concludes that all nodes with higher ids have
+crashed. If all messages arrive in time, only the live node with the highest id receives no Ok, so
+only this node becomes the leader.
+
+The Coordinator timeout handles a winner that answers Ok and then crashes. Without the Coordinator
+timeout, the nodes that have received the Ok would wait forever for a new leader.
+
+## What it costs
+
+The number of messages depends on the node that starts the election. With n nodes and a crashed
+leader, an election by the node with the second-highest id costs n − 1 messages. An election by the
+node with the lowest id is the most expensive: with n nodes, the election costs n² − n − 1 messages.
+
+Several elections at the same time cost no more than the election of the lowest node alone, because
+a node never holds two elections at once.
+
+## Where the algorithm fails
+
+The bully algorithm assumes that every message arrives within a known time. A slow node looks like a
+crashed node, so two nodes can lead at the same time.
+
+The bully algorithm does not ask for a majority of votes. During a network partition, the nodes on
+each side therefore elect a leader of their own. Both leaders keep leading after the partition
+heals, until a node starts a new election. Protocols such as Raft avoid a second leader with
+majorities and numbered terms.
+
+## Simplifications
+
+In this simulation, no node checks automatically whether the leader is alive. Press “Start an
+election”, or use “Suspect the leader” on a node of your choice.
+
+Textbooks simplify the original algorithm of 1982, and this simulation uses the textbook form. In
+the original algorithm, a candidate first stops all nodes with lower ids and then announces itself.
+In the original algorithm, the leader also checks regularly whether the other nodes work.
+
+## What to look for
+
+- Crash the leader, and let different nodes suspect the leader: a node with a lower id needs more
+  messages for its election.
+- Crash the winner right after its Ok: the Coordinator timeout of another node starts a new
+  election.
+- Delay the messages of the leader: two nodes then lead at the same time, although both nodes follow
+  the algorithm.
+
+## Sources
+
+- H. Garcia-Molina: Elections in a Distributed Computing System. IEEE Transactions on Computers
+  C-31(1), 1982. https://doi.org/10.1109/TC.1982.1675885
+- G. Coulouris, J. Dollimore, T. Kindberg, G. Blair: Distributed Systems: Concepts and Design, 5th
+  edition. Addison-Wesley, 2011. The section on elections: the form shown here.
+  https://www.cdk5.net/wp/
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Network,
+    Protocol,
+    Seat,
+    Timing,
+    View,
+    Violation,
+    faults,
+    formula,
+    listed,
+    liveness,
+    param,
+    safety,
+    switch,
+    usual_request,
+    witness,
+)
+from protocols.services.shortened_lists import nodes_with_verb
+
+from . import display
+from .display import _leaders
+from .narration import SOURCE
+from .presets import PRESETS
+from .rules import NOTHING, Coordinator, Election, Ok, Peer
+
+
+class Bully(Protocol):
+    """The textbook form with three kinds of message: Election, Ok and Coordinator."""
+
+    title = "Bully election"
+    family = "Election"
+    shelf = 30
+    timing = Timing.PARTIAL_SYNCHRONY
+    links = "no message is lost, and each arrives within a known time; no node is paused"
+    faults = faults(
+        Fault.CRASH, Fault.RECOVER, Fault.DELAY, Fault.DROP, Fault.DUPLICATE, Fault.PARTITION,
+        Fault.PAUSE, Fault.TIMER,
+    )  # fmt: skip
+    network = Network(1, 1)
+    roles = (Peer,)
+    layout = "clique"
+    messages = (Election, Ok, Coordinator)
+
+    n: int = param(
+        5, lo=3, hi=8, label="Nodes", help="The number of nodes, n. The nodes have the ids 1 to n."
+    )
+    t_ok: int = param(
+        3, lo=3, hi=30, label="Ok timeout",
+        help=
+            "A node that holds an election and receives no Ok within this many ticks becomes the "
+            "leader.",
+    )  # fmt: skip
+    t_coord: int = param(
+        6, lo=4, hi=90, label="Coordinator timeout",
+        help="A node that has received an Ok waits this many ticks for a Coordinator message "
+        "before it starts a new election.",
+    )  # fmt: skip
+    tell_all: bool = switch(
+        False, label="Announce to all nodes",
+        help="A new leader sends Coordinator to all other nodes, not only to nodes with lower ids.",
+    )  # fmt: skip
+
+    @property
+    def delay(self) -> int:
+        """The longest message delay, in ticks, for which `t_ok` is long enough."""
+        return (self.t_ok - 1) // 2
+
+    def seats(self) -> list[Seat]:
+        """Ids 1 to n; the node with the highest id leads at first."""
+        return [Seat(str(i), Peer, f"Node {i}") for i in range(1, self.n + 1)]
+
+    @usual_request("elect", "Start an election")
+    def idle_followers(self, view: View) -> list[Peer] | str:
+        ready = [one for one in view.each(Peer) if one.electing == NOTHING and one.leader != one.id]
+        return ready or "An election is running."
+
+    def tolerates(self) -> Budget:
+        """Any crashes; no loss, no partition, no early timeout and no delay above the bound."""
+        free = faults(Fault.RECOVER, Fault.DUPLICATE)
+        return Budget(self.n, faults(Fault.CRASH), free, self.delay)
+
+    def check(self) -> str | None:
+        """The Coordinator timeout must leave the winner enough time to win."""
+        # The winner hears of the election at most one delay after its start and announces itself
+        # t_ok later; the Coordinator message takes another delay. The first Ok came no earlier than
+        # two ticks after the start.
+        longest = 2 * self.delay + self.t_ok - 2
+        if self.t_coord > longest:
+            return None
+        return (
+            f"t_coord={self.t_coord} is too short: with t_ok={self.t_ok}, the Coordinator message "
+            f"may arrive {longest} ticks after the Ok, so t_coord must be at least {longest + 1}."
+        )
+
+    @formula(
+        "messages sent", "n²−n−1", source=SOURCE,
+        about="The node with the highest id is down; the one with the lowest id starts the "
+        "election",
+        given="do=crash:{n}@0&do=request:1:elect@0",
+    )  # fmt: skip
+    def messages_sent(self) -> float | None:
+        """The most expensive case: every live node asks all nodes with higher ids."""
+        return None if self.tell_all else self.n**2 - self.n - 1
+
+    @safety("Once all elections have ended, at most one live node leads", title="Unique leader")
+    def one_leader(self, view: View) -> str | None:
+        """Two leaders are allowed while the Coordinator message to one of them is on its way."""
+        leaders = _leaders(view)
+        if not view.idle or len(leaders) < 2:
+            return None
+        return Violation(_both(leaders), cells={one.id: "leads" for one in leaders})
+
+    @safety(
+        "Once all elections have ended, no live node has a higher id than a leader",
+        title="Validity",
+    )
+    def highest_leads(self, view: View) -> str | None:
+        """Compares the lowest leader with the highest live node."""
+        leaders, up = _leaders(view), view.up(Peer)
+        if not view.idle or not leaders or leaders[0].id == up[-1].id:
+            return None
+        said = f"{leaders[0].title} leads, although {up[-1].title} is alive."
+        return Violation(said, cells={leaders[0].id: "leads, but is not the highest"})
+
+    @liveness(
+        "Every live node eventually follows the live node with the highest id", title="Termination"
+    )
+    def all_follow(self, view: View) -> str | None:
+        """Holds only if some node suspects a crashed leader: no node does so automatically."""
+        up = view.up(Peer)
+        astray = [peer for peer in up if peer.leader != up[-1].id]
+        if not astray:
+            return None
+        followed = {peer.leader for peer in astray}
+        if len(followed) > 1:
+            wrong = f"{nodes_with_verb(astray, 'does', 'do')} not follow it"
+        else:
+            whom = view.nodes[leader].title if (leader := followed.pop()) else "no leader"
+            wrong = f"{nodes_with_verb(astray, 'follows', 'follow')} {whom}"
+        said = f"{up[-1].title} is the highest live node, but {wrong}."
+        if view.idle and {peer.leader for peer in astray}.isdisjoint(peer.id for peer in up):
+            said += " No node notices the crash: start an election."
+        return Violation(said, up[-1].id, *(peer.id for peer in astray))
+
+    @witness("A situation to look for: two live nodes lead at the same time", title="Two leaders")
+    def two_leaders(self, view: View) -> str | None:
+        """Ends when a Coordinator message arrives, and may last if the timing assumption fails."""
+        leaders = _leaders(view)
+        return _both(leaders) if len(leaders) > 1 else None
+
+    free_play = FreePlay("do=request:2:elect@0")
+
+    result_of = display.result_of
+    leaders = display.leaders
+    presets = PRESETS
+
+
+def _both(leaders: Sequence[Peer]) -> str:
+    return f"{listed([peer.title for peer in leaders])} lead at the same time."

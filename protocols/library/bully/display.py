@@ -1,0 +1,78 @@
+"""Bully election: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    Arrow,
+    Intervals,
+    Lasting,
+    Message,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    state_view,
+)
+from protocols.services.election_result import LEADING, election_result, role_intervals
+
+from .constants import A_COORDINATOR, AN_OK, AWAITED
+from .rules import NOTHING, Coordinator, Election, Ok, Peer
+
+if TYPE_CHECKING:
+    from . import Bully
+
+
+@display_of(Election).drawn_as
+def election_drawn_as(message: Election, sending: Sending) -> Arrow:
+    return Message.drawn_as(message, sending)._replace(colour=sending.name_of(sending.sender))
+
+
+@display_of(Ok).drawn_as
+def ok_drawn_as(message: Ok, sending: Sending) -> Arrow:
+    return Message.drawn_as(message, sending)._replace(colour=sending.name_of(sending.sender))
+
+
+@display_of(Coordinator).drawn_as
+def coordinator_drawn_as(message: Coordinator, sending: Sending) -> Arrow:
+    return Message.drawn_as(message, sending)._replace(colour=sending.name_of(sending.sender))
+
+
+@display_of(Peer).shown_as
+def peer_shown_as(me: Peer) -> Status:
+    """Leader, follower, or one of the two steps of an election."""
+    if me.leader == me.id:
+        return LEADING._replace(colour=me.title)
+    if me.leader:
+        leader = me.name_of(me.leader)
+        return Status(f"follows {leader}", colour=leader)
+    if me.electing == AN_OK:
+        return Status("candidate", "", Lasting.WAITING, "waits for an Ok", me.title)
+    if me.electing == A_COORDINATOR:
+        return Status("waiting", "for a leader", Lasting.WAITING, "a higher node has sent Ok")
+    return Status("no leader")
+
+
+@display_of(Peer).waits_for
+def peer_waits_for(me: Peer) -> Waits | None:
+    """For a node with a higher id, during an election."""
+    return None if me.electing == NOTHING else Waits(AWAITED[me.electing], me.above)
+
+
+def result_of(protocol: Bully, view: View) -> str:
+    """Which node leads, and whether the others follow it."""
+    return election_result(view, _leaders(view))
+
+
+@state_view("Who follows whom?", final="considers itself the leader", missing="knows no leader")
+def leaders(protocol: Bully, view: Scene) -> Intervals:
+    """A colour stands for the node that leads or tries to."""
+    return role_intervals(view)
+
+
+def _leaders(view: View) -> list[Peer]:
+    """The live nodes that lead, in the order of their ids."""
+    return [peer for peer in view.up(Peer) if peer.leader == peer.id]

@@ -1,0 +1,139 @@
+"""Bully election: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation, Message, Node, recovered, request, started, timeout, upon
+
+from .constants import A_COORDINATOR, AN_OK
+from .narration import (
+    ANSWER,
+    ASK,
+    why_answer_ok,
+    why_continue_after_ok,
+    why_continue_despite_lower_leader,
+    why_continue_despite_suspicion,
+    why_elect_after_restart,
+    why_elect_again,
+    why_elect_on_request,
+    why_first_leader,
+    why_follow,
+    why_give_way,
+    why_ignore_ok,
+    why_lead_as_highest,
+    why_lead_without_ok,
+    why_replace_lower_leader,
+    why_stop_waiting,
+    why_take_over_election,
+    why_wait_for_coordinator,
+    why_wait_for_ok,
+)
+
+if TYPE_CHECKING:
+    from . import Bully
+
+# What a node waits for while it holds an election.
+NOTHING = "no"
+
+
+class Election(Message, says="I am holding an election; are you alive?"):
+    """A node that holds an election asks a node with a higher id whether it is alive."""
+
+
+class Ok(Message, says="I am alive and will hold the election myself", reply=True):
+    """A node with a higher id answers an Election and takes the election over."""
+
+
+class Coordinator(Message, says="I am the leader"):
+    """A new leader announces itself to a node with a lower id."""
+
+    leader: str
+
+
+class Peer(Node["Bully"]):
+    """A node that follows only leaders with higher ids."""
+
+    leader: str | None = None
+    electing: str = NOTHING
+
+    @started
+    def on_start(self) -> None:
+        """{self} starts."""
+        self.leader = self.everyone[-1]
+        self.because(why_first_leader(self, self.leader))
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts and holds an election."""
+        self.hold_election(why_elect_after_restart(self))
+
+    @request("Suspect the leader")
+    def elect(self) -> None:
+        """{self} holds an election."""
+        if self.is_electing():
+            self.because(why_continue_despite_suspicion(self))
+        else:
+            self.hold_election(why_elect_on_request(self))
+
+    def is_electing(self) -> bool:
+        """A node holds one election at a time; otherwise their number would grow exponentially."""
+        return self.electing != NOTHING
+
+    def hold_election(self, why: Explanation) -> None:
+        """Asks all nodes with higher ids; the node with the highest id wins immediately."""
+        self.because(why)
+        if self.above:
+            self.leader, self.electing = None, AN_OK
+            self.send(self.above, Election(), why.why, ASK)
+            self.set_timer("answer", self.protocol.t_ok, why=why_wait_for_ok(self))
+        else:
+            self.become_leader(why_lead_as_highest(self))
+
+    @timeout("answer", title="Ok timeout", countdown=True)
+    def on_ok_timeout(self) -> None:
+        """{self} has received no Ok and becomes the leader."""
+        self.become_leader(why_lead_without_ok(self))
+
+    def become_leader(self, why: Explanation) -> None:
+        self.because(why)
+        self.leader, self.electing = self.id, NOTHING
+        receivers = self.others if self.protocol.tell_all else self.below
+        self.send(receivers, Coordinator(self.id), why)
+
+    @upon(Ok)
+    def on_ok(self, sender: str, ok: Ok) -> None:
+        """{self} receives Ok from {sender} and waits for a new leader."""
+        if self.electing != AN_OK:
+            self.because(why_ignore_ok(self, sender))
+            return
+        self.because(why_give_way(self, sender))
+        self.electing = A_COORDINATOR
+        self.cancel_timer("answer", why=f"{self.name_of(sender)} has answered Ok")
+        self.set_timer("coordinator", self.protocol.t_coord, why=why_wait_for_coordinator(self))
+
+    @timeout("coordinator", title="Coordinator timeout", countdown=True)
+    def on_coordinator_timeout(self) -> None:
+        """{self} has received no Coordinator message and holds a new election."""
+        self.hold_election(why_elect_again(self))
+
+    @upon(Election)
+    def on_election(self, sender: str, election: Election) -> None:
+        """{self} answers {sender} with Ok and holds an election of its own."""
+        self.send(sender, Ok(), why_answer_ok(self, sender), ANSWER)
+        if self.is_electing():
+            self.because(why_continue_after_ok(self, sender))
+        else:
+            self.hold_election(why_take_over_election(self, sender))
+
+    @upon(Coordinator)
+    def on_coordinator(self, sender: str, coordinator: Coordinator) -> None:
+        """{self} follows {sender} as the leader."""
+        if sender in self.above:
+            self.because(why_follow(self, sender))
+            self.leader, self.electing = sender, NOTHING
+            self.cancel_timer("answer", "coordinator", why=why_stop_waiting(self, sender))
+        elif self.is_electing():
+            self.because(why_continue_despite_lower_leader(self, sender))
+        else:
+            self.hold_election(why_replace_lower_leader(self, sender))

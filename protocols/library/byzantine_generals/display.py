@@ -1,0 +1,156 @@
+"""Byzantine generals: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Hashable
+from math import perm
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    MISSING,
+    Arrow,
+    Cell,
+    Grid,
+    Scene,
+    Sending,
+    Status,
+    Tree,
+    Waits,
+    display_of,
+    state_view,
+)
+from protocols.services import generals
+from protocols.services.generals import COMMANDER, DECISION, RETREAT
+
+from .messages import Order
+from .rules import Commander, Lieutenant
+
+if TYPE_CHECKING:
+    from . import ByzantineGenerals
+
+
+@display_of(Order).in_words
+def order_in_words(message: Order, name_of: Callable[[str], str]) -> str:
+    """What the last general of the path says, such as “Lieutenant 5 told me: retreat”."""
+    if message.path == (COMMANDER,):
+        return f"My order is to {message.value}"
+    *between, _speaker = message.path[1:]
+    if not between:
+        return f"The commander told me: {message.value}"
+    *earlier, last = map(name_of, between)
+    heard = [f"{last} told me", *(f"{name} told him" for name in reversed(earlier))]
+    return f"{' that '.join(heard)}: {message.value}"
+
+
+@display_of(Order).drawn_as
+def order_drawn_as(message: Order, sending: Sending) -> Arrow:
+    sources = "".join(f"Lt {one} said " for one in reversed(message.path[1:-1]))
+    return Arrow(f"{sources}{message.value}", message.value)
+
+
+@display_of(Commander).player_prompt
+def commander_player_prompt(me: Commander, message: Order | None) -> str:
+    """In the game, the commander is reminded of his order."""
+    question = "What do you tell the lieutenants?" if message else "What do you do?"
+    return f"Your order is: {me.order}. {question}"
+
+
+@display_of(Commander).shown_as
+def commander_shown_as(me: Commander) -> Status:
+    """The order, then the decision."""
+    return generals.status_of(me.decision, f"orders {me.order}")
+
+
+@display_of(Commander).waits_for
+def commander_waits_for(me: Commander) -> Waits | None:
+    """The commander needs no message, and decides when the last round is over."""
+    return None if me.decision else Waits("the end of the last round")
+
+
+@display_of(Lieutenant).shown_as
+def lieutenant_shown_as(me: Lieutenant) -> Status:
+    """The decision, once the last round is over."""
+    return generals.status_of(me.decision, "undecided")
+
+
+@display_of(Lieutenant).waits_for
+def lieutenant_waits_for(me: Lieutenant) -> Waits | None:
+    """The commander's order, then the reports of each round, then the end of the last round."""
+    if me.decision:
+        return None
+    if (COMMANDER,) not in me.heard:
+        return Waits("the commander's order", (COMMANDER,))
+    others = [other for other in me.others if other != COMMANDER]
+    for length in range(2, me.protocol.m + 2):
+        due = perm(len(others) - 1, length - 2)  # reports from each of the others
+        came = Counter(path[-1] for path in me.heard if len(path) == length)
+        silent = tuple(other for other in others if came[other] < due)
+        if silent:
+            total = due * len(others)
+            return Waits(f"{total - came.total()} of {total} reports of round {length}", silent)
+    return Waits("the end of the last round")
+
+
+@display_of(Lieutenant).player_prompt
+def lieutenant_player_prompt(me: Lieutenant, message: Order | None) -> str:
+    """In the game, a lieutenant is reminded of the message that he has to relay."""
+    if message is None:
+        return f"What do you do? A missing message counts as {RETREAT}."
+    path = message.path[:-1]
+    chain = [*map(me.name_of, reversed(path[1:])), "the commander"]
+    if path not in me.heard:
+        news = f"You have no message from {' about '.join(chain)}, which counts as {RETREAT}"
+    elif path == (COMMANDER,):
+        news = f"The commander told you: {message.value}"
+    else:
+        news = f"{chain[0]} told you: “{Order(path, message.value).in_words(me.name_of)}”"
+    return f"{news}. What do you tell the others?"
+
+
+def _initial(cell: Cell) -> Cell:
+    return cell._replace(text=str(cell.text)[:1].upper())
+
+
+@state_view("Who told whom what?", final="decision", missing="not received")
+def reports(protocol: ByzantineGenerals, view: Scene) -> Grid | None:
+    """For OM(0) and OM(1), where each general tells each lieutenant one value at most."""
+    if protocol.m > 1:
+        return None
+    lieutenants = list(view.each(Lieutenant))
+    rows: dict[str, dict[str, Cell]] = {
+        one: {} for one in (view.nodes if protocol.m else [COMMANDER])
+    }
+    for one in lieutenants:
+        senders = {got.sender for got in view.received(one.id)}
+        for sender in [other for other in rows if other != one.id]:
+            cell = one.report_cell((COMMANDER,) if sender == COMMANDER else (COMMANDER, sender))
+            rows[sender][one.id] = cell if sender in senders else cell._replace(state=MISSING)
+    assumed = any(c.text and c.state == MISSING for row in rows.values() for c in row.values())
+    rows[DECISION] = {one.id: one.decision_cell() for one in view.up(Lieutenant)}
+    if protocol.n > 5:
+        rows = {key: {to: _initial(c) for to, c in row.items()} for key, row in rows.items()}
+    columns = {one.id: f"to Lt {one.id}" for one in lieutenants}
+    caption = "After its round, a missing message counts as retreat." if assumed else ""
+    return Grid(rows, columns, DECISION, caption=caption)
+
+
+@state_view("How does {node} decide?", per=Lieutenant, missing="not known yet")
+def majorities(protocol: ByzantineGenerals, view: Scene, lieutenant: Lieutenant) -> Tree | None:
+    """From OM(2) on, each vote but the commander's is itself a majority."""
+    if protocol.m <= 1:
+        return None
+    root = (DECISION, lieutenant.id)
+    order = lieutenant.report_cell((COMMANDER,))
+    rows: dict[object, tuple[Hashable, Cell, list[Cell]]] = {
+        root: (None, lieutenant.decision_cell(), []),
+        COMMANDER: (root, order._replace(note="Commander"), [_initial(order)]),
+    }
+    peers = lieutenant.others[1:]
+    for peer in peers:
+        path = (COMMANDER, peer)
+        relayed = [lieutenant.vote_cell((*path, other)) for other in peers if other != peer]
+        inputs = [_initial(cell) for cell in (lieutenant.report_cell(path), *relayed)]
+        rows[peer] = (root, lieutenant.vote_cell(path)._replace(note=f"Lt {peer}"), inputs)
+    caption = "Each vote is the majority of the reports about one general. A: attack, R: retreat."
+    return Tree(rows, ("decision", "votes", "reports"), caption=caption)

@@ -1,0 +1,72 @@
+"""Byzantine generals: the sentences for its steps. None of them decides anything."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation, listed
+from protocols.services.generals import ATTACK, COMMANDER, RETREAT
+
+from .messages import Order, Path
+
+if TYPE_CHECKING:
+    from .rules import Commander, Lieutenant
+
+PAPER = "Lamport, Shostak & Pease 1982, algorithm OM(m)"
+SEND = f"{PAPER}, step 1: the commander sends his value to every lieutenant"
+RELAY = f"{PAPER}, step 2: each lieutenant sends the value he received to the other lieutenants"
+DECIDE = f"{PAPER}, step 3: each lieutenant uses the majority value, or retreat if there is none"
+
+
+def why_command(me: Commander) -> Explanation:
+    return Explanation(f"round 1 begins, and the commander's order is {me.order}", SEND)
+
+
+def why_obey_own_order(me: Commander) -> Explanation:
+    why = f"a loyal commander obeys his own order, which is {me.order}"
+    return Explanation(why, "", f"{me.title} decides to {me.order}.")
+
+
+def why_store(me: Lieutenant, sender: str, order: Order) -> Explanation:
+    return Explanation(narration=_hears(me, sender, order))
+
+
+def why_ignore_copy(me: Lieutenant, sender: str, order: Order) -> Explanation:
+    why = f"{me.title} has this message already, and a copy does not count"
+    return Explanation(why, "", _hears(me, sender, order))
+
+
+def why_relay_round(me: Lieutenant, number: int, missing: list[Path]) -> Explanation:
+    narration = f"{me.title} has to relay what he heard in round {number}."
+    return Explanation(_about_missing(me, missing) if missing else "", "", narration)
+
+
+def why_relay(me: Lieutenant, path: Path, missing: list[Path]) -> Explanation:
+    sender, value = me.name_of(path[-1]), me.heard[path]
+    if path in missing:
+        why = f"{me.title} received no message from {sender}, which counts as {value}"
+    elif path == (COMMANDER,):
+        why = f"{me.title} received the order “{value}” from the commander"
+    else:
+        why = f"{me.title} heard from {sender}: “{Order(path, value).in_words(me.name_of)}”"
+    return Explanation(why, RELAY)
+
+
+def why_decide(me: Lieutenant, votes: list[str], missing: list[Path]) -> Explanation:
+    count = f"{ATTACK} has {votes.count(ATTACK)} of {len(votes)} votes"
+    if me.decision == RETREAT:
+        count += ", which is not a majority"
+    why = f"{count}; {_about_missing(me, missing)}" if missing else count
+    return Explanation(why, DECIDE, f"{me.title} decides to {me.decision}, because {count}.")
+
+
+def _hears(me: Lieutenant, sender: str, order: Order) -> str:
+    return f"{me.title} hears from {me.name_of(sender)}: “{order.in_words(me.name_of)}”."
+
+
+def _about_missing(me: Lieutenant, missing: list[Path]) -> str:
+    """Such as “1 message from Lieutenant 2 is missing and counts as retreat”."""
+    senders = listed(me.name_of(node) for node in sorted({path[-1] for path in missing}))
+    if len(missing) == 1:
+        return f"1 message from {senders} is missing and counts as {RETREAT}"
+    return f"{len(missing)} messages from {senders} are missing and count as {RETREAT}"

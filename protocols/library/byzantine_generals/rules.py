@@ -1,0 +1,134 @@
+"""Byzantine generals: the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from itertools import permutations
+from typing import TYPE_CHECKING, ClassVar
+
+from protocols.kernel import FINAL, HELD, MISSING, Cell, Node, on_round, upon
+from protocols.services.generals import ATTACK, COMMANDER, RETREAT
+
+from .messages import Order, Path
+from .narration import (
+    why_command,
+    why_decide,
+    why_ignore_copy,
+    why_obey_own_order,
+    why_relay,
+    why_relay_round,
+    why_store,
+)
+
+if TYPE_CHECKING:
+    from . import ByzantineGenerals
+
+
+# Whenever a handler (`on_round`, `upon`) runs, the page shows one sentence: the handler's docstring
+# with the names in braces filled in, unless `narrate` or `because` gives another. `because` also
+# gives the reason and its source, from the `why_` functions below the roles.
+class Commander(Node["ByzantineGenerals"]):
+    """The commander sends his order to every lieutenant, and obeys the order himself."""
+
+    options: ClassVar[dict[str, tuple[str, ...]]] = {"decision": (ATTACK, RETREAT)}
+    player_rule = "Give every lieutenant the same order, and obey it yourself."
+    order: str = ATTACK
+    decision: str | None = None
+
+    @on_round(1)
+    def on_first_round(self, number: int, inbox: object) -> None:
+        """{self} has to send the order “{order}” to every lieutenant."""
+        self.broadcast(Order((COMMANDER,), self.order), why_command(self))
+
+    @on_round()
+    def on_round_start(self, number: int, inbox: object) -> None:
+        """{self} sends nothing in round {round}, because only lieutenants relay reports."""
+        if number == self.protocol.m + 2:  # the last round is over
+            self.decision = self.order
+            self.because(why_obey_own_order(self))
+
+
+class Lieutenant(Node["ByzantineGenerals"]):
+    """A lieutenant reports what he hears to the other lieutenants, and obeys the majority."""
+
+    options: ClassVar[dict[str, tuple[str, ...]]] = {"decision": (ATTACK, RETREAT)}
+    player_rule = "Pass on what you heard, then follow the majority; retreat on a tie."
+    heard: dict[Path, str] = {}
+    decision: str | None = None
+
+    @upon(Order)
+    def on_order(self, sender: str, order: Order) -> None:
+        """Stores the first value that arrives along each path, and ignores copies."""
+        if order.path in self.heard:
+            self.because(why_ignore_copy(self, sender, order))
+        else:
+            self.heard[order.path] = order.value
+            self.because(why_store(self, sender, order))
+
+    @on_round()
+    def on_round_start(self, number: int, inbox: object) -> None:
+        """Relays what arrived in the round before; after the last round, decides."""
+        if number == 1:
+            self.narrate(f"{self.title} waits for the commander's order.")
+            return
+        missing = self.missing_paths(number - 1)
+        self.heard.update(dict.fromkeys(missing, RETREAT))
+        if number == self.protocol.m + 2:  # the last round is over
+            votes = self.votes((COMMANDER,))
+            self.decision = _majority(votes)
+            self.because(why_decide(self, votes, missing))
+            return
+        self.because(why_relay_round(self, number - 1, missing))
+        for path in self.paths(number - 1):
+            report = Order((*path, self.id), self.heard[path])
+            receivers = [other for other in self.everyone if other not in report.path]
+            self.send(receivers, report, why_relay(self, path, missing))
+
+    def votes(self, path: Path) -> list[str]:
+        """The value that came along the path, and what each other lieutenant received along it."""
+        if len(path) == self.protocol.m + 1:  # OM(0): nobody has relayed this value
+            return [self.heard[path]]
+        others = [other for other in self.others if other not in path]
+        return [self.heard[path], *(self.resolve((*path, other)) for other in others)]
+
+    def resolve(self, path: Path) -> str:
+        """The value that counts for a path: for all but the longest paths, a majority of votes."""
+        is_longest = len(path) == self.protocol.m + 1
+        return self.heard[path] if is_longest else _majority(self.votes(path))
+
+    def paths(self, length: int) -> list[Path]:
+        """Every path of this length along which a value can reach this lieutenant."""
+        relayers = [other for other in self.others if other != COMMANDER]
+        return [(COMMANDER, *rest) for rest in permutations(relayers, length - 1)]
+
+    def missing_paths(self, longest: int) -> list[Path]:
+        """The paths, up to this length, along which nothing has arrived.
+
+        After a restart they include what the lieutenant knew before the crash.
+        """
+        paths = [path for length in range(longest) for path in self.paths(length + 1)]
+        return [path for path in paths if path not in self.heard]
+
+    def vote_cell(self, path: Path) -> Cell:
+        """The value that counts for a path. A majority is known once the lieutenant decides."""
+        if len(path) > self.protocol.m:
+            return self.report_cell(path)
+        value = self.resolve(path) if self.decision else None
+        return Cell(value or "", value, HELD if value else MISSING, derived=True)
+
+    def report_cell(self, path: Path) -> Cell:
+        """The value that this lieutenant has for a path."""
+        value = self.heard.get(path)
+        return Cell(value, value) if value else Cell(state=MISSING)
+
+    def decision_cell(self) -> Cell:
+        """The decision, and the votes for and against it."""
+        if not self.decision:
+            return Cell(state=MISSING)
+        votes = self.votes((COMMANDER,)) if self.protocol.m else [self.decision]
+        won = votes.count(self.decision)
+        return Cell(self.decision, self.decision, FINAL, f"{won} to {len(votes) - won}")
+
+
+def _majority(votes: list[str]) -> str:
+    """Attack if more than half of the votes say so; otherwise, also in a tie, retreat."""
+    return ATTACK if 2 * votes.count(ATTACK) > len(votes) else RETREAT

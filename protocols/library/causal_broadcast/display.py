@@ -1,0 +1,103 @@
+"""Causal broadcast: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    Arrow,
+    Cell,
+    Grid,
+    Lasting,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    quantity,
+    state_view,
+)
+from protocols.services.shortened_lists import nodes_with_verb
+
+from .constants import _author
+from .narration import _vector, first_missing, named, quoted
+from .rules import Peer, Post
+
+if TYPE_CHECKING:
+    from . import CausalBroadcast
+
+QUOTED_BROADCASTS_MAX = 3  # a result only counts more broadcasts than these
+
+
+@display_of(Post).in_words
+def post_in_words(message: Post, name_of: Callable[[str], str]) -> str:
+    return f"{message.text}, vector timestamp {_vector(message.stamp)}"
+
+
+@display_of(Post).drawn_as
+def post_drawn_as(message: Post, sending: Sending) -> Arrow:
+    label = f"“{message.text}”, vector {_vector(message.stamp)}"
+    return Arrow(label, f"from Node {sending.sender}")
+
+
+@display_of(Peer).shown_as
+def peer_shown_as(me: Peer) -> Status:
+    """How many broadcasts the node holds back, otherwise how many it has delivered."""
+    if not me.buffer:
+        return Status(f"{len(me.delivered)} delivered")
+    early = any(not me.can_deliver(line) for line in me.buffer)
+    reason = "needs an earlier broadcast" if early else "has not checked its buffer"
+    held = quantity(len(me.buffer), "broadcast")
+    colour = f"from Node {_author(next(iter(me.buffer)))}"
+    return Status("holding back", held, Lasting.WAITING, reason, colour)
+
+
+@display_of(Peer).waits_for
+def peer_waits_for(me: Peer) -> Waits | None:
+    """For the broadcast that the first delayed broadcast in the buffer depends on."""
+    for line in me.buffer:
+        if not me.can_deliver(line):
+            return Waits(f"{first_missing(me, line)}, which comes before {named(line)}")
+    return None
+
+
+def _broadcast_cells(peer: Peer) -> dict[int, Cell]:
+    count = len(peer.delivered)
+    return {
+        at: Cell(line.partition(": ")[2], _author(line), FINAL if at <= count else HELD)
+        for at, line in enumerate((*peer.delivered, *peer.buffer), 1)
+    }
+
+
+def result_of(protocol: CausalBroadcast, view: View) -> str:
+    """What the live nodes have delivered, and whether in the same order."""
+    live = view.up(Peer)
+    node = "live node" if view.down else "node"
+    lines = {line for one in live for line in one.delivered}
+    if not lines:
+        restarted = " since its last start" if view.faulty - view.down else ""
+        return f"No {node} has delivered a broadcast{restarted}."
+    if behind := [one for one in live if set(one.delivered) != lines]:
+        return f"{nodes_with_verb(behind, 'lacks', 'lack')} a broadcast that another node has."
+    said = f"Every {node} has delivered"
+    if any(one.delivered != live[0].delivered for one in live):
+        return f"{said} {len(lines)} broadcasts, but the orders differ."
+    if len(lines) > QUOTED_BROADCASTS_MAX:
+        return f"{said} {len(lines)} broadcasts in the same order."
+    return f"{said} {', then '.join(map(quoted, live[0].delivered))}."
+
+
+@state_view(
+    "What is held back?", columns="order", colour="from Node {}", final="delivered",
+    held="held back",
+)  # fmt: skip
+def deliveries(protocol: CausalBroadcast, view: Scene) -> Grid:
+    """What each node has delivered, in order, and then its buffer."""
+    holding = [one for one in view.each(Peer) if one.buffer]
+    reasons = (f"{one.title} needs {w.what}." for one in holding if (w := one.waits_for()))
+    caption = next(reasons, "") if holding else "No broadcast is held back."
+    return Grid(view.by_node(Peer, _broadcast_cells), caption=caption)

@@ -1,0 +1,302 @@
+"""Servers in a row: updates enter at the head, and the tail replies once all servers have them.
+
+## The idea
+
+A replicated service must not lose an update after a client was told that the update is done. Chain
+replication arranges its servers in a row, which is called the chain. The first server is the head,
+and the last server is the tail. Updates enter at the head and pass through every server in the same
+order. Only the tail replies to clients.
+
+The tail receives an update after all other servers. An update that the tail has applied is
+therefore stored on every server. As long as one server is alive, no confirmed update is lost.
+
+## How an update works
+
+- Step 1: the client sends the update to the head.
+- Step 2: each server applies the update, adds it to its list `sent`, and forwards it to the next
+  server in the chain, its successor.
+- Step 3: the tail applies the update and replies to the client.
+- Step 4: an Ack (acknowledgement) travels from the tail back to the head. Each server removes the
+  acknowledged update from its list `sent`.
+
+A client sends a query to the tail alone. The answer of the tail contains only updates that every
+server has applied.
+
+## When a server crashes
+
+Every server regularly sends a heartbeat to a master. The master removes a server without heartbeats
+from the chain and tells all servers and clients the new chain.
+
+- If the head crashes, its successor becomes the head, and clients resend the updates that got no
+  reply.
+- If the tail crashes, its predecessor becomes the tail and replies to the updates in its list
+  `sent`.
+- If a middle server crashes, its predecessor sends the updates in its list `sent` to the new
+  successor.
+
+After a crash, a server may receive the same update twice. Every update carries its client's name
+and a number: `a@c1.2` is update a, the second request of client C1. A server that recognises an
+update does not apply the update again.
+
+## What it costs
+
+A chain of n servers survives n - 1 crashes. A client gets the reply to an update after n + 1
+messages: one message to the head, n - 1 messages along the chain, and one reply. With the n - 1
+Acks, an update takes 2n messages in all. A query takes two messages.
+
+A longer chain makes each update slower, because the servers receive the update one after the other.
+
+## Where it fails
+
+The master must never remove a live server. A timeout detects crashes reliably only if every
+heartbeat arrives within a known time. The chain also depends on the master itself: real systems
+replicate the master with Paxos or Raft.
+
+## What to look for
+
+- Watch an update travel from the head to the tail, and the Acks travel from the tail to the head.
+- Crash the head, a middle server or the tail, and compare how long the client waits.
+- Delay a heartbeat for longer than the timeout: the master removes a live server.
+
+## Sources
+
+- R. van Renesse, F. Schneider: Chain Replication for Supporting High Throughput and Availability.
+  OSDI, 2004.
+  https://www.usenix.org/conference/osdi-04/chain-replication-supporting-high-throughput-and-availability
+"""
+
+from __future__ import annotations
+
+from itertools import pairwise
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Mutation,
+    Network,
+    Protocol,
+    Seat,
+    Timing,
+    View,
+    Violation,
+    faults,
+    formula,
+    listed,
+    liveness,
+    param,
+    safety,
+    usual_request,
+)
+from protocols.services.client_updates import (
+    column_of,
+    lost_update_cells,
+    update_in_words,
+    value_of,
+)
+from protocols.services.shared_accidents import accidents_of
+
+from . import display
+from .narration import PAPER
+from .presets import PRESETS
+from .rules import (
+    MASTER,
+    SERVERS_MAX,
+    Ack,
+    Alive,
+    Answer,
+    Chain,
+    Client,
+    Master,
+    Query,
+    Reply,
+    Server,
+    Update,
+)
+
+
+class ChainReplication(Protocol):
+    """One chain of servers, its master, and the clients."""
+
+    title = "Chain replication"
+    family = "Replication"
+    shelf = 57
+    timing = Timing.PARTIAL_SYNCHRONY
+    links = "reliable, first in first out, with a known bound on the delay"
+    faults = frozenset(Fault) - {Fault.TRAITOR, Fault.RECOVER}
+    network, horizon = Network(1, 1, fifo=True), 150
+    roles, layout = (Client, Server, Master), "layers: Client / Server / Master"
+    messages = (Update, Ack, Reply, Query, Answer, Alive, Chain)
+    accidents = accidents_of("chain-replication")
+
+    n: int = param(
+        3, lo=1, hi=SERVERS_MAX, label="Servers", help="The number of servers in the chain."
+    )
+    clients: int = param(1, lo=1, hi=2, label="Clients", help="The number of clients.")
+    beat: int = param(10, lo=2, hi=30, label="Heartbeat interval",
+        help="A server waits this many ticks between two heartbeats to the master.")  # fmt: skip
+    patience: int = param(13, lo=3, hi=60, label="Heartbeat timeout",
+        help="The master removes a server after this many ticks without a heartbeat.")  # fmt: skip
+
+    mutations = {
+        "reads-at-head": Mutation("The head answers queries",
+            "A client can learn of an update that a crash of the head then destroys.",
+            ("stable",)),
+        "head-replies": Mutation("The head replies before the tail has the update",
+            "A crash of the head can then destroy an update that the client was told is done.",
+            ("stable",)),
+        "hands-on-once": Mutation("A predecessor does not resend updates without an Ack",
+            "An update that was sent to a crashed server never reaches the next servers.",
+            ("prefix",)),
+        "carries-out-twice": Mutation("A server applies a repeated update again",
+            "An update that is resent after a crash takes effect twice.",
+            ("once", "prefix")),
+    }  # fmt: skip
+
+    cost = formula("messages sent", "2n, and n heartbeats", source=PAPER,
+        about="One client sends one update",
+        given="beat=20&patience=40&do=request:c1:update:value=a@0",
+    )(lambda one: 3 * one.n)  # fmt: skip
+
+    @property
+    def servers(self) -> tuple[str, ...]:
+        """s1, the head at first, to sn, the tail."""
+        return tuple(f"s{i}" for i in range(1, self.n + 1))
+
+    @property
+    def delay(self) -> int:
+        """The longest delay, in ticks, with which every heartbeat arrives before the timeout."""
+        return self.patience - self.beat
+
+    def check(self) -> str | None:
+        """A heartbeat takes at least one tick to arrive."""
+        if self.patience > self.beat:
+            return None
+        return (
+            f"The heartbeat timeout (patience={self.patience}) must be longer than the "
+            f"heartbeat interval (beat={self.beat})."
+        )
+
+    def seats(self) -> list[Seat]:
+        """Clients, the chain from head to tail, the master."""
+        clients = [Seat(f"c{i}", Client, f"C{i}") for i in range(1, self.clients + 1)]
+        chain = [Seat(name, Server, name.upper()) for name in self.servers]
+        return [*clients, *chain, Seat(MASTER, Master, "Master")]
+
+    def tolerates(self) -> Budget:
+        """All servers but one may crash; no message may be lost or late."""
+        clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
+        return Budget(self.n - 1, faults(Fault.CRASH), delay=self.delay, of=self.n, exempt=clients)
+
+    @usual_request("update", "Send an update", "from {node}")
+    def idle_clients(self, view: View) -> list[Client] | str:
+        ready = [one for one in view.each(Client) if not one.doing]
+        return ready or "Every client still waits for a reply."
+
+    @safety(
+        "The list of updates that a live server has applied is a prefix of its predecessor's list",
+        title="Update propagation",
+    )  # fmt: skip
+    def prefix(self, view: View) -> str | None:
+        """Of the servers that are up."""
+        up = view.up(Server)
+        for one, other in pairwise(up):
+            if other.history != one.history[: len(other.history)]:
+                said = f"{one.title} has applied {_told(one)}, but its successor {other.title} "
+                said += f"has applied {_told(other)}."
+                cells = _first_difference(one, other)
+                return Violation(said, f"{one.id}.history", f"{other.id}.history", cells=cells)
+        return None
+
+    @safety(
+        "Every live server has applied each update that a client was told about", title="Durability"
+    )
+    def stable(self, view: View) -> str | None:
+        """A client knows of an update by a Reply or by an Answer."""
+        for client in view.each(Client):
+            for entry in (*client.confirmed, *client.seen):
+                for one in view.up(Server):
+                    if entry not in one.history:
+                        named = update_in_words(entry, one.name_of)
+                        said = f"{client.title} was told about {named}, but {one.title} has not "
+                        said += "applied this update."
+                        return Violation(
+                            said,
+                            f"{client.id}.result",
+                            f"{one.id}.history",
+                            cells=lost_update_cells(one.id, entry),
+                        )
+        return None
+
+    @safety(
+        "Each live server remembers the updates that its successor has not applied yet",
+        title="In-process requests",
+    )  # fmt: skip
+    def in_process(self, view: View) -> str | None:
+        """Of the servers that are up."""
+        up = view.up(Server)
+        for one, other in pairwise(up):
+            lost = [entry for entry in one.history if entry not in (*other.history, *one.sent)]
+            if lost:
+                named = update_in_words(lost[0], one.name_of)
+                said = f"{other.title} has not applied {named}, and {one.title} no longer "
+                said += "remembers this update as sent."
+                cells = {(other.id, column_of(lost[0])): f"lacks update {value_of(lost[0])}"}
+                return Violation(said, f"{other.id}.history", f"{one.id}.sent", cells=cells)
+        return None
+
+    @safety("No server applies an update twice", title="At-most-once execution")
+    def once(self, view: View) -> str | None:
+        """Also where an update was sent again."""
+        for one in view.each(Server):
+            twice = next((entry for entry in one.history if one.history.count(entry) > 1), None)
+            if twice:
+                said = f"{one.title} has applied {update_in_words(twice, one.name_of)} twice."
+                cells = {(one.id, column_of(twice)): "applied it twice"}
+                return Violation(said, f"{one.id}.history", cells=cells)
+        return None
+
+    @liveness(
+        "Every live client gets its reply, and all live servers finish the repair of the chain",
+        title="Termination", ends=True,
+    )  # fmt: skip
+    def done(self, view: View) -> str | None:
+        """Only heartbeats are left to send."""
+        clients = [one for one in view.up(Client) if one.doing]
+        waiting = [f"{one.title} waits for {one.awaited()}" for one in clients]
+        dead = [one for one in view.get(MASTER, Master).chain if one in view.down]
+        busy = [one.title for one in view.up(Server) if one.sent or {*one.chain} & view.down]
+        if waiting:
+            return f"{', and '.join(waiting)}."
+        if dead:
+            names = listed(view.nodes[one].title for one in dead)
+            return f"{names} crashed, but the master has not removed {names} from the chain yet."
+        if busy:
+            return f"{' and '.join(busy)} still wait{_s(busy)} for an Ack or for the new chain."
+        return None
+
+    free_play = FreePlay("do=request:c1:update:value=a@0")
+
+    result_of = display.result_of
+    updates = display.updates
+    presets = PRESETS
+
+
+def _first_difference(one: Server, successor: Server) -> dict[tuple[str, str], str]:
+    """The cells of the updates at the first position at which the two histories differ."""
+    at = next(i for i, entry in enumerate(successor.history) if one.history[i : i + 1] != [entry])
+    return {
+        (server.id, column_of(entry)): f"has {value_of(entry)} at position {at + 1}"
+        for server in (one, successor)
+        for entry in server.history[at : at + 1]
+    }
+
+
+def _told(server: Server) -> str:
+    """The updates of a server's history, in words."""
+    updates = ", then ".join(map(value_of, server.history))
+    return f"update {updates}" if updates else "nothing"
+
+
+def _s(subjects: list[str]) -> str:
+    return "s" if len(subjects) == 1 else ""

@@ -1,0 +1,3 @@
+"""Chain replication: constants that several of its files use."""
+
+QUERY = "query"

@@ -1,0 +1,136 @@
+"""Chain replication: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    Arrow,
+    Grid,
+    Lasting,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    listed,
+    quantity,
+    state_view,
+)
+from protocols.services.client_updates import (
+    CONFIRMED,
+    applied_in_words,
+    colour_of,
+    requested_updates,
+    update_in_words,
+    update_rows,
+    value_of,
+)
+from protocols.services.verb_agreement import quantity_or_no
+
+from .constants import QUERY
+from .narration import chain_in_words
+from .rules import IS_DONE, MASTER, Alive, Answer, Chain, Client, Master, Server
+
+if TYPE_CHECKING:
+    from . import ChainReplication
+
+
+@display_of(Answer).in_words
+def answer_in_words(message: Answer, name_of: Callable[[str], str]) -> str:
+    """The last update, if there is one."""
+    if message.last is None:
+        return "There has been no update yet"
+    return f"The last update was {update_in_words(message.last, name_of)}"
+
+
+@display_of(Answer).drawn_as
+def answer_drawn_as(message: Answer, sending: Sending) -> Arrow:
+    update = colour_of(message.last) if message.last else ""
+    return Arrow(f"Answer: {update or 'no update yet'}", update, reply=True)
+
+
+@display_of(Alive).drawn_as
+def alive_drawn_as(message: Alive, sending: Sending) -> Arrow:
+    return Arrow("heartbeat", quiet=True)
+
+
+@display_of(Chain).in_words
+def chain_message_in_words(message: Chain, name_of: Callable[[str], str]) -> str:
+    """The new chain, from head to tail."""
+    return f"The chain is now {chain_in_words(message.servers, name_of)}"
+
+
+@display_of(Chain).drawn_as
+def chain_drawn_as(message: Chain, sending: Sending) -> Arrow:
+    return Arrow(f"Chain: {chain_in_words(message.servers, sending.name_of)}")
+
+
+@display_of(Master).shown_as
+def master_shown_as(me: Master) -> Status:
+    return Status("watching", quantity(len(me.chain), "server"))
+
+
+@display_of(Server).shown_as
+def server_shown_as(me: Server) -> Status:
+    """Its place in the chain that it knows: a removed server still shows its old place."""
+    place = _place_in(me.chain or me.protocol.servers, me.id)
+    updates = quantity_or_no(len(me.history), "update")
+    colour = colour_of(me.history[-1]) if me.history else ""
+    if me.sent:
+        return Status(place, updates, Lasting.WAITING, "waits for an Ack", colour)
+    return Status(place, updates, colour=colour)
+
+
+@display_of(Client).waits_for
+def client_waits_for(me: Client) -> Waits | None:
+    """For the tail, also where the request went to the head."""
+    return Waits(me.awaited(), (me.chain[-1],)) if me.doing else None
+
+
+@display_of(Client).shown_as
+def client_shown_as(me: Client) -> Status:
+    """Its unanswered request, or the result of the last one."""
+    if me.doing:
+        update = "" if me.doing == QUERY else colour_of(me.doing)
+        return Status("waiting", update or QUERY, Lasting.WAITING, "waits for a reply", update)
+    if me.result is None:
+        return Status("idle")
+    if me.result.endswith(IS_DONE):
+        return Status("done", f"update {value_of(me.result)}")
+    return Status(f"read {value_of(me.result)}" if me.result in me.seen else "read nothing")
+
+
+def result_of(protocol: ChainReplication, view: View) -> str:
+    """What the live servers have applied, and whom the master has removed."""
+    said = applied_in_words({one.title: one.history for one in view.up(Server)})
+    master = view.get(MASTER, Master)
+    if not master.number:
+        return said
+    removed = (one.title for one in view.each(Server) if one.id not in master.chain)
+    return f"{said} The Master has removed {listed(removed)}."
+
+
+@state_view(
+    "How far has each update travelled?", columns="request", held="applied",
+    final="a client was told or has read it", missing="missing",
+)  # fmt: skip
+def updates(protocol: ChainReplication, view: Scene) -> Grid:
+    """The servers from head to tail, with their places in the master's latest chain."""
+    updates = requested_updates(view, (one.id for one in view.each(Client)))
+    logs = {one.id: one.history for one in view.each(Server)}
+    confirmed = (entry for one in view.each(Client) for entry in (*one.confirmed, *one.seen))
+    chains = [m.message.servers for m in view.sent(MASTER) if isinstance(m.message, Chain)]
+    return Grid(
+        update_rows(updates, logs, confirmed),
+        result=CONFIRMED,
+        notes={one: _place_in(chains[-1] if chains else protocol.servers, one) for one in logs},
+        caption="" if updates else "No client has sent an update yet.",
+    )
+
+
+def _place_in(chain: Sequence[str], server: str) -> str:
+    ends = [name for name, end in (("head", chain[0]), ("tail", chain[-1])) if end == server]
+    return " and ".join(ends) or ("middle" if server in chain else "removed")

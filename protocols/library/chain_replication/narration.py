@@ -1,0 +1,168 @@
+"""Chain replication: the sentences for its steps. None of them decides anything."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING, Final
+
+from protocols.kernel import Explanation
+from protocols.services.client_updates import client_of, update_in_words, value_of
+
+from .constants import QUERY
+
+if TYPE_CHECKING:
+    from .rules import Ack, Answer, Chain, Client, Master, Reply, Server
+
+PAPER = "van Renesse & Schneider 2004"
+DOWN = f"{PAPER}, §3: updates travel along the chain from the head to the tail"
+TAIL = f"{PAPER}, §3: the tail answers queries and replies to updates"
+UP = f"{PAPER}, §3: Acks travel back along the chain from the tail to the head"
+REPAIR = f"{PAPER}, §3: a predecessor resends updates without an Ack to its new successor"
+MASTER_RULE: Final = (
+    "van Renesse & Schneider 2004, §3: a master detects crashed servers and changes the chain"
+)
+
+
+def why_watch(me: Master, server: str) -> str:
+    patience = me.protocol.patience
+    return f"{me.name_of(server)} counts as crashed after {patience} ticks without a heartbeat"
+
+
+def why_keep_last_server(me: Master, server: str) -> Explanation:
+    name = me.name_of(server)
+    keeps = f"{me.title} keeps {name} in the chain: {name} is the last server."
+    return Explanation(narration=keeps)
+
+
+def why_remove_server(me: Master, server: str) -> Explanation:
+    name = me.name_of(server)
+    why = f"{name} has sent no heartbeat for {me.protocol.patience} ticks"
+    return Explanation(why, MASTER_RULE, f"{me.title} removes {name} from the chain.")
+
+
+def why_ignore_client_update(me: Server, entry: str) -> Explanation:
+    ignores = f"{me.title} ignores {update_in_words(entry, me.name_of)}"
+    return Explanation(narration=f"{ignores}: only the head accepts updates of clients.")
+
+
+def why_not_apply_again(me: Server, entry: str) -> Explanation:
+    why = f"the history of {me.title} already contains this update"
+    named = update_in_words(entry, me.name_of)
+    return Explanation(why, REPAIR, f"{me.title} does not apply {named} again.")
+
+
+def why_apply_at_tail(me: Server, entry: str) -> Explanation:
+    named, client = update_in_words(entry, me.name_of), me.name_of(client_of(entry))
+    return Explanation(narration=f"{me.title} applies {named} and replies to {client}.")
+
+
+def why_reply(me: Server) -> Explanation:
+    return Explanation(f"{me.title} is the tail of the chain, which replies to clients", TAIL)
+
+
+def why_apply_and_forward(me: Server, entry: str) -> Explanation:
+    named, successor = update_in_words(entry, me.name_of), me.name_of(me.successor())
+    return Explanation(narration=f"{me.title} applies {named} and forwards it to {successor}.")
+
+
+def why_forward(me: Server) -> Explanation:
+    why = f"{me.name_of(me.successor())} is the successor of {me.title} in the chain"
+    return Explanation(why, DOWN)
+
+
+def why_acknowledge(me: Server, entry: str) -> Explanation:
+    named, predecessor = update_in_words(entry, me.name_of), me.name_of(me.predecessor())
+    return Explanation(f"the tail has applied {named}, and {predecessor} must learn this too", UP)
+
+
+def why_acknowledged(me: Server, ack: Ack) -> Explanation:
+    named = update_in_words(ack.entry, me.name_of)
+    return Explanation(narration=f"{me.title} learns that the tail has applied {named}.")
+
+
+def why_answer(me: Server, last: str | None) -> Explanation:
+    rule = TAIL if me.is_tail() else ""
+    if last is None:
+        return Explanation(f"the history of {me.title} contains no update yet", rule)
+    named = update_in_words(last, me.name_of)
+    return Explanation(f"the last update in the history of {me.title} is {named}", rule)
+
+
+def why_heartbeat(me: Server) -> str:
+    return f"every server sends a heartbeat every {me.protocol.beat} ticks"
+
+
+def why_ignore_chain(me: Server, chain: Chain) -> Explanation:
+    servers = chain_in_words(chain.servers, me.name_of)
+    if me.id in chain.servers:
+        why = f"{me.title} already knows a newer chain"
+    else:
+        why = f"{me.title} is not part of the chain {servers}"
+    return Explanation(why, narration=f"{me.title} ignores the message about the chain {servers}.")
+
+
+def why_adopt_chain(me: Server | Client, chain: Chain) -> Explanation:
+    servers = chain_in_words(chain.servers, me.name_of)
+    return Explanation(narration=f"{me.title} learns that the chain is now {servers}.")
+
+
+def why_reply_as_new_tail(me: Server) -> Explanation:
+    return Explanation(f"{me.title} is the new tail of the chain and must reply", TAIL)
+
+
+def why_resend(me: Server, entry: str) -> Explanation:
+    named, successor = update_in_words(entry, me.name_of), me.name_of(me.successor())
+    why = f"{me.title} has no Ack for {named}, so {successor} may not have the update"
+    return Explanation(why, REPAIR)
+
+
+def why_send_request(me: Client) -> Explanation:
+    server = me.server_to_ask()
+    place = "tail" if me.doing == QUERY and server == me.chain[-1] else "head"
+    why = f"{me.name_of(server)} is the {place} of the chain"
+    if me.doing == QUERY and me.mutated("reads-at-head"):
+        why += " and answers queries too"
+    return Explanation(why, _rule_of_request(me))
+
+
+def why_set_reply_timer(me: Client) -> str:
+    return f"{me.title} sends its request again if no reply arrives in time"
+
+
+def why_ignore_second_reply(me: Client, reply: Reply) -> Explanation:
+    value = value_of(reply.entry)
+    return Explanation(narration=f"{me.title} receives a second reply to its update {value}.")
+
+
+def why_update_is_done(me: Client, reply: Reply) -> Explanation:
+    value = value_of(reply.entry)
+    return Explanation(narration=f"{me.title} learns that its update {value} is done.")
+
+
+def why_query_is_answered(me: Client, answer: Answer) -> Explanation:
+    if answer.last is None:
+        return Explanation(narration=f"{me.title} learns that there has been no update yet.")
+    named = update_in_words(answer.last, me.name_of)
+    return Explanation(narration=f"{me.title} learns that the last update was {named}.")
+
+
+def why_ask_new_server(me: Client, old_server: str) -> Explanation:
+    why = f"{me.name_of(old_server)} has left the chain and may not have handled the request"
+    return Explanation(why, _rule_of_request(me))
+
+
+def why_repeat_request(me: Client) -> Explanation:
+    why = f"{me.title} has received no reply within {me.reply_timeout()} ticks"
+    return Explanation(why, _rule_of_request(me))
+
+
+def _rule_of_request(me: Client) -> str:
+    """A query that does not go to the tail follows no rule of the paper."""
+    if me.doing != QUERY:
+        return DOWN
+    return TAIL if me.server_to_ask() == me.chain[-1] else ""
+
+
+def chain_in_words(servers: Sequence[str], name_of: Callable[[str], str]) -> str:
+    """The titles of the servers from head to tail: “S1, S2, S3”."""
+    return ", ".join(map(name_of, servers))

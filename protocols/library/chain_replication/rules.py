@@ -1,0 +1,358 @@
+"""Chain replication: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, ClassVar, Final
+
+from protocols.kernel import Explanation, Message, Node, ghost, request, started, timeout, upon
+from protocols.services.client_updates import AboutUpdate, client_of
+
+from .constants import QUERY
+from .narration import (
+    MASTER_RULE,
+    why_acknowledge,
+    why_acknowledged,
+    why_adopt_chain,
+    why_answer,
+    why_apply_and_forward,
+    why_apply_at_tail,
+    why_ask_new_server,
+    why_forward,
+    why_heartbeat,
+    why_ignore_chain,
+    why_ignore_client_update,
+    why_ignore_second_reply,
+    why_keep_last_server,
+    why_not_apply_again,
+    why_query_is_answered,
+    why_remove_server,
+    why_repeat_request,
+    why_reply,
+    why_reply_as_new_tail,
+    why_resend,
+    why_send_request,
+    why_set_reply_timer,
+    why_update_is_done,
+    why_watch,
+)
+
+if TYPE_CHECKING:
+    from . import ChainReplication
+
+IS_DONE = "is done"  # ends the result of a client's update, but not that of a query
+MASTER: Final = "m"
+SERVERS_MAX: Final = 6
+SERVER_TIMERS: Final = tuple(f"watch_{i}" for i in range(1, SERVERS_MAX + 1))
+SERVER_TIMER_TITLE: Final = (
+    "heartbeat timeout (S{timer[6]})"  # character 6 of “watch 1” is the number
+)
+
+
+class Update(AboutUpdate, label="Update {entry}", tint="entry", says="Please apply {update}"):
+    """A client sends an update to the head, and each server forwards it to its successor."""
+
+    entry: str
+
+
+class Ack(
+    AboutUpdate,
+    label="Ack {entry}",
+    tint="entry",
+    says="The tail has applied {update} and all updates before it",
+    reply=True,
+):
+    """A server tells its predecessor which updates the tail has applied."""
+
+    entry: str
+
+
+class Reply(
+    AboutUpdate, label="Reply {entry}", tint="entry", says="Your update {value} is done", reply=True
+):
+    """The tail tells the client that its update is done."""
+
+    entry: str
+
+
+class Query(Message, says="Which update was the last?"):
+    """A client asks the tail for the last update."""
+
+    number: int
+
+
+class Answer(Message, label="Answer {last}"):
+    """The tail tells the client which update was the last."""
+
+    number: int
+    last: str | None
+
+
+class Alive(Message, says="I am alive"):
+    """A server's heartbeat: the server regularly tells the master that it is alive."""
+
+
+class Chain(Message, label="Chain {servers}"):
+    """The master tells all servers and clients which servers form the chain now."""
+
+    number: int
+    servers: tuple[str, ...]
+
+
+# The master never errs where servers fail by crashing and delays are bounded: a server without a
+# heartbeat for `patience` ticks has then crashed. With longer delays the master may remove a server
+# that is alive.
+class Master(Node["ChainReplication"]):
+    """Detects crashed servers, and tells all servers and clients the new chain."""
+
+    chips: ClassVar[tuple[str, ...]] = ("chain",)
+    chain: list[str] = []
+    number: int = 0
+
+    @started
+    def on_start(self) -> None:
+        """{self} starts to watch the servers of the chain."""
+        self.chain = list(self.protocol.servers)
+        for server in self.chain:
+            self.watch(server)
+
+    @upon(Alive)
+    def on_heartbeat(self, sender: str, alive: Alive) -> None:
+        """{self} receives a heartbeat from {sender}."""
+        if sender in self.chain:
+            self.watch(sender)
+
+    def watch(self, server: str) -> None:
+        self.set_timer(f"watch_{server[1:]}", self.protocol.patience, why=why_watch(self, server))
+
+    @timeout(*SERVER_TIMERS, title=SERVER_TIMER_TITLE, countdown=True)
+    def on_heartbeat_timeout(self, timer: str) -> None:
+        """{self} removes a server without a heartbeat from the chain."""
+        server = f"s{timer.partition('_')[2]}"
+        if len(self.chain) == 1:
+            self.because(why_keep_last_server(self, server))
+            return
+        self.chain.remove(server)
+        self.number += 1
+        why = why_remove_server(self, server)
+        self.because(why)
+        self.broadcast(Chain(self.number, tuple(self.chain)), why)
+
+
+class Server(Node["ChainReplication"]):
+    """Applies updates and forwards them along the chain."""
+
+    chips: ClassVar[tuple[str, ...]] = ("sent", "chain")
+    display: ClassVar[dict[str, str]] = {"history": "list", "sent": "list"}
+    history: list[str] = []
+    sent: list[str] = []  # the paper's Sent: the forwarded updates that have no Ack yet
+    chain: list[str] = []
+    number: int = 0  # of `chain`; the master counts its changes
+
+    @started
+    def on_start(self) -> None:
+        """{self} starts as a server of the chain."""
+        self.chain = list(self.protocol.servers)
+        self.send_heartbeat()
+
+    # Updates and queries
+
+    @upon(Update)
+    def on_update(self, sender: str, update: Update) -> None:
+        """{self} receives an update from {sender}."""
+        entry = update.entry
+        is_from_client = sender not in self.protocol.servers
+        if is_from_client and not self.is_head():
+            self.because(why_ignore_client_update(self, entry))
+            return
+        is_repeated = entry in self.history
+        if self.mutated("carries-out-twice"):
+            is_repeated = False
+        if is_repeated:
+            self.because(why_not_apply_again(self, entry))
+            self.acknowledge()
+            return
+        self.history.append(entry)
+        if self.is_tail():
+            self.because(why_apply_at_tail(self, entry))
+            self.reply(entry, why_reply(self))
+            self.acknowledge()
+            return
+        self.sent.append(entry)
+        self.because(why_apply_and_forward(self, entry))
+        self.send(self.successor(), Update(entry), why_forward(self))
+        if self.mutated("head-replies") and self.is_head():
+            self.reply(entry, Explanation(f"{self.title} does not wait for the tail"))
+
+    def reply(self, entry: str, why: Explanation) -> None:
+        self.send(client_of(entry), Reply(entry), why)
+
+    def acknowledge(self) -> None:
+        """Tells the predecessor the last update that the tail is known to have applied."""
+        acknowledged_count = len(self.history) - len(self.sent)
+        if acknowledged_count > 0 and not self.is_head():
+            last = self.history[acknowledged_count - 1]
+            self.send(self.predecessor(), Ack(last), why_acknowledge(self, last))
+
+    @upon(Ack)
+    def on_ack(self, sender: str, ack: Ack) -> None:
+        """{self} receives a repeated Ack from {sender} and ignores it."""
+        if ack.entry in self.sent:
+            self.because(why_acknowledged(self, ack))
+            # An Ack clears its update and all earlier ones from Sent.
+            self.sent = self.sent[self.sent.index(ack.entry) + 1 :]
+            self.acknowledge()
+
+    @upon(Query)
+    def on_query(self, sender: str, query: Query) -> None:
+        """{self} answers the query of {sender}."""
+        last = self.history[-1] if self.history else None
+        self.send(sender, Answer(query.number, last), why_answer(self, last))
+
+    # Crashes of other servers
+
+    @timeout("alive", title="heartbeat timer")
+    def on_heartbeat_timer(self) -> None:
+        """{self} sends a heartbeat to the master."""
+        self.send_heartbeat()
+
+    def send_heartbeat(self) -> None:
+        why = why_heartbeat(self)
+        self.send(MASTER, Alive(), why, MASTER_RULE)
+        self.set_timer("alive", self.protocol.beat, why=why)
+
+    @upon(Chain)
+    def on_chain(self, sender: str, chain: Chain) -> None:
+        """{self} learns the new chain from {sender}."""
+        if chain.number <= self.number or self.id not in chain.servers:
+            self.because(why_ignore_chain(self, chain))
+            return
+        self.because(why_adopt_chain(self, chain))
+        old_successor = self.successor()
+        # The head has crashed: its successor is now first in the chain, and so is the head.
+        self.chain, self.number = list(chain.servers), chain.number
+        # The tail has crashed: its predecessor becomes the tail and replies in its place.
+        if self.is_tail():
+            for entry in self.sent:
+                self.reply(entry, why_reply_as_new_tail(self))
+            self.sent = []
+        # The predecessor may lack an Ack, for example one that a crashed server did not pass on.
+        self.acknowledge()
+        # A middle server has crashed: its predecessor resends Sent to the new successor.
+        if self.mutated("hands-on-once"):
+            return
+        if self.successor() != old_successor:
+            for entry in self.sent:
+                self.send(self.successor(), Update(entry), why_resend(self, entry))
+
+    # The place of a server in the chain that it knows
+
+    def is_head(self) -> bool:
+        return self.id == self.chain[0]
+
+    def is_tail(self) -> bool:
+        return self.id == self.chain[-1]
+
+    def predecessor(self) -> str:
+        """Only for a server that is not the head."""
+        return self.chain[self.chain.index(self.id) - 1]
+
+    def successor(self) -> str:
+        """The tail counts as its own successor."""
+        return self.id if self.is_tail() else self.chain[self.chain.index(self.id) + 1]
+
+
+class Client(Node["ChainReplication"]):
+    """Sends updates to the head and queries to the tail, one request at a time."""
+
+    chips: ClassVar[tuple[str, ...]] = ("result",)
+    doing: str = ""
+    result: str | None = None
+    counter: int = 0
+    chain: list[str] = []
+    number: int = 0
+    confirmed: list[str] = ghost([])
+    seen: list[str] = ghost([])
+
+    @started
+    def on_start(self) -> None:
+        """{self} starts as a client of the chain."""
+        self.chain = list(self.protocol.servers)
+
+    @request("Update", value=("a", "b", "c", "d"))
+    def update(self, value: str) -> None:
+        """{self} starts update {value}."""
+        self.start_request(f"{value}@{self.id}.{self.counter + 1}")
+
+    @request("Ask for the last update")
+    def query(self) -> None:
+        """{self} starts a query for the last update."""
+        self.start_request(QUERY)
+
+    def start_request(self, update_or_query: str) -> None:
+        if self.doing:
+            self.narrate(f"{self.title} starts nothing new: it still waits for a reply.")
+            return
+        self.counter += 1
+        self.doing, self.result = update_or_query, None
+        self.send_request(why_send_request(self))
+
+    def send_request(self, why: Explanation) -> None:
+        message = Query(self.counter) if self.doing == QUERY else Update(self.doing)
+        self.send(self.server_to_ask(), message, why)
+        self.set_timer("again", self.reply_timeout(), why=why_set_reply_timer(self))
+
+    def server_to_ask(self) -> str:
+        """Updates go to the head, and queries to the tail."""
+        head, tail = self.chain[0], self.chain[-1]
+        if self.mutated("reads-at-head"):
+            return head
+        return tail if self.doing == QUERY else head
+
+    @upon(Reply)
+    def on_reply(self, sender: str, reply: Reply) -> None:
+        """{self} receives a reply from {sender}."""
+        if reply.entry != self.doing:
+            self.because(why_ignore_second_reply(self, reply))
+            return
+        self.because(why_update_is_done(self, reply))
+        self.confirmed.append(reply.entry)
+        self.finish_request(f"{reply.entry} {IS_DONE}")
+
+    @upon(Answer)
+    def on_answer(self, sender: str, answer: Answer) -> None:
+        """{self} ignores an old answer from {sender}."""
+        if self.doing == QUERY and answer.number == self.counter:
+            self.because(why_query_is_answered(self, answer))
+            if answer.last:
+                self.seen.append(answer.last)
+            self.finish_request(answer.last or "nothing yet")
+
+    def finish_request(self, result: str) -> None:
+        self.doing, self.result = "", result
+        self.cancel_timer("again", why=f"{self.title} has received its reply")
+
+    @upon(Chain)
+    def on_chain(self, sender: str, chain: Chain) -> None:
+        """{self} learns the new chain from {sender}."""
+        if chain.number <= self.number:
+            return
+        self.because(why_adopt_chain(self, chain))
+        old_server = self.server_to_ask()
+        self.chain, self.number = list(chain.servers), chain.number
+        if self.doing and self.server_to_ask() != old_server:
+            self.send_request(why_ask_new_server(self, old_server))
+
+    @timeout("again", title="reply timeout", countdown=True)
+    def on_reply_timeout(self) -> None:
+        """{self} has received no reply and sends its request again."""
+        self.send_request(why_repeat_request(self))
+
+    def reply_timeout(self) -> int:
+        """In ticks; the master has removed a crashed server by then."""
+        return 2 * self.protocol.patience
+
+    def awaited(self) -> str:
+        """What this client waits for while it has a request."""
+        if self.doing == QUERY:
+            return "the answer to its query"
+        return f"the reply to its update {self.doing.partition('@')[0]}"

@@ -1,0 +1,227 @@
+"""Nodes record a consistent snapshot of the whole system while the system keeps running.
+
+## The idea
+
+Three banks together have 300 coins and keep sending money to each other. The Chandy-Lamport
+algorithm answers a question that sounds simple: how much money does the whole system contain?
+
+Adding up the accounts is not enough. The banks have no common clock, so they cannot record their
+accounts at exactly the same moment. Coins that are on their way are in no account. Coins are even
+counted twice if the sender records its account before the payment, and the receiver records its
+account after the payment.
+
+A channel is the connection from one bank to another. A snapshot must record the account of every
+bank and the money on every channel. The algorithm records accounts and channels without stopping
+the banks.
+
+## How the algorithm works
+
+- Start: any bank can start a snapshot. The starting bank records its account and immediately sends
+  a Marker on each of its outgoing channels.
+- First Marker: a bank that receives its first Marker records its account and sends Markers on its
+  own outgoing channels.
+- Record channels: after recording its account, a bank also records the money that arrives on each
+  incoming channel, until the Marker of that channel arrives.
+- End: the snapshot is complete when every bank has received a Marker on every incoming channel.
+
+## Why the snapshot is correct
+
+Every channel delivers messages in the order in which they were sent. A Marker therefore separates
+the messages that a bank sent before the Marker from the messages that the bank sent after it.
+
+If a bank sends money before its Marker, the snapshot counts the money once: in the receiver's
+account or on the channel. If a bank sends money after its Marker, the snapshot counts the money
+only in the sender's account. The snapshot therefore misses no money and counts no money twice.
+
+The recorded accounts form a consistent cut: every message that is recorded as received is also
+recorded as sent.
+
+## A state that may never have existed
+
+A snapshot can show a state that the system was never in. Nevertheless, the system could have passed
+through the recorded state if independent events had happened in another order.
+
+Snapshots are useful for detecting stable properties. A stable property stays true once it has
+become true, such as “the computation has ended” or “the nodes are in a deadlock”. If the snapshot
+shows a stable property, the property is still true after the snapshot.
+
+A system can also restart from a snapshot after a crash. Stream processing systems such as Apache
+Flink use a variant of this algorithm for their checkpoints.
+
+## What a snapshot costs
+
+A snapshot needs exactly one Marker on each channel. With n banks and a channel between every two
+banks in both directions, the snapshot needs n(n − 1) Markers. Several banks can start the same
+snapshot without any extra Marker.
+
+## What to look for
+
+- Let the banks pay each other during the snapshot: the snapshot still shows all the money.
+- Turn off “First in, first out” and delay a payment: a Marker can then overtake the payment, and
+  the snapshot misses money.
+- Drop a Marker: the snapshot never becomes complete.
+
+## Sources
+
+- K. M. Chandy, L. Lamport: Distributed Snapshots: Determining Global States of Distributed Systems.
+  ACM Transactions on Computer Systems 3(1), 1985. https://doi.org/10.1145/214451.214456
+- P. Carbone, G. Fóra, S. Ewen, S. Haridi, K. Tzoumas: Lightweight Asynchronous Snapshots for
+  Distributed Dataflows. arXiv 1506.08603, 2015. https://arxiv.org/abs/1506.08603
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from itertools import permutations
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Mutation,
+    Network,
+    Protocol,
+    Seat,
+    View,
+    Violation,
+    choice,
+    faults,
+    formula,
+    liveness,
+    param,
+    safety,
+    usual_request,
+    witness,
+)
+from protocols.services.verb_agreement import with_verb
+
+from . import display
+from .constants import TOTAL
+from .display import added
+from .narration import SEND
+from .presets import PRESETS
+from .rules import ALL, MONEY, RING, Bank, Marker, Transfer
+
+
+class ChandyLamport(Protocol):
+    """Snapshots of banks that send money to each other."""
+
+    title = "Chandy-Lamport"
+    family = "Time and order"
+    shelf = 64
+    links = "no message is lost, and each channel keeps the order; messages may take any time"
+    faults = frozenset(Fault) - {Fault.TRAITOR, Fault.TIMER}
+    network = Network(3, 3, fifo=True)
+    roles = (Bank,)
+    layout = "clique"
+    messages = (Transfer, Marker)
+
+    n: int = param(
+        3, lo=2, hi=5, label="Banks",
+        help=f"The number of banks, n. Each bank starts with {MONEY} coins.",
+    )  # fmt: skip
+    channels: str = choice(
+        ALL, RING, label="Channels",
+        help="Each bank has a channel to every other bank (all) or only to the next bank (ring).",
+    )  # fmt: skip
+
+    def seats(self) -> list[Seat]:
+        """All banks have the same role."""
+        return [Seat(str(i), Bank, f"Bank {i}") for i in range(self.n)]
+
+    def tolerates(self) -> Budget:
+        """Any delay, but no lost message, no crash and no change of the order on a channel."""
+        return Budget(0, free=faults(Fault.DELAY, Fault.PAUSE))
+
+    @formula(
+        "messages sent", "n(n−1) for a snapshot, and 1 for each transfer", source=SEND, asked=True,
+        about="One bank takes a snapshot", given="do=request:0:snapshot@0",
+    )  # fmt: skip
+    def messages_sent(self, asked: Counter[str]) -> float:
+        """One Marker on each channel, even if several banks start the snapshot."""
+        channels = self.n * (self.n - 1) if self.channels == ALL else self.n
+        return asked["pay"] + (channels if asked["snapshot"] else 0)
+
+    @usual_request("pay", "Send 10 coins", "from {node}", amount=("10",))
+    def payers(self, view: View) -> list[Bank] | str:
+        ready = [one for one in view.each(Bank) if one.money >= 10]
+        return ready or "No bank has 10 coins."
+
+    @safety(
+        "A complete snapshot shows exactly as much money as the banks have", title="Conservation"
+    )
+    def adds_up(self, view: View) -> str | None:
+        """Judged once every bank has completed its part of the snapshot."""
+        said, found = added(view)
+        if not said or found == MONEY * self.n:
+            return None
+        accounts = (f"{one.id}.recorded" for one in view.each(Bank))
+        wrong = f"The snapshot shows {found} coins, but the banks have {MONEY * self.n} coins."
+        excess = found - MONEY * self.n
+        cells = {TOTAL: f"{abs(excess)} coins too {'many' if excess > 0 else 'few'}"}
+        return Violation(wrong, *accounts, cells=cells)
+
+    @safety(
+        "Every payment that is recorded as received is also recorded as sent",
+        title="Consistent cut",
+    )
+    def consistent_cut(self, view: View) -> str | None:
+        """Compares the numbers of the transfers that each bank knew when it recorded."""
+        recorded = [one for one in view.each(Bank) if one.recorded is not None]
+        for one, two in permutations(recorded, 2):
+            if two.cut.get(one.id, 0) > one.cut.get(one.id, 0):
+                said = f"{two.title} recorded a payment from {one.title} as received"
+                sent = f"{one.title} did not record it as sent"
+                cells = {
+                    f"account {one.id}": "before the payment",
+                    f"account {two.id}": "after the payment",
+                }
+                return Violation(
+                    f"{said}, but {sent}.", f"{one.id}.recorded", f"{two.id}.recorded", cells=cells
+                )
+        return None
+
+    @liveness(
+        "If a live bank has recorded its state, every live bank eventually holds its complete part "
+        "of the snapshot",
+        title="Termination",
+    )
+    def completed(self, view: View) -> str | None:
+        """Judged for the banks that are up."""
+        banks = view.up(Bank)
+        begun = any(one.recorded is not None for one in banks)
+        waiting = [one.title for one in banks if one.recorded is None or one.awaited]
+        if not begun or not waiting:
+            return None
+        return f"{with_verb(waiting)} no complete part of the snapshot."
+
+    @witness("A situation to look for: all banks complete the snapshot", title="Complete snapshot")
+    def total(self, view: View) -> str | None:
+        """The reason tells what the snapshot shows."""
+        said, _ = added(view)
+        return f"{said}. The banks have {MONEY * self.n} coins." if said else None
+
+    mutations = {
+        "accounts-only": Mutation(
+            "A bank records only its account, not its channels",
+            "The snapshot misses all money that is on its way between two banks.",
+            ("adds_up",),
+        ),
+        "too-early": Mutation(
+            "A bank records its channels before it has recorded its account",
+            "Money that arrives before the bank records its account is counted twice.",
+            ("adds_up",),
+        ),
+        "late-markers": Mutation(
+            "A bank sends its Markers too late",
+            "Money that a bank sends before its late Markers is counted at the sender and at the "
+            "receiver.",
+            ("adds_up", "consistent_cut"),
+        ),
+    }
+
+    free_play = FreePlay("do=request:0:snapshot@1&do=request:1:pay:to=0,amount=10@1")
+
+    result_of = display.result_of
+    snapshot_total = display.snapshot_total
+    presets = PRESETS

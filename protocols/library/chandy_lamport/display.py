@@ -1,0 +1,117 @@
+"""Chandy-Lamport: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
+    Arrow,
+    Cell,
+    Lasting,
+    Ledger,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    quantity,
+    state_view,
+)
+
+from .constants import TOTAL
+from .rules import MONEY, Bank, Marker, Transfer
+
+if TYPE_CHECKING:
+    from . import ChandyLamport
+
+COINS, SNAPSHOT = "coins", "snapshot"  # what the two colours stand for
+
+
+@display_of(Transfer).drawn_as
+def transfer_drawn_as(message: Transfer, sending: Sending) -> Arrow:
+    return Arrow(f"{message.amount} coins", COINS)
+
+
+@display_of(Marker).drawn_as
+def marker_drawn_as(message: Marker, sending: Sending) -> Arrow:
+    return Arrow("Marker", SNAPSHOT)
+
+
+@display_of(Bank).shown_as
+def bank_shown_as(me: Bank) -> Status:
+    """How far the bank is with its part of the snapshot."""
+    if me.recorded is None:
+        return Status("not recorded", f"has {me.money} coins")
+    if me.awaited:
+        channels = quantity(len(me.awaited), "channel")
+        return Status(
+            "recording", channels, Lasting.WAITING, "needs a Marker on each channel", SNAPSHOT
+        )
+    moving = sum(map(sum, me.channels.values()))
+    coins = f"{me.recorded}+{moving}" if moving else me.recorded
+    return Status("recorded", f"{coins} coins", colour=SNAPSHOT, filled=True)
+
+
+@display_of(Bank).waits_for
+def bank_waits_for(me: Bank) -> Waits | None:
+    """For the Markers that end the recording of the incoming channels."""
+    count = len(me.awaited)
+    return Waits(quantity(count, "Marker"), tuple(me.awaited)) if count else None
+
+
+def result_of(protocol: ChandyLamport, view: View) -> str:
+    """What the snapshot shows, or how many banks have completed their parts."""
+    if said := added(view)[0]:
+        return f"{said}."
+    begun = [one for one in view.each(Bank) if one.recorded is not None]
+    if not begun:
+        return "No bank holds a part of a snapshot."
+    done = sum(not one.awaited for one in begun)
+    return f"The snapshot is complete at {done} of {protocol.n} banks."
+
+
+@state_view("Does the snapshot add up?", final="recorded", held="still recording")
+def snapshot_total(protocol: ChandyLamport, view: Scene) -> Ledger:
+    """Each bank's account, and the sum of its incoming channels."""
+    rows, total = {}, 0
+    for bank in view.each(Bank):
+        moving = sum(map(sum, bank.channels.values()))
+        total += (bank.recorded or 0) + moving
+        account = channels = Cell("not recorded", state=MISSING)
+        if bank.recorded is not None:
+            account = _coins_cell(bank.recorded, final=True)
+            channels = _coins_cell(moving, final=not bank.awaited)
+        elif moving:
+            channels = _coins_cell(moving, final=False)
+        rows[f"account {bank.id}"] = (f"Account of {bank.title}", account)
+        rows[f"channels {bank.id}"] = (f"In transit to {bank.title}", channels)
+    complete = bool(added(view)[0])
+    cell = _coins_cell(total, final=complete)
+    progress = "complete" if complete else "not complete yet"
+    adds_up = complete and total == MONEY * protocol.n
+    return Ledger(
+        rows,
+        totals={TOTAL: cell},
+        caption=f"The snapshot is {progress}. It should add up to {MONEY * protocol.n} coins.",
+        moments={TOTAL: cell._replace(note="the snapshot adds up")} if adds_up else {},
+    )
+
+
+def _coins_cell(amount: int, *, final: bool) -> Cell:
+    return Cell(f"{amount} coins", COINS, FINAL if final else HELD)
+
+
+def added(view: View) -> tuple[str, int]:
+    """The complete snapshot in words, and its sum in coins; empty while it is not complete."""
+    banks = list(view.each(Bank))
+    accounts = [one.recorded for one in banks if one.recorded is not None and not one.awaited]
+    if len(accounts) < len(banks):
+        return "", 0
+    moving = sum(sum(content) for one in banks for content in one.channels.values())
+    found = sum(accounts) + moving
+    shown = f"{' + '.join(map(str, accounts))} coins in the accounts and {moving} on the channels"
+    return f"The snapshot shows {found} coins: {shown}", found

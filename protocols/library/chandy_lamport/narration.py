@@ -1,0 +1,64 @@
+"""Chandy-Lamport: the sentences for its steps. None of them decides anything."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation
+
+from .constants import LATE
+
+if TYPE_CHECKING:
+    from .rules import Bank, Transfer
+
+PAPER = "Chandy & Lamport 1985"
+SEND = f"{PAPER}, marker-sending rule: send a Marker on every channel before any other message"
+ACCOUNT = f"{PAPER}: a node records its own state at the start or at the first Marker"
+CHANNEL = (
+    f"{PAPER}, marker-receiving rule: after recording its own state, a node records each "
+    "channel until the Marker of this channel arrives"
+)
+
+
+def why_pay(me: Bank, amount: str) -> str:
+    return f"{me.title} takes {amount} coins from its account and keeps {me.money} coins"
+
+
+def why_start_snapshot(me: Bank) -> Explanation:
+    why = f"{me.title} starts the snapshot, and its account holds {me.recorded} coins"
+    return Explanation(why, ACCOUNT)
+
+
+def why_delay_markers() -> str:
+    return f"the deliberate bug delays the Markers by {LATE} ticks"
+
+
+def why_send_markers(me: Bank) -> Explanation:
+    return Explanation(f"{me.title} has recorded its account with {me.recorded} coins", SEND)
+
+
+def why_first_marker(me: Bank, sender: str) -> Explanation:
+    first = f"{me.title} has received its first Marker, from {me.name_of(sender)}"
+    why = f"{first}, and its account holds {me.recorded} coins"
+    records = f"records {me.recorded} coins in its account"
+    return Explanation(why, ACCOUNT, f"{me.title} receives its first Marker and {records}.")
+
+
+def why_stop_recording(me: Bank, sender: str) -> Explanation:
+    name, coins = me.name_of(sender), sum(me.channels.get(f"{sender}→{me.id}", []))
+    amount = f"{coins} coins" if coins else "no money"
+    why = f"the Marker ends the recording of the channel from {name}"
+    receives = f"{me.title} receives the Marker from {name}"
+    return Explanation(why, CHANNEL, f"{receives} and has recorded {amount} on this channel.")
+
+
+def why_record_transfer(me: Bank, sender: str, transfer: Transfer) -> Explanation:
+    payer = me.name_of(sender)
+    receives = f"{me.title} receives {transfer.amount} coins from {payer}"
+    narration = f"{receives} and records them as money on the channel."
+    if me.recorded is None:
+        bug = f"the deliberate bug makes {me.title} record the coins on the channel too"
+        why = f"{me.title} has not recorded its account yet, and {bug}"
+        return Explanation(why, narration=narration)
+    why = f"the coins arrived after {me.title} had recorded its account"
+    return Explanation(f"{why}, but before the Marker from {payer}", CHANNEL, narration)

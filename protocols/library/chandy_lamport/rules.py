@@ -1,0 +1,119 @@
+"""Chandy-Lamport: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Message, Node, ghost, request, timeout, upon
+
+from .constants import LATE
+from .narration import (
+    why_delay_markers,
+    why_first_marker,
+    why_pay,
+    why_record_transfer,
+    why_send_markers,
+    why_start_snapshot,
+    why_stop_recording,
+)
+
+if TYPE_CHECKING:
+    from . import ChandyLamport
+
+MONEY = 100  # coins in every account at first
+ALL, RING = "all", "ring"
+
+
+class Transfer(Message, label="{amount} coins", says="I send you {amount} coins"):
+    """A bank sends money; only the property checks read the number of the transfer."""
+
+    amount: int
+    number: int
+
+
+class Marker(Message, says="I have recorded my account"):
+    """A bank that has recorded its account sends a Marker before any other message."""
+
+
+class Bank(Node["ChandyLamport"]):
+    """A bank that sends money and records its part of the snapshot."""
+
+    chips = ("channels", "recorded", "money")
+    money: int = MONEY
+    recorded: int | None = None
+    awaited: list[str] = []
+    channels: dict[str, list[int]] = {}
+    known: dict[str, int] = ghost({})
+    cut: dict[str, int] = ghost({})
+
+    @request("Send money…", to=lambda me: me.outgoing, amount=("10", "20", "50"))
+    def pay(self, to: str, amount: str) -> None:
+        """{self} pays {amount} coins to Bank {to}."""
+        self.money -= int(amount)
+        self.known[self.id] = self.known.get(self.id, 0) + 1
+        why = why_pay(self, amount)
+        self.because(why)
+        self.send(to, Transfer(int(amount), self.known[self.id]), why)
+
+    @request("Take a snapshot")
+    def snapshot(self) -> None:
+        """{self} starts a snapshot and records {recorded} coins."""
+        if self.recorded is None:
+            self.record_state()
+            self.because(why_start_snapshot(self))
+        else:
+            self.narrate(f"{self.title} already takes part in a snapshot and starts no other one.")
+
+    def record_state(self) -> None:
+        """The marker-sending rule. The recording of all incoming channels begins here too."""
+        self.recorded, self.cut = self.money, self.known
+        self.awaited = list(self.incoming)
+        if self.mutated("late-markers"):
+            self.set_timer("markers", LATE, why=why_delay_markers())
+        else:
+            self.send(self.outgoing, Marker(), why_send_markers(self))
+
+    @upon(Marker)
+    def on_marker(self, sender: str, marker: Marker) -> None:
+        """{self} ignores a copy of the Marker from {sender}."""
+        if self.recorded is None:
+            self.record_state()
+            self.awaited.remove(sender)  # this channel is recorded as empty
+            self.because(why_first_marker(self, sender))
+        elif sender in self.awaited:
+            self.awaited.remove(sender)
+            self.because(why_stop_recording(self, sender))
+
+    @upon(Transfer)
+    def on_transfer(self, sender: str, transfer: Transfer) -> None:
+        """{self} receives {amount} coins from {sender}."""
+        self.money += transfer.amount
+        self.known[sender] = max(transfer.number, self.known.get(sender, 0))
+        if self.is_recording(sender):
+            self.channels.setdefault(f"{sender}→{self.id}", []).append(transfer.amount)
+            self.because(why_record_transfer(self, sender, transfer))
+        else:
+            self.because(f"the account of {self.title} now holds {self.money} coins")
+
+    def is_recording(self, sender: str) -> bool:
+        """A bank records a channel from the recording of its account to the channel's Marker."""
+        if self.mutated("accounts-only"):
+            return False
+        if self.mutated("too-early") and self.recorded is None:
+            return True
+        return sender in self.awaited
+
+    @timeout("markers", title="Marker timer")
+    def on_marker_timer(self) -> None:
+        """{self} sends its Markers too late."""
+        self.send(self.outgoing, Marker(), why_send_markers(self))
+
+    @property
+    def outgoing(self) -> tuple[str, ...]:
+        """The banks to which this bank has a channel."""
+        return self.others if self.protocol.channels == ALL else (*self.above, *self.below)[:1]
+
+    @property
+    def incoming(self) -> tuple[str, ...]:
+        """The banks that have a channel to this bank."""
+        return self.others if self.protocol.channels == ALL else (*self.above, *self.below)[-1:]

@@ -1,0 +1,133 @@
+"""Choreography: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    Arrow,
+    Cell,
+    Lasting,
+    Ledger,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    quantity,
+    state_view,
+)
+from protocols.services.side_effect_texts import effect_cell, payment_in_words
+
+from .constants import subject
+from .rules import (
+    CANCELLED,
+    SHIPPED,
+    Ack,
+    Broker,
+    Customer,
+    Event,
+    Inventory,
+    Mail,
+    Order,
+    Payment,
+    Sender,
+    Service,
+    Shipping,
+)
+
+if TYPE_CHECKING:
+    from . import Choreography
+
+PUBLISHERS = {"OrderCreated": "order", "PaymentProcessed": "payment", "PaymentRefunded": "payment",
+    "InventoryReserved": "inventory", "InventoryReleased": "inventory",
+    "OrderShipped": "shipping"}  # fmt: skip
+
+
+@display_of(Event).drawn_as
+def event_drawn_as(message: Event, sending: Sending) -> Arrow:
+    return Arrow(subject(message), sending.name_of(PUBLISHERS[message.kind]))
+
+
+@display_of(Customer).waits_for
+def customer_waits_for(me: Customer) -> Waits | None:
+    return None if me.news else Waits("an email about the order", ("order", "notification"))
+
+
+@display_of(Customer).shown_as
+def customer_shown_as(me: Customer) -> Status:
+    if me.news:
+        return Status("informed", me.news)
+    return Status("waiting", lasts=Lasting.WAITING, reason="waits for an email")
+
+
+@display_of(Broker).shown_as
+def broker_shown_as(me: Broker) -> Status:
+    if not me.outbox:
+        return Status("idle")
+    return Status(
+        "delivering", quantity(len(me.outbox), "event"), Lasting.WAITING, "waits for an Ack"
+    )
+
+
+@display_of(Service).shown_as
+def service_shown_as(me: Service) -> Status:
+    return me.effects()._replace(colour=me.title if me.done else "")
+
+
+def result_of(protocol: Choreography, view: View) -> str:
+    """What the services have done, whether or not the customer knows it."""
+    payment = view.get("payment", Payment)
+    if view.get("shipping", Shipping).shipped:
+        end = SHIPPED
+    else:
+        end = CANCELLED if view.get("order", Order).status == CANCELLED else "unfinished"
+    return f"The order is {end}. {payment_in_words(payment.charged, payment.refunded)}"
+
+
+@state_view("How far has the order come?", final="in effect", missing="not reached")
+def steps(protocol: Choreography, view: Scene) -> Ledger:
+    """Each service's step. The cursor follows the node whose message has not arrived."""
+    news = view.get("customer", Customer).news
+    cells = {"customer": Cell(f"told “{news}”" if news else "waiting")}
+    cells |= {one.id: _step_cell(one) for one in view.each(Service)}
+    rows, cursor = {}, None
+    for node, cell in cells.items():
+        note = _undelivered(protocol, view, node) or _unsent(view, node)
+        rows[node] = (view.nodes[node].title, cell._replace(note=note or cell.note))
+        cursor = (node, f"Latest step: {rows[node][0]}") if note else cursor
+    kept = sorted({sent.kind for one in view.each(Sender) for _, sent in one.outbox})
+    caption = f"Repeated until acknowledged: {', '.join(kept)}." if kept else ""
+    return Ledger(rows, cursor, caption=caption)
+
+
+def _undelivered(protocol: Choreography, view: Scene, node: str) -> str:
+    """Which message of the node is lost or still on its way, in words."""
+    for to, message in dict.fromkeys((one.receiver, one.message) for one in view.sent(node)):
+        if isinstance(message, Ack):
+            continue
+        for stop in (to, protocol.subscriber_of(message)) if to == "broker" else (to,):
+            if stop is None:
+                return f"“{subject(message)}” has no subscriber"
+            if all(one.message != message for one in view.received(stop)):
+                return f"“{subject(message)}” has not reached {stop.title()}"
+    return ""
+
+
+def _step_cell(service: Service) -> Cell:
+    effect = service.effects()
+    if effect.filled or not service.done:
+        return effect_cell(effect, service.title)
+    if len(service.done) == 1:  # it has reacted to one event, without an effect
+        return Cell("failed", service.title)
+    undone = "released" if isinstance(service, Inventory) else effect.name
+    return Cell(undone, service.title, note=effect.detail)
+
+
+def _unsent(view: Scene, node: str) -> str:
+    """A note for a service that has sent nothing but Acks since its latest new message."""
+    first_at = {one.message: one.at for one in reversed(view.received(node))}
+    steps = [at for message, at in first_at.items() if not isinstance(message, Ack | Mail)]
+    sends = [one.at for one in view.sent(node) if not isinstance(one.message, Ack)]
+    return "has not sent its result" if max(steps, default=0) > max(sends, default=0) else ""

@@ -1,0 +1,345 @@
+"""Choreography: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    Explanation,
+    Message,
+    Node,
+    Status,
+    durable,
+    recovered,
+    request,
+    started,
+    timeout,
+    upon,
+)
+from protocols.services.side_effect_texts import effect_status, payment_status
+from protocols.services.verb_agreement import quantity_or_no
+
+from .constants import subject
+from .narration import (
+    why_acknowledge,
+    why_cancel,
+    why_charge,
+    why_create_order,
+    why_decline,
+    why_discard,
+    why_forward,
+    why_ignore_duplicate,
+    why_mail,
+    why_not_forward_copy,
+    why_not_reserve,
+    why_not_ship,
+    why_place_order,
+    why_refund,
+    why_release,
+    why_report,
+    why_resend,
+    why_reserve,
+    why_ship,
+    why_wait_for_ack,
+)
+
+if TYPE_CHECKING:
+    from . import Choreography
+
+OK, FAILED, SHIPPED, CANCELLED = "ok", "failed", "shipped", "cancelled"
+WORK = 1  # ticks between a service's transaction and the message that reports it
+
+
+class PlaceOrder(Message, says="I want to place an order"):
+    """The customer asks the Order Service to accept a new order."""
+
+
+class Event(Message):
+    """An event has the colour of the service that publishes it, also after the broker."""
+
+
+class OrderCreated(Event):
+    """The Order Service publishes that there is a new order."""
+
+
+class PaymentProcessed(Event, label="PaymentProcessed {result}"):
+    """The Payment Service publishes whether the customer has paid."""
+
+    result: str
+
+
+class InventoryReserved(Event, label="InventoryReserved {result}"):
+    """The Inventory Service publishes whether the goods are reserved."""
+
+    result: str
+
+
+class OrderShipped(Event, label="OrderShipped {result}"):
+    """The Shipping Service publishes whether the parcel is on its way."""
+
+    result: str
+
+
+class InventoryReleased(Event):
+    """The Inventory Service publishes that the reserved goods are back in stock."""
+
+
+class PaymentRefunded(Event):
+    """The Payment Service publishes that the customer has received a refund."""
+
+
+class Mail(Message, label="Email: {news}", says="Your order has been {news}"):
+    """A service tells the customer whether the order was shipped or cancelled."""
+
+    news: str
+
+
+class Ack(Message, label="Ack {of}", reply=True, says="I have received {of}"):
+    """The receiver of a message tells the sender that the message has arrived."""
+
+    of: str
+
+
+EVENTS = (OrderCreated, PaymentProcessed, InventoryReserved, OrderShipped, InventoryReleased,
+          PaymentRefunded)  # fmt: skip
+
+
+class Sender(Node["Choreography"]):
+    """A node that repeats its messages until they are acknowledged, if redelivery is on."""
+
+    outbox: list[tuple[str, Message]] = durable([])
+
+    @upon(Ack)
+    def on_ack(self, sender: str, ack: Ack) -> None:
+        """{self} learns that {sender} has received “{of}”."""
+        acknowledged = (sender, ack.of)
+        self.outbox = [
+            (to, sent) for to, sent in self.outbox if (to, subject(sent)) != acknowledged
+        ]
+        if not self.outbox:
+            self.cancel_timer("again", why=f"all messages of {self.title} are acknowledged")
+
+    @recovered
+    @timeout("again", title="resend timer", countdown=True)
+    def resend_outbox(self) -> None:
+        """{self} sends every unacknowledged message again."""
+        if not self.outbox:  # only after a restart: the timer runs as long as there is a message
+            self.narrate(f"{self.title} restarts, and its outbox is empty.")
+        for to, message in self.outbox:
+            self.transmit(to, message, why_resend(self, to, message))
+
+    def transmit(self, to: str, message: Message, why: Explanation) -> None:
+        """Sends the message; with redelivery, the timer will repeat it."""
+        self.send(to, message, why)
+        self.store_in_outbox(to, message)
+        if self.protocol.redelivery:
+            self.set_timer("again", self.protocol.retry, why=why_wait_for_ack(self))
+
+    def store_in_outbox(self, to: str, message: Message) -> None:
+        if self.protocol.redelivery and (to, message) not in self.outbox:
+            self.outbox.append((to, message))
+
+    def acknowledge(self, sender: str, message: Message) -> None:
+        if self.protocol.redelivery:
+            self.send(sender, Ack(subject(message)), why_acknowledge(self, sender, message))
+
+
+class Customer(Sender):
+    """The customer places an order and waits for an email about the result."""
+
+    chips = ("news",)
+    news: str | None = durable(None)
+
+    @started
+    def on_start(self) -> None:
+        """{self} places an order."""
+        self.transmit("order", PlaceOrder(), why_place_order())
+
+    @upon(Mail)
+    def on_mail(self, sender: str, mail: Mail) -> None:
+        """{self} learns from an email that the order has been {news}."""
+        self.acknowledge(sender, mail)
+        self.news = mail.news
+
+
+class Broker(Sender):
+    """The broker forwards each event to the service that has subscribed to the event."""
+
+    @upon(*EVENTS)
+    def on_event(self, sender: str, event: Message) -> None:
+        """{self} receives an event from {sender}."""
+        self.acknowledge(sender, event)
+        subscriber = self.protocol.subscriber_of(event)
+        if subscriber is None:
+            self.because(why_discard(self, event))
+        elif (subscriber, event) in self.outbox:
+            self.because(why_not_forward_copy(self, subscriber, event))
+        else:
+            why = why_forward(self, subscriber, event)
+            self.narrate(why.narration)
+            self.transmit(subscriber, event, why)
+
+
+class Service(Sender):
+    """A service that does its part of the order when it receives the right event."""
+
+    done: set[str] = durable(set())
+    to_tell: list[tuple[str, Message]] = []
+
+    def accept(self, sender: str, event: Message) -> bool:
+        """Acknowledges and records the event; False for a copy that deduplication filters out."""
+        self.acknowledge(sender, event)
+        if self.protocol.dedup and subject(event) in self.done:
+            self.because(why_ignore_duplicate(self, event))
+            return False
+        self.done.add(subject(event))
+        return True
+
+    def finish_step(self, result: Message, why: Explanation, to: str = "broker") -> None:
+        """Sends the result one tick later; the outbox stores it in the same transaction."""
+        self.because(why)
+        self.to_tell.append((to, result))
+        self.store_in_outbox(to, result)
+        self.set_timer("tell", WORK, why=f"{self.title} must still send “{subject(result)}”")
+
+    @timeout("tell", title="send timer")
+    def on_send_timer(self) -> None:
+        """{self} reports that its step is finished."""
+        results, self.to_tell = self.to_tell, []
+        for to, result in results:
+            self.transmit(to, result, why_report(self, to))
+
+    def effects(self) -> Status:
+        """What its step has done so far: “charged”, “shipped twice”."""
+        raise NotImplementedError
+
+
+class Step(Service):
+    """A service whose step may fail."""
+
+    refuses: bool = durable(False)
+
+    @request("Refuse all orders")
+    def refuse(self) -> None:
+        """{self} will refuse every order from now on."""
+        self.refuses = True
+
+
+class Order(Service):
+    """The Order Service accepts a new order and publishes the first event."""
+
+    chips = ("status",)
+    status: str | None = durable(None)
+
+    @upon(PlaceOrder)
+    def on_place_order(self, sender: str, order: PlaceOrder) -> None:
+        """{self} accepts the customer's order."""
+        if self.accept(sender, order):
+            self.status = "placed"
+            self.finish_step(OrderCreated(), why_create_order())
+
+    @upon(PaymentRefunded, PaymentProcessed)
+    def on_payment_failed_or_refunded(self, sender: str, event: Message) -> None:
+        """{self} cancels the order."""
+        if self.accept(sender, event):
+            self.status = CANCELLED
+            self.finish_step(Mail(CANCELLED), why_cancel(event), to="customer")
+
+    def effects(self) -> Status:
+        return Status(self.status or "no order", filled=self.status == "placed")
+
+
+class Payment(Step):
+    """The Payment Service charges the customer, and refunds the customer if the order fails."""
+
+    chips = ("charged", "refunded")
+    charged: int = durable(0)
+    refunded: int = durable(0)
+
+    @upon(OrderCreated)
+    def on_order_created(self, sender: str, event: OrderCreated) -> None:
+        """{self} charges the customer."""
+        if not self.accept(sender, event):
+            return
+        if self.refuses:
+            self.finish_step(PaymentProcessed(FAILED), why_decline(self))
+        else:
+            self.charged += 1
+            self.finish_step(PaymentProcessed(OK), why_charge(self))
+
+    @upon(InventoryReserved, InventoryReleased)
+    def on_reservation_failed_or_released(self, sender: str, event: Message) -> None:
+        """{self} refunds the customer."""
+        if self.accept(sender, event):
+            self.refunded += 1
+            self.finish_step(PaymentRefunded(), why_refund(event))
+
+    def effects(self) -> Status:
+        return payment_status(self.charged, self.refunded)
+
+
+class Inventory(Step):
+    """The Inventory Service reserves the goods, and releases them if they cannot be shipped."""
+
+    chips = ("reserved",)
+    stock: int = durable(3)
+    reserved: int = durable(0)
+
+    @upon(PaymentProcessed)
+    def on_payment_processed(self, sender: str, event: PaymentProcessed) -> None:
+        """{self} reserves the goods for the order."""
+        if not self.accept(sender, event):
+            return
+        if self.refuses or not self.stock:
+            self.finish_step(InventoryReserved(FAILED), why_not_reserve(self))
+        else:
+            self.stock, self.reserved = self.stock - 1, self.reserved + 1
+            self.finish_step(InventoryReserved(OK), why_reserve(self))
+
+    @upon(OrderShipped)
+    def on_shipping_failed(self, sender: str, event: OrderShipped) -> None:
+        """{self} puts the reserved goods back into stock."""
+        if self.accept(sender, event):
+            self.stock, self.reserved = self.stock + 1, self.reserved - 1
+            self.finish_step(InventoryReleased(), why_release())
+
+    def effects(self) -> Status:
+        return effect_status("reserved", self.reserved)
+
+
+class Shipping(Step):
+    """The Shipping Service ships the parcel."""
+
+    chips = ("shipped",)
+    shipped: int = durable(0)
+
+    @upon(InventoryReserved)
+    def on_inventory_reserved(self, sender: str, event: InventoryReserved) -> None:
+        """{self} ships the parcel."""
+        if not self.accept(sender, event):
+            return
+        if self.refuses:
+            self.finish_step(OrderShipped(FAILED), why_not_ship(self))
+        else:
+            self.shipped += 1
+            self.finish_step(OrderShipped(OK), why_ship(self))
+
+    def effects(self) -> Status:
+        return effect_status("shipped", self.shipped)
+
+
+class Notification(Service):
+    """The Notification Service writes to the customer when the parcel is on its way."""
+
+    chips = ("mails",)
+    mails: int = durable(0)
+
+    @upon(OrderShipped)
+    def on_order_shipped(self, sender: str, event: OrderShipped) -> None:
+        """{self} writes an email to the customer."""
+        if self.accept(sender, event):
+            self.mails += 1
+            self.finish_step(Mail(SHIPPED), why_mail(self), to="customer")
+
+    def effects(self) -> Status:
+        return Status(quantity_or_no(self.mails, "email"), filled=self.mails > 0)

@@ -1,0 +1,295 @@
+"""A shop processes a coffee order from payment to pickup, even if parts of the shop fail.
+
+## The idea
+
+A coffee order consists of four activities: take the payment, reserve the ingredients, brew the
+coffee and serve the coffee. A customer must pick up the coffee within a limited time. Different
+services run the activities, and every service can fail.
+
+A coffee shop does not use two-phase commit, because every service would have to wait until all
+services are ready to commit. The shop runs one activity after the other instead. If an activity
+fails for good, the shop compensates the earlier activities, for example by a refund.
+
+## The workflow
+
+A program, called a workflow, decides which activity comes next. A worker runs the code of the
+workflow, and a server records every step in a history. If the worker crashes, the worker can replay
+the history after its restart and continue the order. The protocol “Durable execution” explains
+replay in detail.
+
+If the result of an activity does not arrive in time, the server requests the activity again. All
+requests for one activity carry the same idempotency key. If the result of a payment gets lost, for
+example, the Payment Service recognises the key of the second request and does not charge the
+customer again.
+
+Brewing takes longer than the other activities, so the barista brews in several parts and reports
+each finished part with a message, called a heartbeat. If the heartbeats stop, the server starts a
+new attempt. If heartbeats have reported parts 1 to 3, for example, the barista continues with part
+4 in the new attempt.
+
+## Signals and queries
+
+A signal informs a running workflow of something that has happened. The customer can send two
+signals: “cancel” and “picked_up”. The server records each signal in the history, so every replay
+sees the signal at the same place.
+
+The place of the signal “cancel” in the history decides how the shop compensates the order. If the
+customer cancels before the start of brewing, the shop returns the ingredients and refunds the
+payment. If the customer cancels after the start of brewing, the barista finishes the coffee and
+discards it. For such a late cancellation, the customer gets a refund only if the parameter “Refund
+after brewing” is on.
+
+A query asks for the status of the order. The worker replays the history to answer a query, but the
+server does not record a query in the history.
+
+## What it costs
+
+The history contains 28 events when the coffee is ready: 1 event for the start, 3 events for the
+first task of the worker and 6 events for each activity. Event 29 starts the timer for the
+pickup. The history ends with 35 events if the customer picks up the coffee, and with 34 events if
+the customer never comes.
+
+## What to look for
+
+- Crash and restart the Worker at any tick: the order still ends, and no finished activity runs
+  again.
+- Turn off “Idempotency keys” and drop the result of the payment: the customer pays twice.
+- Cancel the order at different ticks: the later the customer cancels, the more the shop must
+  compensate.
+- Let the Barista fail its next 2 attempts: the history has as many events as without a failure.
+- Ask for the status of the order: the history is the same before and after the query.
+
+## Sources
+
+- G. Hohpe: Your Coffee Shop Doesn't Use Two-Phase Commit. IEEE Software 22(2), 2005.
+  https://doi.org/10.1109/MS.2005.52
+- Temporal documentation: Event History. https://docs.temporal.io/encyclopedia/event-history
+- Temporal documentation: Workflow Message Passing. Signals, queries.
+  https://docs.temporal.io/encyclopedia/workflow-message-passing
+- Temporal documentation: Detecting Activity Failures. Heartbeats.
+  https://docs.temporal.io/encyclopedia/detecting-activity-failures
+- Temporal documentation: Retry Policies. https://docs.temporal.io/encyclopedia/retry-policies
+- Temporal documentation: Workflow Id and Run Id.
+  https://docs.temporal.io/workflow-execution/workflowid-runid
+- P. Helland: Idempotence Is Not a Medical Condition. ACM Queue 10(4), 2012.
+  https://doi.org/10.1145/2181796.2187821
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from protocols.kernel import (
+    Fault,
+    FreePlay,
+    Seat,
+    View,
+    Violation,
+    faults,
+    liveness,
+    param,
+    safety,
+    switch,
+    usual_request,
+    witness,
+)
+from protocols.services import workflow_history, workflow_messages
+from protocols.services.side_effect_texts import repeated_effect
+from protocols.services.verb_agreement import quantity_or_no
+from protocols.services.workflow_history import Activity
+from protocols.services.workflow_messages import WorkflowProtocol
+from protocols.services.workflow_view import wrong_effects
+
+from . import display
+from .constants import EFFECTS
+from .presets import PRESETS
+from .rules import (
+    BEANS,
+    BREW,
+    CANCEL,
+    PAY,
+    PICKED_UP,
+    RESERVE,
+    SERVE,
+    Barista,
+    Barkeeper,
+    Counter,
+    Customer,
+    Inventory,
+    Notifier,
+    Payment,
+    QueryStatus,
+    Ready,
+    Status,
+)
+
+REFUND, RETURN, DISCARD = "Refund", "ReturnIngredients", "DiscardDrink"
+STEPS = (PAY, RESERVE, BREW, SERVE)
+UNDOES = {REFUND: PAY, RETURN: RESERVE, DISCARD: BREW}
+SERVICES = {PAY: "payment", RESERVE: "inventory", BREW: "barista", SERVE: "notifier"}
+SERVED, EXPIRED, CANCELLED, REFUSED = "served", "expired", "cancelled", "refused"
+BOOKS = ("payment.charged", "payment.refunded", "barista.brewed", "inventory.stock")
+
+
+def coffee(patience: int, refund_late: bool) -> workflow_history.Program:
+    """The whole code of the workflow: the activities in order, and their compensations."""
+
+    def order(signals: Sequence[str]) -> workflow_history.Code:
+        begun: list[str] = []
+        outcome = REFUSED
+        for step in STEPS:
+            if CANCEL in signals:
+                outcome = CANCELLED
+                break
+            end = yield Activity(step)
+            if end.detail != workflow_messages.REFUSED:  # any other failure may have taken effect
+                begun.append(step)
+            if not end.ok:
+                break
+        else:
+            end = yield workflow_history.Timer("pickup", patience, until=(PICKED_UP, CANCEL))
+            if end.name != CANCEL:
+                return SERVED if end.name == PICKED_UP else EXPIRED
+            outcome = CANCELLED
+        wasted = False
+        if BREW in begun:
+            wasted = (yield Activity(DISCARD)).detail != workflow_messages.NEVER_DONE
+        if RESERVE in begun and not wasted:
+            yield Activity(RETURN)
+        if PAY in begun and (refund_late or outcome == REFUSED or not wasted):
+            yield Activity(REFUND)
+        return outcome
+
+    return order
+
+
+class CoffeeShop(WorkflowProtocol):
+    """One coffee order that a workflow with four activities processes."""
+
+    title = "Coffee shop"
+    family = "Services"
+    shelf = 100
+    links = "may lose, delay and duplicate messages; server and services keep their databases"
+    faults = frozenset(Fault) - faults(Fault.TRAITOR, Fault.OVERTAKE)
+    roles = (Customer, Counter, Barkeeper, Payment, Barista, Inventory, Notifier)
+    layout = "layers: Customer / Counter / Barkeeper / Payment Barista Inventory Notifier"
+    messages = (*workflow_messages.MESSAGES, workflow_messages.Signal, Ready, QueryStatus, Status)
+    undoes = UNDOES
+    services = SERVICES
+
+    keys: bool = switch(
+        True, label="Idempotency keys",
+        help="A service recognises a repeated request and does not run the activity again.",
+    )  # fmt: skip
+    attempts: int = param(
+        0, lo=0, hi=10, label="Maximum attempts",
+        help="An activity fails for good after this many attempts; 0 means no limit.",
+    )  # fmt: skip
+    timeout: int = param(
+        5, lo=4, hi=60, label="Activity timeout",
+        help="The server waits this many ticks for the result of one attempt, and longer for "
+        "brewing.",
+    )  # fmt: skip
+    pieces: int = param(
+        4, lo=1, hi=9, label="Parts of brewing",
+        help="The barista brews in this many parts, with a heartbeat after each part but the last.",
+    )  # fmt: skip
+    pickup: int = param(
+        40, lo=1, hi=200, label="Pickup time limit",
+        help="The order expires if the customer does not pick up the coffee within this many "
+        "ticks.",
+    )  # fmt: skip
+    comes: int = param(
+        4, lo=0, hi=200, label="Customer arrives after",
+        help="The customer needs this many ticks to reach the counter; 0 means that the customer "
+        "never comes.",
+    )  # fmt: skip
+    refund_late: bool = switch(
+        True, label="Refund after brewing",
+        help="A customer who cancels after the start of brewing still gets a refund.",
+    )  # fmt: skip
+
+    def program(self, code: str) -> workflow_history.Program:
+        """The code of the workflow has only one version."""
+        return coffee(self.pickup, self.refund_late)
+
+    def retry(self, activity: str) -> workflow_history.Retry:
+        """A compensation is repeated until it succeeds."""
+        return workflow_history.Retry(attempts=0 if activity in UNDOES else self.attempts)
+
+    def parts_of(self, activity: str) -> int:
+        """Only brewing has several parts."""
+        return self.pieces if activity == BREW else 1
+
+    def seats(self) -> list[Seat]:
+        """The server and the worker have the IDs that the shared roles expect."""
+        titles = ("Customer", "Server", "Worker", *(role.__name__ for role in self.roles[3:]))
+        services = (Payment, Inventory)
+        return [
+            Seat(title.lower(), role, f"{title} Service" if role in services else title)
+            for role, title in zip(self.roles, titles, strict=True)
+        ]
+
+    @usual_request("ask", "Ask for the status", "")
+    def customers(self, view: View) -> list[Customer]:
+        return list(view.each(Customer))
+
+    @safety(
+        "The customer is charged at most once, and at most one coffee is brewed",
+        title="At-most-once execution",
+    )
+    def at_most_once(self, view: View) -> str | None:
+        """Needs idempotency keys, because the server repeats a request without an answer."""
+        charged, brewed = view.get("payment", Payment).charged, view.get("barista", Barista).brewed
+        if max(charged, brewed) <= 1:
+            return None
+        said = repeated_effect(charged, brewed, "coffee")
+        cells = {"Payment" if charged > 1 else "Coffee": "repeated for one order"}
+        return Violation(said, "payment.charged", "barista.brewed", cells=cells)
+
+    @safety(
+        "No order ends with a payment but no brewed coffee, with a coffee that is neither paid for "
+        "nor discarded, with a second refund, or with a wrong stock",
+        title="Atomicity",
+    )
+    def settled(self, view: View) -> str | None:
+        """A second charge or coffee for a paid order is left to `at_most_once`."""
+        result, payment = view.get("server", Counter).result, view.get("payment", Payment)
+        barista, used = view.get("barista", Barista), BEANS - view.get("inventory", Inventory).stock
+        paid, drinks = payment.charged - payment.refunded, barista.brewed - barista.discarded
+        late = result == CANCELLED and not self.refund_late and barista.discarded
+        good = (1, 1) if result in (SERVED, EXPIRED) else (int(bool(late)), 0)
+        right_stock = used in (barista.brewed, min(barista.brewed, 1))
+        if result is None or ((min(paid, 1), min(drinks, 1)) == good and right_stock):
+            return None
+        payments, coffees = quantity_or_no(paid, "payment"), quantity_or_no(drinks, "coffee")
+        said = f"The result is “{result}”, but there are {payments}, {coffees} and "
+        said += f"ingredients used for {quantity_or_no(used, 'coffee')}."
+        cells = wrong_effects(EFFECTS, (paid, used, drinks), (good[0], barista.brewed, good[1]))
+        return Violation(said, "server.result", *BOOKS, cells=cells)
+
+    @liveness("The order eventually ends", title="Termination")
+    def ends_well(self, view: View) -> str | None:
+        """Needs the server, the worker and the services to restart after a crash."""
+        if view.get("server", Counter).result:
+            return None
+        return Violation("The order has not ended yet.", "server", *BOOKS)
+
+    @witness(
+        "A situation to look for: the shop refunds a payment or discards a coffee",
+        title="Compensation",
+    )
+    def made_good(self, view: View) -> str | None:
+        """Happens after a cancellation, or after an activity that has failed for good."""
+        payment, barista = view.get("payment", Payment), view.get("barista", Barista)
+        if not payment.refunded and not barista.discarded:
+            return None
+        payments = quantity_or_no(payment.refunded, "payment")
+        coffees = quantity_or_no(barista.discarded, "coffee")
+        return f"The shop has refunded {payments} and discarded {coffees}."
+
+    free_play = FreePlay()
+
+    result_of = display.result_of
+    history = display.history
+    presets = PRESETS

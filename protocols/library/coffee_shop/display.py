@@ -1,0 +1,45 @@
+"""Coffee shop: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Lasting, Ledger, Scene, View, Waits, display_of, state_view
+from protocols.kernel import Status as NodeStatus
+from protocols.services.side_effect_texts import payment_in_words
+from protocols.services.workflow_nodes import Client
+from protocols.services.workflow_view import history_ledger
+
+from .constants import EFFECTS
+from .rules import Barista, Counter, Customer, Payment
+
+if TYPE_CHECKING:
+    from . import CoffeeShop
+
+
+@display_of(Customer).waits_for
+def customer_waits_for(me: Customer) -> Waits | None:
+    """For the confirmation of the server, then for the coffee."""
+    return Client.waits_for(me) or (None if me.news else Waits("the coffee", ("notifier",)))
+
+
+@display_of(Customer).shown_as
+def customer_shown_as(me: Customer) -> NodeStatus:
+    if me.news:
+        return NodeStatus("informed", me.news)
+    return NodeStatus("waiting", lasts=Lasting.WAITING, reason="waits for the coffee")
+
+
+def result_of(protocol: CoffeeShop, view: View) -> str:
+    """The result of the workflow, and what the customer has paid."""
+    payment = view.get("payment", Payment)
+    paid = payment_in_words(payment.charged, payment.refunded)
+    said = view.get("server", Counter).order_in_words()
+    discarded = view.get("barista", Barista).discarded
+    return f"{said} The coffee is discarded. {paid}" if discarded else f"{said} {paid}"
+
+
+@state_view("Was one coffee paid for and served?")
+def history(protocol: CoffeeShop, view: Scene) -> Ledger:
+    """The server's history, above what the services have really done."""
+    return history_ledger(view, EFFECTS)

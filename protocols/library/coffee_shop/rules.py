@@ -1,0 +1,198 @@
+"""Coffee shop: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from protocols.kernel import Message, durable, quantity, request, timeout, upon
+from protocols.kernel import Status as NodeStatus
+from protocols.services import workflow_history, workflow_messages
+from protocols.services.side_effect_texts import effect_status, payment_status
+from protocols.services.verb_agreement import quantity_or_no
+from protocols.services.workflow_history import HistoryEvent
+from protocols.services.workflow_nodes import Client, Service, Worker
+from protocols.services.workflow_server import Server
+
+PAY, RESERVE, BREW, SERVE = "TakePayment", "ReserveIngredients", "Brew", "Serve"
+CANCEL, PICKED_UP = "cancel", "picked_up"
+BEANS = 5
+SIGNALLED = "Temporal docs, Workflow Message Passing: a signal informs a running workflow"
+QUERIED = "Temporal docs, Workflow Message Passing: a query reads the state of a workflow"
+
+
+class Ready(Message, label="Coffee is ready", says="Your coffee is ready"):
+    """The notifier tells the customer that the coffee is ready."""
+
+
+class QueryStatus(Message, label="Status?", says="What is the status of the order?"):
+    """The customer asks the server for the status, and the server asks the worker."""
+
+    history: tuple[HistoryEvent, ...]
+
+
+class Status(
+    Message, label="Status: {status}", reply=True, says="The status of the order is ‘{status}’"
+):
+    """The worker answers the query, and the server forwards the answer to the customer."""
+
+    status: str
+
+
+class Customer(Client):
+    """The customer orders a coffee, and picks it up or cancels the order."""
+
+    chips = ("news",)
+    news: str | None = durable(None)
+
+    @request("Send a duplicate of the order")
+    def order_again(self) -> None:
+        """{self} sends the same order again."""
+        why = "the customer is impatient; a repeated order starts no second workflow"
+        self.send("server", workflow_messages.StartWorkflow(), why, workflow_messages.ONE_RUN)
+
+    @request("Cancel the order")
+    def cancel(self) -> None:
+        """{self} cancels the order."""
+        self.send(
+            "server",
+            workflow_messages.Signal(CANCEL),
+            "the customer no longer wants the coffee",
+            SIGNALLED,
+        )
+
+    @request("Ask for the status")
+    def ask(self) -> None:
+        """{self} asks for the status of the order."""
+        self.send("server", QueryStatus(()), "the customer wants to know the status", QUERIED)
+
+    @upon(Ready)
+    def hear(self, sender: str, ready: Ready) -> None:
+        """{self} hears that the coffee is ready."""
+        self.news = "ready"
+        if self.protocol.comes:
+            why = f"the customer needs {quantity(self.protocol.comes, 'tick')} to reach the counter"
+            self.set_timer("walk", self.protocol.comes, why=why)
+
+    @timeout("walk", title="arrival timer")
+    def pick_up(self) -> None:
+        """{self} arrives to pick up the coffee."""
+        why = "the customer has reached the counter"
+        self.send("server", workflow_messages.Signal(PICKED_UP), why, SIGNALLED)
+
+    @upon(Status)
+    def read(self, sender: str, status: Status) -> None:
+        """{self} learns that the status of the order is “{status}”."""
+
+    @upon(workflow_messages.WorkflowClosed)
+    def learn(self, sender: str, closed: workflow_messages.WorkflowClosed) -> None:
+        """{self} learns that the result of the order is “{result}”."""
+        self.news = closed.result
+
+
+class Counter(Server):
+    """The server stores the history of the order, assigns tasks, and repeats failed tasks."""
+
+    @upon(QueryStatus)
+    def look(self, sender: str, query: QueryStatus) -> None:
+        """{self} sends the history to the worker to learn the status of the order."""
+        asked = QueryStatus(tuple(self.history))
+        events = quantity_or_no(len(self.history), "event")
+        why = f"the worker must replay {events} to find the status"
+        self.send("worker", asked, why, QUERIED)
+
+    @upon(Status)
+    def pass_on(self, sender: str, status: Status) -> None:
+        """{self} forwards the status of the order to the customer."""
+        self.send("customer", status, "the customer has asked for the status", QUERIED)
+
+
+class Barkeeper(Worker):
+    """The worker finds the next step of the workflow by a replay, and stores no data."""
+
+    @upon(QueryStatus)
+    def tell(self, sender: str, query: QueryStatus) -> None:
+        """{self} replays the history to find the status of the order."""
+        found = workflow_history.replay(self.protocol.program(self.code), query.history)
+        ended = workflow_history.result(query.history)
+        status = ended or f"waits for {found.waiting}" if query.history else "no order"
+        events = quantity_or_no(len(query.history), "event")
+        self.send(sender, Status(status), f"the replay of {events} shows the status", QUERIED)
+
+
+class Payment(Service):
+    """The Payment Service charges the customer, and refunds the customer if the order fails."""
+
+    chips = ("charged", "refunded")
+    charged: int = durable(0)
+    refunded: int = durable(0)
+
+    def act(self, activity: str) -> None:
+        """Charges the customer, or refunds every charge."""
+        if activity == PAY:
+            self.charged += 1
+            self.because(f"the coffee must be paid; this is charge number {self.charged}")
+        else:
+            self.refunded = self.charged
+            charges = quantity_or_no(self.charged, "charge")
+            self.because(f"the customer gets no coffee; {charges} must be refunded")
+
+    def effects(self) -> NodeStatus:
+        return payment_status(self.charged, self.refunded)
+
+
+class Barista(Service):
+    """The barista brews the coffee in several parts, and discards the coffee of a failed order."""
+
+    chips = ("brewed", "discarded")
+    brewed: int = durable(0)
+    discarded: int = durable(0)
+
+    def act(self, activity: str) -> str | None:
+        """Finishes a coffee, or discards the coffee if there is one."""
+        if activity == BREW:
+            self.brewed += 1
+            self.because(
+                f"the last part of brewing is finished; this is coffee number {self.brewed}"
+            )
+            return None
+        there = self.brewed > self.discarded
+        self.discarded = self.brewed
+        self.because(
+            "the customer does not get the coffee" if there else "there is no coffee to discard"
+        )
+        return None if there else workflow_messages.NEVER_DONE
+
+    def effects(self) -> NodeStatus:
+        if self.brewed == self.discarded == 1:
+            return NodeStatus("discarded")
+        return effect_status("brewed", self.brewed)
+
+
+class Inventory(Service):
+    """The Inventory Service reserves the ingredients, and takes unused ingredients back."""
+
+    chips = ("stock",)
+    stock: int = durable(BEANS)
+
+    def act(self, activity: str) -> None:
+        """Takes the ingredients for one coffee from the stock, or puts them back."""
+        self.stock = self.stock - 1 if activity == RESERVE else BEANS
+        coffees = quantity_or_no(self.stock, "coffee")
+        self.because(f"after {activity}, the stock contains the ingredients for {coffees}")
+
+    def effects(self) -> NodeStatus:
+        return effect_status("reserved", BEANS - self.stock)
+
+
+class Notifier(Service):
+    """The notifier calls the customer when the coffee is ready."""
+
+    chips = ("calls",)
+    calls: int = durable(0)
+
+    def act(self, activity: str) -> None:
+        """Calls the customer."""
+        self.calls += 1
+        why = f"the coffee is ready; this is call number {self.calls}"
+        self.send("customer", Ready(), why, workflow_messages.COMMANDED)
+
+    def effects(self) -> NodeStatus:
+        return NodeStatus(quantity_or_no(self.calls, "call"), filled=self.calls > 0)

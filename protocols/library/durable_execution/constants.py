@@ -1,0 +1,3 @@
+"""Durable execution: constants that several of its files use."""
+
+EFFECTS = {"Payment": "payment", "Goods": "inventory", "Parcel": "shipping"}

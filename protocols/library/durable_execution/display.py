@@ -1,0 +1,44 @@
+"""Durable execution: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Lasting, Ledger, Scene, Status, View, Waits, display_of, state_view
+from protocols.services.side_effect_texts import payment_in_words
+from protocols.services.workflow_nodes import Client
+from protocols.services.workflow_server import Server
+from protocols.services.workflow_view import history_ledger
+
+from .constants import EFFECTS
+from .rules import Customer, Payment
+
+if TYPE_CHECKING:
+    from . import DurableExecution
+
+
+@display_of(Customer).waits_for
+def customer_waits_for(me: Customer) -> Waits | None:
+    """For the confirmation of the server, then for news of the order."""
+    news = None if me.news else Waits("news of the order", ("notification", "server"))
+    return Client.waits_for(me) or news
+
+
+@display_of(Customer).shown_as
+def customer_shown_as(me: Customer) -> Status:
+    if me.news:
+        return Status("informed", me.news)
+    return Status("waiting", lasts=Lasting.WAITING, reason="waits for news of the order")
+
+
+def result_of(protocol: DurableExecution, view: View) -> str:
+    """The result of the workflow, and what the customer has paid."""
+    payment = view.get("payment", Payment)
+    paid = payment_in_words(payment.charged, payment.refunded)
+    return f"{view.get('server', Server).order_in_words()} {paid}"
+
+
+@state_view("What does a replay find?")
+def history(protocol: DurableExecution, view: Scene) -> Ledger:
+    """The server's history, above what the services have really done."""
+    return history_ledger(view, EFFECTS)

@@ -1,0 +1,115 @@
+"""Durable execution: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from protocols.kernel import Message, Status, durable, request, upon
+from protocols.services import workflow_messages
+from protocols.services.side_effect_texts import effect_status, payment_status
+from protocols.services.verb_agreement import quantity_or_no
+from protocols.services.workflow_nodes import Client, Service, Worker
+
+PAY, RESERVE, SHIP, TELL = "ProcessPayment", "ReserveInventory", "ShipOrder", "NotifyCustomer"
+SHIPPED, CANCELLED, DONE = "shipped", "cancelled", "done"
+ORIGINAL, SWAPPED = "original", "swapped"
+
+
+class Mail(Message, label="Email: {news}", says="Your order has been {news}"):
+    """The Notification Service tells the customer that the parcel is on its way."""
+
+    news: str
+
+
+class Customer(Client):
+    """The customer places an order and waits for news of the order."""
+
+    chips = ("news",)
+    news: str | None = durable(None)
+
+    @upon(Mail)
+    def read(self, sender: str, mail: Mail) -> None:
+        """{self} learns from an email that the order has been {news}."""
+        self.news = mail.news
+
+    @upon(workflow_messages.WorkflowClosed)
+    def learn(self, sender: str, closed: workflow_messages.WorkflowClosed) -> None:
+        """{self} learns that the result of the order is “{result}”."""
+        self.news = closed.result
+
+
+class Coder(Worker):
+    """The worker finds the next step of the workflow by a replay, and stores no data."""
+
+    @request("Deploy code", code=(ORIGINAL, SWAPPED))
+    def deploy(self, code: str) -> None:
+        """{self} now has the {code} version of the workflow code."""
+        self.code = code
+
+
+class Payment(Service):
+    """The Payment Service charges the customer, and refunds the customer if the order fails."""
+
+    chips = ("charged", "refunded")
+    charged: int = durable(0)
+    refunded: int = durable(0)
+
+    def act(self, activity: str) -> None:
+        """Charges the customer, or refunds every charge."""
+        if activity == PAY:
+            self.charged += 1
+            self.because(f"the order must be paid; this is charge number {self.charged}")
+        else:
+            self.refunded = self.charged
+            self.because(
+                f"the order has failed; {quantity_or_no(self.refunded, 'charge')} must be refunded"
+            )
+
+    def effects(self) -> Status:
+        return payment_status(self.charged, self.refunded)
+
+
+class Inventory(Service):
+    """The Inventory Service reserves the goods, and releases them if the order fails."""
+
+    chips = ("reserved",)
+    stock: int = durable(3)
+    reserved: int = durable(0)
+
+    def act(self, activity: str) -> None:
+        """Takes one item from the stock, or puts the reserved items back."""
+        taken = min(1, self.stock) if activity == RESERVE else -self.reserved
+        self.stock, self.reserved = self.stock - taken, self.reserved + taken
+        self.because(f"after {activity}, the stock contains {quantity_or_no(self.stock, 'item')}")
+
+    def effects(self) -> Status:
+        return effect_status("reserved", self.reserved)
+
+
+class Shipping(Service):
+    """The Shipping Service packs and ships the parcel."""
+
+    chips = ("shipped",)
+    shipped: int = durable(0)
+
+    def act(self, activity: str) -> None:
+        """Ships the parcel, or recalls it."""
+        self.shipped = self.shipped + 1 if activity == SHIP else 0
+        self.because(f"the number of parcels on their way is now {self.shipped}")
+
+    def effects(self) -> Status:
+        return effect_status("shipped", self.shipped)
+
+
+class Notification(Service):
+    """The Notification Service writes to the customer."""
+
+    chips = ("mails",)
+    mails: int = durable(0)
+
+    def act(self, activity: str) -> None:
+        """Sends an email to the customer."""
+        self.mails += 1
+        why = f"the server has requested {activity}; this is email number {self.mails}"
+        self.send("customer", Mail(SHIPPED), why, workflow_messages.COMMANDED)
+
+    def effects(self) -> Status:
+        return Status(quantity_or_no(self.mails, "email"), filled=self.mails > 0)

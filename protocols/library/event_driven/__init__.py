@@ -1,0 +1,394 @@
+"""Services tell each other through a broker what has happened, without losing or repeating events.
+
+## The idea
+
+A user signs up, and User Service stores a row for the new user. Notes Service must learn of the new
+user before it accepts the user's notes, and Notifier must send a welcome email. If User Service
+calls both services directly and waits for their answers, nobody can sign up while one of the two
+services is down. Instead, User Service publishes an event, such as “UserCreated ann”. A message
+broker delivers the event to every subscriber, and User Service does not wait for the subscribers.
+For a short time the services disagree about which users exist (eventual consistency).
+
+## How an event travels
+
+- User Service stores the row and the event in one transaction.
+- User Service publishes the event, and the broker stores and confirms it.
+- The broker delivers the event to each subscriber.
+- A subscriber processes the event, stores the event's id in the same transaction, and acknowledges
+  the event.
+- If no acknowledgement (Ack) arrives in time, the broker delivers the event again.
+
+An event with s subscriptions takes 2 + 2s messages if nothing goes wrong.
+
+## Why no event is lost
+
+A service cannot change its database and publish to a broker in one transaction. If a service does
+both in two separate steps (a dual write), a crash between the steps can lose the event, or publish
+an event for a row that does not exist. The solution is a transactional outbox: a table of events in
+the service's own database. One transaction stores both the new row and the event. The service then
+publishes each event of the outbox until the broker has confirmed the event.
+
+## Why no event takes effect twice
+
+If an Ack is lost, the broker cannot know whether the subscriber has processed the event. The broker
+therefore delivers the event again (at-least-once delivery). Exactly-once delivery is impossible
+over a network that loses messages, but a subscriber can still process each event exactly once. The
+subscriber remembers the ids of processed events and ignores duplicates (an idempotent consumer).
+
+## What it costs, and where it fails
+
+Events about one user can arrive in the wrong order if they come from two services, or if two
+workers share a subscription. For example, the event about a new note can arrive after the event
+about the deletion of its author. Tombstones help: a subscriber remembers deleted users and ignores
+late events about them. An event that a subscriber always fails to process blocks the events behind
+it. After several failed deliveries, the broker moves an event to the dead-letter queue, where a
+person can look at it.
+
+## What to look for
+
+- With the outbox, a service may crash at any tick, and no committed event is lost.
+- One lost Ack costs one more delivery and one more Ack, but no second effect.
+- Without deduplication, one lost Ack leads to a second welcome email.
+
+## Sources
+
+- G. Hohpe, B. Woolf: Enterprise Integration Patterns. Addison-Wesley, 2003.
+  https://www.enterpriseintegrationpatterns.com/
+- C. Richardson: Microservices Patterns. Manning, 2018. Transactional outbox.
+  https://www.manning.com/books/microservices-patterns
+- P. Helland: Life beyond Distributed Transactions: An Apostate's Opinion. CIDR, 2007.
+  https://www.cidrdb.org/cidr2007/papers/cidr07p15.pdf
+- P. Helland: Idempotence Is Not a Medical Condition. ACM Queue 10(4), 2012.
+  https://doi.org/10.1145/2181796.2187821
+"""
+
+from __future__ import annotations
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Protocol,
+    Seat,
+    View,
+    Violation,
+    choice,
+    faults,
+    liveness,
+    param,
+    safety,
+    switch,
+    usual_request,
+)
+from protocols.services import publish_subscribe
+from protocols.services.message_broker import Worker
+from protocols.services.publish_subscribe import QUEUE
+
+from . import display
+from .constants import CREATED, DELETED, owner_of
+from .narration import named
+from .presets import PRESETS
+from .rules import (
+    SUBSCRIPTIONS,
+    WORKERS,
+    Answer,
+    Broker,
+    Client,
+    Command,
+    Notes,
+    Notifier,
+    Owner,
+    Reader,
+    Subscriber,
+    Users,
+)
+
+STORIES = {
+    "note": ["CreateUser ann", "CreateNote ann/1"], "user": ["CreateUser ann"],
+    "delete": ["CreateUser ann", "CreateNote ann/1", "DeleteUser ann"],
+    "null": ["CreateUser null", "CreateUser ann"],
+}  # fmt: skip
+
+
+def _creation_of(about: str) -> str:
+    return f"{'Note' if '/' in about else 'User'}Created {about}"
+
+
+class EventDriven(Protocol):
+    """Users, notes and emails; each precaution can be switched off."""
+
+    title = "Event-driven services"
+    family = "Services"
+    shelf = 91
+    links = (
+        "may lose, delay and duplicate messages; services and broker keep their databases on disk"
+    )
+    faults = frozenset(Fault) - faults(Fault.TRAITOR, Fault.OVERTAKE)
+    roles = (Client, Users, Broker, Worker, Notes, Notifier, Reader)
+    messages = (Command, Answer, *publish_subscribe.MESSAGES)
+    cost = publish_subscribe.COST
+
+    mode: str = choice(
+        "queue",
+        "forget",
+        "sync",
+        label="Transport",
+        help="With “queue” the broker stores events until they are acknowledged, with “forget” it "
+        "sends each event once, and with “sync” services call each other directly.",
+    )
+    write: str = choice(
+        "outbox",
+        "database-first",
+        "publish-first",
+        label="Producer",
+        help="With “outbox” a service stores row and event in one transaction; with "
+        "“database-first” it stores the row before it publishes the event; with “publish-first” "
+        "it publishes the event before it stores the row.",
+    )
+    dedup: bool = switch(
+        True,
+        label="Deduplication",
+        help="A service ignores events that it has already processed.",
+    )
+    tombstones: bool = switch(
+        True,
+        label="Tombstones",
+        help="A service remembers deleted users and notes, and ignores late events about them.",
+    )
+    ack_first: bool = switch(
+        False,
+        label="Acknowledge first",
+        help="A service acknowledges an event before it processes the event.",
+    )
+    dead_letters: bool = switch(
+        True,
+        label="Dead-letter queue",
+        help="The broker keeps events that it could not deliver; if this is off, it discards them.",
+    )
+    attempts: int = param(
+        10,
+        lo=1,
+        hi=10,
+        label="Delivery attempts",
+        help="After this many deliveries without an Ack, the broker stops delivering an event.",
+    )
+    consumers: int = param(
+        1,
+        lo=1,
+        hi=3,
+        label="Workers",
+        help="This many workers share the events for Notes Service; with 1, Notes Service receives "
+        "the events itself.",
+    )
+    partitioned: bool = switch(
+        False,
+        label="Partition by user",
+        help="Workers never process two events about the same user at the same time.",
+    )
+    s: int = param(
+        2,
+        lo=1,
+        hi=4,
+        label="Subscriptions",
+        help="How many of these services subscribe to events: Notes, Notifier, Search, Analytics.",
+    )
+    story: str = choice(
+        "note",
+        "user",
+        "delete",
+        "null",
+        label="Client's commands",
+        help="With “user”, the client creates a user; with “note”, the client creates a user and a "
+        "note; with “delete”, the client creates a user and a note, and deletes the user. With "
+        "“null”, the client creates a user called null, and then a second user.",
+    )
+    think: int = param(
+        10,
+        lo=1,
+        hi=60,
+        label="Pause between commands",
+        help="The client waits this many ticks after an answer before it sends the next command.",
+    )
+    timeout: int = param(
+        8,
+        lo=8,
+        hi=60,
+        label="Ack timeout",
+        help="The broker delivers an event again after this many ticks without an Ack; a direct "
+        "call fails after the same time.",
+    )
+    retry: int = param(
+        8,
+        lo=8,
+        hi=60,
+        label="Publishing timeout",
+        help="A service publishes an event again after this many ticks without a confirmation.",
+    )
+    patience: int = param(
+        40,
+        lo=40,
+        hi=200,
+        label="Client timeout",
+        help="The client repeats a command after this many ticks without an answer.",
+    )
+
+    def seats(self) -> list[Seat]:
+        at = {"service": "notes"}
+        workers = [Seat(one, Worker, f"Worker {one[-1]}", at) for one in self.consumers_of("notes")]
+        others = (("notifier", Notifier), ("search", Reader), ("analytics", Reader))
+        return [
+            Seat("client", Client, "Client", {"todo": STORIES[self.story]}),
+            Seat("users", Users, "User Service"),
+            Seat("broker", Broker, "Broker"),
+            *(workers if self.consumers > 1 else []),
+            Seat("notes", Notes, "Notes Service"),
+            *(Seat(one, role, one.title()) for one, role in others[: self.s - 1]),
+        ]
+
+    def subscribers_of(self, event: str) -> list[str]:
+        """The subscribers of an event; no service subscribes to its own events."""
+        return list(SUBSCRIPTIONS[event.startswith("Note") : self.s])
+
+    def consumers_of(self, name: str) -> tuple[str, ...]:
+        """The nodes that take the deliveries of a subscription."""
+        shared = name == "notes" and self.consumers > 1
+        return WORKERS[: self.consumers] if shared else (name,)
+
+    def key(self, event: str) -> str:
+        """The user whom an event concerns."""
+        return owner_of(event.split()[1])
+
+    def tolerates(self) -> Budget:
+        """With every precaution on, any fault; otherwise none."""
+        if not self.dead_letters or self.mode == "forget":
+            return Budget(nothing="The broker does not keep every event, so events can be lost.")
+        crash, safe = faults(Fault.CRASH), self.write == "outbox" and not self.ack_first
+        sure = self.mode == QUEUE and self.write != "publish-first"
+        if sure and self.dedup and self.tombstones:
+            return Budget(len(self.places) if safe else 0, crash, self.faults - crash)
+        return Budget(delay=1)
+
+    @usual_request("want", "Send a command", "", user=("bob",))
+    def command_senders(self, view: View) -> list[Client]:
+        return list(view.each(Client))
+
+    @safety(
+        "An event takes effect only if a service has committed it or is still working on it",
+        title="Integrity",
+    )
+    def no_phantom(self, view: View) -> str | None:
+        told = {event for one in view.each(Subscriber) for event in one.applied}
+        true = {e for one in view.each(Owner) for e in (*one.committed, *one.at_work)}
+        if told <= true:
+            return None
+        event = min(told - true)
+        said = f"The event {event} has taken effect, but no service has stored a row for it."
+        misled = [one.id for one in view.each(Subscriber) if event in one.applied]
+        cells = {(one, event): "applied an unstored event" for one in misled}
+        return Violation(said, cells=cells | {("Database", event): ""})
+
+    @safety("Once the system is idle, no committed event is lost", title="At-least-once processing")
+    def nothing_lost(self, view: View) -> str | None:
+        hub = view.get("broker", Broker)
+        kept = {(name, entry[1]) for name, line in hub.queue.items() for entry in line}
+        kept |= set(hub.dead) | set(self.processed_events(view))
+        lost = [pair for pair in self.expected_deliveries(view, published=True) if pair not in kept]
+        if not (view.idle and lost):
+            return None
+        said = f"{view.nodes[lost[0][0]].title} will never process the event {lost[0][1]}."
+        cells = dict.fromkeys(lost, "") | {("Database", lost[0][1]): "The event is lost"}
+        return Violation(said, cells=cells)
+
+    @safety("Each event takes effect at most once in each service", title="At-most-once processing")
+    def once(self, view: View) -> str | None:
+        for one in view.each(Subscriber):
+            for event in one.applied:
+                if (times := one.applied.count(event)) > 1:
+                    said = f"The event {event} has taken effect {times} times at {one.title}."
+                    return Violation(said, cells={(one.id, event): "applied a duplicate"})
+        return None
+
+    @safety(
+        "No event about a user takes effect after the user's deletion", title="Order of effects"
+    )
+    def in_order(self, view: View) -> str | None:
+        for one in view.each(Subscriber):
+            dead: set[str] = set()
+            for event in one.applied:
+                if self.key(event) in dead:
+                    who = self.key(event)
+                    where = f"at {one.title} after the user {who} was deleted"
+                    cells = {
+                        (one.id, f"UserDeleted {who}"): "applied the deletion first",
+                        (one.id, event): "",
+                    }
+                    return Violation(f"The event {event} has taken effect {where}.", cells=cells)
+                dead |= {event.split()[1]} if event.startswith("UserDeleted") else set()
+        return None
+
+    @safety(
+        "Once the system is idle, no node is down and the dead-letter queue is empty, every "
+        "service knows which users and notes exist",
+        title="Eventual consistency",
+    )
+    def copies_agree(self, view: View) -> str | None:
+        rows = [pair for one in view.each(Owner) for pair in one.rows.items()]
+        true = {about for about, row in rows if row == CREATED}
+        for one in view.each(Subscriber) if self.fully_recovered(view) else ():
+            if wrong := one.known ^ {row for row in true if one.id != "notes" or "/" not in row}:
+                about = min(wrong & one.known or wrong)
+                knows = "believes" if about in one.known else "does not know"
+                cells = {(one.id, _creation_of(about)): ""}
+                return Violation(f"{one.title} {knows} that {named(about)} exists.", cells=cells)
+        return None
+
+    @safety(
+        "Once the system is idle, no node is down and the dead-letter queue is empty, no note of a "
+        "deleted user exists",
+        title="Referential integrity",
+    )
+    def no_orphans(self, view: View) -> str | None:
+        left = {about for one in view.each(Subscriber) for about in one.known if "/" in about}
+        left |= {a for a, row in view.get("notes", Notes).rows.items() if row == CREATED}
+        users = view.get("users", Users).rows
+        lost = sorted(one for one in left if users.get(owner_of(one)) == DELETED)
+        if not (lost and self.fully_recovered(view)):
+            return None
+        said = f"The note {lost[0]} still exists, but its author is deleted."
+        deletion = ("Database", f"UserDeleted {owner_of(lost[0])}")
+        return Violation(said, cells={deletion: f"The author of {lost[0]} is deleted"})
+
+    @liveness(
+        "The client gets every answer, and every subscriber processes every event",
+        title="Eventual delivery",
+    )
+    def settled(self, view: View) -> str | None:
+        if open_ := view.get("client", Client).todo:
+            return f"The client has no answer to the command {open_[0]}."
+        dealt = set(self.processed_events(view))
+        left = [pair for pair in self.expected_deliveries(view) if pair not in dealt]
+        if not left:
+            return None
+        said = f"{view.nodes[left[0][0]].title} has not processed the event {left[0][1]}"
+        dead = left[0] in view.get("broker", Broker).dead
+        return f"{said}, which is in the dead-letter queue." if dead else f"{said}."
+
+    free_play = FreePlay()
+
+    def expected_deliveries(self, view: View, *, published: bool = False) -> list[tuple[str, str]]:
+        """Each committed event with each of its subscribers; `published`: confirmed events only."""
+        rows = [(one.committed, one.pending() if published else []) for one in view.each(Owner)]
+        done = [event for known, pending in rows for event in known if event not in pending]
+        return [(name, event) for event in done for name in self.subscribers_of(event)]
+
+    def processed_events(self, view: View) -> list[tuple[str, str]]:
+        """Each subscriber with each event that it has processed."""
+        return [(one.id, event) for one in view.each(Subscriber) for event in sorted(one.handled)]
+
+    def fully_recovered(self, view: View) -> bool:
+        """Idle, with no node down and no dead letters: now the copies must agree."""
+        return view.idle and not view.down and not view.get("broker", Broker).dead
+
+    result_of = display.result_of
+    events = display.events
+    presets = PRESETS

@@ -1,0 +1,54 @@
+"""Event-driven services: the sentences for its steps. None of them decides anything."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation
+
+from .constants import POISON, TRIES, owner_of
+
+if TYPE_CHECKING:
+    from .rules import Client, Owner, Subscriber
+
+TOMB = "tombstone: a service remembers a deletion and ignores later events about the deleted user"
+
+
+def why_give_up(me: Client, command: str) -> Explanation:
+    narration = f"{me.title} gives up on the command {command} after {TRIES} requests."
+    return Explanation(narration=narration)
+
+
+def why_send_command(me: Client, command: str) -> Explanation:
+    why = f"the command {command} has no answer yet (request {me.tries} of {TRIES})"
+    return Explanation(why, narration=f"{me.title} sends the command {command}.")
+
+
+def why_wait_for_answer(me: Client, command: str) -> str:
+    return f"{me.title} repeats the command {command} if no answer arrives"
+
+
+def why_reject_stranger(me: Owner, about: str) -> str:
+    return f"{me.title} does not know the user {owner_of(about)}"
+
+
+def why_reject_change(about: str, row: str, wanted: str) -> str:
+    return f"{named(about)} is {row} and cannot be {wanted}"
+
+
+def why_confirm(me: Owner, about: str) -> str:
+    return f"{me.title} has stored the row for {named(about)}"
+
+
+def why_fail_on_poison(me: Subscriber) -> str:
+    return f"{me.title} fails to process a user called “{POISON}”"
+
+
+def why_ignore_late_event(event: str, about: str) -> Explanation:
+    why = f"the user {owner_of(about)} is deleted, so the event {event} comes too late"
+    return Explanation(why, TOMB)
+
+
+def named(about: str) -> str:
+    """The user or note with its noun, for sentences."""
+    return f"the {'note' if '/' in about else 'user'} {about}"

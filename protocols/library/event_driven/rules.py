@@ -1,0 +1,232 @@
+"""Event-driven services: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    Message,
+    Node,
+    Status,
+    durable,
+    recovered,
+    request,
+    started,
+    timeout,
+    upon,
+)
+from protocols.services import message_broker, publish_subscribe
+from protocols.services.publish_subscribe import CALL
+from protocols.services.verb_agreement import quantity_or_no
+
+from .constants import CREATED, DELETED, POISON, TRIES, UNKNOWN, owner_of
+from .narration import (
+    named,
+    why_confirm,
+    why_fail_on_poison,
+    why_give_up,
+    why_ignore_late_event,
+    why_reject_change,
+    why_reject_stranger,
+    why_send_command,
+    why_wait_for_answer,
+)
+
+if TYPE_CHECKING:
+    from . import EventDriven
+
+SUBSCRIPTIONS = ("notes", "notifier", "search", "analytics")
+WORKERS = ("worker1", "worker2", "worker3")
+
+
+def command_for(event: str) -> str:
+    """The command that leads to this event: CreateUser for UserCreated."""
+    what, about = event.split()  # User and Note have four letters, Create and Delete six
+    return f"{what[4:-1]}{what[:4]} {about}"
+
+
+def event_for(command: str) -> str:
+    """The event that this command leads to: UserCreated for CreateUser."""
+    verb, about = command.split()
+    return f"{verb[6:]}{verb[:6]}d {about}"
+
+
+class Command(Message, label="{wish}", says="Please execute the command {wish}"):
+    """The client asks a service to create or delete a user or a note."""
+
+    wish: str
+
+
+class Answer(Message, label="{result}", reply=True):
+    """The service tells the client whether the command is done, rejected or failed."""
+
+    wish: str
+    result: str
+
+
+class Client(Node["EventDriven"]):
+    """A client that sends one command after the other, each up to three times."""
+
+    chips = ("news",)
+    display = {"todo": "list", "news": "history"}
+    todo: list[str] = durable([])
+    news: list[str] = durable([])
+    tries: int = durable(0)
+
+    @started
+    @recovered
+    @timeout("next", title="command timer")
+    def send_next_command(self) -> None:
+        """{self} has no command to send."""
+        if not self.todo:
+            return
+        command = self.todo[0]
+        if self.tries == TRIES:
+            self.because(why_give_up(self, command))
+            self.finish_command("no answer")
+            return
+        self.tries += 1
+        why = why_send_command(self, command)
+        self.narrate(why.narration)
+        self.send("users" if "User" in command else "notes", Command(command), why)
+        self.set_timer("next", self.protocol.patience, why=why_wait_for_answer(self, command))
+
+    @upon(Answer)
+    def on_answer(self, sender: str, answer: Answer) -> None:
+        """{self} receives the answer “{result}” to the command {wish}."""
+        if self.todo[:1] == [answer.wish]:
+            self.finish_command(answer.result)
+
+    def finish_command(self, result: str) -> None:
+        command, self.tries = self.todo.pop(0), 0
+        self.news.append(f"{command}: {result}")
+        self.cancel_timer("next")
+        if self.todo:
+            self.set_timer("next", self.protocol.think, why=f"the next command is {self.todo[0]}")
+
+    @request("Send a command", what=("CreateUser", "CreateNote", "DeleteNote", "DeleteUser"),
+             user=("ann", "bob", POISON))  # fmt: skip
+    def want(self, what: str, user: str) -> None:
+        """{self} adds the command {what} for the user {user} to its list."""
+        self.todo.append(f"{what} {user}" + "/1" * what.endswith("Note"))
+        if len(self.todo) == 1:
+            self.set_timer("next", 1, why=f"the next command is {self.todo[0]}")
+
+
+class Owner(publish_subscribe.Publisher):
+    """A service that stores rows and publishes an event for each change."""
+
+    display = {"rows": "ledger", "outbox": "list"}
+    rows: dict[str, str] = durable({})
+    committed: list[str] = durable([])
+
+    @upon(Command)
+    def on_command(self, sender: str, command: Command) -> None:
+        """{self} receives the command {wish}."""
+        verb, about = command.wish.split()
+        row = self.rows.get(about, UNKNOWN)
+        wanted = CREATED if verb.startswith("Create") else DELETED
+        rejected = Answer(command.wish, "rejected")
+        if not self.knows_owner_of(about):
+            self.send(sender, rejected, why_reject_stranger(self, about))
+        elif row == wanted:
+            self.send(sender, Answer(command.wish, "ok"), f"{named(about)} is already {row}")
+        elif (row, wanted) not in ((UNKNOWN, CREATED), (CREATED, DELETED)):
+            self.send(sender, rejected, why_reject_change(about, row, wanted))
+        elif not self.at_work:
+            self.begin(event_for(command.wish))
+
+    def knows_owner_of(self, about: str) -> bool:
+        """Only a service that stores the notes of users has to check this."""
+        return True
+
+    def commit(self, event: str, rule: str) -> None:
+        what, about = event.split()
+        self.rows[about] = CREATED if what.endswith("Created") else DELETED
+        self.committed.append(event)
+        self.send("client", Answer(command_for(event), "ok"), why_confirm(self, about), rule)
+
+    def failed(self, event: str, why: str) -> None:
+        self.send("client", Answer(command_for(event), "failed"), why, CALL)
+
+    def rows_in_words(self, noun: str) -> str:
+        """How many of its rows are not deleted: “1 user”, “no note”."""
+        return quantity_or_no(list(self.rows.values()).count(CREATED), noun)
+
+
+class Subscriber(publish_subscribe.Consumer):
+    """A service that keeps a copy of the users and notes of other services."""
+
+    display = {"applied": "history"}
+    known: set[str] = durable(set())
+    tombstones: set[str] = durable(set())
+
+    def reason_to_reject(self, event: str) -> str:
+        is_poison = self.id == "notes" and event.split()[1] == POISON
+        return why_fail_on_poison(self) if is_poison else ""
+
+    def ignores(self, event: str) -> bool:
+        about = event.split()[1]
+        is_deleted = about in self.tombstones or owner_of(about) in self.tombstones
+        if is_deleted:
+            self.because(why_ignore_late_event(event, about))
+        return is_deleted
+
+    def apply(self, event: str) -> None:
+        what, about = event.split()
+        kept = {one for one in self.known if about not in (one, owner_of(one))}
+        self.known = self.known | {about} if what.endswith("Created") else kept
+        if what.endswith("Deleted") and self.protocol.tombstones:
+            self.tombstones.add(about)
+
+    def coloured(self, status: Status) -> Status:
+        """The status in the colour of the event that took effect last."""
+        return status._replace(colour=self.applied[-1], filled=True) if self.applied else status
+
+
+class Users(Owner):
+    """User Service stores the users."""
+
+    chips = ("rows",)
+
+
+class Notes(Owner, Subscriber):
+    """Notes Service stores the notes, and accepts notes only from users that it knows."""
+
+    chips = ("known", "rows")
+
+    def knows_owner_of(self, about: str) -> bool:
+        return owner_of(about) in self.known
+
+    def apply(self, event: str) -> None:
+        super().apply(event)
+        what, about = event.split()
+        if what == "UserDeleted":
+            self.rows |= {one: DELETED for one in self.rows if owner_of(one) == about}
+
+
+class Notifier(Subscriber):
+    """Notifier sends an email for every event that it receives."""
+
+    chips = ("mails",)
+    display = {"mails": "history", "applied": "history"}
+    mails: list[str] = durable([])
+
+    def apply(self, event: str) -> None:
+        super().apply(event)
+        self.mails.append(event)
+
+
+class Reader(Subscriber):
+    """Search or Analytics, which keeps an index of users and notes."""
+
+    chips = ("known",)
+
+
+class Broker(message_broker.Broker):
+    """The message broker stores events and delivers them to the subscribers."""
+
+    chips = ("dead",)
+    display = {"log": "history"}
+    late1, late2, late3, late4 = map(message_broker.overdue, SUBSCRIPTIONS)
+    late5, late6, late7 = map(message_broker.overdue, WORKERS)

@@ -1,0 +1,189 @@
+"""Gossip: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
+    Arrow,
+    Cell,
+    Grid,
+    Scene,
+    Sending,
+    Status,
+    View,
+    display_of,
+    quantity,
+    state_view,
+)
+
+from .messages import Call, Compare, Connect, Push, Reply, Tell, age
+from .narration import named
+from .rules import TELEPHONE, Operator, Peer, Person
+
+if TYPE_CHECKING:
+    from . import Gossip
+
+SECRETS = "known secrets"  # what the one colour of the telephone problem stands for
+
+
+@display_of(Call).in_words
+def call_in_words(message: Call, name_of: Callable[[str], str]) -> str:
+    return f"I know {named(message.secrets)}; what do you know?"
+
+
+@display_of(Call).drawn_as
+def call_drawn_as(message: Call, sending: Sending) -> Arrow:
+    return Arrow(f"Call: {_secrets_label(message.secrets)}", SECRETS)
+
+
+@display_of(Reply).in_words
+def reply_in_words(message: Reply, name_of: Callable[[str], str]) -> str:
+    return f"I know {named(message.secrets)}"
+
+
+@display_of(Reply).drawn_as
+def reply_drawn_as(message: Reply, sending: Sending) -> Arrow:
+    return Arrow(f"Reply: {_secrets_label(message.secrets)}", SECRETS, reply=True)
+
+
+@display_of(Connect).in_words
+def connect_in_words(message: Connect, name_of: Callable[[str], str]) -> str:
+    return f"Please call {name_of(message.to)}"
+
+
+@display_of(Push).in_words
+def push_in_words(message: Push, name_of: Callable[[str], str]) -> str:
+    return f"Here is the news: {named(message.news)}"
+
+
+@display_of(Push).drawn_as
+def push_drawn_as(message: Push, sending: Sending) -> Arrow:
+    return _news_arrow("Push", message.news)
+
+
+@display_of(Compare).in_words
+def compare_in_words(message: Compare, name_of: Callable[[str], str]) -> str:
+    return (
+        f"I know {named(message.news) if message.news else 'no version'}; which versions do I lack?"
+    )
+
+
+@display_of(Compare).drawn_as
+def compare_drawn_as(message: Compare, sending: Sending) -> Arrow:
+    return _news_arrow("Compare", message.news)
+
+
+@display_of(Tell).in_words
+def tell_in_words(message: Tell, name_of: Callable[[str], str]) -> str:
+    return f"Here is what you lack: {named(message.news)}"
+
+
+@display_of(Tell).drawn_as
+def tell_drawn_as(message: Tell, sending: Sending) -> Arrow:
+    return _news_arrow("Tell", message.news, reply=True)
+
+
+@display_of(Person).shown_as
+def person_shown_as(me: Person) -> Status:
+    """How many secrets the person knows."""
+    if len(me.known) == me.protocol.n:
+        return Status("knows all", colour=SECRETS, filled=True)
+    return Status(
+        f"knows {len(me.known)} of {me.protocol.n}",
+        colour=SECRETS if len(me.known) > 1 else "",
+    )
+
+
+@display_of(Operator).shown_as
+def operator_shown_as(me: Operator) -> Status:
+    """The operator has no state."""
+    return Status("picks pairs", "at random")
+
+
+@display_of(Peer).shown_as
+def peer_shown_as(me: Peer) -> Status:
+    """The newest version that the peer knows, and its writer."""
+    if me.holds is None:
+        return Status("uninformed")
+    version, writer = age(me.holds)
+    return Status(
+        f"version {version}",
+        f"by {me.name_of(str(writer))}",
+        colour=_version_name(me.holds),
+        filled=True,
+    )
+
+
+def _version_name(item: str) -> str:
+    return "version {} by Peer {}".format(*age(item))
+
+
+def _secrets_label(secrets: frozenset[str]) -> str:
+    return named(secrets) if len(secrets) <= 2 else f"{len(secrets)} secrets"
+
+
+def _news_arrow(kind: str, news: frozenset[str], *, reply: bool = False) -> Arrow:
+    """Names the newest version in a message."""
+    if not news:
+        return Arrow(f"{kind}: no version")
+    newest = max(news, key=age)
+    older = f" and {len(news) - 1} older" if len(news) > 1 else ""
+    return Arrow(f"{kind}: version {age(newest)[0]}{older}", _version_name(newest), reply)
+
+
+def _secret_cells(person: Person) -> dict[str, Cell]:
+    known, unknown = Cell("✓", SECRETS, FINAL), Cell(state=MISSING)
+    return {one: known if one in person.known else unknown for one in person.protocol.people}
+
+
+def result_of(protocol: Gossip, view: View) -> str:
+    """How many live nodes know all secrets, or hold the newest version."""
+    if protocol.mode == TELEPHONE:
+        informed = [len(one.known) == protocol.n for one in view.up(Person)]
+        calls = quantity(sum(one.calls for one in view.each(Person)), "call")
+        nodes, verb, what = "people", "know", f"every secret after {calls}"
+    else:
+        newest = max((one.holds for one in view.each(Peer) if one.holds), key=age)
+        informed = [one.holds == newest for one in view.up(Peer)]
+        nodes, verb, what = "peers", "hold", named([newest])
+    if not informed:
+        return f"All {nodes} are down."
+    count, live = sum(informed), "live " if len(informed) < protocol.n else ""
+    share = f"All {count}" if count == len(informed) > 1 else f"{count} of {len(informed)}"
+    return f"{share} {live}{nodes} {verb}{'s' if count == 1 else ''} {what}."
+
+
+@state_view("Who knows whose secret?", columns="secret", missing="not known")
+def known_secrets(protocol: Gossip, view: Scene) -> Grid | None:
+    """For the telephone problem."""
+    if protocol.mode != TELEPHONE:
+        return None
+    informed = sum(len(one.known) == protocol.n for one in view.each(Person))
+    caption = f"People who know every secret: {informed} of {protocol.n}."
+    columns = {one: one for one in protocol.people}
+    return Grid(view.by_node(Person, _secret_cells), columns, caption=caption)
+
+
+@state_view(
+    "Who has the latest news?", final="newest version", held="older version",
+    missing="uninformed",
+)  # fmt: skip
+def latest_news(protocol: Gossip, view: Scene) -> Grid | None:
+    """For the epidemic protocols: the version that each peer holds."""
+    if protocol.mode == TELEPHONE:
+        return None
+    holds = {one.id: one.holds or "" for one in view.each(Peer)}
+    versions = set(holds.values()) - {""}
+    newest, cells = max(versions, key=age), {"": Cell(state=MISSING)}
+    for version in versions:
+        name = _version_name(version)
+        cells[version] = Cell(name, name, FINAL if version == newest else HELD)
+    informed = list(holds.values()).count(newest)
+    caption = f"The newest, {_version_name(newest)}, has reached {informed} of {protocol.n} peers."
+    rows = {peer: {"holds": cells[version]} for peer, version in holds.items()}
+    return Grid(rows, {"holds": "holds"}, caption=caption)

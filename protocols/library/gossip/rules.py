@@ -1,0 +1,184 @@
+"""Gossip: the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Node, durable, on_round, recovered, request, started, timeout, upon
+
+from .messages import Ask, Call, Compare, Connect, Push, Reply, Tell, age
+from .narration import (
+    CALL,
+    why_connect,
+    why_contact,
+    why_learn_news,
+    why_learn_secrets,
+    why_nothing_to_tell,
+    why_random_call,
+    why_reply,
+    why_scheduled_call,
+    why_tell,
+    why_this_peer,
+    why_wait_for_call,
+    why_write,
+)
+
+if TYPE_CHECKING:
+    from . import Gossip
+
+TELEPHONE, ANTI_ENTROPY = "telephone", "anti-entropy"
+PUSH, PULL, PUSH_PULL = "push", "pull", "push-pull"
+
+
+class Person(Node["Gossip"]):
+    """A person who starts with one secret and shares every known secret in each call."""
+
+    chips = ("known",)
+    display = {"known": "grid"}
+    known: set[str] = durable(set())
+    calls: int = durable(0)
+    turn: int = 0
+
+    @started
+    def on_start(self) -> None:
+        """{self} starts with one secret."""
+        self.follow_schedule(0)
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts and still knows every secret that {self} has learned."""
+        if self.id in self.protocol.turns:
+            self.because(f"{self.title} has lost its timer and makes no more scheduled calls")
+
+    @timeout("call", title="call timer")
+    def on_call_timer(self) -> None:
+        """{self} makes its next call."""
+        slot, callee = self.protocol.turns[self.id][self.turn]
+        self.narrate(f"{self.title} makes its next scheduled call, to {self.name_of(callee)}.")
+        self.follow_schedule(slot)
+
+    def follow_schedule(self, now: int) -> None:
+        """Makes the call of time slot `now`, if there is one, and sets the timer for the next.
+
+        `turns` holds (time slot, callee); `fewest_calls_schedule` makes the one with 2n − 4 calls.
+        """
+        turns = self.protocol.turns.get(self.id, [])
+        if self.turn < len(turns) and turns[self.turn][0] == now:
+            self.dial(turns[self.turn][1], why_scheduled_call(self))
+            self.turn += 1
+        if self.turn < len(turns):
+            slots = turns[self.turn][0] - now
+            self.set_timer("call", slots * 2 * self.protocol.bound, why=why_scheduled_call(self))
+
+    @request("Call …", to=lambda person: person.protocol.people_but(person.id))
+    def call(self, to: str) -> None:
+        """{self} calls another person."""
+        self.narrate(f"{self.title} calls {self.name_of(to)}.")
+        self.dial(to, f"you ask {self.title} to call {self.name_of(to)}")
+
+    @upon(Connect)
+    def on_connect(self, sender: str, connect: Connect) -> None:
+        """{self} calls the person whom the operator has picked."""
+        self.narrate(f"{self.title} calls {self.name_of(connect.to)}, as the operator asks.")
+        self.dial(connect.to, why_random_call(self, connect.to))
+
+    def dial(self, callee: str, why: str) -> None:
+        self.calls += 1
+        self.send(callee, Call(frozenset(self.known), len(self.known)), why, CALL)
+
+    @upon(Call)
+    def on_call(self, sender: str, call: Call) -> None:
+        """{self} answers the call of {sender}."""
+        self.learn(sender, call.secrets)
+        self.send(sender, Reply(frozenset(self.known), len(self.known)), why_reply(self, sender))
+
+    @upon(Reply)
+    def on_reply(self, sender: str, reply: Reply) -> None:
+        """{self} hears the reply of {sender}."""
+        self.learn(sender, reply.secrets)
+
+    def learn(self, sender: str, secrets: frozenset[str]) -> None:
+        new = secrets - self.known
+        self.known |= new
+        self.because(why_learn_secrets(self, sender, new))
+
+
+class Operator(Node["Gossip"]):
+    """The operator repeatedly picks two people at random and lets them talk."""
+
+    @started
+    @recovered
+    @timeout("draw", title="call timer")
+    def draw(self) -> None:
+        """{self} picks two people at random for the next call."""
+        caller = self.choose("caller", self.protocol.people)
+        callee = self.choose("callee", self.protocol.people_but(caller))
+        self.send(caller, Connect(callee), why_connect(self, caller, callee))
+        ticks = 3 * self.protocol.bound
+        self.set_timer("draw", ticks, why=why_wait_for_call(ticks))
+
+
+class Peer(Node["Gossip"]):
+    """A peer that contacts one random other peer in a round, to tell news or to ask for news."""
+
+    chips = ("holds",)
+    display = {"known": "grid"}
+    known: set[str] = durable(set())
+    holds: str | None = durable(None)
+    at_start: set[str] = set()  # `known` at the start of the round; answers contain only this
+
+    @on_round()
+    def on_round_start(self, number: int, inbox: object) -> None:
+        """{self} contacts no peer in this round."""
+        self.at_start = set(self.known)
+        mode = self.protocol.mode
+        # In push-pull, an informed peer pushes and an uninformed peer pulls.
+        if mode == ANTI_ENTROPY:
+            self.contact_random_peer(Compare(frozenset(self.known)))
+        elif self.known and mode in (PUSH, PUSH_PULL):
+            self.contact_random_peer(Push(frozenset(self.known)))
+        elif not self.known and mode in (PULL, PUSH_PULL):
+            self.contact_random_peer(Ask(frozenset()))
+
+    def contact_random_peer(self, message: Push | Ask | Compare) -> None:
+        peer = self.choose("peer", self.others)
+        self.because(why_contact(self, peer, message))
+        self.send(peer, message, why_this_peer(self, peer))
+
+    @upon(Ask, Compare)
+    def on_ask_or_compare(self, sender: str, message: Ask | Compare) -> None:
+        """{self} has no news for {sender}."""
+        # Pull and anti-entropy: the answer contains what the sender lacks.
+        lacking = self.at_start - message.news
+        if lacking:
+            why = why_tell(self, sender, lacking)
+            self.because(why)
+            self.send(sender, Tell(frozenset(lacking)), why)
+        else:
+            self.because(why_nothing_to_tell(self, sender))
+        # Anti-entropy works in both directions: a Compare also brings the sender's versions.
+        if message.news - self.known:
+            self.learn(sender, message.news)
+
+    @upon(Push, Tell)
+    def on_news(self, sender: str, message: Push | Tell) -> None:
+        """{self} learns nothing new from {sender}."""
+        self.learn(sender, message.news)
+
+    def learn(self, sender: str, news: frozenset[str]) -> None:
+        new = news - self.known
+        self.merge(new)
+        self.because(why_learn_news(self, sender, new))
+
+    def merge(self, versions: Iterable[str]) -> None:
+        """Keeps every version, and uses the newest."""
+        self.known |= set(versions)
+        self.holds = max(self.known, key=age, default=None)
+
+    @request("Write a new version")
+    def write(self) -> None:
+        """{self} writes a new version with the name {holds}."""
+        number = age(self.holds)[0] + 1 if self.holds else 1
+        self.because(why_write(self, number))
+        self.merge({f"v{number}-{self.id}"})

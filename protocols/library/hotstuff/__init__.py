@@ -1,0 +1,246 @@
+"""Replicas agree on a chain of blocks, and each replica sends its votes only to a leader.
+
+## The idea
+
+Replicas must execute the same commands in the same order, although some replicas may crash or lie.
+HotStuff needs at least 3f + 1 replicas to tolerate f faulty replicas. The replicas put the commands
+into a chain of blocks. Each block is named after its view and its command: block 2b is the block of
+view 2 and contains command b. Time is divided into views, and the replicas take turns as the leader
+of a view. The leader of a view proposes one block, and the replicas vote on the block. Replicas
+send their votes only to a leader, so the number of messages grows linearly with the number of
+replicas.
+
+## How a block gets a quorum certificate
+
+The leader sends its block to all replicas (Proposal). Each replica that accepts the block sends a
+vote to the leader of the next view (Vote). The votes of n − f replicas form a quorum certificate
+for the block. The next leader proposes a block on top of the certified block, and the new proposal
+contains the quorum certificate.
+
+Any two groups of n − f replicas share at least one honest replica. An honest replica votes only
+once in each view. Two different blocks of the same view can therefore never both get a quorum
+certificate.
+
+## When a block is executed
+
+A block is executed after three quorum certificates in consecutive views: one for the block itself,
+one for its child and one for its grandchild. The block's own quorum certificate proves that no
+other block of the same view can get a quorum certificate.
+
+The second quorum certificate locks the block. A replica that has locked a block votes for a new
+block only in two cases: the new block extends the locked block, or the new block contains a quorum
+certificate that is newer than the locked block. The third quorum certificate proves that n − f
+replicas have locked the block. When n − f replicas have locked a block, no conflicting block can
+get enough votes, and the replicas execute the locked block.
+
+The three quorum certificates must come from three consecutive views. If a view in between has
+failed, a conflicting block of the failed view may have a quorum certificate that only a few
+replicas know.
+
+## How a faulty leader is replaced
+
+Replicas that receive no block before the view timeout move to the next view. Each of these replicas
+sends its newest quorum certificate to the next leader (NewView). The next leader waits for n − f
+replicas and extends the block with the newest quorum certificate. To replace a leader, PBFT needs
+messages from every replica to every other replica.
+
+## What you can choose
+
+This page runs chained HotStuff, in which every vote counts for several blocks of the chain. The
+parameter “Votes go to” decides which leader collects the votes. With “next”, the votes for a block
+go to the leader of the next view. With “same”, the leader of the block collects the votes and sends
+the quorum certificate to the next leader. With the strict “Commit rule”, the block that contains
+the third quorum certificate must also belong to the view directly after the three views.
+
+## What to look for
+
+- Each view costs 2(n − 1) messages: n − 1 proposals and n − 1 votes. Without faults, the replicas
+  execute the block of view 1 in view 4, the block of view 2 in view 5, and so on.
+- If the next leader collects the votes, four leaders in a row must work before a block is executed.
+  If one of four replicas has crashed, every four leaders in a row include the crashed replica, so
+  no block is ever executed.
+
+## Sources
+
+- M. Yin, D. Malkhi, M. K. Reiter, G. Golan Gueta, I. Abraham: HotStuff: BFT Consensus with
+  Linearity and Responsiveness. PODC, 2019. https://doi.org/10.1145/3293611.3331591
+- M. Yin, D. Malkhi, M. K. Reiter, G. Golan Gueta, I. Abraham: HotStuff: BFT Consensus in the Lens
+  of Blockchain. arXiv 1803.05069, 2018. The longer version, with the algorithms.
+  https://arxiv.org/abs/1803.05069
+- N. Giridharan, F. Suri-Payer, M. Ding, H. Howard, I. Abraham, N. Crooks: BeeGees: Stayin' Alive in
+  Chained BFT. PODC, 2023. https://doi.org/10.1145/3583668.3594572
+"""
+
+from __future__ import annotations
+
+from itertools import combinations, product
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Lie,
+    Message,
+    Mutation,
+    Protocol,
+    Seat,
+    Timing,
+    View,
+    Violation,
+    choice,
+    formula,
+    liveness,
+    param,
+    safety,
+    strategy,
+)
+from protocols.services import byzantine_replication, quorums
+from protocols.services.replicated_log import last_term as view_of
+from protocols.services.shortened_lists import still_missing
+
+from . import display
+from .constants import Chain
+from .narration import PAPER
+from .presets import PRESETS
+from .rules import COMMANDS, NEXT, RELAXED, SAME, STRICT, NewView, Proposal, Replica, Vote
+
+
+@strategy
+def starts_anew(lie: Lie) -> Message | None:
+    """A lying leader starts a new chain and ignores all certified blocks."""
+    mine = isinstance(lie.message, Proposal | Vote) and lie.node.led == lie.message.view
+    return lie.message.but(parent=0, command=COMMANDS[0]) if mine else lie.message
+
+
+class HotStuff(Protocol):
+    """Chained HotStuff; the replicas take turns as the leader."""
+
+    title = "HotStuff"
+    family = "Consensus"
+    shelf = 29
+    timing = Timing.PARTIAL_SYNCHRONY
+    links = "the network may lose, delay and duplicate messages; all votes are signed"
+    faults = frozenset(Fault)
+    roles = (Replica,)
+    layout = "clique"
+    messages = (Proposal, Vote, NewView)
+    own_strategies = (starts_anew,)
+
+    n: int = param(
+        4, lo=4, hi=10, label="Replicas",
+        help="The number of replicas. Fewer than a third of them may crash or lie.",
+    )  # fmt: skip
+    views: int = param(
+        6, lo=4, hi=14, label="Views", help="The run ends after this many views."
+    )  # fmt: skip
+    patience: int = param(
+        4, lo=3, hi=60, label="View timeout",
+        help="A replica waits this many ticks for a block; each failed view doubles the wait.",
+    )  # fmt: skip
+    votes: str = choice(
+        NEXT, SAME, label="Votes go to",
+        help="The leader of the next view or of the same view collects the votes.",
+    )  # fmt: skip
+    rule: str = choice(
+        RELAXED, STRICT, label="Commit rule",
+        help="A block is executed after three successful views in a row, or after four with "
+            "“strict”.",
+    )  # fmt: skip
+
+    @property
+    def f(self) -> int:
+        """How many faulty replicas are tolerated."""
+        return quorums.traitors_tolerated(self.n)
+
+    @property
+    def quorum(self) -> int:
+        """n - f votes: any two quorums share an honest replica."""
+        return self.n - self.f
+
+    def leader(self, view: int) -> str:
+        """The replicas take turns."""
+        return str(view % self.n)
+
+    def collector(self, view: int) -> str:
+        """The leader that counts the votes of a view."""
+        return self.leader(view + (self.votes == NEXT))
+
+    def seats(self) -> list[Seat]:
+        """Replica 1 leads view 1."""
+        return [Seat(str(i), Replica, f"Replica {i}") for i in range(self.n)]
+
+    def tolerates(self) -> Budget:
+        """Up to f faulty replicas; safety needs nothing else, not even messages in time."""
+        return quorums.byzantine_budget(self.f, self.faults)
+
+    @formula("messages sent", "2(n−1) a view", source=PAPER)
+    def messages_sent(self) -> float:
+        """A block to all and a vote from all; with votes=same, also a certificate to the next."""
+        handed_on = self.views - 1 if self.votes == SAME else 0
+        return 2 * (self.n - 1) * self.views + handed_on
+
+    same_order = byzantine_replication.same_order
+
+    @safety(
+        "No honest replica collects quorum certificates for two blocks of one view",
+        title="Certificate uniqueness",
+    )
+    def one_certificate(self, view: View) -> str | None:
+        """Two quorums share an honest replica, which votes once in a view."""
+        for one in view.honest(Replica):
+            for a, b in combinations(self._certified(one), 2):
+                if view_of(a) == view_of(b):
+                    both = f"block {a[-1]} and for block {b[-1]}"
+                    said = f"{one.title} has at least {self.quorum} votes for {both}."
+                    cells = dict.fromkeys((a, b), f"certified in view {view_of(a)}")
+                    return Violation(said, cells=cells)
+        return None
+
+    @safety(
+        "Once a block is executed, all blocks of later views for which an honest replica collects "
+        "a quorum certificate extend the executed block",
+        title="Finality",
+    )
+    def kept(self, view: View) -> str | None:
+        """Otherwise replicas could execute conflicting blocks."""
+        for one, two in product(view.honest(Replica), repeat=2):
+            done = tuple(one.executed)
+            for block in self._certified(two):
+                if view_of(block) > view_of(done) and block[: len(done)] != done:
+                    said = f"{one.title} has executed block {done[-1]}, but the certified block"
+                    said = f"{said} {block[-1]} does not extend block {done[-1]}."
+                    cells = {done: f"executed by {one.title}", block: f"does not extend {done[-1]}"}
+                    return Violation(said, f"{one.id}.executed", f"{two.id}.votes", cells=cells)
+        return None
+
+    @liveness(
+        "Every honest replica that does not crash executes at least one block", title="Progress"
+    )
+    def progress(self, view: View) -> str | None:
+        """Needs four live leaders in a row, and messages that arrive in time."""
+        waiting = [one for one in view.correct(Replica) if not one.executed]
+        return still_missing(waiting, "executed any block")
+
+    def _certified(self, one: Replica) -> list[Chain]:
+        return [block for block, who in one.votes.items() if len(who) >= self.quorum]
+
+    mutations = {
+        "two-chain": Mutation("Two quorum certificates are enough to execute a block", "A replica "
+            "may execute a block that the other replicas have not locked.",
+            ("same_order", "kept"), "views=5", (Fault.TRAITOR,)),
+        "ignores-gaps": Mutation("Three certified blocks are enough even with skipped views",
+            "A conflicting block of a skipped view may also have a quorum certificate.",
+            ("kept",), "views=7"),
+        "wants-both": Mutation("A replica never gives up its locked block",
+            "A replica that has locked an abandoned block can then never vote again.",
+            ("progress",)),
+        "votes-twice": Mutation("A replica votes more than once in a view", "Two blocks of one "
+            "view may both get a quorum certificate.", ("one_certificate",)),
+    }  # fmt: skip
+
+    free_play = FreePlay("views=14")
+
+    result_of = display.result_of
+    block_tree = display.block_tree
+    newest_blocks = display.newest_blocks
+    presets = PRESETS

@@ -1,0 +1,88 @@
+"""HotStuff: the prepared scenarios."""
+
+from protocols.kernel import Action, Preset
+
+# Only Replica 3 learns that 2b is certified, and the next leader, a traitor, ignores block 1a.
+HIDDEN = "do=cut:3~0,1,2@5&do=heal@9&do=traitor:0:starts_anew"
+GAP = "".join(f"&do=drop:{way}.Proposal" for way in ("2~0", "2~1", "2~3", "0~1", "0~2", "0~3"))
+
+PRESETS = (
+    Preset("dead-leader", "One crash among four replicas stops all commits",
+        "views=7&do=crash:0@0",
+        "Replica 0 has crashed. A block is executed only after four working leaders in a row, "
+        "but every fourth leader is Replica 0. No block is executed.",
+        "Set “Replicas” to 5: four leaders in a row then work, and block 1a is executed.",
+        action=Action("Add a fifth replica", "&n=5", ("progress=holds", "1.executed~1a")),
+        group="beyond"),
+    Preset("steady", "Three-chain rule: three certificates commit a block", "",
+        "Each leader proposes a block on top of the previous block. The replicas execute block "
+        "1a in view 4, when block 1a and the next two blocks have quorum certificates.",
+        "Set “Commit rule” to “strict”: a block then needs four successful views in a row. No "
+        "view fails here, so the replicas execute the same blocks.",
+        action=Action("Use the strict commit rule", "rule=strict",
+            ('0.executed=["1a", "2b", "3c"]',))),
+    Preset("same-leader", "Leaders that collect their own votes make progress",
+        "views=9&votes=same&do=crash:0@0",
+        "Replica 0 has crashed. Each leader collects the votes for its own block, so no votes "
+        "go to Replica 0, and the replicas execute four blocks.",
+        "Set “Commit rule” to “strict”: a block then needs four successful views in a row, and "
+        "no block is executed.",
+        action=Action("Use the strict commit rule", "&rule=strict",
+            ("progress=violated", "1.executed=[]"))),
+    Preset("five", "Five replicas commit despite one crash", "n=5&views=9&do=crash:0@0",
+        "Replica 0 has crashed, but four leaders in a row work, and blocks are executed. The "
+        "votes for block 4d go to Replica 0 and are lost, so the leader of view 6 proposes "
+        "command d again.",
+        "Crash Replica 4 instead of Replica 0: view 4 then fails, and the first block is "
+        "executed only in view 8.",
+        action=Action("Crash Replica 4 instead", "n=5&views=9&do=crash:4@0",
+            ("progress=holds", "0.executed~5c"))),
+    Preset("seven", "Seven replicas: one crash delays commits", "n=7&views=11&do=crash:0@0",
+        "Replica 0 of seven replicas has crashed. The other replicas execute one block in each "
+        "of the views 4, 5 and 6, and three more blocks in view 11.",
+        "Crash Replica 3 as well: there are never four working leaders in a row, and no block "
+        "is executed.",
+        action=Action("Crash Replica 3 too", "&do=crash:3@0",
+            ("progress=violated", "1.executed=[]"))),
+    Preset("two-blocks", "The leader equivocates: neither block is certified",
+        "views=7&do=traitor:2:person"
+        "&do=say:2~0.Proposal:command=a&do=say:2~1.Proposal:command=a",
+        "Replica 2 leads view 2 and lies: Replicas 0 and 1 receive block 2a, but Replica 3 "
+        "receives block 2b. Each block gets two votes and needs three.",
+        "Let Replica 2 vote for block 2a: block 2a then has three votes and gets a quorum "
+        "certificate.",
+        action=Action("Let Replica 2 vote for block 2a", "&do=say:2~3.Vote:command=a",
+            ("3.high~2a",))),
+    Preset("two-chain", "A two-chain rule commits conflicting blocks",
+        "views=7&mutation=two-chain&" + HIDDEN,
+        "Replica 3 executes block 1a after two quorum certificates instead of three. The other "
+        "replicas may still vote for a conflicting block, and a lying leader makes them "
+        "execute block 4a.",
+        "Fix the bug: Replica 3 then waits for a third quorum certificate, and does not "
+        "execute block 1a.",
+        action=Action("Fix the bug", f"views=7&{HIDDEN}",
+            ("same_order=holds", '3.executed=["4a"]'))),
+    Preset("ignores-gaps", "A commit across skipped views is unsafe",
+        "views=8&mutation=ignores-gaps" + GAP,
+        "The replicas execute block 1a after quorum certificates for the blocks 1a, 5b and 6c, "
+        "which do not come from three views in a row. The conflicting block 3a has a quorum "
+        "certificate too.",
+        "Fix the bug: the replicas then wait for three successful views in a row, and execute "
+        "block 1a only in view 8.",
+        action=Action("Fix the bug", f"views=8{GAP}", ("kept=holds", "1.executed~1a"))),
+    Preset("wants-both", "A lock that is never released stops all commits",
+        "views=8&mutation=wants-both&do=crash:0@10&" + HIDDEN,
+        "Replica 3 has locked block 1a, and never gives up the lock. The other replicas have "
+        "abandoned block 1a, but Replica 3 refuses to vote for their new blocks, and no block "
+        "is executed.",
+        "Fix the bug: a newer quorum certificate lets Replica 3 vote again.",
+        action=Action("Fix the bug", f"views=8&do=crash:0@10&{HIDDEN}", ("3.voted=7",))),
+    Preset("votes-twice", "Double voting certifies two blocks in one view",
+        "views=4&mutation=votes-twice&do=crash:2@3&do=recover:2@4",
+        "Replica 2 crashes, restarts and proposes a second block for view 2. The other "
+        "replicas vote again, and both blocks get a quorum certificate.",
+        "Fix the bug: each replica then votes once in view 2, and only one block gets a quorum "
+        "certificate.",
+        action=Action("Fix the bug", "views=4&do=crash:2@3&do=recover:2@4",
+            ("one_certificate=holds",))),
+)  # fmt: skip

@@ -1,0 +1,251 @@
+"""Kafka replication: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import lru_cache
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    Arrow,
+    Cell,
+    Grid,
+    Lasting,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    state_view,
+)
+from protocols.services.replicated_log import term_of as epoch_of
+
+from .narration import _records, names
+from .rules import (
+    CONTROLLER,
+    FOLLOWER,
+    LEADER,
+    PRODUCER,
+    STARTING,
+    STOPPED,
+    AlterIsr,
+    Broker,
+    Controller,
+    Diverged,
+    Fetch,
+    Fetched,
+    Metadata,
+    Produced,
+    Producer,
+    Register,
+)
+
+if TYPE_CHECKING:
+    from . import Kafka
+
+
+@display_of(Produced).in_words
+def produced_in_words(message: Produced, name_of: Callable[[str], str]) -> str:
+    return f"I confirm record {message.record[-1]}; it has offset {message.offset}"
+
+
+@display_of(Produced).drawn_as
+def produced_drawn_as(message: Produced, sending: Sending) -> Arrow:
+    return Arrow(f"{message.record[-1]} is confirmed", f"epoch {epoch_of(message.record)}")
+
+
+@display_of(Fetch).in_words
+def fetch_in_words(message: Fetch, name_of: Callable[[str], str]) -> str:
+    last = f"; my last record is from epoch {message.last_epoch}" if message.last_epoch else ""
+    return f"Send me the records from offset {message.offset} on{last}"
+
+
+@display_of(Fetch).drawn_as
+def fetch_drawn_as(message: Fetch, sending: Sending) -> Arrow:
+    cause, epoch = sending.cause, f"epoch {message.leader_epoch}"
+    if cause is None or (isinstance(cause, Fetched) and not cause.records):
+        return Arrow("heartbeat or repeated fetch", epoch, quiet=True)
+    return Arrow(f"Fetch from offset {message.offset}", epoch, reply=True)
+
+
+@display_of(Fetched).in_words
+def fetched_in_words(message: Fetched, name_of: Callable[[str], str]) -> str:
+    watermark = f"high watermark is offset {message.high_watermark}"
+    if not message.records:
+        return f"The {watermark}"
+    return f"Append {_records(message.records)}; the {watermark}"
+
+
+@display_of(Fetched).drawn_as
+def fetched_drawn_as(message: Fetched, sending: Sending) -> Arrow:
+    epoch = f"epoch {message.fetch[0]}"
+    if message.records:
+        return Arrow(_records(message.records), epoch)
+    return Arrow(f"high watermark: offset {message.high_watermark}", epoch, reply=True)
+
+
+@display_of(Diverged).in_words
+def diverged_in_words(message: Diverged, name_of: Callable[[str], str]) -> str:
+    if not message.end:
+        return "My log has none of your records"
+    return f"My log differs from yours; its epoch {message.epoch} ends before offset {message.end}"
+
+
+@display_of(Diverged).drawn_as
+def diverged_drawn_as(message: Diverged, sending: Sending) -> Arrow:
+    ends = f"epoch {message.epoch} ends before offset {message.end}"
+    return Arrow(ends if message.end else "no record matches", f"epoch {message.fetch[0]}")
+
+
+@display_of(AlterIsr).in_words
+def alter_isr_in_words(message: AlterIsr, name_of: Callable[[str], str]) -> str:
+    return f"Change the ISR to {names(message.isr)}"
+
+
+@display_of(AlterIsr).drawn_as
+def alter_isr_drawn_as(message: AlterIsr, sending: Sending) -> Arrow:
+    return Arrow(f"propose ISR {_set(message.isr)}")
+
+
+@display_of(Register).in_words
+def register_in_words(message: Register, name_of: Callable[[str], str]) -> str:
+    return f"I have restarted after {'a clean' if message.clean else 'an unclean'} shutdown"
+
+
+@display_of(Register).drawn_as
+def register_drawn_as(message: Register, sending: Sending) -> Arrow:
+    return Arrow(f"Register: {'clean' if message.clean else 'unclean'} shutdown")
+
+
+@display_of(Metadata).in_words
+def metadata_in_words(message: Metadata, name_of: Callable[[str], str]) -> str:
+    if message.leader is None:
+        return "The partition has no leader"
+    leads = f"{name_of(message.leader)} leads epoch {message.leader_epoch}"
+    return f"{leads}, and the ISR is {names(message.isr)}"
+
+
+@display_of(Metadata).drawn_as
+def metadata_drawn_as(message: Metadata, sending: Sending) -> Arrow:
+    if message.leader is None:
+        return Arrow("no leader", reply=True)
+    label = f"{sending.name_of(message.leader)} leads, ISR {_set(message.isr)}"
+    return Arrow(label, f"epoch {message.leader_epoch}", reply=True)
+
+
+@display_of(Producer).shown_as
+def producer_shown_as(me: Producer) -> Status:
+    return Status(f"acks={me.protocol.acks}")
+
+
+@display_of(Producer).waits_for
+def producer_waits_for(me: Producer) -> Waits | None:
+    if not me.waiting:
+        return None
+    return Waits(f"the confirmation of {_records(me.waiting)}", (me.leader,))
+
+
+@display_of(Broker).shown_as
+def broker_shown_as(me: Broker) -> Status:
+    epoch = f"epoch {me.leader_epoch}"
+    if me.role == LEADER:
+        return Status(LEADER, epoch, Lasting.HOLDING, f"elected for {epoch}", epoch)
+    if me.role in (STARTING, STOPPED):
+        return Status(me.role)
+    return Status(FOLLOWER, epoch if me.leader else "no leader")
+
+
+@display_of(Broker).waits_for
+def broker_waits_for(me: Broker) -> Waits | None:
+    if me.role == STOPPED:
+        return None
+    if me.role == STARTING:
+        return Waits("its registration", (CONTROLLER,))
+    if me.role == FOLLOWER:
+        return None if me.leader else Waits("the election of a leader", (CONTROLLER,))
+    if me.proposed_isr:
+        return Waits(f"the change of the ISR to {names(me.proposed_isr)}", (CONTROLLER,))
+    if not me.has_min_isr():
+        outside = tuple(one for one in me.protocol.brokers if one not in me.isr)
+        return Waits("a follower to catch up and join the ISR", outside)
+    behind = tuple(one for one in me.isr if me.stored_by(one) < len(me.log))
+    if behind and me.high_watermark < len(me.log):
+        return Waits(f"a fetch from offset {len(me.log)}", behind)
+    return None
+
+
+@display_of(Controller).shown_as
+def controller_shown_as(me: Controller) -> Status:
+    leads = f"{me.name_of(me.leader)} leads" if me.leader else "no leader"
+    return Status(leads, f"{len(me.isr)} in sync")
+
+
+@display_of(Controller).waits_for
+def controller_waits_for(me: Controller) -> Waits | None:
+    if me.leader:
+        return None
+    return Waits("a broker that may become the leader", me.eligible())
+
+
+def _set(brokers: Sequence[str]) -> str:
+    """`B1 B2`, where the room is short."""
+    return " ".join(brokers).upper() or "empty"
+
+
+def _log_cells(broker: Broker) -> dict[int, Cell]:
+    committed = broker.high_watermark
+    return {at: _record_cell(record, at < committed) for at, record in enumerate(broker.log)}
+
+
+@lru_cache(1024)
+def _record_cell(record: str, is_final: bool) -> Cell:
+    return Cell(record, epoch_of(record), FINAL if is_final else HELD)
+
+
+def _running(view: View) -> list[Broker]:
+    return [one for one in view.up(Broker) if one.role != STOPPED]
+
+
+def _membership(controller: Controller, broker: str) -> str:
+    if broker == controller.leader:
+        return LEADER
+    if broker in controller.isr:
+        return "in ISR"
+    return "in ELR" if broker in controller.elr else "not in ISR"
+
+
+def result_of(protocol: Kafka, view: View) -> str:
+    """Who leads, and what was confirmed."""
+    controller = view.get(CONTROLLER, Controller)
+    values = [record[-1] for _, record in view.get(PRODUCER, Producer).confirmed]
+    kept = "No record is confirmed."
+    if values:
+        kept = f"Kafka has confirmed and kept {_records(values)}."
+    leads = "No live broker leads."
+    if controller.leader and controller.leader in (one.id for one in _running(view)):
+        leads = f"{controller.leader.upper()} leads epoch {controller.leader_epoch}."
+    return f"{kept} {leads}"
+
+
+@state_view(
+    "What is in each log?", columns="offset", colour="epoch {}", final="committed",
+    held="not committed here",
+)  # fmt: skip
+def logs(protocol: Kafka, view: Scene) -> Grid:
+    """The logs above what the producer was told; the diagram marks each change of the ISR."""
+    controller, producer = view.get(CONTROLLER, Controller), view.get(PRODUCER, Producer)
+    confirmed = {at: _record_cell(record, True) for at, record in producer.confirmed}
+    notes = {one: _membership(controller, one) for one in protocol.brokers if one not in view.down}
+    isr = Cell("ISR", controller.leader_epoch, note=_set(controller.isr))
+    changed = controller.partition_epoch > 1
+    return Grid(
+        {**view.by_node(Broker, _log_cells), PRODUCER: confirmed},
+        result=PRODUCER,
+        titles={PRODUCER: "Confirmed"},
+        notes={**notes, PRODUCER: f"acks={protocol.acks}"},
+        caption="1a is record a from epoch 1. ISR: in-sync replicas. ELR: eligible leaders.",
+        moments={(controller.leader_epoch, controller.isr): isr} if changed else {},
+    )

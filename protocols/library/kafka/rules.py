@@ -1,0 +1,687 @@
+"""Kafka replication: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from string import ascii_lowercase
+from typing import TYPE_CHECKING, ClassVar, Final
+
+from protocols.kernel import (
+    Explanation,
+    Message,
+    Node,
+    buffered,
+    durable,
+    ghost,
+    recovered,
+    request,
+    started,
+    timeout,
+    upon,
+)
+from protocols.services.replicated_log import last_term as last_epoch
+from protocols.services.replicated_log import term_of as epoch_of
+
+from .narration import (
+    isr_is_too_small,
+    why_adopt,
+    why_answer_fetch,
+    why_commit,
+    why_confirm_at_once,
+    why_diverged,
+    why_fence,
+    why_fetch_more,
+    why_follow,
+    why_heartbeat,
+    why_ignore_other_epoch,
+    why_lagging,
+    why_note_confirmation,
+    why_note_fetch,
+    why_propose,
+    why_publish,
+    why_refuse_as_follower,
+    why_refuse_small_isr,
+    why_register,
+    why_repeat_fetch,
+    why_send_record,
+    why_store,
+    why_truncate,
+    why_truncate_at_watermark,
+    why_watch_lag,
+)
+
+if TYPE_CHECKING:
+    from . import Kafka
+
+PRODUCER, CONTROLLER = "p", "c"
+BROKERS: Final = ("b1", "b2", "b3", "b4", "b5")
+FIRST_LEADER: Final = BROKERS[0]
+LEADER, FOLLOWER, STARTING, STOPPED = "leader", "follower", "starting", "stopped"
+NOT_LEADER, TOO_FEW_REPLICAS = "not the leader", "not enough replicas"
+REQUEST_TIMEOUT_SESSIONS: Final = 2  # session timeouts: the producer outwaits a change of the ISR
+
+
+class Produce(Message, label="Produce {value}", says="Append record {value}"):
+    """The producer sends a record to the broker that it believes to be the leader."""
+
+    value: str
+
+
+class Produced(Message):
+    """The leader confirms a record to the producer."""
+
+    offset: int
+    record: str
+
+
+class Refused(
+    Message, label="{value} fails: {error}", says="I cannot confirm {value}: {error}", reply=True
+):
+    """A broker does not confirm a record. If it has appended the record, the record may remain."""
+
+    value: str
+    error: str
+
+
+class Fetch(Message):
+    """A follower asks for records, and thereby tells the leader how far it stores the log."""
+
+    leader_epoch: int
+    broker_epoch: int
+    offset: int
+    last_epoch: int | None  # None only with a deliberate bug: the leader compares no epochs
+    high_watermark: int
+
+
+class Fetched(Message):
+    """The leader answers a fetch with new records and its high watermark."""
+
+    fetch: tuple[int, int, int | None]  # the leader epoch, offset and last epoch of the fetch
+    records: tuple[str, ...]
+    high_watermark: int
+
+
+class Diverged(Message):
+    """The leader tells a follower that their logs differ, and where an epoch ends in its log."""
+
+    fetch: tuple[int, int, int | None]
+    epoch: int
+    end: int
+
+
+class AlterIsr(Message):
+    """The leader asks the controller to change the in-sync replicas."""
+
+    partition_epoch: int
+    isr: tuple[str, ...]
+
+
+class Heartbeat(Message, label="heartbeat or repeated fetch", says="I am running", quiet=True):
+    """A broker tells the controller that it is running, and which metadata it has."""
+
+    broker_epoch: int
+    partition_epoch: int
+
+
+class Register(Message):
+    """A broker tells the controller that it has restarted, and whether it may have lost records."""
+
+    broker_epoch: int
+    clean: bool
+
+
+class ShuttingDown(Message, label="controlled shutdown", says="I am shutting down"):
+    """A broker tells the controller that it stops, so that no session timeout is needed."""
+
+    broker_epoch: int
+
+
+class FindLeader(Message, label="Who leads?", says="Which broker is the leader?"):
+    """The producer asks the controller for the current leader."""
+
+
+class Metadata(Message):
+    """The controller announces the leader and the in-sync replicas."""
+
+    partition_epoch: int
+    leader: str | None
+    leader_epoch: int
+    isr: tuple[str, ...]
+    unfenced: tuple[tuple[str, int], ...]  # each broker with its broker epoch
+
+
+def end_of_epoch(log: Sequence[str], epoch: int) -> int:
+    """The number of records from this epoch and earlier ones."""
+    return sum(epoch_of(record) <= epoch for record in log)
+
+
+class Producer(Node["Kafka"]):
+    """Sends each record once to the leader, and waits for the confirmation."""
+
+    chips: ClassVar[tuple[str, ...]] = ()
+
+    leader: str = durable(FIRST_LEADER)
+    leader_epoch: int = durable(1)
+    waiting: list[str] = []
+    confirmed: list[tuple[int, str]] = ghost([])  # offset and record
+
+    @request("Send a record", value=tuple(ascii_lowercase))
+    def produce(self, value: str) -> None:
+        """{self} sends record {value}."""
+        self.send(self.leader, Produce(value), why_send_record(self))
+        if not self.waiting:
+            self.await_answer()
+        self.waiting.append(value)
+
+    @upon(Produced)
+    def on_produced(self, sender: str, reply: Produced) -> None:
+        """{self} receives a confirmation from {sender}."""
+        self.because(why_note_confirmation(self, sender, reply))
+        self.confirmed.append((reply.offset, reply.record))
+        self.stop_waiting_for(reply.record[-1])
+
+    @upon(Refused)
+    def on_refused(self, sender: str, reply: Refused) -> None:
+        """{self} learns that {sender} does not confirm record {value}."""
+        self.stop_waiting_for(reply.value)
+        if reply.error == NOT_LEADER and sender == self.leader:
+            self.send(CONTROLLER, FindLeader(), f"{self.name_of(sender)} is not the leader")
+
+    @timeout("request", title="request timeout")
+    def on_request_timeout(self) -> None:
+        """{self} times out and stops waiting for its unconfirmed records."""
+        self.waiting = []
+        self.send(CONTROLLER, FindLeader(), "no answer arrived, so the leader may have changed")
+
+    @upon(Metadata)
+    def on_metadata(self, sender: str, metadata: Metadata) -> None:
+        """{self} learns of no new leader."""
+        if metadata.leader and metadata.leader_epoch > self.leader_epoch:
+            self.leader, self.leader_epoch = metadata.leader, metadata.leader_epoch
+            self.narrate(f"{self.title} learns that {self.name_of(self.leader)} is the leader.")
+
+    def stop_waiting_for(self, value: str) -> None:
+        if value in self.waiting:
+            self.waiting.remove(value)
+        if not self.waiting:
+            self.cancel_timer("request", why="every record has an answer")
+        else:
+            self.await_answer()
+
+    def await_answer(self) -> None:
+        ticks = REQUEST_TIMEOUT_SESSIONS * self.protocol.session
+        self.set_timer("request", ticks, why="the record or its answer may get lost")
+
+
+class Broker(Node["Kafka"]):
+    """Stores a copy of the log; appends records as the leader, or fetches them as a follower."""
+
+    chips: ClassVar[tuple[str, ...]] = ()
+    display: ClassVar[dict[str, str]] = {"log": "list"}
+
+    log: list[str] = buffered([])
+    high_watermark: int = buffered(0)
+    clean: bool = buffered(False)  # only a controlled shutdown flushes True
+    broker_epoch: int = durable(1)
+    # The controller's latest metadata
+    role: str = STARTING
+    leader: str | None = None
+    leader_epoch: int = 0
+    partition_epoch: int = 0
+    isr: tuple[str, ...] = ()
+    running: dict[str, int] = {}  # unfenced broker -> its broker epoch
+    # As the leader
+    epoch_start: int = 0
+    fetched: dict[str, tuple[int, int]] = {}  # follower -> its broker epoch and its fetch offset
+    expected: dict[str, int] = {}  # follower -> the end of this log at its previous fetch
+    held: dict[str, tuple[int, int, int | None]] = {}  # follower -> its unanswered fetch
+    lagging: set[str] = set()
+    proposed_isr: tuple[str, ...] = ()
+    unconfirmed: list[int] = []  # offsets
+    # As a follower, only with a deliberate bug
+    trusts_log: bool = False
+
+    # Starting and stopping
+
+    @started
+    def on_start(self) -> None:
+        """{self} starts as a {role} in epoch 1."""
+        brokers = self.protocol.brokers
+        self.adopt(Metadata(1, FIRST_LEADER, 1, brokers, tuple((one, 1) for one in brokers)))
+        self.set_heartbeat_timer()
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts and registers with the controller."""
+        self.role, self.clean = STARTING, self.take_shutdown_mark()
+        self.broker_epoch += 1
+        self.contact_controller()
+
+    @request("Shut down cleanly")
+    def shut_down(self) -> None:
+        """{self} flushes its log and stops: a controlled shutdown."""
+        if self.role == STOPPED:
+            self.narrate(f"{self.title} has already stopped.")
+            return
+        if self.role == LEADER:
+            self.step_down()
+        self.send(CONTROLLER, ShuttingDown(self.broker_epoch), "an operator stops this broker")
+        self.cancel_timer("heartbeat", "fetch", "proposal", why=f"{self.title} stops")
+        self.role, self.leader, self.leader_epoch, self.proposed_isr = STOPPED, None, 0, ()
+        self.flush("log", "clean")
+
+    @request("Start after a shutdown")
+    def start(self) -> None:
+        """{self} starts and registers with the controller."""
+        if self.role == STOPPED:
+            self.on_restart()
+        else:
+            self.narrate(f"{self.title} is already running.")
+
+    # Metadata
+
+    @timeout("heartbeat", title="heartbeat timer")
+    def contact_controller(self) -> None:
+        """{self} contacts the controller."""
+        if self.role == STARTING:
+            self.send(CONTROLLER, Register(self.broker_epoch, self.clean), why_register(self))
+        else:
+            heartbeat = Heartbeat(self.broker_epoch, self.partition_epoch)
+            self.send(CONTROLLER, heartbeat, why_heartbeat(self))
+        self.set_heartbeat_timer()
+
+    def set_heartbeat_timer(self) -> None:
+        self.set_timer("heartbeat", self.protocol.h, why="the controller expects heartbeats")
+
+    @upon(Metadata)
+    def on_metadata(self, sender: str, metadata: Metadata) -> None:
+        """{self} ignores outdated metadata."""
+        is_registered = self.role != STARTING or (self.id, self.broker_epoch) in metadata.unfenced
+        if self.role == STOPPED:
+            self.narrate(_misses_message(self))
+        elif is_registered and metadata.partition_epoch > self.partition_epoch:
+            self.because(why_adopt(self, metadata))
+            self.adopt(metadata)
+
+    def adopt(self, metadata: Metadata) -> None:
+        is_new = (metadata.leader, metadata.leader_epoch) != (self.leader, self.leader_epoch)
+        self.clean = True  # the controller knows of every earlier unclean shutdown
+        self.leader, self.leader_epoch = metadata.leader, metadata.leader_epoch
+        self.partition_epoch, self.running = metadata.partition_epoch, dict(metadata.unfenced)
+        self.isr, self.proposed_isr = metadata.isr, ()
+        self.cancel_timer("proposal", why="newer metadata settles the proposal")
+        if is_new and self.role == LEADER:
+            self.step_down()
+        if is_new and self.leader == self.id:
+            self.become_leader()
+        elif is_new:
+            self.become_follower()
+        if self.role == LEADER:
+            self.advance_high_watermark()
+            self.propose_isr()
+
+    def become_leader(self) -> None:
+        self.role, self.epoch_start = LEADER, len(self.log)
+        self.cancel_timer("fetch", why="a leader does not fetch")
+        for follower in self.isr:
+            if follower != self.id:
+                self.set_lag_timer(follower)
+
+    def step_down(self) -> None:
+        self.refuse_unconfirmed(NOT_LEADER, f"the epoch that {self.title} led is over")
+        self.fetched, self.expected, self.held, self.lagging = {}, {}, {}, set()
+        timers = (f"lag_{broker}" for broker in self.protocol.brokers)
+        self.cancel_timer(*timers, why="only a leader watches the followers")
+
+    def become_follower(self) -> None:
+        self.role, self.trusts_log = FOLLOWER, False
+        if self.leader is None:
+            self.cancel_timer("fetch", why="the partition has no leader")
+            return
+        if self.mutated("cuts-at-watermark"):
+            self.because(why_truncate_at_watermark(self))
+            self.truncate(self.high_watermark)
+            self.trusts_log = True
+        self.send_fetch(why_follow(self))
+
+    # The leader
+
+    @upon(Produce)
+    def on_produce(self, sender: str, produce: Produce) -> None:
+        """{self} appends record {value} to its log."""
+        waits_for_all = self.protocol.acks == "all"
+        if self.role == STOPPED:
+            self.narrate(_misses_message(self))
+            return
+        if self.role != LEADER:
+            self.refuse(produce.value, NOT_LEADER, why_refuse_as_follower(self, produce))
+            return
+        if waits_for_all and not self.has_min_isr():
+            self.refuse(produce.value, TOO_FEW_REPLICAS, why_refuse_small_isr(self, produce))
+            return
+        offset = len(self.log)
+        self.append([f"{self.leader_epoch}{produce.value}"])
+        if waits_for_all:
+            self.unconfirmed.append(offset)
+        else:
+            self.send(sender, Produced(offset, self.log[offset]), why_confirm_at_once(self))
+        self.advance_high_watermark()
+        self.answer_fetches()
+
+    def refuse(self, value: str, error: str, why: Explanation) -> None:
+        self.because(why)
+        self.send(PRODUCER, Refused(value, error), why)
+
+    def refuse_unconfirmed(self, error: str, why: str) -> None:
+        for offset in self.unconfirmed:
+            self.send(PRODUCER, Refused(self.log[offset][-1], error), why)
+        self.unconfirmed = []
+
+    @upon(Fetch)
+    def on_fetch(self, sender: str, fetch: Fetch) -> None:
+        """{self} has nothing new for {sender} and lets the fetch wait."""
+        progress = (fetch.broker_epoch, fetch.offset)
+        position = (fetch.leader_epoch, fetch.offset, fetch.last_epoch)
+        if self.role != LEADER or fetch.leader_epoch != self.leader_epoch:
+            self.because(why_ignore_other_epoch(self, sender, fetch))
+        elif progress < self.fetched.get(sender, progress):
+            self.narrate(f"{self.title} ignores a late fetch of {self.name_of(sender)}.")
+        elif divergence := self.divergence(fetch):
+            why = why_diverged(self, sender, fetch)
+            self.because(why)
+            self.send(sender, Diverged(position, *divergence), why)
+        else:
+            self.because(why_note_fetch(self, sender, fetch))
+            self.fetched[sender], self.held[sender] = progress, position
+            if fetch.offset >= self.expected.get(sender, 0):
+                self.lagging.discard(sender)
+                self.set_lag_timer(sender)
+            self.expected[sender] = len(self.log)
+            self.advance_high_watermark()
+            has_news = fetch.offset < len(self.log) or fetch.high_watermark < self.high_watermark
+            if has_news and sender in self.held:
+                self.answer_fetch(sender)
+            self.propose_isr()
+
+    def divergence(self, fetch: Fetch) -> tuple[int, int] | None:
+        """The epoch and its end to answer with, or None if the follower's log is a prefix."""
+        asked = self.leader_epoch if fetch.last_epoch is None else fetch.last_epoch
+        end = end_of_epoch(self.log, asked)
+        epoch = last_epoch(self.log[:end])
+        lacks_epoch = fetch.last_epoch is not None and epoch < fetch.last_epoch
+        return (epoch, end) if lacks_epoch or end < fetch.offset else None
+
+    def answer_fetches(self) -> None:
+        for follower in sorted(self.held):
+            self.answer_fetch(follower)
+
+    def answer_fetch(self, follower: str) -> None:
+        position = self.held.pop(follower)
+        reply = Fetched(position, tuple(self.log[position[1] :]), self.high_watermark)
+        self.send(follower, reply, why_answer_fetch(self, follower, reply))
+
+    def has_min_isr(self) -> bool:
+        return len(self.isr) >= self.protocol.min_isr
+
+    def stored_by(self, broker: str) -> int:
+        """How many records the broker is known to store."""
+        return len(self.log) if broker == self.id else self.fetched.get(broker, (0, 0))[1]
+
+    def advance_high_watermark(self) -> None:
+        """The controller may have accepted a proposed ISR already, so its members count too."""
+        if not self.has_min_isr():
+            self.refuse_unconfirmed(TOO_FEW_REPLICAS, isr_is_too_small(self))
+            return
+        stored = min(map(self.stored_by, self.isr + self.proposed_isr))
+        if stored <= self.high_watermark:
+            return
+        why = why_commit(self, stored)
+        self.because(why)
+        self.high_watermark = stored
+        while self.unconfirmed and self.unconfirmed[0] < stored:
+            offset = self.unconfirmed.pop(0)
+            self.send(PRODUCER, Produced(offset, self.log[offset]), why)
+        self.answer_fetches()
+
+    def set_lag_timer(self, follower: str) -> None:
+        self.set_timer(f"lag_{follower}", self.protocol.lag, why=why_watch_lag(self, follower))
+
+    @timeout(*(f"lag_{broker}" for broker in BROKERS), title="lag timeout", countdown=True)
+    def on_lag_timeout(self, timer: str) -> None:
+        """{self} finds that a follower lags."""
+        follower = timer.removeprefix("lag_")
+        self.because(why_lagging(self, follower))
+        self.lagging.add(follower)
+        self.propose_isr()
+
+    def propose_isr(self) -> None:
+        """At most one proposal is open; any newer metadata settles it."""
+        wanted = tuple(filter(self.is_in_sync, self.protocol.brokers))
+        if wanted != self.isr and not self.proposed_isr:
+            self.proposed_isr = wanted
+            self.send_proposal()
+
+    @timeout("proposal", title="proposal timeout")
+    def send_proposal(self) -> None:
+        """{self} repeats its proposal."""
+        self.send(CONTROLLER, AlterIsr(self.partition_epoch, self.proposed_isr), why_propose(self))
+        self.set_timer("proposal", self.protocol.h, why="the proposal or its answer may get lost")
+
+    def is_in_sync(self, broker: str) -> bool:
+        """To join, a follower needs all that this leader or an earlier one may have committed."""
+        if broker in self.lagging:
+            return False
+        if broker in self.isr:
+            return True
+        broker_epoch, offset = self.fetched.get(broker, (0, 0))
+        is_current = broker_epoch == self.running.get(broker)
+        return is_current and offset >= max(self.high_watermark, self.epoch_start)
+
+    # A follower
+
+    @timeout("fetch", title="fetch timer")
+    def on_fetch_timeout(self) -> None:
+        """{self} repeats its fetch."""
+        self.send_fetch(why_repeat_fetch(self))
+
+    def position(self) -> tuple[int, int, int | None]:
+        """What a fetch says now. A reply to any other fetch is outdated."""
+        return self.leader_epoch, len(self.log), None if self.trusts_log else last_epoch(self.log)
+
+    def send_fetch(self, why: Explanation) -> None:
+        assert self.leader is not None
+        epoch, offset, last = self.position()
+        fetch = Fetch(epoch, self.broker_epoch, offset, last, self.high_watermark)
+        self.send(self.leader, fetch, why)
+        self.set_timer("fetch", self.protocol.h, why="the leader must keep hearing from a follower")
+
+    @upon(Fetched)
+    def on_fetched(self, sender: str, reply: Fetched) -> None:
+        """{self} ignores an outdated reply from {sender}."""
+        if sender != self.leader or reply.fetch != self.position():
+            return
+        if not reply.records and reply.high_watermark <= self.high_watermark:
+            return
+        self.because(why_store(self, reply))
+        self.high_watermark = max(self.high_watermark, reply.high_watermark)
+        self.append(reply.records)
+        self.send_fetch(why_fetch_more(self))
+
+    @upon(Diverged)
+    def on_diverged(self, sender: str, reply: Diverged) -> None:
+        """{self} ignores an outdated reply from {sender}."""
+        if sender != self.leader or reply.fetch != self.position():
+            return
+        end = min(reply.end, end_of_epoch(self.log, reply.epoch))
+        if self.mutated("end-without-epoch"):
+            end, self.trusts_log = reply.end, True
+        self.because(why_truncate(self, end))
+        self.truncate(end)
+        self.send_fetch(why_fetch_more(self))
+
+    # The disk
+
+    def append(self, records: Iterable[str]) -> None:
+        self.log.extend(records)
+        if self.protocol.fsync:
+            self.flush("log")
+
+    def truncate(self, end: int) -> None:
+        self.log = self.log[:end]
+        self.high_watermark = min(self.high_watermark, end)
+        if self.protocol.fsync:
+            self.flush("log")
+
+    def take_shutdown_mark(self) -> bool:
+        """Whether the last shutdown was clean. Deletes the mark, so that a crash leaves none."""
+        was_clean: bool = self.flushed("clean")
+        self.clean = False
+        self.flush("clean")
+        return was_clean
+
+
+class Controller(Node["Kafka"]):
+    """Watches the brokers' heartbeats, stores the ISR and elects the leader."""
+
+    chips: ClassVar[tuple[str, ...]] = ()
+
+    leader: str | None = durable(FIRST_LEADER)
+    leader_epoch: int = durable(1)
+    partition_epoch: int = durable(1)  # grows with every change that is published
+    isr: tuple[str, ...] = durable(())
+    elr: tuple[str, ...] = durable(())
+    broker_epochs: dict[str, int] = durable({})
+    fenced: set[str] = durable(set())
+    last_leader: str = durable(FIRST_LEADER)
+    expected: dict[str, int] = {}  # broker -> the partition epoch at its previous heartbeat
+
+    @started
+    @recovered
+    def on_start(self) -> None:
+        """{self} waits for the heartbeats of the brokers."""
+        for broker in self.unfenced():
+            self.set_session_timer(broker)
+
+    @upon(Heartbeat)
+    def on_heartbeat(self, sender: str, heartbeat: Heartbeat) -> None:
+        """{self} receives a heartbeat from {sender}."""
+        if heartbeat.broker_epoch == self.broker_epochs[sender]:
+            self.renew_session(sender, heartbeat.partition_epoch)
+
+    @upon(Register)
+    def on_register(self, sender: str, register: Register) -> None:
+        """{self} receives a repeated registration from {sender}."""
+        if register.broker_epoch > self.broker_epochs[sender]:
+            self.broker_epochs[sender] = register.broker_epoch
+            self.fence(sender)
+            if not register.clean:
+                self.elr = tuple(one for one in self.elr if one != sender)
+        if register.broker_epoch == self.broker_epochs[sender]:
+            self.renew_session(sender, known_epoch=0)
+
+    @upon(ShuttingDown)
+    def on_shutting_down(self, sender: str, notice: ShuttingDown) -> None:
+        """{self} learns that {sender} has shut down."""
+        if notice.broker_epoch == self.broker_epochs[sender]:
+            why = f"{self.name_of(sender)} has shut down"
+            self.cancel_timer(f"session_{sender}", why=why)
+            self.fence(sender)
+            self.publish(why)
+
+    def renew_session(self, broker: str, known_epoch: int) -> None:
+        self.set_session_timer(broker)
+        if broker in self.fenced:
+            self.fenced.remove(broker)
+            self.publish(f"{self.name_of(broker)} is running again")
+        elif known_epoch < self.expected.get(broker, 1):  # newer metadata may be on its way
+            self.send(broker, self.metadata(), f"{self.name_of(broker)} has outdated metadata")
+        self.expected[broker] = self.partition_epoch
+
+    def set_session_timer(self, broker: str) -> None:
+        why = f"{self.name_of(broker)} is fenced if its heartbeats stop"
+        self.set_timer(f"session_{broker}", self.protocol.session, why=why)
+
+    @timeout(*(f"session_{broker}" for broker in BROKERS), title="session timeout", countdown=True)
+    def on_session_timeout(self, timer: str) -> None:
+        """{self} fences a broker."""
+        broker = timer.removeprefix("session_")
+        self.fence(broker)
+        self.publish(why_fence(self, broker))
+
+    def fence(self, broker: str) -> None:
+        self.fenced.add(broker)
+        if broker == self.leader:
+            self.leader = None
+        rest = tuple(one for one in self.isr if one != broker)
+        if self.mutated("last-replica-stays"):
+            rest = rest or self.isr
+        self.change_isr(rest)
+
+    def change_isr(self, isr: tuple[str, ...]) -> None:
+        """Nothing is committed while the ISR is too small, so those who leave it stay eligible."""
+        is_too_small = len(isr) < self.protocol.min_isr
+        self.elr = tuple(sorted({*self.elr, *self.isr} - {*isr})) if is_too_small else ()
+        if self.mutated("last-replica-stays"):
+            self.elr = ()
+        self.isr = isr
+
+    @upon(AlterIsr)
+    def on_alter_isr(self, sender: str, proposal: AlterIsr) -> None:
+        """{self} rejects an outdated proposal of {sender}."""
+        if proposal.partition_epoch == self.partition_epoch:
+            self.change_isr(proposal.isr)
+            self.publish(f"the leader, {self.name_of(sender)}, has proposed this ISR")
+        else:
+            self.send(sender, self.metadata(), "the proposal is based on outdated metadata")
+
+    @request("Move the leadership", to=lambda me: me.protocol.brokers)
+    def move(self, to: str) -> None:
+        """{self} leaves the leadership where it is."""
+        if to == self.leader or to not in self.isr or to in self.fenced:
+            self.because("only a running follower in the ISR can take over the leadership")
+            return
+        self.leader = None
+        self.publish(f"an operator moves the leadership to {self.name_of(to)}", preferred=to)
+
+    def publish(self, cause: str, preferred: str | None = None) -> None:
+        """Ends every change: elects a leader if there is none, and tells the brokers."""
+        elected = None if self.leader else preferred or self.candidate()
+        why = why_publish(self, cause, elected)
+        if elected:
+            self.elect(elected)
+        self.partition_epoch += 1
+        self.because(why)
+        self.send(self.unfenced(), self.metadata(), why)
+        if elected:
+            self.send(PRODUCER, self.metadata(), why)
+
+    def candidate(self) -> str | None:
+        allowed = self.eligible() + (self.protocol.brokers if self.protocol.unclean else ())
+        return next((one for one in allowed if one not in self.fenced), None)
+
+    def eligible(self) -> tuple[str, ...]:
+        return self.isr + self.elr or (self.last_leader,)
+
+    def elect(self, broker: str) -> None:
+        if broker in self.elr:
+            self.change_isr((broker,))
+        elif broker not in self.isr:  # from now on, only the new leader's log counts
+            self.isr, self.elr = (broker,), ()
+        self.leader = self.last_leader = broker
+        self.leader_epoch += 1
+
+    @upon(FindLeader)
+    def on_find_leader(self, sender: str, ask: FindLeader) -> None:
+        """{self} tells {sender} which broker leads."""
+        self.send(sender, self.metadata(), "the producer has asked for the leader")
+
+    def unfenced(self) -> list[str]:
+        return [one for one in self.protocol.brokers if one not in self.fenced]
+
+    def metadata(self) -> Metadata:
+        unfenced = tuple((one, self.broker_epochs[one]) for one in self.unfenced())
+        return Metadata(self.partition_epoch, self.leader, self.leader_epoch, self.isr, unfenced)
+
+
+def _misses_message(me: Broker) -> str:
+    return f"{me.title} has stopped and does not read the message."

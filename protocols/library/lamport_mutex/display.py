@@ -1,0 +1,51 @@
+"""Lamport's mutual exclusion: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Grid, Scene, Status, Waits, display_of, quantity, state_view
+from protocols.services.critical_section import (
+    WAITING,
+    WORDS_MAX_NODES,
+    request_colour,
+    section_notes,
+    section_status,
+)
+
+from .rules import Peer
+
+if TYPE_CHECKING:
+    from . import LamportMutex
+
+
+@display_of(Peer).shown_as
+def peer_shown_as(me: Peer) -> Status:
+    """A waiting node needs the first place in its queue, and then later timestamps."""
+    first = bool(me.queue) and me.queue[0][1] == me.id
+    awaited = "later timestamps" if first else "first place in its queue"
+    status = section_status(me.section, awaited, request_colour(me.title))
+    place = me.place()
+    return status._replace(detail=f"timestamp {place[0]}") if place else status
+
+
+@display_of(Peer).waits_for
+def peer_waits_for(me: Peer) -> Waits | None:
+    """For later timestamps, or for the release of the first request in the queue."""
+    if me.section != WAITING:
+        return None
+    if silent := me.silent_since(me.own_request()):
+        return Waits(quantity(len(silent), "later timestamp"), silent)
+    return Waits("a release", (me.queue[0][1],))
+
+
+@state_view("Who is first in each queue?", columns="place", held="request", final="has entered")
+def queues(protocol: LamportMutex, view: Scene) -> Grid:
+    """The columns are fixed, because the first places must not fold away."""
+    rows = view.by_node(Peer, Peer.queue_cells)
+    longest = max(map(len, rows.values()))
+    places = {place: str(place) for place in range(1, max(longest, protocol.n) + 1)}
+    caption = "" if longest else "All queues are empty."
+    if longest and protocol.n > WORDS_MAX_NODES:
+        caption = "N0 t1 means a request of Node 0 with timestamp 1."
+    return Grid(rows, places, notes=section_notes(view, Peer), caption=caption)

@@ -1,0 +1,95 @@
+"""Lease: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    MISSING,
+    Cell,
+    Intervals,
+    Lasting,
+    Scene,
+    Status,
+    View,
+    Waits,
+    display_of,
+    state_view,
+)
+from protocols.services.verb_agreement import with_verb
+
+from .rules import ASKING, HOLDING, IDLE, LOCK, STORAGE, WRITING, Client, LockService, Storage
+
+if TYPE_CHECKING:
+    from . import Lease
+
+
+@display_of(Client).shown_as
+def client_shown_as(me: Client) -> Status:
+    """A client cannot know whether its lease has expired."""
+    if me.phase == IDLE:
+        return Status("idle")
+    if me.phase == ASKING:
+        return Status("waiting", "for the lock", Lasting.WAITING, "has asked for the lock")
+    name = "working" if me.phase == HOLDING else "writing"
+    token = f"token {me.token}"
+    return Status(name, token, Lasting.HOLDING, "believes that it has the lock", token)
+
+
+@display_of(Client).waits_for
+def client_waits_for(me: Client) -> Waits | None:
+    """For the lock, or for the answer of the storage."""
+    waits = {ASKING: Waits("the lock", (LOCK,)), WRITING: Waits("an answer", (STORAGE,))}
+    return waits.get(me.phase)
+
+
+@display_of(LockService).shown_as
+def lock_service_shown_as(me: LockService) -> Status:
+    """The name contains the holder, so that a new bar begins when the holder changes."""
+    if me.holder is None:
+        return Status("lock is free")
+    name = f"leased to {me.name_of(me.holder)}"
+    token = f"token {me.last}"
+    return Status(name, token, Lasting.HOLDING, "other clients must wait", token)
+
+
+@display_of(Storage).shown_as
+def storage_shown_as(me: Storage) -> Status:
+    """The value, and the highest fencing token so far."""
+    token = f"token {me.newest}" if me.newest else ""
+    return Status(f"value {me.value}", token and f"saw {token}", colour=token)
+
+
+def result_of(protocol: Lease, view: View) -> str:
+    """The last two accepted writes, and the clients that have not finished."""
+    writes = view.get(STORAGE, Storage).writes
+    last = ", then ".join(f"value {value} (token {token})" for token, value in writes[-2:])
+    said = f"The storage {'last ' if writes[2:] else ''}accepted {last or 'no write'}."
+    busy = [one.title for one in view.up(Client) if one.phase != IDLE]
+    return f"{said} {with_verb(busy)} not finished." if busy else said
+
+
+@state_view(
+    "Who believes it holds the lock?", colour="token {}", final="believes it holds the lock"
+)
+def leases(protocol: Lease, view: Scene) -> Intervals:
+    """The key of a lease or of a stored value is its position in the history, from 1."""
+    lock, storage = view.get(LOCK, LockService), view.get(STORAGE, Storage)
+    rows: dict[str, tuple[int, Cell] | None] = dict.fromkeys(view.nodes)
+    if lock.holder:
+        rows[LOCK] = len(lock.given), Cell(lock.name_of(lock.holder), lock.last)
+    outdated = []
+    for one in view.each(Client):
+        if one.phase == ASKING:
+            rows[one.id] = 0, Cell("waits", state=MISSING)
+        elif one.token is not None:
+            rows[one.id] = one.token, Cell(f"token {one.token}", one.token, FINAL)
+            if (one.id, one.token) != (lock.holder, lock.last):
+                outdated.append(one.title)
+    token = storage.writes[-1][0] if storage.writes else None
+    rows[STORAGE] = len(storage.writes), Cell(storage.value, token)
+    caption = f"{with_verb(outdated)} lost the lease without noticing." if outdated else ""
+    if all(one.token is None for one in view.each(Client)):
+        caption = "At the moment, no client believes that it holds the lock."
+    return Intervals(rows, notes={LOCK: "leased to", STORAGE: "value"}, caption=caption)

@@ -1,0 +1,231 @@
+"""Lease: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, ClassVar
+
+from protocols.kernel import (
+    Explanation,
+    Message,
+    Node,
+    durable,
+    ghost,
+    recovered,
+    request,
+    timeout,
+    upon,
+)
+
+from .narration import (
+    why_accept_write,
+    why_acquire,
+    why_acquire_again,
+    why_expired,
+    why_grant,
+    why_grant_on_request,
+    why_hold_lease,
+    why_ignore_release,
+    why_next_token,
+    why_reject_write,
+    why_release,
+    why_released,
+    why_set_lease_timer,
+    why_set_work_timer,
+    why_still_busy,
+    why_wait_in_queue,
+    why_write,
+)
+
+if TYPE_CHECKING:
+    from . import Lease
+
+LOCK, STORAGE = "lock", "storage"
+IDLE, ASKING, HOLDING, WRITING = "idle", "asking", "holding", "writing"
+
+
+class Acquire(Message, says="May I have the lock?"):
+    """A client asks the lock service for the lock."""
+
+
+class Granted(
+    Message,
+    label="Granted, token {token}",
+    tint="token",
+    says="You have the lock for a limited time; your fencing token is {token}",
+    reply=True,
+):
+    """The lock service grants a client a lease and sends the fencing token of the lease."""
+
+    token: int
+
+
+class Write(
+    Message,
+    label="Write {value}, token {token}",
+    tint="token",
+    says="Please store the value {value}; my fencing token is {token}",
+):
+    """A client writes to the storage and sends the fencing token of its lease."""
+
+    token: int
+    value: str
+
+
+class Written(Message, tint="token", says="I have stored your change", reply=True):
+    """The storage confirms a write."""
+
+    token: int
+
+
+class Refused(
+    Message,
+    label="Refused, saw token {newest}",
+    tint="token",
+    says="I reject your write, because I have already seen fencing token {newest}",
+    reply=True,
+):
+    """The storage rejects a write, because it has already seen a higher fencing token."""
+
+    token: int
+    newest: int
+
+
+class Release(Message, tint="token", says="I have finished my change and release the lock"):
+    """A client releases the lock before its lease expires."""
+
+    token: int
+
+
+class Client(Node["Lease"]):
+    """A client that acquires the lock, works on a change, writes it and releases the lock."""
+
+    chips: ClassVar[tuple[str, ...]] = ("token",)
+    phase: str = IDLE
+    wish: str = ""
+    token: int | None = None
+
+    @request("Change the file", value=("a", "b", "c"))
+    def change(self, value: str) -> None:
+        """{self} wants to write the value {wish} and asks for the lock."""
+        if self.phase != IDLE:
+            self.because(why_still_busy(self))
+            return
+        self.wish = value
+        self.acquire(why_acquire(self))
+
+    def acquire(self, why: Explanation) -> None:
+        self.phase, self.token = ASKING, None
+        self.send(LOCK, Acquire(), why)
+
+    @upon(Granted)
+    def on_granted(self, sender: str, granted: Granted) -> None:
+        """{self} receives the lock and works on its change."""
+        if self.phase != ASKING:
+            self.narrate(f"{self.title} does not need the lock any more.")
+            return
+        self.phase, self.token = HOLDING, granted.token
+        self.because(why_hold_lease(self))
+        self.set_timer("work", self.protocol.work, why=why_set_work_timer(self))
+
+    @timeout("work")
+    def on_work_done(self) -> None:
+        """{self} believes that it has the lock and writes the value {wish}."""
+        assert self.token is not None
+        self.phase = WRITING
+        self.send(STORAGE, Write(self.token, self.wish), why_write(self))
+
+    @upon(Written)
+    def on_written(self, sender: str, written: Written) -> None:
+        """{self} learns that the value {wish} is stored and releases the lock."""
+        if self.phase == WRITING and written.token == self.token:
+            self.phase, self.token = IDLE, None
+            self.send(LOCK, Release(written.token), why_release(self))
+
+    @upon(Refused)
+    def on_refused(self, sender: str, refused: Refused) -> None:
+        """{self} learns that its write was rejected and asks for the lock again."""
+        if self.phase == WRITING and refused.token == self.token:
+            self.acquire(why_acquire_again(self, refused))
+
+
+class LockService(Node["Lease"]):
+    """The lock service, which grants leases to one client after the other."""
+
+    chips: ClassVar[tuple[str, ...]] = ("holder",)
+    display: ClassVar[dict[str, str]] = {"queue": "list"}
+    holder: str | None = None
+    queue: list[str] = []
+    last: int = durable(0)
+    given: list[tuple[int, str]] = ghost([])
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts and no longer knows which client has the lock."""
+        if self.mutated("forgets-token"):
+            self.last = 0
+        self.because(why_next_token(self))
+
+    @upon(Acquire)
+    def on_acquire(self, sender: str, acquire: Acquire) -> None:
+        """{self} receives a lock request from {sender}."""
+        if sender not in self.queue:
+            self.queue.append(sender)
+        if self.holder is None or self.holder == sender:
+            self.grant_next_lease()
+            self.because(why_grant_on_request(self))
+        else:
+            self.because(why_wait_in_queue(self, sender, self.holder))
+
+    @upon(Release)
+    def on_release(self, sender: str, release: Release) -> None:
+        """{self} learns that {sender} has released the lock."""
+        if sender != self.holder or release.token != self.last:
+            self.because(why_ignore_release(self, sender))
+            return
+        self.cancel_timer("expiry", why=f"{self.name_of(sender)} has released the lock")
+        self.grant_next_lease()
+        self.because(why_released(self, sender))
+
+    @timeout("expiry", title="lease timeout", countdown=True)
+    def on_lease_timeout(self) -> None:
+        """{self} takes the lock back, because the lease has expired."""
+        old_holder = self.holder
+        self.grant_next_lease()
+        self.because(why_expired(self, old_holder))
+
+    def grant_next_lease(self) -> None:
+        """Grants a lease to the first client in the queue, if there is one."""
+        if not self.queue:
+            self.holder = None
+            return
+        self.holder = self.queue.pop(0)
+        self.last += 1
+        self.given.append((self.last, self.holder))
+        if not self.mutated("no-lease"):
+            self.set_timer("expiry", self.protocol.lease, why=why_set_lease_timer(self))
+        self.send(self.holder, Granted(self.last), why_grant(self, self.holder))
+
+
+class Storage(Node["Lease"]):
+    """The storage, which holds the file and compares fencing tokens."""
+
+    chips: ClassVar[tuple[str, ...]] = ("value", "newest")
+    value: str = durable("v0")
+    newest: int = durable(0)
+    writes: list[tuple[int, str]] = ghost([])
+
+    @upon(Write)
+    def on_write(self, sender: str, write: Write) -> None:
+        """{self} stores the value {value} from {sender}."""
+        is_stale = write.token < self.newest
+        if self.mutated("no-fencing"):
+            is_stale = False
+        if is_stale:
+            why = why_reject_write(self, sender, write)
+            self.because(why)
+            self.send(sender, Refused(write.token, self.newest), why)
+            return
+        self.because(why_accept_write(self, write))
+        self.value, self.newest = write.value, max(self.newest, write.token)
+        self.writes.append((write.token, write.value))
+        self.send(sender, Written(write.token), f"{self.title} has stored the value {write.value}")

@@ -1,0 +1,83 @@
+"""Maekawa: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    MISSING,
+    Cell,
+    Grid,
+    Scene,
+    Status,
+    Waits,
+    display_of,
+    state_view,
+)
+from protocols.services.critical_section import (
+    WAITING,
+    WORDS_MAX_NODES,
+    request_colour,
+    section_notes,
+    section_status,
+)
+
+from .narration import _locks
+from .rules import Peer
+
+if TYPE_CHECKING:
+    from . import Maekawa
+
+
+@display_of(Peer).shown_as
+def peer_shown_as(me: Peer) -> Status:
+    """How many locks a requesting node has, or which node has the lock of an idle node."""
+    status = section_status(me.section, "all locks of its quorum", request_colour(me.title))
+    if status.lasts:
+        return status._replace(detail=f"{len(me.locks)} of {_locks(me)}")
+    if me.lent is None:
+        return status
+    holder = me.name_of(me.lent[1])
+    return Status("locked", f"for {holder}", colour=request_colour(holder))
+
+
+@display_of(Peer).waits_for
+def peer_waits_for(me: Peer) -> Waits | None:
+    """For the missing locks; if its own lock is missing, for the node that has it."""
+    if me.section != WAITING:
+        return None
+    missing = {one for one in me.quorum if one not in me.locks}
+    if me.lent is not None and me.id in missing:
+        missing.add(me.lent[1])
+    what = f"{len(me.quorum) - len(me.locks)} more of {len(me.quorum)} locks"
+    return Waits(what, tuple(one for one in me.others if one in missing))
+
+
+@state_view(
+    "Who holds which lock?", columns="lock of", final="holds the lock", held="queued for it",
+    missing="in its quorum, not held",
+)  # fmt: skip
+def held_locks(protocol: Maekawa, view: Scene) -> Grid:
+    """A row has a cell for each member of the node's quorum."""
+    peers = {one.id: one for one in view.each(Peer)}
+    rows = {
+        node: {lock: _lock_cell(protocol, one, peers[lock]) for lock in one.quorum}
+        for node, one in peers.items()
+    }
+    caption = "A node enters with all locks of its row."
+    if protocol.n > WORDS_MAX_NODES:
+        caption += " “!” marks a lock that its owner has asked back."
+    columns = {node: one.title for node, one in peers.items()}
+    return Grid(rows, columns, notes=section_notes(view, Peer), caption=caption)
+
+
+def _lock_cell(protocol: Maekawa, requester: Peer, owner: Peer) -> Cell:
+    colour, words = request_colour(requester.title), protocol.n <= WORDS_MAX_NODES
+    if owner.id in requester.locks:
+        if owner.asked_back and owner.lent == (requester.stamp, requester.id):
+            return Cell("asked back" if words else "!", colour, FINAL)
+        return Cell("holds" if words else "✓", colour, FINAL)
+    if any(node == requester.id for _, node in owner.queue):
+        return Cell("queued" if words else "Q", colour)
+    return Cell(state=MISSING)

@@ -1,0 +1,148 @@
+"""Multi-Paxos: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable
+from itertools import chain
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    MISSING,
+    Arrow,
+    Cell,
+    Grid,
+    Lasting,
+    Message,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    listed,
+    state_view,
+)
+from protocols.services.paxos_ballots import Vote
+from protocols.services.shortened_lists import all_or_named, listed_or_counted
+
+from .constants import CHOSEN_ROW
+from .rules import ASKING, LEADING, Accepted, Promise, Replica
+
+if TYPE_CHECKING:
+    from . import MultiPaxos
+
+
+@display_of(Promise).in_words
+def promise_in_words(message: Promise, name_of: Callable[[str], str]) -> str:
+    """The reported values in words."""
+    found = [f"command {value} in slot {slot}" for slot, (_, value) in dict(message.votes).items()]
+    votes = f"accepted {listed(found)}" if found else "no accepted command to report"
+    return f"I promise to ignore all ballots below {message.ballot}; I have {votes}"
+
+
+@display_of(Promise).drawn_as
+def promise_drawn_as(message: Promise, sending: Sending) -> Arrow:
+    arrow = Message.drawn_as(message, sending)
+    found = [f"{value} in slot {slot}" for slot, (_, value) in dict(message.votes).items()]
+    reported = found[0] if len(found) == 1 else f"{len(found)} commands"
+    return arrow._replace(label=f"Promise, reports {reported}") if found else arrow
+
+
+@display_of(Accepted).in_words
+def accepted_in_words(message: Accepted, name_of: Callable[[str], str]) -> str:
+    """The missing slot is mentioned only if there is one."""
+    lacks = f"; I do not know the command of slot {message.lacks}" if message.lacks else ""
+    return f"I have accepted your command for slot {message.slot}{lacks}"
+
+
+@display_of(Accepted).drawn_as
+def accepted_drawn_as(message: Accepted, sending: Sending) -> Arrow:
+    arrow = Message.drawn_as(message, sending)
+    lacks = f", lacks slot {message.lacks}" if message.lacks else ""
+    return arrow._replace(label=arrow.label + lacks)
+
+
+@display_of(Replica).shown_as
+def replica_shown_as(me: Replica) -> Status:
+    """The role with its ballot; a follower with a hole in its log cannot execute."""
+    own = f"ballot {me.ballot}"
+    if me.phase == LEADING:
+        return Status("leader", own, Lasting.HOLDING, f"elected with {own}", own)
+    if me.phase == ASKING:
+        promises = f"has {len(me.promises)} of {me.protocol.majority} required promises"
+        return Status("candidate", own, Lasting.WAITING, promises, own)
+    promised = f"ballot {me.promised}" if me.promised else ""
+    if len(me.executed) < len(me.chosen):
+        return Status("blocked", promised, Lasting.WAITING, f"waits for slot {me.known() + 1}")
+    return Status("follower", promised)
+
+
+@display_of(Replica).waits_for
+def replica_waits_for(me: Replica) -> Waits | None:
+    """A replica waits for promises, for votes, or for the value of a missing slot."""
+    needed, have = me.protocol.majority, list(me.promises)
+    slot = min(me.asking_for.keys() - me.chosen.keys(), default=0)
+    if me.phase == LEADING and slot:
+        have = me.accepts[slot]
+    if me.phase == ASKING or slot:
+        silent = tuple(one for one in me.others if one not in have)
+        what = f"votes for slot {slot}" if slot else "promises"
+        return Waits(f"{needed - len(have)} more of {needed} required {what}", silent)
+    missing = f"the command of slot {me.known() + 1}"
+    return Waits(missing) if len(me.chosen) > me.known() else None
+
+
+def newest_leader(replicas: list[Replica]) -> Replica | None:
+    """The leader with the highest ballot; an older one may not know yet that it is replaced."""
+    leading = (one for one in replicas if one.phase == LEADING)
+    return max(leading, key=lambda one: one.ballot, default=None)
+
+
+def _slot_cells(one: Replica) -> dict[int, Cell]:
+    """A command that the replica has learned without accepting it has no ballot."""
+    last = max((*one.accepted, *one.chosen), default=0)
+    cells = dict.fromkeys(range(1, last + 1), Cell(state=MISSING))
+    cells |= {slot: Cell(value, ballot) for slot, (ballot, value) in one.accepted.items()}
+    for slot, value in one.chosen.items():
+        ballots = (ballot for ballot, voted in one.votes.get(slot, ()) if voted == value)
+        cells[slot] = Cell(value, max(ballots, default=None), FINAL)
+    return cells
+
+
+def _all_votes(one: Replica) -> list[tuple[int, Vote]]:
+    return [(slot, vote) for slot, votes in one.votes.items() for vote in votes]
+
+
+def result_of(protocol: MultiPaxos, view: View) -> str:
+    """Who leads, and which live replicas have executed the most commands."""
+    up = view.up(Replica)
+    leader = newest_leader(up)
+    leads = f"{leader.title if leader else 'No live replica'} leads."
+    most = max((one.executed for one in up), key=len, default=[])
+    if not most:
+        return f"{leads} No live replica has executed a command."
+    who = all_or_named([one for one in up if one.executed == most], protocol.n, "replica")
+    return f"{leads} {who} executed {listed_or_counted(most, 'command')}."
+
+
+@state_view(
+    "Which slots are chosen?", columns="slot", colour="ballot {}", final="chosen",
+    held="accepted, outcome not known here", missing="hole",
+)  # fmt: skip
+def slots(protocol: MultiPaxos, view: Scene) -> Grid:
+    """The last row shows each command in the first ballot that has chosen it."""
+    counts = Counter(chain(*view.by_node(Replica, _all_votes).values()))
+    chosen = {slot: Cell(state=MISSING) for slot, _ in counts}
+    moments = {}
+    for (slot, (ballot, value)), count in sorted(counts.items()):
+        if count >= protocol.majority and (slot, value) not in moments:
+            note = f"{value} is chosen in slot {slot}"
+            moments[slot, value] = Cell(value, ballot, FINAL, note)
+            earlier = chosen[slot].text
+            chosen[slot] = Cell(f"{earlier} and {value}" if earlier else value, ballot, FINAL)
+    rows = view.by_node(Replica, _slot_cells) | {CHOSEN_ROW: chosen}
+    rule = f"Chosen: accepted by {protocol.majority} of {protocol.n} replicas in one ballot."
+    caption = rule if chosen else "No replica has accepted a command yet."
+    return Grid(rows, result=CHOSEN_ROW, caption=caption, moments=moments)

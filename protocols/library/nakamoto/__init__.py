@@ -1,0 +1,298 @@
+"""Miners add blocks to a shared ledger, and the chain with the most work is the valid one.
+
+## The idea
+
+A ledger records who has paid whom. In Bitcoin, anyone may join, and no one knows how many
+participants exist. A majority vote of the participants does not work, because one person could
+pretend to be thousands of participants. Nakamoto's answer is proof of work: a miner must solve a
+puzzle before adding a block of payments, and solving the puzzle costs computing power.
+
+## How the miners agree on one chain
+
+Each block names the block before it, so the blocks form a chain. A miner who finds a block sends
+the block to all other nodes. Every miner extends the chain that contains the most work. If two
+chains contain equal work, each miner keeps the chain that arrived first.
+
+Two miners sometimes find a block at almost the same time, and the chain forks into two branches.
+The next block makes one branch longer. The miners on the other branch switch to the longer branch
+and discard their own blocks. A switch to another branch is called a reorganisation.
+
+## Why a payment is never final
+
+An attacker can try to spend the same money twice. The attacker pays a shop in the public chain, and
+secretly mines another chain in which the same money goes to somebody else. If the secret chain gets
+more work than the public chain, the attacker publishes the secret chain. All nodes switch to the
+attacker's chain, and the payment to the shop disappears.
+
+An attacker with less than half of the computing power falls behind in the long run, but may be
+lucky for a while. A shop therefore waits for several blocks before delivering the goods. The number
+of blocks since the payment, including the block of the payment, is the number of confirmations.
+Each further confirmation makes a successful double spend less likely.
+
+## How likely a double spend is
+
+An attacker with 10 % of the computing power succeeds against a shop that waits for six
+confirmations with a probability of 0.059 %. The formula in Nakamoto's paper gives only 0.024 % for
+the same attack, because the paper assumes that the honest miners need exactly their average time.
+Rosenfeld derives the exact formula for a double spend from a negative binomial distribution, and
+the runs on this page follow the exact formula.
+
+## What is simplified here
+
+In every tick, each miner finds a block with a fixed probability, which depends on the miner's share
+of the computing power. In reality, a miner tries the puzzle many times in every second. The shop's
+payment is always in the first block of the public chain.
+
+## What to look for
+
+- A shop can deliver the goods after two confirmations and still lose the payment.
+- If two miners find a block at the same time, the chain has two branches until the next block makes
+  one branch longer.
+- During a network partition, both sides extend their own chain. After the partition heals, the
+  chain with less work is discarded.
+- A selfish miner hides its blocks for a while, so that other miners waste their work. Selfish
+  mining is always profitable with more than a third of the computing power.
+
+## Sources
+
+- S. Nakamoto: Bitcoin: A Peer-to-Peer Electronic Cash System. 2008. https://bitcoin.org/bitcoin.pdf
+- M. Rosenfeld: Analysis of Hashrate-Based Double Spending. arXiv 1402.2009, 2014.
+  https://arxiv.org/abs/1402.2009
+- I. Eyal, E. G. Sirer: Majority Is Not Enough: Bitcoin Mining Is Vulnerable. Financial Cryptography
+  and Data Security, 2014. https://doi.org/10.1007/978-3-662-45472-5_28
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from fractions import Fraction
+from functools import cached_property
+from math import comb
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Mutation,
+    Protocol,
+    Seat,
+    View,
+    Violation,
+    choice,
+    decimal,
+    faults,
+    formula,
+    liveness,
+    param,
+    quantity,
+    safety,
+    switch,
+    witness,
+)
+
+from . import display
+from .constants import ATTACKER, SHOP
+from .presets import PRESETS
+from .rules import DOUBLE, GENESIS, NONE, SELFISH, STOCKED, Attacker, Block, Follower, Miner, Shop
+
+HARD = 4  # the work in an honest block, where the attacker's have 1
+
+
+class Nakamoto(Protocol):
+    """Miners, a shop that is paid, and perhaps an attacker."""
+
+    title = "Nakamoto consensus"
+    family = "Consensus"
+    shelf = 29
+    links = "the network may lose, delay and duplicate messages; a block arrives within a few ticks"
+    faults = frozenset(Fault) - {Fault.TRAITOR}
+    horizon = 3_000
+    roles = (Miner, Attacker, Shop)
+    layout = "clique: Shop"
+    messages = (Block,)
+
+    n: int = param(
+        3, lo=2, hi=10, label="Miners", help="The number of miners, including the attacker."
+    )
+    attack: str = choice(
+        NONE, DOUBLE, SELFISH, label="Attack",
+        help="The attacker tries to spend money twice, or hides its blocks (selfish mining).",
+    )  # fmt: skip
+    q: str = decimal(
+        "0.3", label="Attacker's power",
+        help="The attacker's share of the computing power; the other miners share the rest.",
+    )  # fmt: skip
+    z: int = param(
+        2, lo=1, hi=12, label="Confirmations",
+        help="The shop delivers when the payment has this many confirmations.",
+    )  # fmt: skip
+    easy: bool = switch(
+        False, label="Easy blocks",
+        help="A block of the attacker contains only a quarter of the work of an honest block.",
+    )  # fmt: skip
+    interval: int = param(
+        30, lo=10, hi=60, label="Ticks per block",
+        help="All miners together find one block in this many ticks on average.",
+    )  # fmt: skip
+    blocks: int = param(
+        3, lo=1, hi=60, label="Chain length",
+        help="The run ends when all nodes have the same chain with at least this many blocks.",
+    )  # fmt: skip
+
+    def seats(self) -> list[Seat]:
+        """The shop, and miners a, b, c …; the attacker is the last of them."""
+        honest = "abcdefghij"[: self.n - (self.attack != NONE)]
+        miners = [Seat(one, Miner, f"Miner {one}") for one in honest]
+        attacker = [Seat(ATTACKER, Attacker, "Attacker")] * (self.attack != NONE)
+        return [Seat(SHOP, Shop, "Shop"), *miners, *attacker]
+
+    def odds(self, miner: str) -> int:
+        """A miner finds a block in one of this many ticks, on average; 0 for never."""
+        power = Fraction(self.q) if self.attack != NONE else Fraction(1, self.n)
+        share = power if miner == ATTACKER else (1 - power) / (self.n - 1)
+        times = self.hard if miner == ATTACKER else 1
+        return round(self.interval / share / times) if share else 0
+
+    @property
+    def hard(self) -> int:
+        """The work in an honest block; the easiest block has work 1."""
+        return HARD if self.easy else 1
+
+    def work(self, chain: Sequence[str]) -> int:
+        """The work in a chain: an easy block of the attacker counts 1, an honest block `hard`."""
+        return sum(1 if block[0] == ATTACKER else self.hard for block in chain)
+
+    def beats(self, new: Sequence[str], old: Sequence[str]) -> bool:
+        """Whether a node replaces the old chain by the new one."""
+        if self.mutated("counts-blocks"):
+            return len(new) > len(old)
+        ahead = self.work(new) - self.work(old)
+        if self.mutated("equal-will-do") and ahead == 0:
+            return [*new] != [*old]
+        return ahead > 0
+
+    def confirmations(self, chain: Sequence[str]) -> int:
+        """How many blocks confirm the payment, which is in the first block of an honest chain."""
+        spent = self.attack == DOUBLE and chain[:1] and chain[0][0] == ATTACKER
+        return 0 if spent else len(chain)
+
+    @property
+    def enough(self) -> int:
+        """How many confirmations the shop really waits for."""
+        if self.mutated("counts-from-0"):
+            return max(1, self.z - 1)
+        return self.z
+
+    @cached_property
+    def patience(self) -> int:
+        """The attacker gives up this far behind: it catches up in fewer than 1 of 1,000 runs."""
+        q = Fraction(self.q)
+        return (
+            next((k for k in range(1, 60) if (q / (1 - q)) ** k < Fraction(1, 1_000)), 60)
+            if q < 1
+            else 60
+        )
+
+    def tolerates(self) -> Budget:
+        """All miners but one may crash, in any network; a double spend is never excluded."""
+        few = "A double spend can always succeed; more confirmations only make it less likely."
+        free = self.faults - faults(Fault.CRASH)
+        nothing = few if self.attack == DOUBLE else ""
+        return Budget(self.n - 1, faults(Fault.CRASH), free, nothing=nothing)
+
+    @formula(
+        "paid", "1 − Σ P(k)·(1 − (q/p)ᶻ⁻ᵏ), k = 0 … z", unit="share breaking",
+        source="Rosenfeld 2014: exact, with a negative binomial P", exact=False, over="z",
+        about="The attacker starts with one secret block and has the share q = 1 − p of the "
+        "computing power; the shop waits for z confirmations", given="attack=double-spend",
+    )  # fmt: skip
+    def undone(self) -> float | None:
+        """The probability that the attacker's chain ever wins after z confirmations."""
+        q = float(self.q)
+        if self.easy or q >= 1:
+            return None
+        p, z = 1 - q, self.z
+        lost = (1 - min(1, q / p) ** (z - k) for k in range(z + 1))
+        return 1 - sum(comb(k + z - 1, k) * p**z * q**k * one for k, one in enumerate(lost))
+
+    @safety("A shop that has delivered the goods keeps the payment", title="Payment finality")
+    def paid(self, view: View) -> str | None:
+        """Not guaranteed: an attacker may always be lucky."""
+        shop = view.get(SHOP, Shop)
+        if shop.goods == STOCKED or shop.confirmations:
+            return None
+        said = "The shop has delivered the goods, but its chain no longer contains the payment."
+        cells = {shop.chain[0]: "spends the shop's money elsewhere"}
+        return Violation(said, f"{SHOP}.goods", f"{SHOP}.confirmations", cells=cells)
+
+    @safety(
+        "An honest node replaces its chain only by a chain with more work",
+        title="Most-work rule",
+    )
+    def more_work(self, view: View) -> str | None:
+        """Otherwise, two chains with equal work could replace each other again and again."""
+        honest = (one for one in view.each(Follower) if one.id != ATTACKER)
+        odd = next((one for one in honest if one.swap), None)
+        if not odd:
+            return None
+        old, new = odd.swap.split(" for ")
+        chains = f"the chain of block {old} by the chain of block {new}"
+        said = f"{odd.title} has replaced {chains}, which does not contain more work."
+        return Violation(said, cells={old: "", new: f"replaces {old} without more work"})
+
+    @safety(
+        "The shop delivers only after the required number of confirmations",
+        title="Confirmation rule",
+    )
+    def confirmed(self, view: View) -> str | None:
+        """A payment that is in no block has no confirmation."""
+        shop = view.get(SHOP, Shop)
+        if shop.goods == STOCKED or shop.confirmed >= self.z:
+            return None
+        seen = quantity(shop.confirmed, "confirmation")
+        return f"The shop has delivered after {seen}, but {self.z} are required."
+
+    @liveness(
+        "All live nodes have the same chain of the required length, and none of them hides a block",
+        title="Convergence", ends=True,
+    )  # fmt: skip
+    def one_chain(self, view: View) -> str | None:
+        """The run ends here, although the miners would go on."""
+        up = view.up(Follower)
+        if not up:
+            return "All nodes are down."
+        tips = {one.chain[-1] if one.chain else GENESIS for one in up}
+        hiding = any(one.secret for one in view.up(Attacker))
+        if len(tips) != 1:
+            return f"The chains of the nodes end in different blocks: {', '.join(sorted(tips))}."
+        if len(up[0].chain) < self.blocks:
+            return f"The chain has fewer than {quantity(self.blocks, 'block')}."
+        return "The attacker still hides a block." if hiding else None
+
+    @witness(
+        "A situation to look for: a node discards some of its blocks and switches to another chain",
+        title="Reorganisation",
+    )
+    def reorganised(self, view: View) -> str | None:
+        """It happens when another chain has more work."""
+        honest = (one for one in view.each(Follower) if one.id != ATTACKER)
+        odd = max(honest, key=lambda one: one.gave_up)
+        return (
+            f"{odd.title} has discarded {quantity(odd.gave_up, 'block')}." if odd.gave_up else None
+        )
+
+    mutations = {
+        "equal-will-do": Mutation("Nodes switch to another chain with equal work", "The attacker "
+            "can then take back a payment with only as much work as the public chain.",
+            ("more_work",)),
+        "counts-blocks": Mutation("Nodes count blocks instead of work", "A chain of many easy "
+            "blocks can replace a chain with more work.", ("more_work",)),
+        "counts-from-0": Mutation("The shop counts confirmations from 0", "The shop delivers the "
+            "goods one confirmation too early.", ("confirmed",)),
+    }  # fmt: skip
+
+    free_play = FreePlay("interval=15&seed=10")
+
+    result_of = display.result_of
+    block_tree = display.block_tree
+    presets = PRESETS

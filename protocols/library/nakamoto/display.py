@@ -1,0 +1,161 @@
+"""Nakamoto consensus: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable
+from itertools import pairwise
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    GONE,
+    HELD,
+    Arrow,
+    Cell,
+    Lasting,
+    Message,
+    Scene,
+    Sending,
+    Status,
+    Tree,
+    View,
+    Waits,
+    display_of,
+    quantity,
+    state_view,
+)
+from protocols.services.shortened_lists import nodes_with_verb
+
+from .constants import ATTACKER, SHOP
+from .rules import (
+    DELIVERED,
+    DOUBLE,
+    GENESIS,
+    SELFISH,
+    STOCKED,
+    Attacker,
+    Block,
+    Follower,
+    Miner,
+    Shop,
+)
+
+if TYPE_CHECKING:
+    from . import Nakamoto
+
+
+@display_of(Block).in_words
+def block_in_words(message: Block, name_of: Callable[[str], str]) -> str:
+    parent = "the genesis block" if message.parent == GENESIS else f"block {message.parent}"
+    return f"Block {message.block} extends {parent}"
+
+
+@display_of(Block).drawn_as
+def block_drawn_as(message: Block, sending: Sending) -> Arrow:
+    return Message.drawn_as(message, sending)._replace(colour=_side(message.block))
+
+
+def _side(block: str) -> str:
+    return "attacker" if block[0] == ATTACKER else "honest miners"
+
+
+@display_of(Shop).shown_as
+def shop_shown_as(me: Shop) -> Status:
+    """Whether the goods are delivered, and whether the chain still contains the payment."""
+    if me.goods == DELIVERED:
+        return Status("delivered", "paid" if me.confirmations else "payment lost")
+    reason = f"needs {quantity(me.protocol.enough, 'confirmation')}"
+    return Status("waiting", quantity(me.confirmations, "block"), Lasting.WAITING, reason)
+
+
+@display_of(Shop).waits_for
+def shop_waits_for(me: Shop) -> Waits | None:
+    """For the confirmations that are missing."""
+    missing = me.protocol.enough - me.confirmations
+    return Waits(quantity(missing, "more confirmation")) if me.goods == STOCKED else None
+
+
+@display_of(Miner).shown_as
+def miner_shown_as(me: Miner) -> Status:
+    """The block that this miner tries to extend."""
+    if not me.protocol.odds(me.id):
+        return Status("idle")
+    if not me.chain:
+        return Status("mining", f"on {GENESIS}")
+    return Status("mining", f"on {me.chain[-1]}", colour=_side(me.chain[-1]))
+
+
+@display_of(Attacker).shown_as
+def attacker_shown_as(me: Attacker) -> Status:
+    """How many blocks are secret. During an attack, the attacker extends its own chain."""
+    if hidden := len(me.own) - me.shown:
+        blocks, colour = quantity(hidden, "block"), _side(me.own[-1])
+        return Status("hiding", blocks, Lasting.HOLDING, "keeps a secret chain", colour)
+    if me.own and not me.over and me.protocol.odds(me.id):
+        return Status("mining", f"on {me.own[-1]}", colour=_side(me.own[-1]))
+    return miner_shown_as(me)
+
+
+def result_of(protocol: Nakamoto, view: View) -> str:
+    """What the attack has achieved in the shop's chain; without one, what a fork has cost."""
+    shop = view.get(SHOP, Shop)
+    if not shop.chain:
+        return "The shop has received no block."
+    blocks = quantity(len(shop.chain), "block")
+    if protocol.attack == SELFISH:
+        won = sum(block[0] == ATTACKER for block in shop.chain)
+        return f"The attacker has mined {won} of {blocks} in the shop's chain."
+    if protocol.attack == DOUBLE:
+        confirmations = quantity(shop.confirmations, "confirmation")
+        if shop.goods == STOCKED:
+            return f"The shop has not delivered: the payment has {confirmations}."
+        return f"The shop has delivered and keeps the payment, with {confirmations}."
+    most = max(one.gave_up for one in view.each(Miner))
+    said = f"The shop's chain has {blocks}."
+    if not most:
+        return said
+    who = nodes_with_verb([one for one in view.each(Miner) if one.gave_up == most])
+    return f"{said} {who} discarded {quantity(most, 'block')} after a fork."
+
+
+@state_view(
+    "Which chain wins?",
+    keep=GONE,
+    final="in every node's chain",
+    held="not in every chain",
+    gone="abandoned",
+)
+def block_tree(protocol: Nakamoto, view: Scene) -> Tree:
+    """Under a block stand the nodes whose chains end there."""
+    chains = {one.title: [GENESIS, *one.chain] for one in view.each(Follower)}
+    own = [[GENESIS, *one.own] for one in view.each(Attacker)]
+    secret = {block for one in view.each(Attacker) for block in one.own[one.shown :]}
+    agreed = set.intersection(*map(set, chains.values()))
+    parents = {b: parent for chain in (*chains.values(), *own) for parent, b in pairwise(chain)}
+    tips = defaultdict(list)
+    for title, chain in chains.items():
+        tips[chain[-1]].append(title)
+    rows: dict[str, tuple[str | None, Cell, tuple[()]]] = {
+        GENESIS: (None, Cell(GENESIS, state=FINAL), ())
+    }
+    for block, parent in parents.items():
+        notes = tips[block]
+        if len(notes) > 2:
+            notes = ["all nodes" if len(notes) == len(chains) else f"{len(notes)} nodes"]
+        if protocol.attack == DOUBLE and parent == GENESIS and protocol.confirmations([block]):
+            notes = ["payment", *notes]
+        note = "secret" if block in secret else "; ".join(notes)
+        rows[block] = (
+            parent,
+            Cell(block, _side(block), FINAL if block in agreed else HELD, note),
+            (),
+        )
+    shop = view.get(SHOP, Shop)
+    if shop.goods == DELIVERED and not shop.confirmations:
+        blocks = (got.message for got in view.received(SHOP))
+        for first in [one.blocks[0] for one in blocks if isinstance(one, Block)]:
+            rows.setdefault(first, (GENESIS, Cell(first, _side(first), GONE, "payment lost"), ()))
+    return Tree(
+        rows, caption="Nodes should follow the chain with most work; each is named at its tip."
+    )

@@ -1,0 +1,217 @@
+"""Nakamoto consensus: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, ClassVar
+
+from protocols.kernel import (
+    Explanation,
+    Message,
+    Node,
+    durable,
+    ghost,
+    recovered,
+    started,
+    timeout,
+    upon,
+)
+
+from .constants import _discarded
+from .narration import (
+    why_accept_block,
+    why_deliver_goods,
+    why_first_secret_block,
+    why_give_up,
+    why_keep_chain,
+    why_keep_lead,
+    why_keep_secret,
+    why_keep_secret_despite,
+    why_mine,
+    why_publish_block,
+    why_reveal,
+    why_take_payment_back,
+    why_win_tie,
+)
+
+if TYPE_CHECKING:
+    from . import Nakamoto
+
+NONE, DOUBLE, SELFISH = "none", "double-spend", "selfish"
+STOCKED, DELIVERED = "in the shop", "delivered"
+GENESIS = "genesis"  # the first block, which every chain extends
+
+
+class Block(Message, label="Block {block}, after {parent}"):
+    """A miner sends a new block, with all earlier blocks of its chain, to all other nodes."""
+
+    block: str
+    parent: str
+    finder: str
+    blocks: tuple[str, ...]
+
+
+class Follower(Node["Nakamoto"]):
+    """Follows the chain with the most work."""
+
+    chips: ClassVar[tuple[str, ...]] = ("tip",)
+    chain: list[str] = durable([])
+    tip: str = durable("")
+    gave_up: int = durable(0)
+    swap: str = ghost("")
+
+    @upon(Block)
+    def on_block(self, sender: str, block: Block) -> None:
+        """{self} receives block {block} and does not change its chain."""
+        if self.protocol.beats(block.blocks, self.chain):
+            self.because(why_accept_block(self, block))
+            self.follow(block.blocks)
+        else:
+            self.because(why_keep_chain(self, block))
+
+    def follow(self, chain: Sequence[str]) -> None:
+        """Replaces the chain, and records for the properties what the node has discarded."""
+        discarded = _discarded(self.chain, chain)
+        if discarded and self.protocol.work(chain) <= self.protocol.work(self.chain):
+            self.swap = f"{self.chain[-1]} for {chain[-1]}"
+        self.gave_up = max(self.gave_up, len(discarded))
+        self.chain, self.tip = list(chain), _tail(chain)
+
+
+class Shop(Follower):
+    """The shop is paid in the first block, and delivers the goods after enough confirmations."""
+
+    chips = ("goods", "confirmations")
+    confirmations: int = durable(0)
+    goods: str = durable(STOCKED)
+    confirmed: int = ghost(0)
+
+    @upon(Block)
+    def on_block(self, sender: str, block: Block) -> None:
+        """{self} receives block {block} and does not change its chain."""
+        super().on_block(sender, block)
+        self.confirmations = self.protocol.confirmations(self.chain)
+        if self.goods == STOCKED and self.confirmations >= self.protocol.enough:
+            self.goods, self.confirmed = DELIVERED, self.confirmations
+            self.because(why_deliver_goods(self))
+
+
+class Miner(Follower):
+    """A miner tries to find the next block of its chain."""
+
+    found: int = durable(0)
+
+    @started
+    @recovered
+    def mine(self) -> None:
+        """{self} starts mining."""
+        if odds := self.protocol.odds(self.id):
+            self.set_chance("block", odds, why=why_mine(self, odds))
+
+    @timeout("block", title="mining timer")
+    def on_block_found(self) -> None:
+        """{self} finds a block."""
+        block = self.next_block()
+        self.follow([*self.chain, block])
+        self.publish(self.chain, why_publish_block(self, block))
+        self.narrate(f"{self.title} finds block {block}.")
+        self.mine()
+
+    def next_block(self) -> str:
+        """The name of the block that this miner has just found."""
+        self.found += 1
+        return f"{self.id}{self.found}"
+
+    def publish(self, chain: Sequence[str], why: Explanation) -> None:
+        """Sends the last block to all miners and to the shop."""
+        parent = chain[-2] if len(chain) > 1 else GENESIS
+        self.broadcast(Block(chain[-1], parent, chain[-1][0], tuple(chain)), why)
+
+
+class Attacker(Miner):
+    """The attacker keeps its blocks secret until the other nodes will accept them."""
+
+    chips = ("secret",)
+    own: list[str] = durable([])
+    shown: int = durable(0)
+    secret: str = durable("")
+    over: bool = durable(False)
+
+    @started
+    def on_start(self) -> None:
+        """{self} starts mining."""
+        if self.protocol.attack == DOUBLE:
+            self.set_own_chain([self.next_block()], published=0)
+            self.because(why_first_secret_block(self))
+        self.mine()
+
+    @upon(Block)
+    def on_block(self, sender: str, block: Block) -> None:
+        """{self} receives block {block}."""
+        old_length = len(self.chain)
+        super().on_block(sender, block)
+        if self.over:
+            return
+        if self.protocol.attack == DOUBLE:
+            self.because(why_keep_secret_despite(self, block))
+            self.try_double_spend()
+        elif len(self.chain) > old_length:
+            self.answer_public_block()
+
+    @timeout("block", title="mining timer")
+    def on_block_found(self) -> None:
+        """{self} finds a block and keeps the block secret."""
+        if self.over:
+            super().on_block_found()
+            return
+        was_tied = self.shown == len(self.own) and self.own != self.chain
+        self.set_own_chain([*self.own, self.next_block()], published=self.shown)
+        if self.protocol.attack == DOUBLE:
+            self.because(why_keep_secret(self))
+            self.try_double_spend()
+        elif was_tied:
+            self.reveal(len(self.own), why_win_tie())
+        else:
+            self.because(why_keep_lead(self))
+        self.mine()
+
+    def try_double_spend(self) -> None:
+        """Publishes a chain with more work after the shop has delivered, or gives up."""
+        behind = self.protocol.work(self.chain) - self.protocol.work(self.own)
+        has_delivered = self.protocol.confirmations(self.chain) >= self.protocol.enough
+        if has_delivered and self.protocol.beats(self.own, self.chain):
+            self.over = True
+            self.reveal(len(self.own), why_take_payment_back())
+        elif behind >= self.protocol.patience:
+            self.over = True
+            self.set_own_chain([], published=0)
+            self.because(why_give_up(self, behind))
+
+    def answer_public_block(self) -> None:
+        """Selfish mining: publishes just enough to make the other miners waste their work."""
+        lead = len(self.own) - len(self.chain)
+        if lead < 0:
+            self.set_own_chain(self.chain, published=len(self.chain))
+        elif lead <= 1:
+            self.reveal(len(self.own), why_reveal(lead))
+        else:
+            self.reveal(len(self.chain), why_reveal(lead))
+
+    def reveal(self, count: int, why: Explanation) -> None:
+        """Publishes the first `count` blocks of the attacker's chain."""
+        self.set_own_chain(self.own, published=count)
+        revealed = self.own[:count]
+        self.publish(revealed, why)
+        self.because(why)
+        self.narrate(f"{self.title} publishes its chain up to block {revealed[-1]}.")
+        if self.protocol.beats(revealed, self.chain):
+            self.follow(revealed)
+
+    def set_own_chain(self, chain: Sequence[str], published: int) -> None:
+        """The other nodes know the first `published` blocks of the chain."""
+        self.own, self.shown, self.secret = list(chain), published, _tail(chain[published:])
+
+
+def _tail(chain: Sequence[str]) -> str:
+    """The last blocks, in the order of the chain."""
+    return ".".join(chain) if len(chain) < 4 else f"…{chain[-2]}.{chain[-1]}"

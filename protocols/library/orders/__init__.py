@@ -1,0 +1,354 @@
+"""Several services fill an order together, and undo their steps if one of them fails.
+
+## The idea
+
+An order needs several services. User Service checks the customer, Product Service takes the items
+from stock, and Payment Service charges the card. Each service has its own database, so no single
+transaction can cover all three. A program that simply calls one service after the other fails if an
+answer is lost, if the second item is sold out, or if two customers want the last item.
+
+The solution is a saga: a sequence of local transactions, one in each service. Order Service is the
+orchestrator: it tells each service which step to do. If one step fails, Order Service undoes the
+earlier steps with compensating transactions, such as a refund.
+
+## An order, step by step
+
+- Order Service stores the new order and asks User Service whether the customer is active.
+- Order Service asks Product Service to reserve each item.
+- Order Service asks Payment Service to charge the card.
+- Product Service marks the reserved items as sold, and the client learns that the order is
+  confirmed.
+- If a step fails, Payment Service refunds the customer, and Product Service returns the reserved
+  items to stock.
+
+## Four precautions
+
+- Compensation: Order Service repeats each compensation until the called service acknowledges the
+  request. A cancelled order can reserve nothing more, even if an old request arrives late. A
+  reservation that is never confirmed expires.
+- Idempotency key: every request carries the number of its order, so a service recognises a repeated
+  request and does the step only once. Without an idempotency key, Order Service cannot safely
+  repeat a request.
+- Conditional update: Product Service checks and reduces the stock in one step. Without conditional
+  updates, two orders can read the same stock and both take the last item.
+- Circuit breaker: after several failures in a row, Order Service stops calling the failing service
+  for some time. After this pause, one test call decides whether normal calls resume.
+
+A circuit breaker saves time, but does not protect the stock. Compensation, idempotency keys and
+conditional updates keep the stock correct.
+
+## What it costs
+
+A saga is not isolated: other customers can see that items are reserved for an order that is later
+cancelled. Every step that changes data needs a compensation, and Order Service must store each step
+before it calls another service.
+
+## What to look for
+
+- Drop an answer instead of a request: the called service has done its step, but Order Service does
+  not know that.
+- With compensation, idempotency keys and conditional updates on, no lost, late or duplicated
+  message and no crash makes the stock wrong.
+- Without compensation or idempotency keys, items can disappear from stock.
+- Without conditional updates, the last item can be sold twice.
+- Order c1 belongs to Client 1. If Client 1 orders again and Order Service does not recognise the
+  repeated order, the second order is called c1.2.
+
+## Sources
+
+- C. Richardson: Microservices Patterns. Manning, 2018. Sagas, orchestration.
+  https://www.manning.com/books/microservices-patterns
+- M. Nygard: Release It!, 2nd edition. Pragmatic Bookshelf, 2018. Timeouts, circuit breaker.
+  https://pragprog.com/titles/mnee2/release-it-second-edition/
+- P. Helland: Idempotence Is Not a Medical Condition. ACM Queue 10(4), 2012.
+  https://doi.org/10.1145/2181796.2187821
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from functools import cached_property
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Protocol,
+    Seat,
+    View,
+    Violation,
+    choice,
+    faults,
+    liveness,
+    param,
+    safety,
+    switch,
+)
+from protocols.services.saga import CONFIRMED, PENDING
+
+from . import display
+from .constants import STOCK
+from .presets import PRESETS
+from .rules import (
+    Client,
+    Confirm,
+    CreateOrder,
+    Gateway,
+    GetProduct,
+    GetUser,
+    Notification,
+    Notify,
+    Ok,
+    Order,
+    Pay,
+    Payment,
+    Product,
+    Refused,
+    Release,
+    Reply,
+    Reserve,
+    User,
+)
+
+
+class Orders(Protocol):
+    """Orders that several services fill together; each precaution can be switched off."""
+
+    title = "Order services"
+    family = "Services"
+    shelf = 94
+    links = "may lose, delay and duplicate messages; services keep their databases on disk"
+    faults = frozenset(Fault) - faults(Fault.TRAITOR, Fault.OVERTAKE)
+    roles = (Client, Gateway, Order, User, Product, Payment, Notification)
+    layout = "layers: Client / Gateway / Order / User Product Payment Notification"
+    steadfast = ("confirm", "refund", "release")
+    messages = (
+        CreateOrder, Reply, GetUser, GetProduct, Reserve, Confirm, Release, Pay, Ok, Refused,
+        Notify,
+    )  # fmt: skip
+
+    a: int = param(
+        5,
+        lo=0,
+        hi=9,
+        label="Stock of item A",
+        help="Product Service starts with this many of item A.",
+    )
+    b: int = param(
+        5,
+        lo=0,
+        hi=9,
+        label="Stock of item B",
+        help="Product Service starts with this many of item B.",
+    )
+    basket: str = choice(
+        "2A-1B",
+        "1A",
+        label="Basket",
+        help="What each client orders; “2A-1B” means two of item A and one of item B.",
+    )
+    orders: int = param(
+        1, lo=1, hi=5, label="Orders", help="This many clients place one order each."
+    )
+    gap: int = param(
+        0,
+        lo=0,
+        hi=40,
+        label="Time between orders",
+        help="Each client places its order this many ticks after the client before.",
+    )
+    compensation: bool = switch(
+        True,
+        label="Compensation",
+        help="If a step fails, Order Service undoes the earlier steps, and reserved items return "
+        "to stock.",
+    )
+    key: bool = switch(
+        True,
+        label="Idempotency key",
+        help="Services recognise a repeated request by its order number and process it only once.",
+    )
+    conditional: bool = switch(
+        True,
+        label="Conditional update",
+        help="Product Service checks and reduces the stock in one step.",
+    )
+    reads: bool = switch(
+        False,
+        label="Read stock first",
+        help="Order Service always reads the stock before it reserves items, not only when "
+        "“Conditional update” is off.",
+    )
+    breaker: bool = switch(
+        True,
+        label="Circuit breaker",
+        help="After several failures in a row, Order Service stops calling a service for a while.",
+    )
+    threshold: int = param(
+        3,
+        lo=1,
+        hi=9,
+        label="Breaker threshold (T)",
+        help="A circuit breaker opens after this many failed calls in a row.",
+    )
+    rest: int = param(
+        10,
+        lo=1,
+        hi=99,
+        label="Breaker cool-down (D)",
+        help="An open circuit breaker blocks all calls to its service for this many ticks.",
+    )
+    payment: bool = switch(
+        True,
+        label="Payment",
+        help="The order also includes a payment and an email to the customer.",
+    )
+    declined: bool = switch(False, label="Card declined", help="The bank declines every card.")
+    inactive: bool = switch(
+        False,
+        label="Customer inactive",
+        help="User Service reports every customer as inactive, so no order is accepted.",
+    )
+    timeout: int = param(
+        5,
+        lo=3,
+        hi=60,
+        label="Service timeout",
+        help="Order Service waits this many ticks for the answer of another service.",
+    )
+    tries: int = param(
+        2,
+        lo=1,
+        hi=5,
+        label="Calls per step",
+        help="Order Service sends the request for a step at most this many times; without "
+        "idempotency keys it sends each request only once.",
+    )
+    expiry: int = param(
+        60,
+        lo=5,
+        hi=300,
+        label="Reservation time",
+        help="Reserved items return to stock after this many ticks without a confirmation.",
+    )
+    asks: int = param(
+        2,
+        lo=1,
+        hi=5,
+        label="Client attempts",
+        help="A client places its order at most this many times.",
+    )
+    patience: int = param(
+        40,
+        lo=10,
+        hi=200,
+        label="Client timeout",
+        help="A client places its order again after this many ticks without a result.",
+    )
+
+    def seats(self) -> list[Seat]:
+        shelf = {"shelf": {"A": self.a, "B": self.b}}
+        starts = [{"start": 1 + i * self.gap} for i in range(self.orders)]
+        clients = [Seat(f"c{i}", Client, f"Client {i}", one) for i, one in enumerate(starts, 1)]
+        services = [
+            Seat(
+                role.__name__.lower(),
+                role,
+                "Gateway" if role is Gateway else f"{role.__name__} Service",
+                shelf if role is Product else {},
+            )
+            for role in self.roles[1 : 7 if self.payment else 5]
+        ]
+        return clients + services
+
+    def tolerates(self) -> Budget:
+        """With the first three precautions on, any fault; with one of them off, none."""
+        if not (self.compensation and self.key and self.conditional):
+            return Budget(
+                nothing="Compensation, idempotency key or conditional update is off, so nothing is "
+                "guaranteed."
+            )
+        return Budget(len(self.places), faults(Fault.CRASH), self.faults - faults(Fault.CRASH))
+
+    def undoing(self, done: list[str]) -> list[str]:
+        reserved = any(one.startswith("reserve") for one in done)
+        return ["refund"] * ("pay" in done) + ["release"] * reserved
+
+    @cached_property
+    def items(self) -> dict[str, int]:
+        return {part[1]: int(part[0]) for part in self.basket.split("-")}
+
+    @cached_property
+    def path(self) -> list[str]:
+        """The steps forward; without the conditional update Order reads each stock first."""
+        verbs = ("read", "reserve") if self.reads or not self.conditional else ("reserve",)
+        items = [f"{verb} {sku}" for sku in self.items for verb in verbs]
+        return ["user", *items, *["pay"][: self.payment], *["confirm"][: self.compensation]]
+
+    @safety("The stock of an item never falls below zero", title="Non-negative stock")
+    def never_below_zero(self, view: View) -> str | None:
+        shelf = view.get("product", Product).shelf
+        for sku, count in shelf.items():
+            if count < 0:
+                cells = {(STOCK, sku): f"Item {sku} is oversold"}
+                return Violation(f"The stock of item {sku} is {count}.", cells=cells)
+        return None
+
+    @safety(
+        "Each client has at most one confirmed order, with exactly the items that the client "
+        "ordered",
+        title="At-most-once order",
+    )
+    def once(self, view: View) -> str | None:
+        good, gone = self.confirmed(view), view.get("product", Product).gone
+        if len({one[:2] for one in good}) < len(good):
+            said = f"One client has several confirmed orders, among {', '.join(good)}."
+            counts = Counter(one[:2] for one in good)
+            cells = {(f"Order {one}", "status"): "" for one in good if counts[one[:2]] > 1}
+            return Violation(said, cells=cells)
+        for one in good:
+            for sku, count in self.items.items():
+                if gone.get((one, sku)) != count:
+                    cells = {(f"Order {one}", sku): f"asked for {count} of item {sku}"}
+                    said = f"Order {one} has received the wrong number of items."
+                    return Violation(said, cells=cells)
+        return None
+
+    @safety(
+        "Once the system is idle and no order is pending, only confirmed orders have taken stock "
+        "or money, and no order has taken another amount than its price",
+        title="Atomicity",
+    )
+    def belongs(self, view: View) -> str | None:
+        order, good = view.get("order", Order), self.confirmed(view)
+        if not view.idle or PENDING in order.status.values():
+            return None
+        gone = view.get("product", Product).gone
+        if one := min({one for one, _ in gone} - {*good}, default=""):
+            said = f"Order {one} is not confirmed, but its items have left the stock."
+            cells = {(f"Order {one}", sku): "" for sku in self.items if (one, sku) in gone}
+            cells[f"Order {one}", "status"] = f"{order.status[one]}, but keeps its items"
+            return Violation(said, cells=cells)
+        for one, cents in (pair for each in view.each(Payment) for pair in each.taken.items()):
+            if one not in good or cents != order.cents[one]:
+                said = f"The customer has paid the wrong amount for order {one}."
+                return Violation(said, cells={(f"Order {one}", "pay"): "wrong amount paid"})
+        return None
+
+    @liveness(
+        "Every order ends, and every client learns the result or gives up", title="Termination"
+    )
+    def ends(self, view: View) -> str | None:
+        status = view.get("order", Order).status.items()
+        left = [f"order {order} is pending" for order, status in status if status == PENDING]
+        left += [f"{one.title} has no result" for one in view.each(Client) if not one.told]
+        return f"Not finished: {', '.join(left)}." if left else None
+
+    def confirmed(self, view: View) -> list[str]:
+        return [one for one, end in view.get("order", Order).status.items() if end == CONFIRMED]
+
+    free_play = FreePlay()
+
+    result_of = display.result_of
+    books = display.books
+    presets = PRESETS

@@ -1,0 +1,3 @@
+"""Order services: constants that several of its files use."""
+
+STOCK = "In stock"  # the last row of the view

@@ -1,0 +1,116 @@
+"""Order services: the sentences for its steps. None of them decides anything."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation, quantity
+from protocols.services.idempotence_reason import ONCE
+from protocols.services.saga import BARE, CONFIRMED, ENDS, UNDO
+
+if TYPE_CHECKING:
+    from .rules import Client, Gateway, Order, Payment, Product, Reserve, User
+
+ROUTE = "Richardson 2018, API gateway: clients reach all services through one entry point"
+REPLY = "Richardson 2018, saga: a service does its step and sends the orchestrator the result"
+EXPIRY = (
+    "an unconfirmed reservation expires, so that an unfinished order cannot block stock forever"
+)
+ATOMIC = "a conditional update reduces the stock only if enough items are left"
+BLIND = "a plain update reduces the stock without checking whether enough items are left"
+
+
+def why_give_up(me: Client) -> Explanation:
+    requests = quantity(me.asked, "request")
+    return Explanation(narration=f"{me.title} gives up after {requests} without a result.")
+
+
+def why_place_order(me: Client) -> Explanation:
+    if me.asked == 1:
+        return Explanation(f"{me.title} has not placed its order yet", ROUTE)
+    rule = ONCE if me.protocol.key else ROUTE
+    return Explanation(f"{me.title} has received no result for its order", rule)
+
+
+def why_wait_for_result(me: Client) -> str:
+    return f"{me.title} orders again if no result arrives"
+
+
+def why_forward(me: Gateway, sender: str, to: str) -> Explanation:
+    what, receiver = "result" if sender == "order" else "order", me.name_of(to)
+    narration = f"{me.title} forwards the {what} from {me.name_of(sender)} to {receiver}."
+    return Explanation(f"the {what} is for {receiver}", ROUTE, narration)
+
+
+def why_repeat_reply(me: Order, order: str) -> Explanation:
+    return Explanation(f"order {order} is already {me.status[order]}", ONCE)
+
+
+def why_half_open(me: Order, service: str) -> Explanation:
+    name = me.name_of(service)
+    test = f"the next call tests whether {name} works again"
+    return Explanation(narration=f"The circuit breaker for {name} becomes half-open: {test}.")
+
+
+def why_reply(me: Order, order: str, why: str) -> Explanation:
+    is_done_or_undone = me.status[order] == CONFIRMED or me.protocol.compensation
+    return Explanation(why, ENDS if is_done_or_undone else BARE)
+
+
+def why_answer_about_customer(me: User, order: str) -> Explanation:
+    state = "inactive" if me.protocol.inactive else "active"
+    return Explanation(f"the customer of order {order} is {state}", REPLY)
+
+
+def why_already_reserved(ask: Reserve) -> Explanation:
+    return Explanation(f"order {ask.order} has already reserved item {ask.sku}", ONCE)
+
+
+def why_refuse_closed_order(ask: Reserve) -> Explanation:
+    return Explanation(f"order {ask.order} is closed and may reserve nothing", ONCE)
+
+
+def why_out_of_stock(ask: Reserve, left: int) -> Explanation:
+    why = f"order {ask.order} needs {ask.quantity} of item {ask.sku}, but the stock is {left}"
+    return Explanation(why, ATOMIC)
+
+
+def why_reserve(me: Product, ask: Reserve, before: int) -> Explanation:
+    why = f"the stock of item {ask.sku} changes from {before} to {me.shelf[ask.sku]}"
+    return Explanation(why, ATOMIC if me.protocol.conditional else BLIND)
+
+
+def why_wait_for_confirm(order: str) -> str:
+    return f"the items return to stock if order {order} is not confirmed"
+
+
+def why_sell(order: str) -> Explanation:
+    return Explanation(f"the items of order {order} were still reserved", REPLY)
+
+
+def why_not_sell(order: str) -> Explanation:
+    return Explanation(f"the reservation of order {order} has expired", REPLY)
+
+
+def why_release(order: str, count: int) -> Explanation:
+    items = quantity(count, "item") if count else "no items"
+    return Explanation(f"{items} of order {order} returned to stock, and the order is closed", UNDO)
+
+
+def why_expire(me: Product, order: str, count: int) -> Explanation:
+    items, ticks = quantity(count, "item"), me.protocol.expiry
+    return Explanation(f"{items} of order {order} stayed unconfirmed for {ticks} ticks", EXPIRY)
+
+
+def why_already_paid(me: Payment, order: str) -> Explanation:
+    why = f"the customer has already paid {me.taken[order]} cents for order {order}"
+    return Explanation(why, ONCE)
+
+
+def why_paid(me: Payment, order: str) -> Explanation:
+    return Explanation(f"the customer has paid {me.taken[order]} cents for order {order}", REPLY)
+
+
+def why_refund(order: str, cents: int) -> Explanation:
+    why = f"{cents} cents of order {order} are refunded, and the order is closed"
+    return Explanation(why, UNDO)

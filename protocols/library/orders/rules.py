@@ -1,0 +1,397 @@
+"""Order services: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Message, Node, durable, recovered, started, timeout, upon
+from protocols.services import saga
+from protocols.services.saga import CONFIRMED, ENDS, FAILED, PENDING, Orchestrator
+
+from .narration import (
+    REPLY,
+    why_already_paid,
+    why_already_reserved,
+    why_answer_about_customer,
+    why_expire,
+    why_forward,
+    why_give_up,
+    why_half_open,
+    why_not_sell,
+    why_out_of_stock,
+    why_paid,
+    why_place_order,
+    why_refund,
+    why_refuse_closed_order,
+    why_release,
+    why_repeat_reply,
+    why_reply,
+    why_reserve,
+    why_sell,
+    why_wait_for_confirm,
+    why_wait_for_result,
+)
+
+if TYPE_CHECKING:
+    from . import Orders
+
+SERVICE = {"user": "user", "pay": "payment", "refund": "payment"}  # all other steps: product
+STEPS = {
+    "user": "check the customer",
+    "read": "read the stock of item {sku}",
+    "reserve": "reserve item {sku}",
+    "pay": "charge the customer",
+    "confirm": "sell the reserved items",
+    "refund": "refund the customer",
+    "release": "release the reserved items",
+}
+CENTS = {"A": 1250, "B": 399}  # prices are whole numbers
+GAVE_UP = "gave up"
+CLIENTS = ("c1", "c2", "c3", "c4", "c5")  # an order has its client's id; each has its own timer
+
+
+def client_of(order: str) -> str:
+    """c1 for the order c1 and for its repetition c1.2."""
+    return order[:2]
+
+
+class OrderMessage(Message):
+    """A message has the colour of its order, which its first field names."""
+
+
+class CreateOrder(OrderMessage, label="Order {key}", says="Please process order {key}"):
+    """The client sends an order to the gateway, and the gateway forwards it to Order Service."""
+
+    key: str
+
+
+class Reply(OrderMessage, label="{status}", reply=True):
+    """Order Service tells the client, through the gateway, how the order has ended."""
+
+    key: str
+    status: str
+
+
+class GetUser(
+    OrderMessage, label="Customer active?", says="Is the customer of order {order} active?"
+):
+    """Order Service asks User Service whether the customer of an order is active."""
+
+    order: str
+
+
+class GetProduct(
+    OrderMessage, label="Stock of item {sku}?", says="How many of item {sku} are in stock?"
+):
+    """Order Service asks Product Service for the current stock of an item."""
+
+    order: str
+    sku: str
+
+
+class Reserve(
+    OrderMessage,
+    label="Reserve {quantity} of item {sku}",
+    says="Please reserve {quantity} of item {sku} for order {order}",
+):
+    """Order Service asks Product Service to reserve items for an order."""
+
+    order: str
+    sku: str
+    quantity: int
+
+
+class Confirm(OrderMessage, says="Please sell the reserved items to order {order}"):
+    """Order Service tells Product Service that the reserved items of an order are sold."""
+
+    order: str
+
+
+class Release(OrderMessage, says="Order {order} is cancelled; please undo your step"):
+    """Order Service asks for a compensation: released items or a refund."""
+
+    order: str
+
+
+class Pay(OrderMessage, label="Pay {cents}¢", says="Please charge {cents} cents for order {order}"):
+    """Order Service asks Payment Service to charge the customer."""
+
+    order: str
+    cents: int
+
+
+class Notify(OrderMessage, says="Please send the customer an email about order {order}"):
+    """Order Service asks Notification Service once to send the customer an email."""
+
+    order: str
+
+
+class Ok(saga.Ok, label="{says}"):
+    """A service tells Order Service that a step is done."""
+
+    order: str
+    step: str
+    says: str
+    number: int  # of items or cents
+
+
+class Refused(saga.Refused, label="refused: {says}", reply=True):
+    """A service tells Order Service that it refuses a step."""
+
+    order: str
+    step: str
+    says: str
+
+
+class Client(Node["Orders"]):
+    """A client that places one order, and places it again if no result arrives."""
+
+    chips = ("told",)
+    start: int = durable(1)
+    asked: int = durable(0)
+    told: str = durable("")
+
+    @started
+    @recovered
+    def on_start(self) -> None:
+        """{self} starts and already knows the result of its order."""
+        if not self.told:
+            self.narrate(f"{self.title} starts and has an order to place.")
+            self.set_timer("ask", self.start, why=f"{self.title} has an order to place")
+
+    @timeout("ask", title="order timer")
+    def on_order_timer(self) -> None:
+        """{self} places its order."""
+        if self.asked == self.protocol.asks:
+            self.because(why_give_up(self))
+            self.told = GAVE_UP
+            return
+        self.asked += 1
+        self.send("gateway", CreateOrder(self.id), why_place_order(self))
+        self.set_timer("ask", self.protocol.patience, why=why_wait_for_result(self))
+
+    @upon(Reply)
+    def on_reply(self, sender: str, reply: Reply) -> None:
+        """{self} receives the result of its order: {status}."""
+        if reply.status != FAILED and self.told in ("", GAVE_UP):  # failed: it may try again
+            self.told = reply.status
+            self.cancel_timer("ask", why=f"the order of {self.title} is {reply.status}")
+
+
+class Gateway(Node["Orders"]):
+    """The gateway forwards orders to Order Service, and results to the clients."""
+
+    @upon(CreateOrder, Reply)
+    def on_order_or_reply(self, sender: str, message: CreateOrder | Reply) -> None:
+        """{self} forwards a message."""
+        to = message.key if sender == "order" else "order"
+        why = why_forward(self, sender, to)
+        self.narrate(why.narration)
+        self.send(to, message, why)
+
+
+class Order(Orchestrator):
+    """Order Service directs every order, and stores each step before it calls a service."""
+
+    cents: dict[str, int] = durable({})
+
+    @upon(CreateOrder)
+    def on_create_order(self, sender: str, ask: CreateOrder) -> None:
+        """{self} receives order {key}."""
+        earlier = [order for order in self.status if client_of(order) == ask.key]
+        is_repeat = self.protocol.key and bool(earlier)
+        if not is_repeat:
+            order = f"{ask.key}.{len(earlier) + 1}" if earlier else ask.key
+            self.cents[order] = 0
+            self.begin(order)
+        elif self.status[ask.key] != PENDING:
+            self.send(
+                "gateway", Reply(ask.key, self.status[ask.key]), why_repeat_reply(self, ask.key)
+            )
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts and continues its unfinished orders."""
+        self.continue_sagas()
+
+    @timeout(*CLIENTS, title="answer timeout (order {timer})", countdown=True)
+    def on_answer_timeout(self, client: str) -> None:
+        """{self} has received no answer in time."""
+        self.narrate(f"{self.title} has received no answer for order {client} in time.")
+        self.continue_sagas(client)
+
+    @timeout("user", "product", "payment", title="breaker timer ({timer} service)", countdown=True)
+    def on_breaker_timer(self, service: str) -> None:
+        """{self} may make a test call."""
+        self.because(why_half_open(self, service))
+        self.cooldown_is_over(service)
+
+    def service(self, step: str) -> str:
+        return SERVICE.get(step, "product")
+
+    def in_words(self, step: str) -> str:
+        verb, _, sku = step.partition(" ")
+        return STEPS[verb].format(sku=sku)
+
+    def message(self, order: str, step: str) -> Message:
+        match step.split():
+            case "read", sku:
+                return GetProduct(order, sku)
+            case "reserve", sku:
+                return Reserve(order, sku, self.protocol.items[sku])
+            case ["pay"]:
+                return Pay(order, self.cents[order])
+        return {"user": GetUser, "confirm": Confirm}.get(step, Release)(order)
+
+    def check_result(self, order: str, answer: saga.Ok) -> str:
+        verb, _, sku = answer.step.partition(" ")
+        if verb == "reserve":
+            self.cents[order] += answer.number
+        is_short = verb == "read" and answer.number < self.protocol.items[sku]
+        return answer.says if is_short else ""
+
+    def ended(self, order: str, why: str) -> None:
+        status = self.status[order]
+        self.send("gateway", Reply(client_of(order), status), why_reply(self, order, why))
+        if status == CONFIRMED and self.protocol.payment:
+            self.send("notification", Notify(order), f"order {order} is confirmed", ENDS)
+
+
+class User(Node["Orders"]):
+    """User Service knows which customers may order."""
+
+    @upon(GetUser)
+    def on_get_user(self, sender: str, ask: GetUser) -> None:
+        """{self} checks the customer of order {order}."""
+        why = why_answer_about_customer(self, ask.order)
+        if self.protocol.inactive:
+            self.send(sender, Refused(ask.order, "user", "inactive"), why)
+        else:
+            self.send(sender, Ok(ask.order, "user", "active", 0), why)
+
+
+class Product(Node["Orders"]):
+    """Product Service keeps the stock and the reservations of each order."""
+
+    chips = ("shelf",)
+    shelf: dict[str, int] = durable({})
+    gone: dict[tuple[str, str], int] = durable({})  # (order, item) -> how many
+    sold: set[str] = durable(set())  # orders whose items are sold; the items of others are reserved
+    closed: set[str] = durable(set())  # orders that may reserve nothing more
+
+    @upon(GetProduct)
+    def on_get_product(self, sender: str, ask: GetProduct) -> None:
+        """{self} reads the stock of item {sku}."""
+        left = self.shelf[ask.sku]
+        answer = Ok(ask.order, f"read {ask.sku}", f"{left} {ask.sku}", left)
+        self.send(sender, answer, f"the stock of item {ask.sku} is {left}", REPLY)
+
+    @upon(Reserve)
+    def on_reserve(self, sender: str, ask: Reserve) -> None:
+        """{self} receives the request to reserve {quantity} of item {sku}."""
+        order, step, left = ask.order, f"reserve {ask.sku}", self.shelf[ask.sku]
+        reserved = Ok(order, step, "reserved", CENTS[ask.sku] * ask.quantity)
+        if self.protocol.key and (order, ask.sku) in self.gone:
+            self.send(sender, reserved, why_already_reserved(ask))
+        elif self.protocol.key and order in self.closed:
+            self.send(sender, Refused(order, step, "closed"), why_refuse_closed_order(ask))
+        elif self.protocol.conditional and left < ask.quantity:
+            self.closed.add(order)
+            self.send(sender, Refused(order, step, f"{left} left"), why_out_of_stock(ask, left))
+        else:
+            self.take_from_stock(order, ask.sku, ask.quantity)
+            self.send(sender, reserved, why_reserve(self, ask, left))
+
+    @upon(Confirm)
+    def on_confirm(self, sender: str, ask: Confirm) -> None:
+        """{self} receives the request to sell the reserved items of order {order}."""
+        order = ask.order
+        has_items = any(owner == order for owner, _ in self.gone)
+        if has_items:
+            self.sold.add(order)
+            self.cancel_timer(client_of(order), why=f"the items of order {order} are sold")
+            self.send(sender, Ok(order, "confirm", "sold", 0), why_sell(order))
+        else:
+            self.send(sender, Refused(order, "confirm", "expired"), why_not_sell(order))
+
+    @upon(Release)
+    def on_release(self, sender: str, ask: Release) -> None:
+        """{self} releases the reservation of order {order}."""
+        count = self.return_to_stock(ask.order)
+        self.send(sender, Ok(ask.order, "release", "released", 0), why_release(ask.order, count))
+
+    @timeout(*CLIENTS, title="reservation timer (order {timer})")
+    def on_reservation_timer(self, client: str) -> None:
+        """{self} returns the items of an expired reservation to stock."""
+        for order in self.unconfirmed_orders():
+            if client_of(order) == client:
+                count = self.return_to_stock(order)
+                self.because(why_expire(self, order, count))
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts and sets a timer for each open reservation."""
+        for order in self.unconfirmed_orders():
+            self.set_timer(client_of(order), self.protocol.expiry, why=why_wait_for_confirm(order))
+
+    def unconfirmed_orders(self) -> list[str]:
+        return sorted({order for order, _ in self.gone} - self.sold)
+
+    def take_from_stock(self, order: str, sku: str, count: int) -> None:
+        self.shelf[sku] -= count
+        self.gone[order, sku] = self.gone.get((order, sku), 0) + count
+        if self.protocol.compensation:
+            self.set_timer(client_of(order), self.protocol.expiry, why=why_wait_for_confirm(order))
+        else:
+            self.sold.add(order)
+
+    def return_to_stock(self, order: str) -> int:
+        """Closes the order, and returns the number of items that it had."""
+        items = {sku: count for (owner, sku), count in self.gone.items() if owner == order}
+        for sku, count in items.items():
+            self.shelf[sku] += count
+            del self.gone[order, sku]
+        self.closed.add(order)
+        self.cancel_timer(client_of(order), why=f"order {order} has no reservation any more")
+        return sum(items.values())
+
+
+class Payment(Node["Orders"]):
+    """Payment Service charges the customer, or declines."""
+
+    chips = ("taken",)
+    taken: dict[str, int] = durable({})
+    closed: set[str] = durable(set())
+
+    @upon(Pay)
+    def on_pay(self, sender: str, bill: Pay) -> None:
+        """{self} receives the request to charge {cents} cents for order {order}."""
+        order = bill.order
+        declined, paid = Refused(order, "pay", "declined"), Ok(order, "pay", "paid", 0)
+        if self.protocol.declined:
+            self.send(sender, declined, "the bank declines the card", REPLY)
+        elif self.protocol.key and order in self.closed:
+            self.send(sender, declined, f"order {order} is closed and may not be charged", REPLY)
+        elif self.protocol.key and self.taken.get(order):
+            self.send(sender, paid, why_already_paid(self, order))
+        else:
+            self.taken[order] = self.taken.get(order, 0) + bill.cents
+            self.send(sender, paid, why_paid(self, order))
+
+    @upon(Release)
+    def on_release(self, sender: str, ask: Release) -> None:
+        """{self} cancels the payment for order {order}."""
+        cents = self.taken.pop(ask.order, 0)
+        self.closed.add(ask.order)
+        self.send(sender, Ok(ask.order, "refund", "refunded", 0), why_refund(ask.order, cents))
+
+
+class Notification(Node["Orders"]):
+    """Notification Service sends emails to customers."""
+
+    mails: set[str] = durable(set())
+
+    @upon(Notify)
+    def on_notify(self, sender: str, ask: Notify) -> None:
+        """{self} sends the customer an email about order {order}."""
+        self.mails.add(ask.order)

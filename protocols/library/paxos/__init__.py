@@ -1,0 +1,294 @@
+"""A majority of acceptors chooses one value for ever, although nodes crash and messages get lost.
+
+## The idea
+
+Several nodes must agree on one value, although nodes can crash and messages can get lost. In Paxos,
+proposers propose values and acceptors vote on them. A value is chosen when a majority of the
+acceptors has accepted the value in the same ballot. Every ballot has a number, and no two proposers
+use the same ballot number. Each ballot has two phases.
+
+## Phase 1: Prepare and Promise
+
+A proposer starts a ballot with a new ballot number and sends Prepare to all acceptors. An acceptor
+answers with a Promise, unless the acceptor has already promised the same or a higher ballot. An
+acceptor that promises ballot 5 ignores all ballots below 5 from then on. The Promise also reports
+which value the acceptor accepted last, and in which ballot.
+
+## Phase 2: Accept and Accepted
+
+A proposer with promises from a majority of the acceptors sends an Accept message with one value to
+all acceptors. If any promise reports an accepted value, the proposer must propose the value that
+was accepted in the highest ballot. If no promise reports an accepted value, the proposer may
+propose its own value. An acceptor accepts the proposed value, unless the acceptor has promised a
+higher ballot in the meantime, and answers with Accepted. A proposer that receives Accepted from a
+majority of the acceptors knows that its value is chosen.
+
+## Why a chosen value never changes
+
+Two majorities always have at least one acceptor in common. Suppose that a majority of the acceptors
+accepts value x in ballot 5. Every majority that promises ballot 6 then includes an acceptor that
+accepts x in ballot 5. An acceptor accepts nothing in ballot 5 after it has promised ballot 6. The
+common acceptor must therefore have accepted value x before it promised ballot 6, and its promise
+reports value x. The proposer of ballot 6 therefore has to propose x too. The same holds for ballot
+7 and for every higher ballot: no value other than x can be chosen after ballot 5.
+
+## What Paxos costs and tolerates
+
+A proposer without a rival needs four messages for each acceptor, and learns the chosen value after
+four message delays. Paxos tolerates the crash of a minority of the acceptors: of three acceptors,
+one may crash. Each acceptor saves its promise and its accepted value to disk before the acceptor
+answers. Each proposer saves its last ballot number to disk.
+
+Paxos never relies on timing for agreement: messages may be lost, duplicated, delayed or reordered,
+and still only one value is chosen. Paxos cannot guarantee that a value is ever chosen, because two
+proposers can interrupt each other again and again. No deterministic protocol can guarantee a
+decision if messages may be delayed without limit and a single node may crash. In practice, each
+interrupted proposer waits for a random time before its next ballot, so that one proposer soon
+finishes both phases.
+
+## What to look for
+
+- In a duel between two proposers, each Prepare makes the acceptors refuse the rival's Accept.
+- A value that only one acceptor has accepted can still be chosen or be lost: the outcome depends on
+  which acceptors answer the next proposer.
+- A majority of the acceptors can store the same value although the value has not been chosen: the
+  acceptors have then accepted the value in different ballots.
+- In the scenarios with a deliberate bug, a node ignores one rule of Paxos, and a safety property is
+  violated.
+- The fields “votes”, “wished”, “proposed” and “learnt” are history variables: only the property
+  checks read them.
+
+## Sources
+
+- L. Lamport: The Part-Time Parliament. ACM Transactions on Computer Systems 16(2), 1998.
+  https://doi.org/10.1145/279227.279229
+- L. Lamport: Paxos Made Simple. ACM SIGACT News 32(4), 2001.
+  https://lamport.azurewebsites.net/pubs/paxos-simple.pdf
+"""
+
+from __future__ import annotations
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Network,
+    Seat,
+    Timing,
+    View,
+    Violation,
+    faults,
+    formula,
+    liveness,
+    param,
+    safety,
+    switch,
+    usual_request,
+)
+from protocols.services import paxos_ballots, quorums
+from protocols.services.paxos_acceptors import (
+    PAPER,
+    Accept,
+    Accepted,
+    Acceptor,
+    AcceptorProtocol,
+    Learner,
+    Nack,
+    Prepare,
+    Promise,
+)
+from protocols.services.paxos_ballots import Vote
+from protocols.services.shared_accidents import accidents_of
+from protocols.services.verb_agreement import with_verb
+
+from . import display
+from .presets import PRESETS
+from .rules import Proposer
+
+
+def _asked(view: View) -> list[tuple[str, Vote]]:
+    return [(one.id, vote) for one in view.each(Proposer) for vote in one.proposed]
+
+
+def _cells_of(view: View, votes: list[Vote]) -> dict[tuple[int, str], str]:
+    acceptors = view.each(Acceptor)
+    return {(vote[0], one.id): "" for one in acceptors for vote in votes if vote in one.votes}
+
+
+class Paxos(AcceptorProtocol):
+    """Single-decree Paxos, with separate nodes for proposers, acceptors and learners."""
+
+    title = "Paxos"
+    family = "Consensus"
+    shelf = 26
+    timing = Timing.ASYNCHRONOUS
+    links = "may lose, duplicate, delay and reorder messages"
+    faults = faults(*(fault for fault in Fault if fault is not Fault.TRAITOR))
+    network = Network(1, 1)
+    horizon = 150
+    roles = (Proposer, Acceptor, Learner)
+    layout = "layers: Proposer / Acceptor / Learner"
+    messages = (Prepare, Promise, Accept, Accepted, Nack)
+    compare = ("raft",)
+    accidents = accidents_of("paxos")
+
+    proposers: int = param(
+        2, lo=1, hi=3, label="Proposers", help="The number of nodes that can propose a value.",
+    )  # fmt: skip
+    acceptors: int = param(
+        3, lo=1, hi=7, label="Acceptors", help="The number of nodes that vote on values.",
+    )  # fmt: skip
+    learners: int = param(
+        0, lo=0, hi=3, label="Learners",
+        help=
+            "The number of nodes that only count the votes; without learners, the proposers count"
+            " the votes.",
+    )  # fmt: skip
+    wait: int = param(
+        20, lo=4, hi=90, label="Wait for a majority",
+        help=
+            "A proposer starts a new ballot if no majority of the acceptors answers within this "
+            "many ticks.",
+    )  # fmt: skip
+    backoff: int = param(
+        8, lo=1, hi=60, label="Longest wait after a refusal",
+        help="After a refusal, a proposer waits for a random time of at most this many ticks "
+        "before it starts its next ballot.",
+    )  # fmt: skip
+    think: int = param(
+        0, lo=0, hi=9, label="Time between the phases",
+        help="A proposer waits this many ticks between phase 1 and phase 2 of a ballot.",
+    )  # fmt: skip
+    nack: bool = switch(
+        True, label="Refusal messages",
+        help="An acceptor tells a proposer that it refuses a ballot; without such messages, the "
+        "proposer waits until its retry timer fires.",
+    )  # fmt: skip
+
+    mutations = {
+        **paxos_ballots.MISTAKES,
+        "forgets-promise": paxos_ballots.MISTAKES["forgets-promise"]._replace(
+            small="proposers=2&do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@0",
+            faults=(Fault.CRASH, Fault.RECOVER) * 3),
+    }  # fmt: skip
+
+    @property
+    def majority(self) -> int:
+        """More than half of the acceptors."""
+        return quorums.majority(self.acceptors)
+
+    @property
+    def quorum(self) -> int:
+        """How many acceptors count as a majority for proposers and learners."""
+        if self.mutated("half-is-enough"):
+            return max(1, self.acceptors // 2)
+        return self.majority
+
+    @property
+    def acceptor_ids(self) -> tuple[str, ...]:
+        """a1, a2, …"""
+        return tuple(f"a{i}" for i in range(1, self.acceptors + 1))
+
+    @property
+    def learner_ids(self) -> tuple[str, ...]:
+        """l1, l2, …; none if the proposers count the votes."""
+        return tuple(f"l{i}" for i in range(1, self.learners + 1))
+
+    def seats(self) -> list[Seat]:
+        """Proposers, then acceptors, then learners."""
+        proposers = [Seat(f"p{i}", Proposer, f"P{i}") for i in range(1, self.proposers + 1)]
+        acceptors = [Seat(name, Acceptor, name.upper()) for name in self.acceptor_ids]
+        return [*proposers, *acceptors, *(Seat(n, Learner, n.upper()) for n in self.learner_ids)]
+
+    def tolerates(self) -> Budget:
+        """A minority of the acceptors may crash; the network may fail in any way."""
+        free = self.faults - {Fault.CRASH}
+        crashes = quorums.crashes_tolerated(self.acceptors)
+        others = frozenset(seat.id for seat in self.seats() if seat.role is not Acceptor)
+        return Budget(crashes, faults(Fault.CRASH), free, of=self.acceptors, exempt=others)
+
+    @formula(
+        "messages sent", "4N, for N acceptors", source=PAPER, over="acceptors",
+        about="One proposer proposes a value, and no other proposer interferes",
+        given="do=request:p1:propose:value=x@0",
+    )  # fmt: skip
+    def messages_sent(self) -> float | None:
+        """Two requests and two replies for each acceptor."""
+        return None if self.learners else 4 * self.acceptors
+
+    def due_within(self) -> int:
+        """Random waiting times have ended a duel by then, if they can end it at all."""
+        return 10 * (self.wait + self.backoff)
+
+    @usual_request("propose", "Propose a value")
+    def idle_proposers(self, view: View) -> list[Proposer] | str:
+        ready = [one for one in view.each(Proposer) if one.wish is None]
+        return ready or "Every proposer has already proposed a value."
+
+    @safety("At most one value is chosen, and no node learns another value", title="Agreement")
+    def agreement(self, view: View) -> str | None:
+        """Chosen means: a majority has accepted the value in one ballot."""
+        found = {value: f"was chosen in ballot {ballot}" for ballot, value in self._chosen(view)}
+        for one in (*view.each(Proposer), *view.each(Learner)):
+            found.update((v, f"was learned by {one.title}") for v in one.learnt if v not in found)
+        said = " and ".join(f"value {value} {how}" for value, how in sorted(found.items()))
+        if len(found) <= 1:
+            return None
+        votes = paxos_ballots.chosen_votes((one.votes for one in view.each(Acceptor)), self.quorum)
+        return Violation(f"{said[0].upper()}{said[1:]}.", cells=_cells_of(view, votes))
+
+    @safety(
+        "If a value is chosen in a ballot, every higher ballot proposes the same value",
+        title="Stability",
+    )
+    def chosen_stays(self, view: View) -> str | None:
+        """Agreement follows from this invariant."""
+        if found := paxos_ballots.replaced_choice(self._chosen(view), _asked(view)):
+            (ballot, value), who, (later, other) = found
+            rival = f"{view.nodes[who].title} proposes value {other} in ballot {later}"
+            said = f"Value {value} was chosen in ballot {ballot}, but {rival}."
+            return Violation(said, f"{who}.value", cells=_cells_of(view, [(ballot, value)]))
+        return None
+
+    @safety("At most one value is proposed in each ballot", title="Ballot uniqueness")
+    def one_value_a_ballot(self, view: View) -> str | None:
+        """Each ballot number belongs to one proposer, which uses the number once."""
+        if found := paxos_ballots.ballot_with_two_values(_asked(view)):
+            said = "In ballot {}, both value {} and value {} were proposed.".format(*found)
+            return Violation(said, cells=_cells_of(view, [(found[0], v) for v in found[1:]]))
+        return None
+
+    @safety("Only a value that a proposer has proposed can be chosen", title="Validity")
+    def validity(self, view: View) -> str | None:
+        """No node invents a value."""
+        wished = {value for one in view.each(Proposer) for value in one.wished}
+        odd = [value for _, value in self._chosen(view) if value not in wished]
+        return f"Value {odd[0]} is chosen, but no proposer has proposed it." if odd else None
+
+    @liveness(
+        "If a value is proposed, every live learner learns a value; without learners, every live "
+        "proposer with a value does",
+        title="Termination",
+    )
+    def decided(self, view: View) -> str | None:
+        """Not guaranteed: two proposers can interrupt each other for ever."""
+        asked = [one for one in view.up(Proposer) if one.wish and not self.learners]
+        waiting = [one.title for one in (*asked, *view.up(Learner)) if one.decision is None]
+        if not any(one.wished for one in view.each(Proposer)):
+            return None if view.quiet else "No proposer has proposed a value yet."
+        if not waiting:
+            return None
+        verb = "wait" if len(waiting) > 1 else "waits"
+        if self.learners:
+            return f"{with_verb(waiting)} not learned the chosen value yet."
+        return f"{with_verb(waiting)} proposed a value and {verb} for the result."
+
+    def _chosen(self, view: View) -> list[Vote]:
+        """Every value that a majority has accepted in one ballot, at any time."""
+        return paxos_ballots.chosen_votes((one.votes for one in view.each(Acceptor)), self.majority)
+
+    free_play = FreePlay("do=request:p1:propose:value=x@0")
+
+    result_of = display.result_of
+    ballots = display.ballots
+    presets = PRESETS

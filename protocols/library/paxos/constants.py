@@ -1,0 +1,3 @@
+"""Paxos: constants that several of its files use."""
+
+REFUSED, DONE = "refused", "done"

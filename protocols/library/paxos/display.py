@@ -1,0 +1,105 @@
+"""Paxos: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
+    Cell,
+    Grid,
+    Lasting,
+    Scene,
+    Status,
+    View,
+    Waits,
+    display_of,
+    state_view,
+)
+from protocols.services import paxos_ballots
+from protocols.services.paxos_acceptors import Acceptor, Learner
+from protocols.services.paxos_ballots import Vote
+from protocols.services.verb_agreement import with_verb
+
+from .constants import DONE, REFUSED
+from .rules import ASKED, ASKING, IDLE, PROPOSING, Proposer
+
+if TYPE_CHECKING:
+    from . import Paxos
+
+
+@display_of(Proposer).shown_as
+def proposer_shown_as(me: Proposer) -> Status:
+    """One bar covers both phases of a ballot."""
+    ballot = f"ballot {me.ballot}"
+    if me.phase == IDLE:
+        return Status("idle")
+    if me.phase == DONE:
+        return Status(f"learned {me.decision}", ballot, colour=me.decision or "", filled=True)
+    if me.phase == REFUSED:
+        return Status("pre-empted", ballot)
+    if me.phase == PROPOSING and me.protocol.learners:
+        return Status(f"proposed {me.value}", ballot)
+    awaited = {
+        ASKING: "promises",
+        ASKED: "its phase 2 timer",
+        PROPOSING: f"votes for {me.value}",
+    }
+    return Status("proposing", ballot, Lasting.WAITING, f"waits for {awaited[me.phase]}")
+
+
+@display_of(Proposer).waits_for
+def proposer_waits_for(me: Proposer) -> Waits | None:
+    """A proposer waits for promises in phase 1, and for votes in phase 2."""
+    counted = {ASKING: (me.promises, "promises"), PROPOSING: (me.accepts, "votes")}
+    if me.phase not in counted or (me.phase == PROPOSING and me.protocol.learners):
+        return None
+    have, what = counted[me.phase]
+    silent = tuple(one for one in me.protocol.acceptor_ids if one not in have)
+    quorum = me.protocol.quorum
+    return Waits(f"{quorum - len(have)} more of {quorum} required {what}", silent)
+
+
+def _values_in(ballot: int, votes: list[Vote]) -> str:
+    """More than one only if a proposer has reused the ballot."""
+    return ", ".join(value for number, value in votes if number == ballot)
+
+
+def result_of(protocol: Paxos, view: View) -> str:
+    """The first ballot that has chosen a value, and which live nodes know the value."""
+    chosen = protocol._chosen(view)
+    if not chosen:
+        latest = max(one.ballot for one in view.each(Proposer))
+        return f"No value is chosen up to ballot {latest}." if latest else "No value is chosen."
+    ballot, value = chosen[0]
+    knowing = [one.title for one in (*view.up(Proposer), *view.up(Learner)) if one.decision]
+    who = with_verb(knowing or ["No live node"])
+    return f"Value {value} is chosen in ballot {ballot}. {who} learned it."
+
+
+@state_view("Which value is chosen?", keep=True, held="accepted", final="accepted and chosen")
+def ballots(protocol: Paxos, view: Scene) -> Grid:
+    """An acceptor stores only its latest promise; the view keeps the earlier ones."""
+    chosen = paxos_ballots.chosen_votes((one.votes for one in view.each(Acceptor)), protocol.quorum)
+    rows: dict[int, dict[str, Cell]] = defaultdict(dict)
+    for one in view.each(Acceptor):
+        if one.promised:
+            rows[one.promised][one.id] = Cell(
+                "promise" if protocol.acceptors < 5 else "p", state=MISSING
+            )
+        for ballot, value in one.votes:
+            state = FINAL if (ballot, value) in chosen else HELD
+            rows[ballot][one.id] = Cell(_values_in(ballot, one.votes), value, state)
+    count = f"{protocol.quorum} of {protocol.acceptors} have accepted"
+    return Grid(
+        rows,
+        {one.id: one.title for one in view.each(Acceptor)},
+        titles={ballot: f"Ballot {ballot}" for ballot in rows},
+        notes={ballot: f"{_values_in(ballot, chosen)} chosen" for ballot, _ in chosen},
+        caption=("" if chosen else "No value is chosen yet. ")
+        + ("" if protocol.acceptors < 5 else "p: promised."),
+        moments={v: Cell(v, v, FINAL, f"{v} is chosen: {count}") for _, v in chosen},
+    )

@@ -1,0 +1,121 @@
+"""Paxos: the sentences for its steps. None of them decides anything."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation, listed, quantity
+from protocols.services.paxos_acceptors import (
+    ABANDON,
+    CHOSEN,
+    MAJORITY,
+    PAPER,
+    Accepted,
+    Nack,
+    Promise,
+    count_promises,
+    count_votes,
+    vote_in_words,
+    why_abandon,
+)
+
+from .constants import REFUSED
+
+if TYPE_CHECKING:
+    from .rules import Proposer
+
+PREPARE = f"{PAPER}, §2.2, phase 1a: a proposer starts a ballot with a new ballot number"
+ADOPT = f"{PAPER}, §2.2, phase 2a: a proposer adopts the value accepted in the highest ballot"
+FREE = f"{PAPER}, §2.2, phase 2a: a proposer may propose any value if no promise reports one"
+
+
+def why_ignore_second_value(me: Proposer, value: str) -> Explanation:
+    proposed = f"{me.title} has already proposed value {me.wish}"
+    return Explanation(narration=f"{proposed} and ignores value {value}.")
+
+
+def why_first_ballot(me: Proposer) -> str:
+    return f"{me.title} wants value {me.wish} to be chosen"
+
+
+def why_prepare(me: Proposer, cause: str) -> Explanation:
+    return Explanation(f"{cause}, so {me.title} starts ballot {me.ballot}", PREPARE)
+
+
+def why_wait_for_majority(me: Proposer) -> str:
+    return f"{me.title} starts a new ballot if no majority answers in time"
+
+
+def why_ignore_promise(me: Proposer, promise: Promise) -> str:
+    return f"{me.title} needs no more promises for ballot {promise.ballot}"
+
+
+def why_count_promise(me: Proposer) -> Explanation:
+    acceptors = [me.name_of(one) for one in me.promises]
+    why = count_promises(acceptors, me.ballot, me.title, "phase 2", me.protocol.quorum)
+    return Explanation(why, MAJORITY)
+
+
+def why_pause(me: Proposer) -> str:
+    return f"{me.title} waits for {quantity(me.protocol.think, 'tick')} between phase 1 and phase 2"
+
+
+def why_propose(me: Proposer) -> Explanation:
+    """A deliberate bug has no rule to cite."""
+    narration = f"{me.title} proposes value {me.value} in ballot {me.ballot}."
+    report = f"the promises of {listed(map(me.name_of, me.promises))} report"
+    votes = sorted({vote for vote in me.promises.values() if vote})
+    if not votes:
+        free = f"{me.title} may propose its own value, {me.wish}"
+        return Explanation(f"{report} no accepted value, so {free}", FREE, narration)
+    if me.mutated("ignores-accepted"):
+        bug = f"the deliberate bug makes {me.title} ignore this value"
+        return Explanation(f"{report} value {votes[-1][1]}, but {bug}", "", narration)
+    values = listed(f"value {value} from ballot {ballot}" for ballot, value in votes)
+    if me.mutated("adopts-lowest"):
+        bug = f"the deliberate bug makes {me.title} propose value {me.value}"
+        why = f"{report} {values}, and {bug}, which has the lowest ballot"
+        return Explanation(why, "", narration)
+    why = f"{report} {values}, so {me.title} has to propose value {me.value}"
+    return Explanation(why, ADOPT, narration)
+
+
+def why_ignore_vote(me: Proposer, accepted: Accepted) -> str:
+    return f"{me.title} no longer counts the votes of ballot {accepted.ballot}"
+
+
+def why_count_vote(me: Proposer, accepted: Accepted) -> Explanation:
+    voters = [me.name_of(one) for one in me.accepts]
+    vote = vote_in_words((me.ballot, accepted.value))
+    why = count_votes(voters, vote, f"value {accepted.value}", me.protocol.quorum)
+    return Explanation(why, CHOSEN)
+
+
+def why_learn(me: Proposer, accepted: Accepted) -> Explanation:
+    chosen = f"value {accepted.value} is chosen in ballot {me.ballot}"
+    return Explanation(narration=f"{me.title} learns that {chosen}.")
+
+
+def why_stop_retrying(me: Proposer, accepted: Accepted) -> str:
+    return f"{me.title} knows that value {accepted.value} is chosen"
+
+
+def why_ignore_nack(me: Proposer, nack: Nack) -> str:
+    return f"{me.title} has already finished ballot {nack.ballot}"
+
+
+def why_give_up(me: Proposer, acceptor: str, nack: Nack) -> Explanation:
+    why = why_abandon(me.name_of(acceptor), nack.promised, me.title, me.ballot)
+    if me.phase == REFUSED:
+        return Explanation(why, ABANDON)
+    return Explanation(why, ABANDON, f"{me.title} gives up ballot {me.ballot}.")
+
+
+def why_back_off(me: Proposer) -> str:
+    return f"{me.title} waits for a random time before it starts its next ballot"
+
+
+def why_retry(me: Proposer) -> str:
+    if me.phase == REFUSED:
+        return f"an acceptor refused ballot {me.ballot} of {me.title}"
+    return f"no majority answered {me.title} in ballot {me.ballot}"

@@ -1,0 +1,316 @@
+"""A payment gateway charges each payment at most once, although requests and answers get lost.
+
+## The idea
+
+A client asks a payment gateway to make a payment, and the gateway asks a provider to charge the
+card. Each request and each answer can be lost. A missing answer does not tell the gateway whether
+the provider has charged the card. If the gateway simply repeats the request, the customer may pay
+twice. If the gateway gives up, the customer may have paid for nothing.
+
+The remedy is an idempotency key: a name for one payment, chosen by the client and sent with every
+attempt. A receiver that already knows the key does not charge again; it repeats its first answer.
+
+## One payment, step by step
+
+- The client chooses a key, stores the key, and sends the payment to the gateway.
+- The gateway stores the payment as “in progress” before it calls a provider.
+- The gateway sends the charge to provider P1, with the key as the reference.
+- P1 charges the card once for each reference and answers “captured”.
+- The gateway stores the result and answers the client.
+
+If an answer is lost, the sender of the request repeats it with the same key. For a finished payment
+the gateway repeats the stored result, even if the result is a failure. If a payment is still in
+progress, the gateway tells the client to ask again later. If a known key arrives with another
+amount, the gateway answers with an error and charges nothing. For scheduled payments the key
+consists of the schedule and the due date, so two schedulers cannot charge one date twice.
+
+## Failover to a second provider
+
+An idempotency key protects only within one provider, because P2 does not know what P1 has charged.
+Before the gateway turns to P2, the gateway asks P1 about the payment. If P1 has no record, the
+charge may still be on its way to P1. The gateway therefore voids the payment at P1, which means
+that P1 promises never to charge it. The gateway calls P2 only after P1 has promised never to make
+the charge. If P1 answers none of the gateway's questions, the payment ends “in review”, and a
+person must check it.
+
+## Retries and the circuit breaker
+
+The gateway waits longer before each retry (exponential backoff). Random jitter keeps many clients
+from retrying at the same moment. A circuit breaker saves time during a long outage: after several
+failures in a row, the gateway stops sending charges to the failing provider, and later makes one
+test call.
+
+## Webhooks, refunds and old keys
+
+A provider can report a finished charge with a webhook, a request to a public address of the
+gateway. Webhooks can arrive twice, late or in the wrong order. Anyone can send a request to a
+public address, so the gateway must check that a provider has signed the webhook. A gateway that
+accepts unsigned webhooks also accepts false reports from dishonest customers.
+
+A refund needs an idempotency key just like a charge. If the confirmation of a refund is lost, the
+client asks again, and the provider must not pay the money back twice.
+
+Real gateways delete idempotency keys after some time, for example after 24 hours. The gateway takes
+a retry with a deleted key for a new payment. The gateway must therefore keep each key for longer
+than the client retries.
+
+## What it costs
+
+The gateway writes to its records before each call, and asks extra questions after a timeout. Some
+payments end “in review”, because without a provider's answer nobody can know whether the card was
+charged. This model is simplified: the gateway processes one payment at a time, and a provider sends
+each webhook only once.
+
+## What to look for
+
+- With idempotency keys and Failover set to “query”, no lost, late or duplicated message and no
+  crash makes a customer pay twice.
+- Without idempotency keys, one lost answer is enough for a second charge.
+- With Failover set to “naive”, one lost answer makes both providers charge the card.
+
+## Sources
+
+- Stripe API Reference: Idempotent Requests. https://docs.stripe.com/api/idempotent_requests
+- Stripe documentation: Webhooks. Signatures, duplicates and order. https://docs.stripe.com/webhooks
+- IETF draft: The Idempotency-Key HTTP Header Field.
+  https://datatracker.ietf.org/doc/draft-ietf-httpapi-idempotency-key-header/
+- M. Brooker: Exponential Backoff and Jitter. AWS Architecture Blog, 2015.
+  https://aws.amazon.com/blogs/architecture/exponential-backoff-and-jitter/
+- M. Nygard: Release It!, 2nd edition. Pragmatic Bookshelf, 2018. The circuit breaker.
+  https://pragprog.com/titles/mnee2/release-it-second-edition/
+- P. Helland: Idempotence Is Not a Medical Condition. ACM Queue 10(4), 2012.
+  https://doi.org/10.1145/2181796.2187821
+"""
+
+from __future__ import annotations
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Mutation,
+    Seat,
+    View,
+    Violation,
+    choice,
+    faults,
+    liveness,
+    param,
+    quantity,
+    safety,
+    switch,
+)
+from protocols.services.service_calls import ServiceCalls
+
+from . import display
+from .constants import CHARGED, RECORDED
+from .presets import PRESETS
+from .rules import (
+    AT,
+    ENDED,
+    REFUND,
+    SUCCEEDED,
+    Answer,
+    Charge,
+    Gateway,
+    Pay,
+    Payer,
+    Provider,
+    Query,
+    Refund,
+    Refunded,
+    Result,
+    Webhook,
+)
+
+
+def _lines_of(view: View, key: str) -> dict[tuple[str, str, int], str]:
+    """The cells of a violation: each time that a provider has made this charge or refund."""
+    providers = view.each(Provider)
+    return {(one.id, key, n): "" for one in providers for n in range(one.taken.get(key, 0))}
+
+
+class Payments(ServiceCalls):
+    """Payments through a gateway to two providers; each precaution can be switched off."""
+
+    title = "Payment gateway"
+    family = "Services"
+    shelf = 92
+    links = "may lose, delay and duplicate messages; gateway and providers keep records on disk"
+    faults = frozenset(Fault) - faults(Fault.TRAITOR, Fault.OVERTAKE)
+    roles = (Payer, Gateway, Provider)
+    messages = (Pay, Answer, Charge, Query, Result, Webhook, Refund, Refunded)
+
+    keys: bool = switch(
+        True,
+        label="Idempotency keys",
+        help="The gateway and the providers recognise a repeated request by its key and do not "
+        "charge again.",
+    )
+    record: bool = switch(
+        True,
+        label="Record first",
+        help="The gateway stores each payment before it calls a provider.",
+    )
+    failover: str = choice(
+        "query",
+        "naive",
+        "unfenced",
+        "none",
+        label="Failover",
+        help="What the gateway does if P1 does not answer: “query” makes sure that P1 never "
+        "charges, “unfenced” only asks P1, “naive” calls P2 immediately, “none” never calls P2.",
+    )
+    webhooks: bool = switch(
+        False,
+        label="Webhooks",
+        help="Providers report every change of a charge to the gateway without being asked.",
+    )
+    schedulers: int = param(
+        0,
+        lo=0,
+        hi=2,
+        label="Schedulers",
+        help="This many schedulers request the same scheduled payments; with 0 a client pays.",
+    )
+    dates: int = param(
+        1,
+        lo=1,
+        hi=4,
+        label="Payments",
+        help="Each client or scheduler requests this many payments, one after the other.",
+    )
+    declined: bool = switch(
+        False, label="Card declined", help="The bank declines every charge at both providers."
+    )
+    errors: int = param(
+        0,
+        lo=0,
+        hi=20,
+        label="503 errors at P1",
+        help="P1 answers this many charges with error 503 before it works normally.",
+    )
+
+    def seats(self) -> list[Seat]:
+        months = ("december", "january", "february", "march")
+        keys = [f"rent-{m}" if self.schedulers else f"order-{k}" for k, m in enumerate(months, 1)]
+        due = {"key": keys[0], "later": keys[1 : self.dates]}
+        fired = [Seat(f"s{i}", Payer, f"Scheduler {i}", due) for i in (1, 2)][: self.schedulers]
+        payers = fired or [Seat("client", Payer, "Client", due)]
+        p1, p2 = Seat("p1", Provider, "P1", {"broken": self.errors}), Seat("p2", Provider, "P2")
+        return [*payers, Seat("gateway", Gateway, "Gateway"), p1, p2]
+
+    def tolerates(self) -> Budget:
+        if not self.keys:
+            return Budget(
+                nothing="Without idempotency keys nothing is guaranteed: every retry is a new "
+                "payment."
+            )
+        if self.failover in ("naive", "unfenced"):
+            free = faults(Fault.DROP) if self.failover == "unfenced" else faults()
+            return Budget(free=free, delay=(self.timeout - 1) // 2)
+        crash = faults(Fault.CRASH)
+        return Budget(len(self.places) if self.record else 0, crash, self.faults - crash)
+
+    def charges(self, view: View) -> list[str]:
+        """The keys of all charges at both providers; a key charged twice stands there twice."""
+        return [key for key in self.made(view) if not key.startswith(REFUND)]
+
+    def made(self, view: View) -> list[str]:
+        """The keys of all charges and refunds, each as often as it was made."""
+        books = [one.taken.items() for one in view.each(Provider)]
+        return [key for book in books for key, times in book for _ in range(times)]
+
+    @safety("Each payment is charged at most once", title="At-most-once charge")
+    def charged_once(self, view: View) -> str | None:
+        charges = self.charges(view)
+        twice = [key for key in charges if charges.count(key) > 1]
+        if not twice:
+            return None
+        said = f"The payment {twice[0]} has been charged {charges.count(twice[0])} times."
+        return Violation(said, cells=_lines_of(view, twice[0]))
+
+    @safety(
+        "A payment that is reported as “succeeded” has been charged exactly once",
+        title="Exactly-once charge",
+    )
+    def told_truth(self, view: View) -> str | None:
+        charges = self.charges(view)
+        for one in view.each(Payer):
+            if one.told == SUCCEEDED and (times := charges.count(one.key)) != 1:
+                said = f"{one.title} was told that the payment {one.key} has succeeded"
+                said += f", but the card was charged {times} times."
+                return Violation(said, cells={CHARGED: ""})
+        return None
+
+    @safety(
+        "The final status of a payment never changes, and there are no more receipts than payments",
+        title="Stability",
+    )
+    def settled(self, view: View) -> str | None:
+        one = view.get("gateway", Gateway)
+        said = [f"A final status has changed ({change})." for change in one.changed]
+        if one.receipts > self.dates:
+            payments = quantity(self.dates, "payment")
+            said.append(f"The gateway has sent {one.receipts} receipts for {payments}.")
+        return Violation(" ".join(said), cells={RECORDED: ""}) if said else None
+
+    @safety(
+        "Once the system is idle, the gateway is up and every payment has succeeded or failed, the "
+        "gateway and the providers have recorded the same number of charges",
+        title="Reconciliation",
+    )
+    def books_agree(self, view: View) -> str | None:
+        book, taken = view.get("gateway", Gateway).book, len(self.charges(view))
+        booked = list(book.values()).count(SUCCEEDED)
+        rest = view.idle and "gateway" not in view.down and set(book.values()) <= set(ENDED)
+        charges = quantity(taken, "charge")
+        said = f"The providers have recorded {charges}, but the gateway has recorded {booked}."
+        if not rest or booked == taken:
+            return None
+        return Violation(said, cells={CHARGED: "", RECORDED: "The two totals differ"})
+
+    @safety("No refund is paid more than once", title="At-most-once refund")
+    def refunded_once(self, view: View) -> str | None:
+        refunds = [key for key in self.made(view) if key.startswith(REFUND)]
+        twice = [key for key in refunds if refunds.count(key) > 1]
+        if not twice:
+            return None
+        payment = twice[0].removeprefix(REFUND)
+        said = f"The refund of the payment {payment} has been paid {refunds.count(twice[0])} times."
+        return Violation(said, cells=_lines_of(view, twice[0]))
+
+    @liveness(
+        "Every payment ends as succeeded, failed, or in review, and every payer learns the result "
+        "or gives up",
+        title="Termination",
+    )
+    def ends(self, view: View) -> str | None:
+        book = view.get("gateway", Gateway).book.items()
+        left = [
+            f"the payment {key} is unfinished at the gateway"
+            for key, at in book
+            if at.startswith(AT)
+        ]
+        busy = [one.title for one in view.each(Payer) if one.later or not one.told]
+        left += [f"{title} has no result for a request" for title in busy]
+        return f"{'; '.join(left)}." if left else None
+
+    mutations = {
+        "short-lived-keys": Mutation(
+            "The gateway deletes idempotency keys while clients still retry",
+            "A retry that arrives after the deletion is a new payment.",
+            ("charged_once", "told_truth"),
+        ),
+        "unsigned-webhooks": Mutation(
+            "The gateway accepts webhooks without a provider's signature",
+            "A customer can report a payment that was never made.",
+            ("told_truth", "books_agree"),
+        ),
+    }
+
+    free_play = FreePlay(button=False)
+
+    result_of = display.result_of
+    books = display.books
+    presets = PRESETS

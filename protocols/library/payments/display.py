@@ -1,0 +1,204 @@
+"""Payment gateway: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
+    Arrow,
+    Cell,
+    CellState,
+    Lasting,
+    Ledger,
+    Message,
+    Scene,
+    Sending,
+    Status,
+    View,
+    display_of,
+    listed,
+    quantity,
+    state_view,
+)
+from protocols.services.service_calls import RepeatingClient
+from protocols.services.side_effect_texts import how_often
+from protocols.services.verb_agreement import with_verb
+
+from .constants import CALL, CAPTURED, CHARGED, RECORDED, VOID, VOIDED, WORKING
+from .rules import (
+    AT,
+    BUSY,
+    DECLINED,
+    FAILED,
+    NO_RECORD,
+    OVERLOADED,
+    REFUND,
+    REFUNDED,
+    REUSED,
+    REVIEW,
+    SUCCEEDED,
+    Answer,
+    Charge,
+    Gateway,
+    Payer,
+    PaymentMessage,
+    Provider,
+    Query,
+    Result,
+)
+
+if TYPE_CHECKING:
+    from . import Payments
+
+ANSWERS = {
+    SUCCEEDED: "The payment {key} has succeeded",
+    FAILED: "The payment {key} has failed",
+    REVIEW: "The result of the payment {key} is unknown; a person must check it",
+    BUSY: "The payment {key} is still in progress; ask again later",
+    REFUNDED: "The refund of the payment {key} is paid",
+    REUSED: "Error 422: the key {key} belongs to another payment",
+}
+OUTCOMES = {
+    SUCCEEDED: "The payment has succeeded.",
+    FAILED: "The payment has failed.",
+    REVIEW: "A person must check the payment.",
+    REFUNDED: "The refund is paid once.",
+}
+RESULTS = {
+    CAPTURED: "I have charged the card for the payment {key}",
+    WORKING: "I am still processing the payment {key}",
+    VOIDED: "The payment {key} is void; I will never charge the card for it",
+    DECLINED: "The bank has declined the payment {key}",
+    NO_RECORD: "I have no record of the payment {key}",
+    OVERLOADED: "Error 503: I am overloaded and have not processed the payment {key}",
+}
+
+
+def payment_of(key: str) -> str:
+    """The payment that a key concerns: order-1 for refund-order-1 and for order-1#2."""
+    return key.removeprefix(REFUND).partition("#")[0]
+
+
+@display_of(PaymentMessage).drawn_as
+def payment_message_drawn_as(message: PaymentMessage, sending: Sending) -> Arrow:
+    return Message.drawn_as(message, sending)._replace(colour=payment_of(message.key))
+
+
+@display_of(Answer).in_words
+def answer_in_words(message: Answer, name_of: Callable[[str], str]) -> str:
+    return ANSWERS[message.status].format(key=message.key.removeprefix(REFUND))
+
+
+@display_of(Query).in_words
+def query_in_words(message: Query, name_of: Callable[[str], str]) -> str:
+    if message.what == VOID:
+        return (
+            f"Never charge the card for the payment {message.key}, unless you have already done so"
+        )
+    return f"Have you charged the card for the payment {message.key}?"
+
+
+@display_of(Result).in_words
+def result_in_words(message: Result, name_of: Callable[[str], str]) -> str:
+    return RESULTS[message.state].format(key=message.key)
+
+
+@display_of(Result).drawn_as
+def result_drawn_as(message: Result, sending: Sending) -> Arrow:
+    label = {"none": "no record", "503": "error 503"}.get(message.state, message.state)
+    return PaymentMessage.drawn_as(message, sending)._replace(label=label)
+
+
+@display_of(Payer).shown_as
+def payer_shown_as(me: Payer) -> Status:
+    paid = me.told == SUCCEEDED
+    return RepeatingClient.shown_as(me)._replace(colour=payment_of(me.key), filled=paid)
+
+
+@display_of(Provider).shown_as
+def provider_shown_as(me: Provider) -> Status:
+    """“2 charges” are of different payments; “charged twice” is of the same payment."""
+    if me.broken or me.pending:
+        return Status("overloaded" if me.broken else "charging")
+    counts = me.charge_counts()
+    if not counts:
+        return Status("no charge", min(me.charges.values(), default=""))
+    refunds = sum(me.taken.values()) - sum(counts)
+    repeated = f"charged {how_often(max(counts))}"
+    name = repeated if max(counts) > 1 else quantity(len(counts), "charge")
+    detail = quantity(refunds, "refund") if refunds else ""
+    payments = set(map(payment_of, me.taken))
+    return Status(name, detail, colour=min(payments) if len(payments) == 1 else "", filled=True)
+
+
+@display_of(Gateway).shown_as
+def gateway_shown_as(me: Gateway) -> Status:
+    """The gateway is in doubt while it must ask a provider what became of a charge."""
+    breaker = me.breaker_detail()
+    if not me.current:
+        paid = list(me.book.values()).count(SUCCEEDED)
+        return Status("idle", breaker or (f"{paid} paid" if paid else ""))
+    if me.result:
+        return Status("storing", me.result)
+    whom = me.name_of(me.provider)
+    if me.step != CALL:
+        return Status("in doubt", breaker, Lasting.WAITING, f"asks {whom} about the charge")
+    attempt = me.tried if me.waiting else me.tried + 1
+    if attempt == 1:
+        return Status(f"calling {whom}", breaker)
+    return Status("retrying", f"attempt {attempt}", Lasting.WAITING, f"has no result from {whom}")
+
+
+def _payment_cell(key: str, state: CellState) -> Cell:
+    return Cell(payment_of(key), payment_of(key), state)
+
+
+def result_of(protocol: Payments, view: View) -> str:
+    """Which providers have charged the card; of a single payment, also how it has ended."""
+    counts = {one.title: len(one.charge_counts()) for one in view.each(Provider) if one.taken}
+    if counts and protocol.dates > 1:
+        where = listed(f"{count} at {title}" for title, count in counts.items())
+        total = sum(counts.values())
+        return f"The card is charged for {total} of {protocol.dates} payments: {where}."
+    said = f"{with_verb(counts)} charged the card once." if counts else "The card is not charged."
+    told = {one.told for one in view.each(Payer)}
+    outcome = OUTCOMES.get(told.pop()) if len(told) == protocol.dates == 1 else None
+    return f"{said} {outcome}" if outcome else said
+
+
+@state_view(
+    "How often was the card charged?", keep=True, final="money moved", held="record",
+    missing="request",
+)  # fmt: skip
+def books(protocol: Payments, view: Scene) -> Ledger:
+    """With `keep`, the lines stand in the order in which they first appeared."""
+    rows: dict[tuple[str | int, ...], tuple[str, Cell]] = {}
+    sent = Counter((one.receiver, one.message) for one in view.sent("gateway"))
+    for (to, message), times in sent.items():
+        if isinstance(message, Charge):
+            text = f"Gateway asks {view.nodes[to].title}" + f" {how_often(times)}" * (times > 1)
+            rows[to, message.key] = (text, _payment_cell(message.key, MISSING))
+    for one in view.each(Provider):
+        for key, times in one.taken.items():
+            does = "pays a refund" if key.startswith(REFUND) else "charges the card"
+            line = (f"{one.title} {does}", _payment_cell(key, FINAL))
+            rows.update(((one.id, key, number), line) for number in range(times))
+        for key, state in one.charges.items():
+            if state in (VOIDED, "declined"):
+                text = f"{one.title} stores “{state}”"
+                rows[one.id, key, state] = (text, _payment_cell(key, HELD))
+    book, charges = view.get("gateway", Gateway).book, Counter(protocol.charges(view))
+    for key, status in book.items():
+        if not status.startswith(AT):
+            rows[key, status] = (f"Gateway stores “{status}”", _payment_cell(key, HELD))
+    note = f"for {quantity(len(charges), 'payment')}" if charges else ""
+    totals = {
+        CHARGED: Cell(quantity(charges.total(), "charge"), None, FINAL if charges else HELD, note),
+        RECORDED: Cell(quantity(list(book.values()).count(SUCCEEDED), "charge")),
+    }
+    return Ledger(rows, totals=totals, headings=("step", "payment"))

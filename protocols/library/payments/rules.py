@@ -1,0 +1,468 @@
+"""Payment gateway: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Message, Node, durable, recovered, request, timeout, upon
+from protocols.services.service_calls import NodeWithBreakers, RepeatingClient
+
+from .constants import ASK, CALL, CAPTURED, KEY_LIFETIME, QUESTIONS, RESOLVE, VOID, VOIDED, WORKING
+from .narration import (
+    CONFLICT,
+    KEY,
+    MISUSE,
+    PRUNED,
+    why_already_refunded,
+    why_answer,
+    why_ask_again,
+    why_ask_both_providers,
+    why_ask_for_refund,
+    why_call,
+    why_capture,
+    why_charge_is_unknown,
+    why_charge_timed_out,
+    why_charge_was_refused,
+    why_confirm_refund,
+    why_delete_key,
+    why_forge,
+    why_half_open,
+    why_ignore_result,
+    why_in_doubt,
+    why_leave_after_void,
+    why_leave_without_void,
+    why_not_call,
+    why_not_retry_declined,
+    why_number_payment,
+    why_overloaded,
+    why_refunded,
+    why_reject_reused_key,
+    why_reject_webhook,
+    why_repeat_answer,
+    why_repeat_result,
+    why_report_capture,
+    why_report_state,
+    why_review,
+    why_start_payment,
+    why_void,
+    why_wait_for_provider,
+)
+
+if TYPE_CHECKING:
+    from . import Payments
+
+SUCCEEDED, FAILED, REVIEW, BUSY = "succeeded", "failed", "review", "in progress"
+REFUNDED = "refunded"
+REUSED = "422: key reused"
+AT = "at "  # in the gateway's records, before the provider that it has turned to
+ENDED = (SUCCEEDED, FAILED)
+DECLINED, NO_RECORD, OVERLOADED = "declined", "none", "503"
+PROVIDERS = ("p1", "p2")
+REFUND = "refund-"  # before the payment's key: the idempotency key of its refund
+
+
+def without_number(key: str) -> str:
+    """The client's key: the gateway numbers a request that it takes for a new payment."""
+    return key.partition("#")[0]
+
+
+class PaymentMessage(Message):
+    """A message has the colour of the payment that its key concerns."""
+
+    key: str
+
+
+class Pay(
+    PaymentMessage,
+    label="Pay {key}, amount {amount}",
+    says="Please pay {amount} (idempotency key: {key})",
+):
+    """The client asks the gateway to make a payment; every retry carries the same key."""
+
+    key: str
+    amount: int
+
+
+class Answer(PaymentMessage, label="{status}", reply=True):
+    """The gateway tells the client the result of the payment, or that it is still in progress."""
+
+    key: str
+    status: str
+
+
+class Charge(
+    PaymentMessage, label="Charge {key}", says="Please charge the card for the payment {key}"
+):
+    """The gateway asks a provider to charge the card, with the key as the reference."""
+
+    key: str
+
+
+class Query(PaymentMessage, label="{what} {key}"):
+    """The gateway asks a provider about a charge, or voids the charge if it has not been made."""
+
+    key: str
+    what: str
+
+
+class Result(PaymentMessage, label="{state}", reply=True):
+    """The provider answers the gateway with the state of a charge, or with an error (503)."""
+
+    key: str
+    state: str
+
+
+class Webhook(
+    PaymentMessage, label="Webhook: {state}", says="Webhook: the payment {key} is {state}"
+):
+    """The provider reports a change of a charge to the gateway without being asked."""
+
+    key: str
+    state: str
+    event: str
+
+
+class Refund(PaymentMessage, label="Refund {key}", says="Please refund 5 of the payment {key}"):
+    """The client asks for a partial refund; the gateway forwards the request to the providers."""
+
+    key: str
+
+
+class Refunded(
+    PaymentMessage, label="refunded", reply=True, says="I have paid the refund of the payment {key}"
+):
+    """A provider confirms to the gateway that a refund is paid."""
+
+    key: str
+
+
+class Payer(RepeatingClient["Payments"]):
+    """A client or scheduler that requests one payment after the other from the gateway."""
+
+    def ask_for(self, key: str, why: str, *, other: bool = False) -> None:
+        """Every retry is the same message; `other` reuses the key for another amount."""
+        if key.startswith(REFUND):
+            self.send("gateway", Refund(key.removeprefix(REFUND)), why, KEY)
+        else:
+            self.send("gateway", Pay(key, 90 if other else 20), why, MISUSE if other else KEY)
+
+    @upon(Answer)
+    def on_answer(self, sender: str, answer: Answer) -> None:
+        """{self} receives the answer “{status}” to the request with the key {key}."""
+        self.note_result(answer.key, answer.status, busy=BUSY, misuse=REUSED)
+
+    @request("Ask for a refund")
+    def refund(self) -> None:
+        """{self} has no successful payment that could be refunded."""
+        if self.told == SUCCEEDED:
+            self.because(why_ask_for_refund(self))
+            self.later.insert(0, f"{REFUND}{self.key}")
+            self.set_timer("due", 1, why="the request for the refund goes before the next payment")
+
+    @request("Forge a webhook")
+    def forge(self) -> None:
+        """{self} pretends to be P1 and reports that the payment {key} has succeeded."""
+        forged = Webhook(self.key, CAPTURED, f"p1.{self.key}.{CAPTURED}")
+        self.send("gateway", forged, why_forge(self))
+
+
+class Provider(Node["Payments"]):
+    """A provider charges cards; with idempotency keys, once for each reference."""
+
+    chips = ("taken",)
+    taken: dict[str, int] = durable({})  # payments and refunds -> how often each was made
+    charges: dict[str, str] = durable({})
+    pending: list[str] = []
+    broken: int = durable(0)
+
+    @upon(Charge)
+    def on_charge(self, sender: str, charge: Charge) -> None:
+        """{self} receives the request to charge the card for the payment {key}."""
+        key, checks_keys = charge.key, self.protocol.keys
+        if self.broken:
+            self.broken -= 1
+            self.send(sender, Result(key, OVERLOADED), why_overloaded(self))
+        elif checks_keys and key in self.charges:
+            self.send(sender, Result(key, self.charges[key]), why_repeat_result(self, key))
+        elif self.protocol.declined:
+            self.charges[key] = DECLINED
+            self.send(sender, Result(key, DECLINED), "the bank declines the card")
+        elif not (checks_keys and key in self.pending):
+            self.pending.append(key)
+            self.send_webhook(key, WORKING)
+            self.set_timer("capture", 1, why=f"{self.title} needs 1 tick to charge the card")
+
+    @timeout("capture")
+    def on_capture_timer(self) -> None:
+        """{self} charges the card."""
+        keys, self.pending = self.pending, []
+        self.because(why_capture(self, keys))
+        for key in keys:
+            payment = without_number(key)
+            self.charges[key] = CAPTURED
+            self.taken[payment] = self.taken.get(payment, 0) + 1
+            self.send("gateway", Result(key, CAPTURED), why_report_capture(self, payment))
+            self.send_webhook(key, CAPTURED)
+
+    @upon(Query)
+    def on_query(self, sender: str, query: Query) -> None:
+        """{self} looks up the payment {key} in its records."""
+        key = query.key
+        if query.what == VOID and key not in self.charges:
+            self.pending = [one for one in self.pending if one != key]
+            self.charges[key] = VOIDED
+        state = self.charges.get(key, WORKING if key in self.pending else NO_RECORD)
+        self.send(sender, Result(key, state), why_report_state(self, key, state))
+
+    @upon(Refund)
+    def on_refund(self, sender: str, refund: Refund) -> None:
+        """{self} receives the request for a partial refund of the payment {key}."""
+        payment, key = refund.key, f"{REFUND}{refund.key}"
+        if payment not in self.taken:
+            self.because(f"{self.title} has never charged the card for the payment {payment}")
+        elif self.protocol.keys and key in self.charges:
+            self.send(sender, Refunded(payment), why_already_refunded(self, payment))
+        else:
+            self.charges[key] = REFUNDED
+            self.taken[key] = self.taken.get(key, 0) + 1
+            self.send(sender, Refunded(payment), why_refunded(self, payment, self.taken[key]))
+
+    def send_webhook(self, key: str, state: str) -> None:
+        if self.protocol.webhooks:
+            webhook = Webhook(key, state, f"{self.id}.{key}.{state}")
+            self.send(
+                "gateway", webhook, f"the state of the payment {key} has changed to “{state}”"
+            )
+
+    def charge_counts(self) -> list[int]:
+        """How often it has charged the card, for each payment that it has charged."""
+        return [times for key, times in self.taken.items() if not key.startswith(REFUND)]
+
+
+class Gateway(NodeWithBreakers["Payments"]):
+    """The gateway stores a payment, calls a provider, stores the result, and answers the client."""
+
+    chips = ("book", "breakers")
+    book: dict[str, str] = durable({})
+    changed: list[str] = durable([])  # final results that were changed, which must not happen
+    receipts: int = durable(0)
+    arrivals: int = durable(0)
+    amounts: dict[str, int] = durable({})  # of each payment whose key is not deleted
+    seen: set[str] = durable(set())
+    open: dict[str, tuple[str, str]] = {}  # key -> its provider and the next step
+    askers: dict[str, str] = {}
+    current: str = ""  # the payment in progress
+    provider: str = ""
+    step: str = ""
+    tried: int = 0
+    waiting: bool = False
+    result: str = ""
+
+    # Idempotency keys
+
+    @upon(Pay)
+    def on_pay(self, sender: str, pay: Pay) -> None:
+        """{self} looks up the key {key} in its records."""
+        self.arrivals += 1
+        key = self.payment_for(pay.key)
+        if key not in self.amounts:
+            self.amounts[key] = pay.amount
+            if key != pay.key:
+                self.because(why_number_payment(self, key))
+        if pay.amount != self.amounts[key]:
+            self.send(sender, Answer(pay.key, REUSED), why_reject_reused_key(key))
+        elif key in self.open:
+            self.send(sender, Answer(pay.key, BUSY), f"the payment {key} is in progress", CONFLICT)
+        elif key in self.book:
+            self.send(sender, Answer(pay.key, self.book[key]), why_repeat_answer(self, key))
+        else:
+            self.record_provider(key, "p1")
+            self.askers[key] = sender
+            if not self.current:
+                self.start_next_payment()
+
+    def payment_for(self, key: str) -> str:
+        """The payment that the key stands for; a new one without keys, or if it was deleted."""
+        known = [one for one in self.amounts if without_number(one) == key]
+        if self.protocol.keys and (known or key not in self.book):
+            return known[0] if known else key
+        return f"{key}#{self.arrivals}"
+
+    @timeout("expire", title="key deletion timer")
+    def on_key_deletion_timer(self) -> None:
+        """{self} deletes the idempotency keys of finished payments."""
+        self.amounts = {key: amount for key, amount in self.amounts.items() if key in self.open}
+        self.because(f"the last payment ended {KEY_LIFETIME} ticks ago", PRUNED)
+
+    # Calls to the providers: retries and failover
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts and looks for unfinished payments in its records."""
+        unfinished = {key: at for key, at in self.book.items() if at.startswith(AT)}
+        self.open = {key: (at.removeprefix(AT), RESOLVE) for key, at in unfinished.items()}
+        self.start_next_payment()
+
+    def start_next_payment(self) -> None:
+        self.current = self.provider = self.step = self.result = ""
+        self.waiting = False
+        if self.open:
+            self.current = min(self.open)
+            self.provider, step = self.open[self.current]
+            self.schedule(step, why_start_payment(self, step))
+
+    def schedule(self, step: str, why: str, wait: tuple[int, int] = (1, 1)) -> None:
+        """Makes `step` the next call; `wait` is the shortest and the longest delay, in ticks."""
+        self.cancel_timer("silence")
+        self.tried = self.tried if step == self.step else 0
+        self.step, self.waiting = step, False
+        self.set_timer("go", *wait, why)
+
+    @timeout("go", title="call timer")
+    def on_call_timer(self) -> None:
+        """{self} calls a provider."""
+        # If the breaker prevents the charge, this provider has not been called for this payment.
+        if self.step == CALL and not self.start_call(self.provider):
+            blocked = why_not_call(self)
+            self.narrate(blocked.narration)
+            self.fail_over(blocked.why)
+            return
+        self.tried, self.waiting = self.tried + 1, True
+        why = why_call(self)
+        self.narrate(why.narration)
+        if self.step == CALL:
+            self.send(self.provider, Charge(self.current), why)
+        else:
+            self.send(self.provider, Query(self.current, VOID if self.step == VOID else ASK), why)
+        self.set_timer("silence", self.protocol.timeout, why=why_wait_for_provider(self))
+
+    @upon(Result)
+    def on_result(self, sender: str, result: Result) -> None:
+        """{self} receives the answer “{state}” about the payment {key} from {sender}."""
+        is_awaited = (result.key, sender) == (self.current, self.provider) and self.waiting
+        if result.state == CAPTURED:
+            self.record_capture(result.key)
+        elif not is_awaited:
+            self.because(why_ignore_result(self, sender))
+        elif result.state == DECLINED:
+            self.finish(FAILED, why_not_retry_declined(self))
+        elif result.state == VOIDED:
+            self.fail_over(why_leave_after_void(self))
+        elif result.state == OVERLOADED and self.step == CALL:
+            self.retry_charge(why_charge_was_refused(self))
+        elif result.state == NO_RECORD and self.step == RESOLVE:
+            self.schedule(CALL if self.may_call(sender) else VOID, why_charge_is_unknown(self))
+        elif result.state == NO_RECORD and self.step == ASK:
+            if self.protocol.failover == "unfenced":
+                self.fail_over(why_leave_without_void(self))
+            else:
+                self.schedule(VOID, why_void(self))
+
+    @timeout("silence", title="provider timeout", countdown=True)
+    def on_provider_timeout(self) -> None:
+        """{self} gets no answer."""
+        self.because(why_in_doubt(self))
+        if self.step == CALL:
+            self.retry_charge(why_charge_timed_out(self))
+        elif self.tried < QUESTIONS:
+            self.schedule(self.step, why_ask_again(self), self.protocol.pause(self.tried))
+        else:
+            self.finish(REVIEW, why_review(self))
+
+    def retry_charge(self, why: str) -> None:
+        """After the last attempt, the gateway asks the provider what became of the charge."""
+        self.stop_waiting(well=False)
+        if self.tried < self.protocol.attempts and self.may_call(self.provider):
+            self.schedule(CALL, why, self.protocol.pause(self.tried))
+        elif self.protocol.failover == "naive":
+            self.fail_over(why)
+        else:
+            self.schedule(ASK, why)
+
+    def fail_over(self, why: str) -> None:
+        """Turns to P2; the payment fails if no provider is left."""
+        self.stop_waiting(well=True)
+        if self.provider == "p2" or self.protocol.failover == "none":
+            self.finish(FAILED, why)
+        else:
+            self.provider, self.step = "p2", ""
+            self.record_provider(self.current, "p2")
+            self.schedule(CALL, why)
+
+    def stop_waiting(self, *, well: bool) -> None:
+        """Only charges count for the circuit breaker."""
+        if self.waiting and self.step == CALL:
+            self.end_call(self.provider, well=well)
+        self.waiting = False
+
+    @timeout("p1", "p2", title="breaker timer ({timer})", countdown=True)
+    def on_breaker_timer(self, provider: str) -> None:
+        """{self} may send a charge again."""
+        self.because(why_half_open(self, provider))
+        self.cooldown_is_over(provider)
+
+    # The records
+
+    def finish(self, result: str, why: str) -> None:
+        self.stop_waiting(well=True)
+        self.cancel_timer("silence", "go")
+        self.result = result
+        self.set_timer("store", 1, why=why)
+
+    @timeout("store", title="storage timer")
+    def on_storage_timer(self) -> None:
+        """{self} stores the result."""
+        self.record_status(self.current, self.result)
+        why = why_answer(self)
+        self.narrate(why.narration)
+        if asker := self.askers.pop(self.current, ""):
+            self.send(asker, Answer(without_number(self.current), self.result), why)
+        if self.mutated("short-lived-keys"):
+            self.set_timer("expire", KEY_LIFETIME, why=why_delete_key(self))
+        self.start_next_payment()
+
+    def record_provider(self, key: str, provider: str) -> None:
+        self.open[key] = (provider, CALL)
+        if self.protocol.record or key in self.book:
+            self.book[key] = f"{AT}{provider}"
+
+    def record_capture(self, key: str) -> None:
+        if key == self.current:
+            self.finish(SUCCEEDED, f"a provider has charged the card for the payment {key}")
+        elif key in self.book and self.book[key] not in ENDED:
+            self.record_status(key, SUCCEEDED)
+
+    def record_status(self, key: str, status: str) -> None:
+        if self.book.get(key) in ENDED:
+            self.changed.append(f"{key}: {self.book[key]}, then {status}")
+        self.book[key] = status
+        self.receipts += status == SUCCEEDED
+        self.open.pop(key, None)
+
+    # Webhooks and refunds
+
+    @upon(Webhook)
+    def on_webhook(self, sender: str, hook: Webhook) -> None:
+        """{self} receives a webhook from {sender}: the payment {key} is {state}."""
+        is_signed = sender in PROVIDERS  # stands for a signature that only a provider can make
+        if self.mutated("unsigned-webhooks"):
+            is_signed = True
+        if not is_signed:
+            self.because(why_reject_webhook(self, sender))
+            return
+        if hook.event not in self.seen and hook.state == CAPTURED:
+            self.record_capture(hook.key)
+        self.seen.add(hook.event)
+
+    @upon(Refund)
+    def on_refund(self, sender: str, refund: Refund) -> None:
+        """{self} forwards the request to refund the payment {key} to both providers."""
+        self.askers[f"{REFUND}{refund.key}"] = sender
+        self.send(PROVIDERS, refund, why_ask_both_providers(self, refund.key))
+
+    @upon(Refunded)
+    def on_refunded(self, sender: str, done: Refunded) -> None:
+        """{self} learns that {sender} has paid the refund of the payment {key}."""
+        key = f"{REFUND}{done.key}"
+        if asker := self.askers.pop(key, ""):
+            self.send(asker, Answer(key, REFUNDED), why_confirm_refund(self, sender, done.key))

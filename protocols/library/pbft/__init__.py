@@ -1,0 +1,190 @@
+"""Replicas execute the same operations in the same order, although some replicas may lie.
+
+## The idea
+
+A client wants correct results from a service even if some servers are Byzantine. A Byzantine server
+may crash, lie or work together with other Byzantine servers. PBFT (Practical Byzantine Fault
+Tolerance) runs the service on 3f + 1 replicas and tolerates f Byzantine replicas. One replica, the
+primary, assigns a sequence number to every operation. The other replicas, the backups, check the
+primary, because the primary may lie.
+
+## How an operation is executed
+
+The client sends a request to the primary. The primary tells all backups which sequence number the
+operation gets (PrePrepare). Each backup that accepts the sequence number tells all other replicas
+(Prepare). An operation is prepared at a replica when the primary and 2f backups confirm the same
+sequence number for the operation. A replica that has prepared an operation sends a Commit to all
+other replicas.
+
+A replica executes the operation after receiving 2f + 1 Commits, including its own Commit. Replicas
+execute the operations in the order of the sequence numbers, without gaps. Each replica sends the
+result to the client. The client accepts a result that f + 1 replicas report, because at least one
+of f + 1 replicas is honest.
+
+## Why there are two rounds of votes
+
+A quorum is a group of 2f + 1 replicas, and any two quorums share at least one honest replica. An
+honest replica confirms only one operation for each sequence number in a view. Two different
+operations can therefore never be prepared with the same sequence number in the same view.
+
+The Commits protect an operation when the primary is replaced. If any honest replica has executed an
+operation, a quorum has prepared the operation. Each new primary collects proofs from a quorum,
+which contains at least one honest replica that has prepared the executed operation.
+
+## How the primary is replaced
+
+A view is a period with one fixed primary. Each backup starts a timeout when it receives a request.
+If the operation is not executed before the timeout, the backup asks all replicas to change to the
+next view (ViewChange). In the ViewChange, the backup proves which operations a quorum has confirmed
+with the same sequence number.
+
+A replica also asks for the next view if f + 1 other replicas have asked for the next view, because
+at least one of f + 1 replicas is honest. When 2f + 1 replicas have asked for the next view, the
+primary of the next view sends a NewView message, and the next view begins. The new primary must
+propose every prepared operation again with the same sequence number.
+
+## What is simplified here
+
+The client signs all its operations before the run starts. A lying replica can therefore propose an
+operation too early, but cannot invent an operation. The replicas take no checkpoints, so every new
+view starts again at sequence number 1. A backup does not forward a request to the primary, because
+the client repeats its request to all replicas.
+
+## What to look for
+
+- One operation costs 2n² − n + 1 messages with n replicas, because every replica sends two rounds
+  of votes to every other replica. With four replicas, one operation costs 29 messages.
+- A lying primary can delay an operation until the replicas change to the next view. A lying primary
+  cannot make two honest replicas commit different operations for one sequence number.
+
+## Sources
+
+- M. Castro, B. Liskov: Practical Byzantine Fault Tolerance and Proactive Recovery. ACM Transactions
+  on Computer Systems 20(4), 2002. https://doi.org/10.1145/571637.571640
+- M. Castro, B. Liskov: Practical Byzantine Fault Tolerance. OSDI, 1999.
+  https://www.usenix.org/conference/osdi-99/practical-byzantine-fault-tolerance
+"""
+
+from __future__ import annotations
+
+from itertools import combinations, pairwise
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Lie,
+    Message,
+    Mutation,
+    Timing,
+    View,
+    Violation,
+    safety,
+    strategy,
+    usual_request,
+)
+from protocols.services import byzantine_replication, quorums
+from protocols.services.byzantine_replication import CLIENT, OPERATIONS, Client, Reply, Request
+
+from . import display
+from .narration import PAPER
+from .presets import PRESETS
+from .rules import Commit, NewView, Prepare, PrePrepare, Replica, ViewChange
+
+
+@strategy
+def equivocate(lie: Lie) -> Message | None:
+    """A lying primary sends the last replica a different operation, and then sends nothing more."""
+    if not isinstance(lie.message, PrePrepare):
+        return None
+    other = dict(pairwise(OPERATIONS)).get(lie.message.op, OPERATIONS[0])
+    return lie.message.but(op=other) if lie.to == lie.node.everyone[-1] else lie.message
+
+
+@strategy
+def mislead(lie: Lie) -> Message | None:
+    """A primary gives the backups different sequence numbers; a replica reports a wrong result."""
+    message = lie.message
+    if isinstance(message, PrePrepare):
+        backups = [one for one in lie.node.others if one != CLIENT]
+        # With three numbers, none gets the 2f Prepares that it needs.
+        return message.but(number=message.number + backups.index(lie.to) % 3)
+    if isinstance(message, Reply):
+        return message.but(result=message.result + 1)
+    if isinstance(message, Request):  # the client is the traitor
+        return message.but(op=dict(pairwise(OPERATIONS)).get(message.op, OPERATIONS[0]))
+    return message
+
+
+class PBFT(byzantine_replication.ReplicatedService):
+    """Normal case and view change; no checkpoints."""
+
+    title = "PBFT"
+    family = "Consensus"
+    shelf = 28
+    timing = Timing.PARTIAL_SYNCHRONY
+    links = "the network may lose, delay and duplicate messages; senders and proofs are verified"
+    faults = frozenset(Fault)
+    roles, layout = (Client, Replica), "star: Client"
+    messages = (Request, PrePrepare, Prepare, Commit, Reply, ViewChange, NewView)
+    own_strategies = (equivocate, mislead)
+    cost = byzantine_replication.cost(
+        "2n²−n+1, n = 3f+1", f"{PAPER}, §4.2", lambda n: 2 * n * n - n + 1
+    )
+
+    @property
+    def quorum(self) -> int:
+        """2f + 1 of 3f + 1: any two quorums share f + 1 replicas, so at least one honest one."""
+        enough = quorums.byzantine_quorum(quorums.nodes_needed(self.f), self.f)
+        if self.mutated("small-quorum"):
+            return enough - 1
+        return enough
+
+    def tolerates(self) -> Budget:
+        """Up to f faulty replicas; safety needs nothing else, not even messages in time."""
+        budget = quorums.byzantine_budget(self.f, self.faults, quorums.nodes_needed(self.f))
+        return budget._replace(exempt=frozenset({byzantine_replication.CLIENT}))
+
+    @usual_request("submit", "Request an operation", "")
+    def clients(self, view: View) -> list[Client[PBFT]]:
+        return list(view.each(Client))
+
+    @safety(
+        "No two honest replicas commit different operations for one sequence number",
+        title="Agreement",
+    )
+    def agreement(self, view: View) -> str | None:
+        for one, two in combinations(view.honest(Replica), 2):
+            for number, op in one.committed.items():
+                if (other := two.committed.get(number, op)) != op:
+                    said = f"{one.title} has committed operation {op} for sequence number {number}"
+                    said = f"{said}, but {two.title} has committed operation {other}."
+                    cells = {
+                        (number, r.id): f"{r.title} committed {r.committed[number]}"
+                        for r in (one, two)
+                    }
+                    return Violation(said, one.id, two.id, cells=cells)
+        return None
+
+    same_order = byzantine_replication.same_order
+    believed = byzantine_replication.believed
+    answered = byzantine_replication.answered
+
+    mutations = {
+        "small-quorum": Mutation("Replicas wait for only 2f votes instead of 2f + "
+            "1", "Two groups of 2f replicas may "
+            "share no honest replica, so honest replicas can commit different operations.",
+            ("agreement",)),
+        "no-proof": Mutation("Replicas ask for a new view without proofs", "The new primary may "
+            "assign a used sequence number to another operation.", ("agreement",)),
+        "no-order": Mutation("Replicas do not execute operations in the order of their numbers",
+            "A replica may execute sequence number 2 while sequence number 1 is still missing.",
+            ("same_order",)),
+    }  # fmt: skip
+
+    free_play = FreePlay(strategy="mislead")
+
+    result_of = display.result_of
+    quorum_votes = display.quorum_votes
+    executions = display.executions
+    presets = PRESETS

@@ -1,0 +1,203 @@
+"""Nodes in a ring elect a leader in phases, and at least half of the active nodes lose each phase.
+
+## The idea
+
+Several nodes form a ring and need one leader. Every node has a unique number, and the nodes elect
+the node with the highest number. Messages travel round the ring in one direction only.
+
+In the algorithm of Chang and Roberts, n nodes can need n(n + 1)/2 messages for an election.
+Peterson's algorithm never needs more than about 2n · log₂ n messages, because at least half of the
+active nodes leave the election in each phase.
+
+## How it works
+
+- Start: every node is active and adopts its own number. It sends this number to the next node.
+- First number: an active node receives the adopted number of the active node before it. It sends
+  the higher one of this number and its own adopted number to the next node.
+- Second number: the active node then receives another number. If neither this number nor its
+  adopted number is higher than the first number, the node stays active. It adopts the first number
+  and sends it, which starts the next phase. Otherwise the node becomes a relay.
+- Relay: a relay forwards every number unchanged.
+- Win: a node that receives its own number becomes the leader, whether it is active or a relay.
+- Announce: the leader sends an Elected message round the ring, so that every node learns the
+  leader.
+
+## Why half of the nodes leave in each phase
+
+An active node stays active only if the active node before it has a local maximum: an adopted
+number that is higher than the adopted numbers of the active nodes on both sides. Two neighbours
+cannot both have a local maximum, so at most half of the active nodes stay active.
+
+The highest number is always a local maximum, so it reaches the next phase. With n nodes, at most
+log₂ n phases have several active nodes.
+
+## What it costs
+
+In each phase, every node sends at most two messages. In the last phase, the highest number travels
+at most once round the ring. The election therefore takes at most 2n · ⌊log₂ n⌋ + n messages.
+
+- Best order: if the numbers rise or fall in the direction of travel, only one node stays active
+  after phase 1. The election takes 3n − 1 messages.
+- Worst order: if high and low numbers alternate in every phase, exactly half of the active nodes
+  stay active. With eight nodes, the election takes 46 messages.
+
+The announcement of the leader always takes n more messages.
+
+## What it assumes
+
+The messages from one node to the next arrive in the order in which they were sent. A number does
+not say to which phase it belongs, so a node distinguishes the first and the second number only by
+their order. If one number overtakes another, two nodes can be elected.
+
+No message is lost and no node crashes. The nodes have no timeouts, so they never repeat a message.
+
+## What is simplified
+
+Peterson's paper also describes a faster version with about 1.44n · log₂ n messages. This simulation
+shows the first version of the paper. It adds the Elected message.
+
+## What to look for
+
+- Compare the orders “rising” and “alternating” with four, eight and sixteen nodes.
+- Delay some messages: the number of messages stays the same, because it depends only on the order
+  of the numbers.
+- Drop the first two messages of Node 4 in a ring of four nodes with the order “alternating”: Node 3
+  is then elected.
+
+## Sources
+
+- G. L. Peterson: An O(n log n) Unidirectional Algorithm for the Circular Extrema Problem. ACM
+  Transactions on Programming Languages and Systems 4(4), 1982. https://doi.org/10.1145/69622.357194
+"""
+
+from __future__ import annotations
+
+from math import log2
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Mutation,
+    Network,
+    Protocol,
+    Seat,
+    View,
+    Violation,
+    choice,
+    faults,
+    formula,
+    listed,
+    liveness,
+    param,
+    safety,
+)
+from protocols.services.election_result import without_leader
+from protocols.services.shared_accidents import accidents_of
+
+from . import display
+from .narration import PAPER
+from .presets import PRESETS
+from .rules import LEADER, Elected, Member, Number
+
+RISING, FALLING, ALTERNATING = "rising", "falling", "alternating"
+
+
+class PetersonRing(Protocol):
+    """The first version of Peterson's algorithm, with an announcement of the leader."""
+
+    title = "Peterson's ring election"
+    family = "Election"
+    shelf = 33
+    links = "no message is lost, and messages between two nodes keep their order"
+    faults = frozenset(Fault) - {Fault.TRAITOR, Fault.TIMER, Fault.RECOVER}
+    network = Network(fifo=True)
+    roles = (Member,)
+    layout = "ring"
+    messages = (Number, Elected)
+    compare = ("ring-election",)
+    accidents = accidents_of("peterson-ring")
+
+    n: int = param(8, lo=2, hi=16, label="Nodes", help="The number of nodes in the ring.")
+    order: str = choice(
+        RISING, FALLING, ALTERNATING, label="Order of the numbers",
+        help="The numbers of the nodes rise or fall in the direction in which the messages travel, "
+        "or high and low numbers alternate, which takes the most phases.",
+    )  # fmt: skip
+
+    def seats(self) -> list[Seat]:
+        """In the order of the ring; the last node sends to the first node."""
+        rising = list(range(1, self.n + 1))
+        ring = {RISING: rising, FALLING: rising[::-1], ALTERNATING: _alternating(self.n)}
+        return [Seat(str(one), Member, f"Node {one}", {"adopted": one}) for one in ring[self.order]]
+
+    def tolerates(self) -> Budget:
+        """Any delay; a lost message or a crashed node can prevent an election."""
+        return Budget(0, free=faults(Fault.DELAY, Fault.PAUSE))
+
+    @formula(
+        "messages sent", "3n−1 + n", source=PAPER, given="order=rising",
+        about="The numbers rise in the direction of travel",
+    )  # fmt: skip
+    def fewest(self) -> float:
+        """2n in phase 1, and n − 1 until the highest number returns; the announcement makes n."""
+        return 4 * self.n - 1
+
+    @formula(
+        "messages sent", "2n·log₂ n − n/2 + 2 + n", source=PAPER, given="order=alternating",
+        about="High and low numbers alternate, and n is a power of two",
+    )  # fmt: skip
+    def most(self) -> float | None:
+        """2n in each of log₂ n phases, without the last n/2 − 2; the announcement makes n."""
+        phases = log2(self.n)
+        return 2 * self.n * phases + self.n / 2 + 2 if phases.is_integer() else None
+
+    @safety("At most one node is elected", title="Unique leader")
+    def one_leader(self, view: View) -> Violation | None:
+        """Two numbers cannot both return: active nodes replace the lower one by the higher one."""
+        leaders = [one for one in view.each(Member) if one.mode == LEADER]
+        if len(leaders) < 2:
+            return None
+        names = listed([one.title for one in leaders])
+        cells = {one.id: "elected" for one in leaders}
+        return Violation(f"{names} have been elected.", *cells, cells=cells)
+
+    @safety("Only the node with the highest number is elected", title="Validity")
+    def highest(self, view: View) -> Violation | None:
+        """The numbers are 1 to n."""
+        for one in view.each(Member):
+            if one.mode == LEADER and one.number < self.n:
+                said = f"{one.title} has been elected, but number {self.n} is higher."
+                return Violation(said, one.id, cells={one.id: "elected, but not the highest"})
+        return None
+
+    @liveness("Every live node eventually learns the leader", title="Termination")
+    def known(self, view: View) -> str | None:
+        """A crashed node need not learn the leader."""
+        return without_leader(view)
+
+    mutations = {
+        "keeps-its-number": Mutation(
+            "A node that stays active keeps its own number",
+            "The node should adopt the first number. Otherwise the highest number gets lost.",
+            ("highest",)),
+    }  # fmt: skip
+
+    free_play = FreePlay()
+
+    result_of = display.result_of
+    phases = display.phases
+    presets = PRESETS
+
+
+def _alternating(n: int) -> list[int]:
+    """The numbers 1 to n in an order of which ⌊n/2⌋ numbers are local maxima, in every phase.
+
+    The higher half of the numbers has such an order itself, and a low number follows each of these
+    numbers. In rings of up to eight nodes, no order takes more messages.
+    """
+    if n == 1:
+        return [1]
+    half = n // 2
+    pairs = [(n - half + high, low) for low, high in enumerate(_alternating(half), 1)]
+    return [number for pair in pairs for number in pair] + list(range(half + 1, n - half + 1))

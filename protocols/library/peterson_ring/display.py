@@ -1,0 +1,87 @@
+"""Peterson's ring election: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    GONE,
+    HELD,
+    MISSING,
+    Cell,
+    Grid,
+    Lasting,
+    Scene,
+    Status,
+    View,
+    Waits,
+    display_of,
+    listed,
+    quantity,
+    state_view,
+)
+from protocols.services.election_result import LEADING, election_result
+
+from .rules import LEADER, RELAY, Member, Number
+
+if TYPE_CHECKING:
+    from . import PetersonRing
+
+
+@display_of(Member).shown_as
+def member_shown_as(me: Member) -> Status:
+    """Active or a relay, until the node learns the leader."""
+    colour = f"number {me.leader or me.adopted}"
+    if me.mode == LEADER:
+        return LEADING._replace(colour=colour)
+    if me.leader is not None:
+        return Status(f"follows {me.name_of(str(me.leader))}", colour=colour)
+    if me.mode == RELAY:
+        return Status("relay")
+    phase = f"phase {me.phase}"
+    return Status("active", phase, Lasting.WAITING, "waits for the next number", colour)
+
+
+@display_of(Member).waits_for
+def member_waits_for(me: Member) -> Waits | None:
+    """For numbers while the node is active, then for the announcement."""
+    if me.leader is not None:
+        return None
+    if me.mode == RELAY:
+        return Waits("the announcement", (me.before,))
+    which = "first" if me.first is None else "second"
+    return Waits(f"the {which} number of phase {me.phase}", (me.before,))
+
+
+def _phase_cell(view: Scene, member: Member) -> Cell:
+    """The cell of the node's latest phase."""
+    if member.id in view.down:
+        return Cell("down", state=MISSING)
+    relay = member.mode == RELAY
+    if member.mode == LEADER:  # it was a relay if it got both numbers of the phase before its own
+        numbers = [
+            one.message for one in view.received(member.id) if isinstance(one.message, Number)
+        ]
+        relay = Number(member.number) not in numbers[: 2 * member.phase]
+    return Cell(member.adopted, member.adopted, GONE if relay else HELD)
+
+
+def result_of(protocol: PetersonRing, view: View) -> str:
+    """Which node leads, and how many phases were completed."""
+    said = election_result(view, [one for one in view.up(Member) if one.mode == LEADER])
+    phases = max(one.phase for one in view.each(Member)) - 1
+    return f"{said} The ring completed {quantity(phases, 'phase')}." if phases else said
+
+
+@state_view(
+    "Who survives each phase?", columns="phase", colour="number {}", keep=FINAL,
+    final="survived", held="still active", gone="became a relay",
+)  # fmt: skip
+def phases(protocol: PetersonRing, view: Scene) -> Grid:
+    """A node has survived every phase before its latest one."""
+    rows = {one.id: {one.phase: _phase_cell(view, one)} for one in view.each(Member)}
+    caption = "A cell shows the node's adopted number."
+    if leaders := [one.title for one in view.each(Member) if one.mode == LEADER]:
+        caption += f" Elected by receiving its own number: {listed(leaders)}."
+    return Grid(rows, notes={one.id: one.mode for one in view.each(Member)}, caption=caption)

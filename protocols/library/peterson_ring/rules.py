@@ -1,0 +1,119 @@
+"""Peterson's ring election: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation, Message, Node, ghost, started, upon
+
+from .narration import (
+    NEWS,
+    START,
+    why_become_relay,
+    why_end_announcement,
+    why_ignore_number,
+    why_relay,
+    why_send_higher,
+    why_start_phase,
+    why_stay_active,
+    why_win,
+)
+
+if TYPE_CHECKING:
+    from . import PetersonRing
+
+ACTIVE, RELAY, LEADER = "active", "relay", "leader"
+
+
+class Number(Message, label="Number {number}", tint="number", says="Here is number {number}"):
+    """An active node sends a number to the next active node, and relays forward the number."""
+
+    number: int
+
+
+class Elected(
+    Message, label="Elected: no. {number}", tint="number", says="The leader has number {number}"
+):
+    """The announcement of the leader travels once round the ring."""
+
+    number: int
+
+
+class Member(Node["PetersonRing"]):
+    """Compares numbers while it is active, then forwards them, and leads if its own returns."""
+
+    chips = ("mode", "adopted")
+    mode: str = ACTIVE
+    adopted: int = 0
+    first: int | None = None
+    leader: int | None = None
+    phase: int = ghost(1)
+
+    @property
+    def number(self) -> int:
+        """The node's own number, which never changes."""
+        return int(self.id)
+
+    @property
+    def after(self) -> str:
+        """The next node in the direction of travel."""
+        return self.everyone[(self.index + 1) % len(self.everyone)]
+
+    @property
+    def before(self) -> str:
+        """The previous node in the direction of travel."""
+        return self.everyone[self.index - 1]
+
+    @started
+    def on_start(self) -> None:
+        """{self} is active and sends its own number."""
+        why = "all nodes start the election at the same time"
+        self.send(self.after, Number(self.number), why, START)
+
+    @upon(Number)
+    def on_number(self, sender: str, message: Number) -> None:
+        """{self} receives number {number}."""
+        number = message.number
+        if self.mode == LEADER:
+            self.because(why_ignore_number(self, number))
+        elif number == self.number:
+            self.become_leader()
+        elif self.mode == RELAY:
+            self.pass_on(number, why_relay(self, number))
+        elif self.first is None:
+            self.first = number
+            self.pass_on(max(self.adopted, number), why_send_higher(self, number))
+        else:
+            self.end_phase(self.first, second=number)
+
+    def pass_on(self, number: int, why: Explanation) -> None:
+        self.because(why)
+        self.send(self.after, Number(number), why)
+
+    def end_phase(self, first: int, second: int) -> None:
+        is_local_maximum = first >= max(self.adopted, second)
+        if not is_local_maximum:
+            self.because(why_become_relay(self, first, second))
+            self.mode = RELAY
+            return
+        self.because(why_stay_active(self, first, second))
+        if not self.mutated("keeps-its-number"):
+            self.adopted = first
+        self.first = None
+        self.phase += 1
+        self.send(self.after, Number(self.adopted), why_start_phase(self))
+
+    def become_leader(self) -> None:
+        self.because(why_win(self))
+        self.mode, self.leader = LEADER, self.number
+        self.send(self.after, Elected(self.number), f"{self.title} has been elected", NEWS)
+
+    @upon(Elected)
+    def on_elected(self, sender: str, elected: Elected) -> None:
+        """{self} learns that the node with number {number} is the leader."""
+        if elected.number == self.number:
+            self.because(why_end_announcement(self))
+            return
+        self.leader = elected.number
+        self.because(f"the node with number {elected.number} has been elected", NEWS)
+        self.send(self.after, elected, "the next node may not know the leader yet", NEWS)

@@ -1,0 +1,83 @@
+"""Primary-backup: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Grid, Lasting, Scene, Status, View, Waits, display_of, state_view
+from protocols.services.client_updates import (
+    CONFIRMED,
+    applied_in_words,
+    colour_of,
+    requested_updates,
+    update_rows,
+    value_of,
+)
+from protocols.services.verb_agreement import quantity_or_no
+
+from .rules import ALONE, BACKUP, PRIMARY, Client, Server
+
+if TYPE_CHECKING:
+    from . import PrimaryBackup
+
+
+@display_of(Client).waits_for
+def client_waits_for(me: Client) -> Waits | None:
+    """For the reply to its update."""
+    return Waits("a reply", (me.server,)) if me.doing else None
+
+
+@display_of(Client).shown_as
+def client_shown_as(me: Client) -> Status:
+    """Its unanswered update, or the last one that is done."""
+    if me.doing:
+        update = colour_of(me.doing)
+        return Status("waiting", update, Lasting.WAITING, "has no reply", update)
+    return Status("done", f"update {value_of(me.result)}") if me.result else Status("idle")
+
+
+@display_of(Server).waits_for
+def server_waits_for(me: Server) -> Waits | None:
+    """For the backup's Ack."""
+    return Waits("an Ack", ("b",)) if me.waiting else None
+
+
+@display_of(Server).shown_as
+def server_shown_as(me: Server) -> Status:
+    """A server that serves clients has a bar: two bars side by side show a split brain."""
+    updates = quantity_or_no(len(me.log), "update")
+    if me.duty == BACKUP:
+        return Status(BACKUP, updates)
+    if me.duty == ALONE:
+        return Status("serves alone", updates, Lasting.HOLDING, "suspects the other server")
+    return Status(PRIMARY, updates, Lasting.HOLDING, "serves the clients")
+
+
+def result_of(protocol: PrimaryBackup, view: View) -> str:
+    """What the live servers have applied, and which of them serve clients."""
+    up = view.up(Server)
+    said = applied_in_words({one.title: one.log for one in up})
+    serving = [one for one in up if one.duty != BACKUP]
+    if len(serving) > 1:
+        return f"{said} Both serve clients (split brain)."
+    if serving and serving[0].duty == ALONE:
+        return f"{said} {serving[0].title} serves alone."
+    return said
+
+
+@state_view(
+    "Does the backup have every confirmed update?", columns="request", held="applied",
+    final="client was told", missing="missing",
+)  # fmt: skip
+def updates(protocol: PrimaryBackup, view: Scene) -> Grid:
+    """The logs of both servers above the replies that the clients have received."""
+    updates = requested_updates(view, (one.id for one in view.each(Client)))
+    logs = {one.id: one.log for one in view.each(Server)}
+    confirmed = [what for one in view.each(Client) for what in one.promised]
+    caption = "No update is confirmed yet."
+    if confirmed:
+        count = quantity_or_no(len(confirmed), "confirmed update")
+        caption = f"The Backup has {len({*confirmed} & {*logs['b']})} of {count}."
+    notes = {one.id: "serves" for one in view.each(Server) if one.duty == PRIMARY}
+    rows = update_rows(updates, logs, confirmed)
+    return Grid(rows, result=CONFIRMED, notes=notes, caption=caption)

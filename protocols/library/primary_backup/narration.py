@@ -1,0 +1,71 @@
+"""Primary-backup: the sentences for its steps. None of them decides anything."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation
+from protocols.services.client_updates import update_in_words, value_of
+
+if TYPE_CHECKING:
+    from .rules import Ack, Client, Done, Server
+
+SAFE = "Alsberg & Day 1976: the client gets a reply only after both servers have the update"
+ASKS_PRIMARY = "Budhiraja et al. 1993: a client sends its requests to the primary that it knows"
+TAKES_OVER = "Alsberg & Day 1976: a client that gets no reply sends its request to the backup"
+
+
+def why_still_busy(me: Client) -> Explanation:
+    busy = f"its update {value_of(me.doing)} is not done yet"
+    return Explanation(narration=f"{me.title} starts no new update: {busy}.")
+
+
+def why_ask_known_server(me: Client) -> Explanation:
+    why = f"{me.name_of(me.server)} is the server that {me.title} currently uses"
+    return Explanation(why, ASKS_PRIMARY)
+
+
+def why_set_reply_timer(me: Client) -> str:
+    server = me.name_of(me.server)
+    return f"{me.title} assumes that {server} has crashed if no reply arrives in time"
+
+
+def why_done(me: Client, done: Done) -> Explanation:
+    value = value_of(done.what)
+    return Explanation(narration=f"{me.title} learns that its update {value} is done.")
+
+
+def why_ask_other_server(me: Client, silent_server: str) -> Explanation:
+    why = f"{me.name_of(silent_server)} did not reply within {me.protocol.patience} ticks"
+    return Explanation(why, TAKES_OVER)
+
+
+def why_apply(me: Server, update: str, *, applied: bool, takes_over: bool = False) -> Explanation:
+    named = update_in_words(update, me.name_of)
+    action = f"applies {named}" if applied else f"does not apply {named} again"
+    if takes_over:
+        action = f"takes over as the only server and {action}"
+    if not applied:
+        why = f"the log of {me.title} already contains this update"
+    elif me.log.count(update) > 1:
+        why = f"{me.title} does not check its log for repeated updates"
+    else:
+        why = f"the log of {me.title} does not contain this update yet"
+    return Explanation(why, narration=f"{me.title} {action}.")
+
+
+def why_copy() -> Explanation:
+    return Explanation("both servers must apply the update before the client gets a reply", SAFE)
+
+
+def why_acknowledged(me: Server, backup: str, ack: Ack) -> Explanation:
+    applied = f"{me.name_of(backup)} has applied {update_in_words(ack.what, me.name_of)}"
+    return Explanation(narration=f"{me.title} learns that {applied} too.")
+
+
+def why_reply_without_ack(me: Server) -> str:
+    return f"{me.title} assumes that the backup has crashed and does not wait for its Ack"
+
+
+def why_set_ack_timer() -> str:
+    return "the primary assumes that the backup has crashed if no Ack arrives in time"

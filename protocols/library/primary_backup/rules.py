@@ -1,0 +1,171 @@
+"""Primary-backup: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, ClassVar
+
+from protocols.kernel import Explanation, Node, durable, ghost, timeout, upon
+from protocols.kernel import request as asked_for
+from protocols.services.client_updates import AboutUpdate, client_of
+
+from .narration import (
+    SAFE,
+    why_acknowledged,
+    why_apply,
+    why_ask_known_server,
+    why_ask_other_server,
+    why_copy,
+    why_done,
+    why_reply_without_ack,
+    why_set_ack_timer,
+    why_set_reply_timer,
+    why_still_busy,
+)
+
+if TYPE_CHECKING:
+    from . import PrimaryBackup
+
+PRIMARY, BACKUP, ALONE = "primary", "backup", "alone"
+
+
+class Update(AboutUpdate, label="Update {what}", says="Please apply my update {value}"):
+    """A client asks a server to apply an update."""
+
+    what: str
+
+
+class Copy(AboutUpdate, label="Copy {what}", says="I have applied {update}; apply it too"):
+    """The primary tells the backup to apply the update that the primary has applied."""
+
+    what: str
+
+
+class Ack(AboutUpdate, label="Ack {what}", says="I have applied {update} too", reply=True):
+    """The backup tells the primary that the backup has applied the update too."""
+
+    what: str
+
+
+class Done(AboutUpdate, label="Done {what}", says="Your update {value} is done", reply=True):
+    """A server tells the client that its update is done."""
+
+    what: str
+
+
+class Client(Node["PrimaryBackup"]):
+    """Sends its updates to one server, and to the other server if no reply arrives."""
+
+    chips: ClassVar[tuple[str, ...]] = ("result",)
+    server: str = "p"
+    doing: str = ""
+    tried: int = 0
+    result: str | None = None
+    number: int = durable(0)
+    promised: list[str] = ghost([])
+
+    @asked_for("Update", value=("a", "b", "c"))
+    def update(self, value: str) -> None:
+        """{self} starts update {value}."""
+        if self.doing:
+            self.because(why_still_busy(self))
+            return
+        self.number += 1
+        self.doing, self.tried = f"{value}@{self.id}.{self.number}", 0
+        self.send_update(why_ask_known_server(self))
+
+    def send_update(self, why: Explanation) -> None:
+        self.tried += 1
+        self.set_timer("answer", self.protocol.patience, why=why_set_reply_timer(self))
+        self.send(self.server, Update(self.doing), why)
+
+    @upon(Done)
+    def on_done(self, sender: str, done: Done) -> None:
+        """{self} receives a second reply for the same update and ignores it."""
+        if done.what == self.doing:
+            self.doing, self.result = "", done.what
+            self.promised.append(done.what)
+            self.because(why_done(self, done))
+            self.cancel_timer("answer", why=f"{self.title} has received its reply")
+
+    @timeout("answer", title="reply timeout", countdown=True)
+    def on_reply_timeout(self) -> None:
+        """{self} has received no reply and sends the update to the other server."""
+        if self.tried == 2:
+            self.narrate(f"{self.title} gives up: neither server has replied.")
+            return
+        silent_server = self.server
+        self.server = "b" if silent_server == "p" else "p"
+        self.send_update(why_ask_other_server(self, silent_server))
+
+
+class Server(Node["PrimaryBackup"]):
+    """Applies updates; the primary also copies each update to the backup."""
+
+    chips: ClassVar[tuple[str, ...]] = ("duty", "log")
+    display: ClassVar[dict[str, str]] = {"log": "list"}
+    duty: str = PRIMARY
+    log: list[str] = []
+    waiting: list[str] = []
+
+    @upon(Update)
+    def on_update(self, sender: str, update: Update) -> None:
+        """{self} applies an update of {sender}."""
+        takes_over = self.duty == BACKUP
+        if takes_over:
+            self.duty = ALONE
+        applied = self.apply_once(update.what)
+        self.because(why_apply(self, update.what, applied=applied, takes_over=takes_over))
+        if self.duty == ALONE:
+            self.send(sender, Done(update.what), f"{self.title} serves the clients alone")
+            return
+        if self.mutated("answers-first"):
+            self.send(sender, Done(update.what), f"{self.title} does not wait for the backup's Ack")
+        self.send("b", Copy(update.what), why_copy())
+        if not self.waiting:
+            self.set_ack_timer()
+        self.waiting.append(update.what)
+
+    def apply_once(self, update: str) -> bool:
+        """Applies an update unless the log has it; returns whether it was applied now."""
+        is_new = update not in self.log
+        if self.mutated("does-it-again"):
+            is_new = True
+        if is_new:
+            self.log.append(update)
+        return is_new
+
+    @upon(Copy)
+    def on_copy(self, sender: str, copy: Copy) -> None:
+        """{self} applies the update that {sender} has copied to it."""
+        if self.duty == ALONE:
+            self.narrate(f"{self.title} ignores the Copy: {self.title} has taken over.")
+            return
+        applied = self.apply_once(copy.what)
+        self.because(why_apply(self, copy.what, applied=applied))
+        self.send(sender, Ack(copy.what), f"{self.title} has the update in its log", SAFE)
+
+    @upon(Ack)
+    def on_ack(self, sender: str, ack: Ack) -> None:
+        """{self} ignores the Ack: it has stopped waiting for {sender}."""
+        if ack.what not in self.waiting:
+            return
+        self.waiting.remove(ack.what)
+        self.because(why_acknowledged(self, sender, ack))
+        self.cancel_timer("ack", why="the Ack shows that the backup is alive")
+        if self.waiting:
+            self.set_ack_timer()
+        if self.mutated("answers-first"):
+            return  # on_update has replied already
+        self.send(client_of(ack.what), Done(ack.what), "both servers have applied the update", SAFE)
+
+    @timeout("ack", title="Ack timeout", countdown=True)
+    def on_ack_timeout(self) -> None:
+        """{self} has received no Ack from the backup and continues as the only server."""
+        self.because(f"the backup sent no Ack within {self.protocol.silence} ticks")
+        self.duty = ALONE
+        for update in self.waiting:
+            self.send(client_of(update), Done(update), why_reply_without_ack(self))
+        self.waiting = []
+
+    def set_ack_timer(self) -> None:
+        self.set_timer("ack", self.protocol.silence, why=why_set_ack_timer())

@@ -1,0 +1,190 @@
+"""Servers keep copies of a value; the sizes of two quorums decide whether reads may be stale.
+
+## The idea
+
+N servers keep copies of one value. Each copy has a version number. A write sends the new value to
+all servers and ends as soon as a fixed number of servers, W, have stored the value. A read asks all
+servers, waits for a fixed number of answers, R, and returns the value with the highest version
+number. Reads and writes do not wait for the slowest servers.
+
+A group of servers that is large enough for a request is called a quorum. W is the size of a write
+quorum, and R is the size of a read quorum.
+
+## Why R + W must be greater than N
+
+If the sizes of a read quorum and a write quorum add up to more than the number of servers, the two
+quorums share at least one server. At least one answer to each read then comes from a server that
+has stored the last finished write. The version number shows the client which answer is the newest.
+
+If the two quorums are so small that they share no server, all answers to a read may come from
+servers that have missed the last write. A read that returns an old value is called a stale read.
+
+## Several writers
+
+This store has a single client, which counts the versions by itself. For stores with several
+writers, Gifford also requires that a write quorum contains more than half of the servers. Any two
+write quorums then have at least one server in common. If two clients write at the same time, the
+common server notices the conflict.
+
+## How to choose R and W
+
+Small quorums make requests faster and tolerate more crashed servers. Amazon's Dynamo and similar
+databases let each application choose R and W. An application that chooses very small quorums gets
+fast answers, but its reads may be stale. With three servers, the following quorum sizes prevent
+stale reads:
+
+- Write quorum 3 and read quorum 1: reads are fast, but a write needs all three servers.
+- Write quorum 1 and read quorum 3: writes are fast, but a read needs all three servers.
+- Write quorum 2 and read quorum 2: reads and writes both work while one server is down.
+
+## Where it fails
+
+While a write is still running, one read may return the new value and the next read the old value,
+even if every read quorum shares a server with every write quorum. The ABD register does not allow
+such results: its readers write the value back to a majority before they return the value.
+
+## What to look for
+
+- Set both quorums to 1 and delay messages: a read can return an old value.
+- Set both quorums to 2 of 3 servers: no delay makes a read miss a finished write.
+- Crash servers: a request still ends if as many servers are alive as its quorum needs.
+
+## Sources
+
+- D. Gifford: Weighted Voting for Replicated Data. SOSP, 1979. Here every server has one vote.
+  https://doi.org/10.1145/800215.806583
+- G. DeCandia et al.: Dynamo: Amazon's Highly Available Key-value Store. SOSP, 2007. N, R and W.
+  https://doi.org/10.1145/1294261.1294281
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Mutation,
+    Protocol,
+    Seat,
+    View,
+    Violation,
+    faults,
+    formula,
+    liveness,
+    param,
+    safety,
+    usual_request,
+)
+from protocols.services.shared_accidents import accidents_of
+
+from . import display
+from .presets import PRESETS
+from .rules import IDLE, INITIAL, WRITING, Client, Get, Held, Put, Server, Stored
+
+
+class QuorumStore(Protocol):
+    """One value on several servers, and one client that writes and reads the value."""
+
+    title = "Quorum store"
+    family = "Replication"
+    shelf = 58
+    links = "may delay and reorder messages, but lose none"
+    faults = frozenset(Fault) - {Fault.TRAITOR, Fault.TIMER}
+    roles = (Client, Server)
+    layout = "star: Client"
+    messages = (Put, Stored, Get, Held)
+    accidents = accidents_of("quorum-store")
+    compare = ("abd-register",)
+
+    n: int = param(
+        3,
+        lo=2,
+        hi=7,
+        label="Servers (N)",
+        help="The number of servers; each server keeps one copy of the value.",
+    )
+    w: int = param(2, lo=1, hi=7, label="Write quorum (W)",
+        help="A write ends when this many servers have stored the value.")  # fmt: skip
+    r: int = param(2, lo=1, hi=7, label="Read quorum (R)",
+        help="A read ends when this many servers have answered.")  # fmt: skip
+
+    mutations = {
+        "takes-last": Mutation("A read returns the last answer instead of the newest value",
+            "The last answer may come from a server that has missed the write.",
+            ("reads_its_writes",)),
+        "in-memory": Mutation("The servers keep their copies only in memory",
+            "A server that restarts has lost its copy, but still answers reads.",
+            ("reads_its_writes",)),
+    }  # fmt: skip
+
+    @property
+    def servers(self) -> tuple[str, ...]:
+        """The ids s1, s2, …"""
+        return tuple(f"s{i}" for i in range(1, self.n + 1))
+
+    def seats(self) -> list[Seat]:
+        """The client, then the servers."""
+        return [Seat("c", Client, "Client"), *(Seat(s, Server, s.upper()) for s in self.servers)]
+
+    def check(self) -> str | None:
+        """A quorum has at most as many members as there are servers."""
+        large = max(self.w, self.r) > self.n
+        return f"W and R must not be greater than N, which is {self.n}." if large else None
+
+    def tolerates(self) -> Budget:
+        """The servers outside the larger quorum may crash; no fault at all if R + W <= N."""
+        if self.r + self.w <= self.n:
+            said = (
+                f"R + W is {self.r + self.w}, which is not greater than N = {self.n}: a read may "
+            )
+            said += "miss a finished write."
+            return Budget(nothing=said)
+        slow = self.faults - faults(Fault.CRASH, Fault.DROP, Fault.PARTITION)
+        clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
+        return Budget(
+            self.n - max(self.w, self.r), faults(Fault.CRASH), slow, of=self.n, exempt=clients
+        )
+
+    @formula("messages sent", "2N for each write and each read", asked=True)
+    def messages_sent(self, asked: Counter[str]) -> float:
+        """The client asks all servers, and all servers answer, whatever W and R are."""
+        return 2 * self.n * asked.total()
+
+    @usual_request("write", "Write a value", "")
+    def idle_clients(self, view: View) -> list[Client] | str:
+        ready = [one for one in view.each(Client) if one.phase == IDLE]
+        return ready or "The client is still busy."
+
+    @safety(
+        "A read never returns an older value than the client has written or read before",
+        title="Read your writes",
+    )
+    def reads_its_writes(self, view: View) -> str | None:
+        """Of finished requests: the client makes one request at a time."""
+        written = 0, INITIAL
+        done = view.get("c", Client).done
+        for at, (what, version, value) in enumerate(done):
+            if what == "read" and version < written[0]:
+                said = (
+                    f"The client has written value {written[1]}, but a later read returns {value}."
+                )
+                newer = [one[1:] for one in done].index(written)
+                cells = {("c", newer): "", ("c", at): f"stale read, misses version {written[0]}"}
+                return Violation(said, "c.result", cells=cells)
+            written = max(written, (version, value))
+        return None
+
+    @liveness("Every write and every read of a live client ends", title="Termination")
+    def finished(self, view: View) -> str | None:
+        """Needs W live servers for a write and R for a read."""
+        busy = [one.phase for one in view.up(Client) if one.phase != IDLE]
+        what = "write" if busy == [WRITING] else "read"
+        return f"The client has started a {what} that has not ended yet." if busy else None
+
+    free_play = FreePlay("do=request:c:write:value=a@0&do=request:c:read@4")
+
+    result_of = display.result_of
+    history = display.history
+    presets = PRESETS

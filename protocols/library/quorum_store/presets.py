@@ -1,0 +1,58 @@
+"""Quorum store: the prepared scenarios."""
+
+from protocols.kernel import Action, Preset
+
+PRESETS = (
+    Preset("gone", "Stale read: R + W is not greater than N",
+        "r=1&do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"
+        "&do=delay:c~s1.Get:2&do=delay:c~s2.Get:2",
+        "S1 and S2 store value a, but the message to S3 is late. The next read waits for only "
+        "one answer and returns the old value v0 from S3.",
+        "Set “Read quorum (R)” to 2: the read then also waits for S1 or S2 and gets value a.",
+        action=Action("Set “Read quorum (R)” to 2",
+            "do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"
+            "&do=delay:c~s1.Get:2&do=delay:c~s2.Get:2",
+            ("reads_its_writes=holds", "c.result=a"))),
+    Preset("overlap", "R + W > N: the read sees the last write",
+        "do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"
+        "&do=delay:c~s1.Get:2&do=delay:c~s2.Get:2",
+        "S3 has not received value a yet and answers the read with the old value v0. The read "
+        "waits for a second answer, which contains value a with a higher version.",
+        "Delay the answer from S2 by 9 ticks: the read then gets value a from S1.",
+        beside="gone",
+        action=Action("Delay the answer from S2 by 9 ticks", "&do=delay:s2~c.Held:9",
+            ("c.result=a", "c.answers~s1"))),
+    Preset("quick-reads", "Read one, write all: R = 1 and W = N",
+        "w=3&r=1&do=request:c:write:value=a@0&do=request:c:read@4&do=request:c:read@8",
+        "The write waits until all three servers have stored value a. Every later read needs "
+        "only one answer.",
+        "Crash S3 at tick 1: the write then never ends, because all three servers must store "
+        "the value.",
+        action=Action("Crash S3 at tick 1", "&do=crash:s3@1",
+            ("finished=violated", "c.phase=writing"))),
+    Preset("one-down", "Majority quorums tolerate one crashed server",
+        "do=crash:s1@0&do=request:c:write:value=a@1&do=request:c:read@5",
+        "S1 is down. The write and the read each need only two servers, and S2 and S3 answer.",
+        "Crash S2 at tick 4 too: the read then waits forever for a second answer.",
+        action=Action("Crash S2 at tick 4 too", "&do=crash:s2@4",
+            ("finished=violated", "c.phase=reading"))),
+    Preset("takes-last", "Stale read: the client ignores version numbers",
+        "mutation=takes-last&do=request:c:write:value=a@0&do=delay:c~s3.Put:9"
+        "&do=request:c:read@4&do=delay:c~s3.Get:1&do=delay:c~s2.Get:2",
+        "S1 answers the read with value a, and S3 answers with the old value v0. The read "
+        "returns v0, because the answer of S3 arrived last.",
+        "Fix the bug: the read then returns value a, which has the higher version.",
+        action=Action("Fix the bug",
+            "do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=request:c:read@4"
+            "&do=delay:c~s3.Get:1&do=delay:c~s2.Get:2",
+            ("reads_its_writes=holds", "c.result=a"))),
+    Preset("in-memory", "Stale read: a restarted server has lost its copy",
+        "mutation=in-memory&do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=crash:s2@4"
+        "&do=recover:s2@5&do=request:c:read@6&do=delay:c~s1.Get:2",
+        "S1 and S2 store value a. S2 crashes and restarts without its copy. The read gets the "
+        "old value v0 from S2 and also from S3, which has not received value a yet.",
+        "Fix the bug: S2 then restarts with value a from its disk.",
+        action=Action("Fix the bug",
+            "do=request:c:write:value=a@0&do=delay:c~s3.Put:9&do=crash:s2@4&do=recover:s2@5"
+            "&do=request:c:read@6&do=delay:c~s1.Get:2", ("s2.value=a", "c.result=a"))),
+)  # fmt: skip

@@ -1,0 +1,483 @@
+"""An elected leader copies a log of commands to all servers, which apply the commands in order.
+
+## The idea
+
+Several servers keep copies of the same data, so that the service survives the crash of some
+servers. All copies of the data stay equal if every server applies the same commands in the same
+order. Raft makes the servers agree on the order of the commands: each server stores the commands in
+a log, and one elected leader decides which command comes next.
+
+## Electing a leader
+
+Raft divides time into numbered terms. A server that hears from no leader during its election
+timeout starts a new term and becomes a candidate. The candidate votes for itself and sends
+RequestVote to every other server. Each server votes for at most one candidate in a term. A
+candidate that receives votes from a majority of the servers becomes the leader of the term.
+
+A term never has two leaders, because two majorities always have at least one server in common, and
+a server votes only once in a term. Two leaders of different terms can exist at the same time: an
+old leader may not know yet that other servers have elected a new leader. An old leader becomes a
+follower as soon as it receives a message with a higher term.
+
+## Copying the log
+
+Clients send their commands to the leader. The leader appends each command to its own log and sends
+the new entry to its followers in an AppendEntries message. Each AppendEntries message also names
+the index and the term of the log entry just before the new entries. A follower whose log lacks this
+preceding entry rejects the message, and the leader sends the message again with one more earlier
+entry. A follower that accepts the message deletes the entries of its own log that conflict with the
+leader's entries, and appends the leader's entries.
+
+An AppendEntries message without entries is a heartbeat. A leader sends heartbeats regularly, so
+that its followers do not start an election.
+
+## Committing an entry
+
+An entry is committed when no later leader can remove it from the log. A leader commits an entry of
+its own term as soon as a majority of the servers stores the entry. Committing an entry also commits
+all earlier entries in the log. Servers apply only committed entries, in the order of the log.
+Followers learn from the next AppendEntries message which entries are committed.
+
+## Why no committed entry is lost
+
+A server refuses to vote for a candidate whose log is less up to date than its own log. Of two logs,
+the log whose last entry has the higher term is more up to date; if the last terms are equal, the
+longer log is more up to date. A candidate that lacks a committed entry cannot win an election: a
+majority of the servers stores the entry, so every majority of voters includes a server that refuses
+its vote.
+
+A leader may commit an entry by counting its copies only if the entry is from the leader's own term.
+An entry from an earlier term can be stored on a majority of the servers and still be overwritten by
+a later leader, as Figure 8 of the Raft paper shows. A new leader therefore commits the entries of
+earlier terms together with the first entry of its own term.
+
+## What Raft costs and tolerates
+
+In a cluster of n servers, an election takes 2(n − 1) messages, and copying one command to all
+followers takes another 2(n − 1) messages. Raft makes progress while a majority of the servers is
+running and connected, so a cluster of five servers tolerates two crashed servers. Each server saves
+its term, its vote and its log to disk and still has them after a restart.
+
+Raft never relies on timing for safety: messages may be lost, duplicated, delayed or reordered, and
+servers still never apply different commands at the same log index. Raft relies on timing for
+progress: a leader remains the leader only if its messages usually arrive before the election
+timeouts of its followers. Raft does not tolerate Byzantine servers, which send false messages.
+
+## How etcd's Raft differs
+
+This simulation follows Figure 2 of the Raft paper. A comparison with the Raft library of etcd 3.6,
+with its pre-vote and its quorum check turned off, found seven differences:
+
+- A new etcd leader appends an empty entry, with which it commits the entries of earlier terms.
+  Here, those entries wait for the next command.
+- An etcd server ignores a request from an older term. Here, the server rejects the request and
+  sends its own term.
+- An etcd follower answers entries that start below its commit index with that index, and stores
+  nothing. Here, the follower handles such entries like any others.
+- An etcd server refuses its vote if it knows a leader of that term. Here, the server may still vote
+  if it has not voted in that term.
+- An etcd candidate becomes a follower when a majority has refused it. Here, the candidate waits for
+  a leader or for its election timeout.
+- An etcd leader has a separate heartbeat message, and announces a new commit index immediately.
+  Here, the next AppendEntries message does both.
+- An etcd follower adds a hint to a rejection, so that the leader can go back many entries in one
+  step. Here, the leader goes back one entry for each rejection.
+
+## What to look for
+
+- Each election timeout is random, between one and two times the parameter “Election timeout”, so
+  two servers rarely become candidates at the same time.
+- In a split vote, no candidate receives a majority, and the next election timeout starts a new
+  term.
+- Followers apply a committed entry later than the leader, because they wait for the next
+  AppendEntries message.
+- A leader that cannot reach a majority of the servers still accepts commands but cannot commit
+  them.
+- In the scenarios with a deliberate bug, the servers ignore one rule of Raft, and a safety property
+  is violated.
+- A log entry is written as its term and its command: 4b is command b from term 4.
+- The fields “led”, “written” and “applied” are history variables: only the property checks read
+  them.
+
+## Sources
+
+- D. Ongaro, J. Ousterhout: In Search of an Understandable Consensus Algorithm. USENIX Annual
+  Technical Conference, 2014.
+  https://www.usenix.org/conference/atc14/technical-sessions/presentation/ongaro
+- D. Ongaro, J. Ousterhout: In Search of an Understandable Consensus Algorithm (Extended Version).
+  2014. https://raft.github.io/raft.pdf
+- D. Ongaro: Consensus: Bridging Theory and Practice. Dissertation, Stanford University, 2014.
+  https://github.com/ongardie/dissertation
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from itertools import combinations
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Mutation,
+    Protocol,
+    Seat,
+    Timing,
+    View,
+    Violation,
+    choice,
+    faults,
+    formula,
+    listed,
+    liveness,
+    param,
+    safety,
+    usual_request,
+    witness,
+)
+from protocols.services import quorums
+from protocols.services.replicated_log import disagreement, first_mismatch, last_term
+from protocols.services.shared_accidents import accidents_of
+from protocols.services.verb_agreement import with_verb
+
+from . import display
+from .constants import FIGURE_7, LEADER, LOGS
+from .display import newest_leader
+from .narration import PAPER
+from .presets import PRESETS
+from .rules import AppendEntries, AppendReply, RequestVote, Server, VoteReply
+
+
+class Raft(Protocol):
+    """Leader election and log replication, without membership changes and without snapshots."""
+
+    title = "Raft"
+    family = "Consensus"
+    shelf = 25
+    timing = Timing.PARTIAL_SYNCHRONY
+    links = "may lose, duplicate, delay and reorder messages"
+    faults = faults(*(fault for fault in Fault if fault is not Fault.TRAITOR))
+    horizon = 150
+    roles = (Server,)
+    layout = "clique"
+    messages = (RequestVote, VoteReply, AppendEntries, AppendReply)
+    accidents = accidents_of("raft")
+
+    n: int = param(3, lo=2, hi=7, label="Servers", help="The number of servers in the cluster.")
+    t: int = param(
+        12, lo=3, hi=60, label="Election timeout",
+        help="A server starts an election when it has heard from no leader for this many ticks, or "
+        "for up to twice as many: each timeout is random.",
+    )  # fmt: skip
+    h: int = param(
+        5, lo=1, hi=30, label="Heartbeat interval",
+        help="The number of ticks between two heartbeats of a leader; it must be less than the "
+        "election timeout.",
+    )  # fmt: skip
+    logs: str = choice(
+        *LOGS, label="Initial logs",
+        help="With “empty”, all logs start empty; with “left-over”, S1 starts with one entry from "
+        "an earlier leader; with “figure-7”, seven servers start with seven different logs.",
+    )  # fmt: skip
+
+    # The searches for these mistakes start here. Heartbeats are rare, so that runs are short. Every
+    # server is asked for the same command, so that the servers are alike: the search may then let
+    # the requests arrive at any time.
+    SMALL_QUERY = "n=3&t=30&h=29"
+    ASKED_QUERY = SMALL_QUERY + "".join(f"&do=request:s{i}:submit:command=a@0" for i in (1, 2, 3))
+
+    mutations = {
+        "commits-old-terms": Mutation(
+            "A leader counts copies of entries from earlier terms",
+            "A later leader can overwrite such an entry, as Figure 8 of the Raft paper shows.",
+            ("leader_completeness", "state_machine_safety"), ASKED_QUERY),
+        "truncates-always": Mutation(
+            "A follower shortens its log at every AppendEntries message",
+            "A delayed message then deletes entries that the follower has already confirmed.",
+            ("leader_completeness", "state_machine_safety"),
+            f"{ASKED_QUERY}&do=request:s3:submit:command=c@0"),
+        "answers-its-length": Mutation(
+            "A follower confirms the length of its log, not the last matching index",
+            "The leader then counts entries from an earlier leader as copies of its own entries.",
+            ("leader_completeness", "state_machine_safety"),
+            f"{SMALL_QUERY}&logs=left-over&fifo=1&do=request:s2:submit:command=b@0"),
+        "forgets-vote": Mutation(
+            "A server does not save its vote to disk",
+            "A server that crashes and restarts can then vote twice in the same term.",
+            ("election_safety",),
+        ),
+        "counts-copies": Mutation(
+            "A candidate counts a duplicated vote twice",
+            "The network may deliver a vote twice, and one voter then counts as two voters.",
+            ("election_safety",),
+        ),
+        "counts-old-votes": Mutation(
+            "A candidate also counts votes from earlier terms",
+            "One voter then counts for two candidates in the same term.",
+            ("election_safety",),
+            SMALL_QUERY,
+        ),
+        "half-is-enough": Mutation(
+            "Half of the servers count as a majority",
+            "With 4 servers, two pairs of servers can each elect a leader for the same term.",
+            ("election_safety",),
+        ),
+        "longest-log": Mutation(
+            "A server compares only the lengths of the logs when it votes",
+            "A candidate with many uncommitted entries can then win and overwrite committed "
+            "entries.",
+            ("leader_completeness", "state_machine_safety"),
+            f"{ASKED_QUERY}&do=request:s1:submit:command=c@0",
+        ),
+    }  # fmt: skip
+
+    @property
+    def majority(self) -> int:
+        """More than half of the servers."""
+        half = (self.n + 1) // 2
+        return half if self.mutated("half-is-enough") else quorums.majority(self.n)
+
+    def due_within(self) -> int:
+        """Split votes are rare, and several in a row are very unlikely."""
+        return 8 * self.t
+
+    def seats(self) -> list[Seat]:
+        """s1 to sn; with the logs of Figure 7, s1 is the leader at the top of the figure."""
+        term, logs = LOGS[self.logs]
+        held = [*logs, *[""] * (self.n - len(logs))]
+        kept = [{"term": term, "log": [f"{of}x" for of in log]} for log in held]
+        return [Seat(f"s{i}", Server, f"S{i}", fields) for i, fields in enumerate(kept, 1)]
+
+    def tolerates(self) -> Budget:
+        """A minority of the servers may crash; the network may fail in any way."""
+        free = self.faults - {Fault.CRASH}
+        return Budget(quorums.crashes_tolerated(self.n), faults(Fault.CRASH), free)
+
+    def check(self) -> str | None:
+        """A heartbeat must arrive before the election timeout that it prevents."""
+        if self.logs == "figure-7" and self.n != len(FIGURE_7):
+            return f"The initial logs “figure-7” need n={len(FIGURE_7)} servers, not n={self.n}."
+        if self.h < self.t:
+            return None
+        return f"Heartbeat interval h={self.h} must be less than election timeout t={self.t}."
+
+    @usual_request("submit", "Send a command", "to {node}")
+    def command_takers(self, view: View) -> list[Server] | str:
+        leader = newest_leader(view.up(Server))
+        return [leader] if leader else "There is no leader."
+
+    @formula(
+        "messages sent", "8(n−1)", source=PAPER,
+        about="S1 wins an election and commits one command",
+        given="do=fire:s1.election@2&do=request:s1:submit:command=a@6",
+    )  # fmt: skip
+    def messages_sent(self) -> float:
+        """Votes, first heartbeat, new entry, and the heartbeat that says it is committed."""
+        return 8 * (self.n - 1)
+
+    @safety("At most one leader is elected in a term", title="Election safety")
+    def election_safety(self, view: View) -> str | None:
+        """Covers all terms so far, and crashed servers too."""
+        return _elected_twice(view.each(Server))
+
+    @safety("A leader never overwrites or deletes entries of its log", title="Leader append-only")
+    def leader_append_only(self, view: View) -> str | None:
+        """A leader's log is the log that it was elected with, and what it has appended since."""
+        return _changed_as_leader(s for s in view.each(Server) if s.role == LEADER)
+
+    @safety(
+        "If two logs have an entry with the same index and term, both logs are equal up to there",
+        title="Log matching",
+    )
+    def log_matching(self, view: View) -> str | None:
+        """Compares every two logs, those of crashed servers too."""
+        return _logs_that_differ(view.each(Server))
+
+    @safety(
+        "If an entry is committed in a term, the leaders of all higher terms have the entry",
+        title="Leader completeness",
+    )
+    def leader_completeness(self, view: View) -> str | None:
+        """Compares the logs of the live and the crashed leaders with every entry ever applied."""
+        leaders = {s.id: s.term for s in view.each(Server) if s.role == LEADER}
+        return _leader_without_entry(list(view.each(Server)), leaders)
+
+    @safety(
+        "No two servers apply different entries at the same log index",
+        title="State machine safety",
+    )
+    def state_machine_safety(self, view: View) -> str | None:
+        """Covers every entry ever applied, also before a crash."""
+        return _different_entries_applied(list(view.each(Server)))
+
+    @liveness(
+        "Eventually all live servers follow one leader, store its log and have applied the entries "
+        "of its own term",
+        title="Progress", ends=True,
+    )  # fmt: skip
+    def settled(self, view: View) -> str | None:
+        """Only the entries of the leader's own term count.
+
+        A follower may store more entries, from an earlier leader.
+        """
+        up = view.up(Server)
+        leader = newest_leader(up)
+        if leader is None:
+            if len(up) >= self.majority:
+                return "No live server is the leader."
+            return f"Too few servers are up to elect a leader: {len(up)} of {self.n}."
+        own = len(leader.log) if last_term(leader.log) == leader.term else 0
+        following = [s for s in up if s.leader == leader.id and s.commit >= own]
+        good = [s for s in following if s.log[: len(leader.log)] == leader.log]
+        astray = [s.title for s in up if s.leader != leader.id]
+        behind = [s.title for s in up if s not in good]
+        late = [s.title for s in up if s.commit < own]
+        if astray:
+            return f"{with_verb(astray, 'does', 'do')} not yet follow {leader.title}, the leader."
+        if behind:
+            if late:
+                newest = f"applied the newest entry of {leader.title}, the leader: {leader.log[-1]}"
+                some = f"{with_verb(late)} not yet {newest}."
+                return some if len(late) < len(up) else f"No live server has {newest}."
+            same = f"the same log entries as {leader.title}, the leader"
+            return f"{with_verb(behind, 'does', 'do')} not yet store {same}."
+        return None
+
+    @witness(
+        "A situation to look for: two servers lead at the same time, in different terms",
+        title="Two leaders",
+    )
+    def two_leaders(self, view: View) -> str | None:
+        """Violates nothing: only the leader of the later term can still commit new entries."""
+        terms = {s.term: s.title for s in view.up(Server) if s.role == LEADER}
+        both = [f"{title} leads term {term}" for term, title in sorted(terms.items())]
+        return f"{listed(both)}." if len(both) > 1 else None
+
+    @witness(
+        "A situation to look for: all live servers have voted and no candidate has a majority",
+        title="Split vote",
+    )
+    def split_vote(self, view: View) -> str | None:
+        """Violates nothing: the next election timeout starts a new term."""
+        return _split_vote(list(view.each(Server)), view.up(Server), self.majority)
+
+    free_play = FreePlay("n=5&t=6&h=3&seed=8")  # one candidate, at tick 6
+
+    result_of = display.result_of
+    outage_of = display.outage_of
+    log_entries = display.log_entries
+    majorities = display.majorities
+    presets = PRESETS
+
+
+# The safety properties are those of Figure 3. They also read the disks of crashed servers, and the
+# entries that a server applied before it crashed.
+Applied = tuple[str, int, str, int]
+
+
+def _elected_twice(replicas: Iterable[Server]) -> str | None:
+    """Election safety: at most one leader is elected in a term."""
+    for one, other in combinations(replicas, 2):
+        if both := sorted({*one.led} & {*other.led}):
+            said = f"{one.title} and {other.title} were both elected leader of term {both[0]}."
+            still = (s for s in (one, other) if s.term == both[0])
+            cells = {(s.id, "Votes"): f"elected for term {both[0]}" for s in still}
+            return Violation(said, f"{one.id}.led", f"{other.id}.led", cells=cells)
+    return None
+
+
+def _changed_as_leader(leaders: Iterable[Server]) -> str | None:
+    """Leader append-only: a leader never overwrites or deletes entries of its log."""
+    found = next((one for one in leaders if one.log != one.written), None)
+    return (
+        Violation(
+            f"{found.title} is the leader and has changed or deleted an entry of its own log.",
+            found.id,
+        )
+        if found
+        else None
+    )
+
+
+def _logs_that_differ(replicas: Iterable[Server]) -> str | None:
+    """Log matching: two logs with an entry of the same index and term are equal up to there."""
+    for one, other in combinations(replicas, 2):
+        if at := first_mismatch(one.log, other.log):
+            theirs = f"{one.log[at - 1]} on {one.title}, but {other.log[at - 1]} on {other.title}"
+            said = f"The entry at log index {at} is {theirs}."
+            cells = {(s.id, at): f"has {s.log[at - 1]} at index {at}" for s in (one, other)}
+            return Violation(said, f"{one.id}.log", f"{other.id}.log", cells=cells)
+    return None
+
+
+def _leader_without_entry(replicas: list[Server], leaders: dict[str, int]) -> str | None:
+    """Leader completeness: the leader of every term after an entry's commit has that entry.
+
+    `leaders` gives the term of each leader. What counts is the term in which the entry was
+    committed, not the term of the entry itself.
+    """
+    applied = list(_applied(replicas))
+    for one in (one for one in replicas if one.id in leaders):
+        for who, at, entry, since in applied:
+            if since < leaders[one.id] and one.log[at - 1 : at] != [entry]:
+                said = f"Entry {entry} at log index {at} was committed in term {since}, but "
+                said += f"{one.title}, the leader of term {leaders[one.id]}, does not have it."
+                cells = {
+                    (who, at): f"committed {entry} in term {since}",
+                    (one.id, at): f"leads term {leaders[one.id]} without {entry}",
+                }
+                return Violation(said, f"{who}.applied", f"{one.id}.led", cells=cells)
+    return None
+
+
+def _different_entries_applied(replicas: list[Server]) -> str | None:
+    """State machine safety: no two replicas apply different entries at one index."""
+    past = [(who, at, entry) for who, at, entry, _ in _applied(replicas)]
+    now = [(one.id, i, e) for one in replicas for i, e in enumerate(one.log[: one.commit], 1)]
+    found = disagreement([*past, *now])
+    if found is None:
+        return None
+    at, one, other = found
+    titles = {replica.id: replica.title for replica in replicas}
+    said = f"{titles[one]} and {titles[other]} have applied different entries at log index {at}."
+    if one == other:
+        said = f"{titles[one]} has applied two different entries at log index {at}."
+    cells = {
+        (who, at): f"applied {entry} at index {at}"
+        for who, index, entry in (*past, *now)
+        if index == at and who in (one, other)
+    }
+    return Violation(said, f"{one}.applied", f"{other}.applied", cells=cells)
+
+
+def _applied(replicas: Iterable[Server]) -> Iterable[Applied]:
+    """Every entry ever applied: the replica, the index, the entry, and the replica's term then.
+
+    Of several replicas that applied the same entry in the same term, only the first is named.
+    """
+    seen: set[tuple[int, str]] = set()
+    for one in replicas:
+        new = sorted(one.applied.items() - seen)
+        seen.update(new)
+        for at, said in new:
+            entry, _, since = said.partition("@")
+            yield one.id, at, entry, int(since)
+
+
+def _split_vote(voters: Sequence[Server], up: Sequence[Server], majority: int) -> str | None:
+    """Says how the votes of the latest term are split; None where a candidate can still win.
+
+    §5.2 of the paper: the votes are split so that no candidate obtains a majority. This is certain
+    as soon as all live servers have voted. It is no split vote if so few servers have voted that
+    even all their votes together would elect nobody.
+    """
+    term = max(one.term for one in voters)
+    if any(one.term < term or one.voted_for is None for one in up):
+        return None
+    titles = {one.id: one.title for one in voters}
+    cast = Counter(titles[one.voted_for] for one in voters if one.term == term and one.voted_for)
+    if sum(cast.values()) < majority or max(cast.values()) >= majority:
+        return None
+    votes = listed(f"{count} for {candidate}" for candidate, count in sorted(cast.items()))
+    return f"The votes in term {term} are {votes}; {majority} votes would win."

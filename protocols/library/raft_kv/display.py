@@ -1,0 +1,194 @@
+"""Key-value store on Raft: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    Arrow,
+    Grid,
+    Lasting,
+    Period,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    state_view,
+)
+from protocols.services import raft_core, raft_properties
+from protocols.services.linearizability import history_of
+from protocols.services.raft_core import RaftServer
+from protocols.services.raft_properties import newest_leader
+
+from .messages import AppendEntries, AppendReply, PreVoteReply, Redirect, Value
+from .rules import PRE_CANDIDATE, Client, Server
+
+if TYPE_CHECKING:
+    from . import RaftKv
+
+
+@display_of(Value).in_words
+def value_in_words(message: Value, name_of: Callable[[str], str]) -> str:
+    return f"The value is {message.value}" if message.value else "No value has been written"
+
+
+@display_of(Value).drawn_as
+def value_drawn_as(message: Value, sending: Sending) -> Arrow:
+    return Arrow(f"value is {message.value}" if message.value else "no value yet")
+
+
+@display_of(Redirect).in_words
+def redirect_in_words(message: Redirect, name_of: Callable[[str], str]) -> str:
+    return f"Ask {name_of(message.leader)}" if message.leader else "I know no leader"
+
+
+@display_of(Redirect).drawn_as
+def redirect_drawn_as(message: Redirect, sending: Sending) -> Arrow:
+    label = f"ask {sending.name_of(message.leader)}" if message.leader else "no leader known"
+    return Arrow(label, reply=True)
+
+
+@display_of(PreVoteReply).in_words
+def pre_vote_reply_in_words(message: PreVoteReply, name_of: Callable[[str], str]) -> str:
+    if message.granted:
+        return f"I would vote for you in term {message.term}"
+    return f"I would not vote for you; my current term is {message.term}"
+
+
+@display_of(PreVoteReply).drawn_as
+def pre_vote_reply_drawn_as(message: PreVoteReply, sending: Sending) -> Arrow:
+    label = "pre-vote granted" if message.granted else "pre-vote refused"
+    return Arrow(label, f"term {message.term}", reply=True)
+
+
+@display_of(AppendEntries).drawn_as
+def append_entries_drawn_as(message: AppendEntries, sending: Sending) -> Arrow:
+    if message.for_read and not message.entries:
+        return Arrow("heartbeat for a read", f"term {message.term}")
+    return raft_core.AppendEntries.drawn_as(message, sending)
+
+
+@display_of(AppendReply).drawn_as
+def append_reply_drawn_as(message: AppendReply, sending: Sending) -> Arrow:
+    arrow, asked = raft_core.AppendReply.drawn_as(message, sending), sending.cause
+    if arrow.quiet and isinstance(asked, AppendEntries) and asked.for_read:
+        return Arrow("you still lead", arrow.colour, reply=True)
+    return arrow
+
+
+@display_of(Client).shown_as
+def client_shown_as(me: Client) -> Status:
+    if not me.operations:
+        return Status("idle")
+    value = me.operations[0]
+    name, detail = ("writing", f"value {value}") if value else ("reading", "")
+    return Status(name, detail, Lasting.WAITING, "awaits an answer")
+
+
+@display_of(Client).waits_for
+def client_waits_for(me: Client) -> Waits | None:
+    return Waits("an answer", (me.server,)) if me.operations else None
+
+
+@display_of(Server).shown_as
+def server_shown_as(me: Server) -> Status:
+    term = f"term {me.term}"
+    if me.role == PRE_CANDIDATE:
+        votes = f"has the pre-votes of {me.quorum_in_words(me.votes)}"
+        return Status(PRE_CANDIDATE, term, Lasting.WAITING, votes, f"term {me.term + 1}")
+    status = RaftServer.shown_as(me)
+    return status._replace(detail=f"{term}, lease") if me.has_lease else status
+
+
+@display_of(Server).waits_for
+def server_waits_for(me: Server) -> Waits | None:
+    if me.role == PRE_CANDIDATE:
+        silent = tuple(one for one in me.recipients() if one not in me.votes)
+        return Waits("the pre-votes of a majority", silent)
+    if me.round_reads:
+        number = me.round_reads[0][-1]
+        silent = tuple(one for one in me.recipients() if me.echoed.get(one, 0) < number)
+        return Waits("a majority to answer its heartbeat for a read", silent)
+    return RaftServer.waits_for(me)
+
+
+def result_of(protocol: RaftKv, view: View) -> str:
+    """Who leads, with which value, and what the clients have read last."""
+    leader = newest_leader(view.up(Server))
+    if leader is None:
+        return "No live server is the leader."
+    leads = f"{leader.title} leads term {leader.term}"
+    if leader.commit < leader.last_index():
+        return f"{leads}, but has not committed its entry at index {leader.commit + 1}."
+    value = f" and stores the value {leader.value}" if leader.value else ""
+    last = {operation.client: operation for operation in history_of(view)}.values()
+    reads = (one for one in last if one.action == "read" and one.end is not None)
+    results = ((one.client, "no value" if one.result is None else one.result) for one in reads)
+    said = (f"{client} has read {result}." for client, result in results)
+    return " ".join([f"{leads}{value}.", *said])
+
+
+def outage_of(protocol: RaftKv, view: View, periods: Iterator[Period]) -> str:
+    """Counts how often a working leader was deposed."""
+    if not any(one.disrupted for one in view.each(Server)):
+        return ""
+    count = _count_disruptions(periods, protocol.t)
+    if not count:
+        return ""
+    term = max(one.term for one in view.each(Server))
+    times = {1: "once", 2: "twice"}.get(count, f"{count} times")
+    return f"A working leader was deposed {times}. The servers have reached term {term}."
+
+
+@state_view(
+    "What is in each log?", columns="index", colour="term {}", final="committed",
+    held="not committed here",
+)  # fmt: skip
+def log_entries(protocol: RaftKv, view: Scene) -> Grid:
+    """The diagram marks a write where it is first committed."""
+    return raft_properties.log_grid(view, "1a is a write of a from term 1; ∅ is a no-op entry.")
+
+
+def disruptions(servers: list[Server]) -> list[tuple[int, str]]:
+    """The term and the title of each working leader that was deposed and is not replaced yet.
+
+    A leader cannot tell by itself that it was paused or that its answers were late. Such a leader
+    learns of the new term only from its successor's entries, or after the followers have applied
+    them. A working leader learns of it within one heartbeat, which is earlier.
+    """
+    return [
+        (term, one.title)
+        for one in servers
+        for term in one.disrupted
+        if one.last_term() <= term
+        and not one.is_quorum([other.id for other in servers if _applied_term(other) > term])
+    ]
+
+
+def _count_disruptions(periods: Iterator[Period], timeout: int) -> int:
+    """Those whose leader had run and reached a majority for the last `timeout` ticks.
+
+    A leader that returns just as its followers time out looks like a working one to a property,
+    which sees one state. Only the course of the run tells the two apart.
+    """
+    had_worked: dict[tuple[int, str], bool] = {}
+    in_reach: dict[str, int] = {}  # by title: for how many ticks, up to `timeout`
+    for number, period in enumerate(periods):
+        servers = [one for one in period.running if isinstance(one, Server)]
+        if number == 0:
+            in_reach = {one.title: timeout for one in servers}
+        for term, title in disruptions(servers):
+            had_worked.setdefault((term, title), in_reach.get(title, 0) >= timeout)
+        in_reach = {
+            one.title: min(in_reach.get(one.title, 0) + period.ticks, timeout)
+            for one in servers
+            if one.is_quorum([other.id for other in servers if period.connected(one.id, other.id)])
+        }
+    return sum(had_worked.values())
+
+
+def _applied_term(server: Server) -> int:
+    return server.term_at(server.last_applied)

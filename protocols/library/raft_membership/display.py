@@ -1,0 +1,128 @@
+"""Raft: membership and snapshots: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
+    Arrow,
+    Cell,
+    Grid,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    state_view,
+)
+from protocols.services import raft_properties
+from protocols.services.raft_core import FOLLOWER, RaftServer, shown, term_of
+from protocols.services.raft_properties import commit_moments, log_cells, newest_leader
+
+from .constants import _configuration
+from .narration import names
+from .rules import InstallSnapshot, Server, configuration_in
+
+if TYPE_CHECKING:
+    from . import RaftMembership
+
+
+@display_of(InstallSnapshot).in_words
+def install_snapshot_in_words(message: InstallSnapshot, name_of: Callable[[str], str]) -> str:
+    """The data and the configuration are left out."""
+    return (
+        f"Here is my snapshot, which ends at index {message.last_index}, term {message.last_term}"
+    )
+
+
+@display_of(InstallSnapshot).drawn_as
+def install_snapshot_drawn_as(message: InstallSnapshot, sending: Sending) -> Arrow:
+    """In the colour of the leader's term."""
+    return Arrow(f"InstallSnapshot up to index {message.last_index}", f"term {message.term}")
+
+
+@display_of(Server).shown_as
+def server_shown_as(me: Server) -> Status:
+    """A follower outside its own configuration is a learner if it has a leader."""
+    if me.role != FOLLOWER or me.id in me.voters():
+        return RaftServer.shown_as(me)
+    return Status("learner", f"term {me.term}") if me.leader else Status("spare")
+
+
+@display_of(Server).waits_for
+def server_waits_for(me: Server) -> Waits | None:
+    """A leader may also wait for its learners."""
+    if me.learners():
+        return Waits("the learners to catch up", tuple(me.learners()))
+    return RaftServer.waits_for(me)
+
+
+def result_of(protocol: RaftMembership, view: View) -> str:
+    """Who leads which voters, and how far the log is committed."""
+    leader = newest_leader(view.up(Server))
+    if leader is None:
+        return "No live server is the leader."
+    voters = names(leader, leader.voters())
+    leads = f"{leader.title} leads term {leader.term}. Voters: {voters}."
+    return f"{leads} Executed commands: {leader.counter}."
+
+
+@state_view(
+    "What is in each log?", columns="index", colour="term {}", final="committed",
+    held="not committed here",
+)  # fmt: skip
+def log_entries(protocol: RaftMembership, view: Scene) -> Grid:
+    """The diagram marks an entry where it is first committed."""
+    logs = view.by_node(Server, _log_cells)
+    return Grid(logs, caption=_log_caption(view), moments=commit_moments(view))
+
+
+@state_view(
+    "Whose votes count?", final="committed", held="not committed here",
+    missing="learner",
+)  # fmt: skip
+def configurations(protocol: RaftMembership, view: Scene) -> Grid:
+    """A row is the configuration of one server."""
+    servers = list(view.each(Server))
+    caption = "Each row shows the voters according to that server."
+    if not any(one.configuration_index for one in servers):
+        caption += " Select the leader to add or remove a server."
+    columns = {one.id: one.title for one in servers}
+    return Grid(view.by_node(Server, _voter_cells), columns=columns, caption=caption)
+
+
+def _log_cells(server: Server) -> dict[int, Cell]:
+    """A snapshot fills the indexes of the entries that it replaces."""
+    cells = dict.fromkeys(range(1, server.snapshot_index + 1), Cell("snap", state=FINAL))
+    if stale := server.stale_entry:
+        cells[server.snapshot_index] = Cell(shown(stale), term_of(stale), HELD)
+    return cells | log_cells(server)
+
+
+def _log_caption(view: Scene) -> str:
+    """Explains the least obvious kind of cell that is there."""
+    servers = list(view.each(Server))
+    if any(one.snapshot_index for one in servers):
+        return "snap: a snapshot has replaced the entry."
+    entries = [entry for one in servers for entry in one.log]
+    if change := next(filter(configuration_in, entries), ""):
+        return f"{shown(change)} is an entry of term {term_of(change)} that changes the voters."
+    return f"{entries[0]} is the no-op entry of a new leader." if entries else "All logs are empty."
+
+
+def _voter_cells(server: Server) -> dict[str, Cell]:
+    """In a joint configuration, a voter is in the old set, the new set or both."""
+    configuration, at = _configuration(server.configuration), server.configuration_index
+    entry = raft_properties.ever_applied(server).get(at)
+    state = FINAL if at <= server.snapshot_index or entry == server.entry_at(at) else HELD
+    old, new = configuration.sets[0], configuration.sets[-1]
+    cells = {one: Cell("", state=MISSING) for one in server.learners()}
+    for voter in configuration.voters:
+        text = "new" if voter not in old else "old" if voter not in new else "both"
+        cells[voter] = Cell(text if configuration.is_joint else "✓", state=state)
+    return cells

@@ -1,0 +1,91 @@
+"""Reliable broadcast: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
+    Cell,
+    Lasting,
+    Scene,
+    Status,
+    Tally,
+    View,
+    Waits,
+    display_of,
+    quantity,
+    state_view,
+)
+from protocols.services.shortened_lists import all_or_named
+from protocols.services.vote_count import most_votes
+
+from .rules import SENDER, Echo, Peer, Ready
+
+if TYPE_CHECKING:
+    from . import ReliableBroadcast
+
+
+@display_of(Peer).shown_as
+def peer_shown_as(me: Peer) -> Status:
+    """The last step that this node has taken, and the messages that the next step needs."""
+    if me.delivered:
+        return Status(f"delivered {me.delivered}", colour=me.delivered, filled=True)
+    if me.ready:
+        count = len(me.readies.get(me.ready, []))
+        reason = f"has {count} of {me.protocol.deliver} Ready messages"
+        return Status(f"ready for {me.ready}", "", Lasting.WAITING, reason, me.ready)
+    if me.echoed:
+        value, voters = most_votes(me.echoes)
+        reason = f"has {len(voters)} of {me.protocol.quorum} Echoes for {value}"
+        return Status(f"echoed {me.echoed}", "", Lasting.WAITING, reason, me.echoed)
+    return Status("no value")
+
+
+@display_of(Peer).waits_for
+def peer_waits_for(me: Peer) -> Waits | None:
+    """The Init message, then enough Echo messages, then enough Ready messages."""
+    if me.delivered:
+        return None
+    heard, need = me.readies, me.protocol.deliver
+    if not me.ready:
+        heard, need = me.echoes, me.protocol.quorum
+    if not heard:
+        return Waits("the Init message", (SENDER,))
+    value, voters = most_votes(heard)
+    silent = tuple(one for one in me.others if one not in voters)
+    kind = Ready.kind if me.ready else Echo.kind
+    return Waits(f"{need - len(voters)} more of {need} {kind} messages for value {value}", silent)
+
+
+def result_of(protocol: ReliableBroadcast, view: View) -> str:
+    """Which honest nodes deliver which value."""
+    delivered = [one for one in view.honest(Peer) if one.delivered]
+    if not delivered and view.faulty - view.traitors - {SENDER}:
+        return "No honest node remembers a delivered value."
+    if not delivered:
+        allowed = ", which is allowed if the sender is faulty" if SENDER in view.faulty else ""
+        return f"No honest node delivers a value{allowed}."
+    who = all_or_named(delivered, protocol.n, "node", "delivers", "deliver")
+    return f"{who} value {delivered[0].delivered}."
+
+
+@state_view("Who may deliver?", held="counted", final="enough", missing="missing")
+def vote_counts(protocol: ReliableBroadcast, view: Scene) -> Tally:
+    """The Echo and Ready messages that each node has counted, its own included."""
+    rows, notes = {}, {}
+    for one in view.each(Peer):
+        value = one.leading_value()
+        state = FINAL if one.delivered else HELD if value else MISSING
+        counted = {
+            Echo.kind: (one.echoes.get(value, []), protocol.quorum),
+            Ready.kind: (one.readies.get(value, []), protocol.deliver),
+        }
+        rows[one.id] = (Cell(value, value or None, state, derived=True), counted)
+        notes[one.id] = peer_shown_as(one).name
+    caption = f"A node may deliver after {quantity(protocol.deliver, 'Ready message')}."
+    if any(len(one.echoes | one.readies) > 1 for one in view.each(Peer)):
+        caption += " Each row leaves out the messages for the other value."
+    return Tally(rows, notes=notes, caption=caption)

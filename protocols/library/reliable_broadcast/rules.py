@@ -1,0 +1,152 @@
+"""Reliable broadcast: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation, Message, Node, among, started, upon
+from protocols.services.vote_count import Votes, add_vote, most_votes
+
+from .narration import (
+    DELIVER,
+    ECHO,
+    INIT,
+    why_become_ready,
+    why_become_ready_and_deliver,
+    why_count_echoes,
+    why_count_readies,
+    why_deliver,
+    why_deliver_at_once,
+    why_echo,
+    why_echo_own_value,
+    why_join,
+    why_need_no_echo,
+)
+
+if TYPE_CHECKING:
+    from . import ReliableBroadcast
+
+A, B = "a", "b"
+SENDER = "0"
+
+
+class Init(Message, label="Init {value}", tint="value", says="I broadcast value {value}"):
+    """The sender sends its value to every node."""
+
+    value: str = among(A, B)
+
+
+class Echo(Message, label="Echo {value}", tint="value", says="I echo the sender's value {value}"):
+    """A node tells every other node which value it received from the sender."""
+
+    value: str = among(A, B)
+
+
+class Ready(
+    Message, label="Ready {value}", tint="value", says="I am ready to deliver value {value}"
+):
+    """A node tells every other node that enough nodes agree on the value."""
+
+    value: str = among(A, B)
+
+
+class Peer(Node["ReliableBroadcast"]):
+    """A node echoes a value once, becomes ready to deliver once, and delivers a value once."""
+
+    chips = ("delivered",)
+    echoed: str = ""
+    ready: str = ""
+    delivered: str = ""
+    echoes: Votes = {}
+    readies: Votes = {}
+
+    @upon(Init)
+    def on_init(self, sender: str, init: Init) -> None:
+        """{self} receives the value {value} from the sender."""
+        if sender != SENDER or self.echoed:
+            self.because("only the first Init message from the sender counts", ECHO)
+            return
+        self.send_echo(init.value, why_echo(self, init.value))
+        if self.mutated("best-effort") and not self.delivered:
+            self.delivered = init.value
+            self.because(why_deliver_at_once(self))
+
+    @upon(Echo)
+    def on_echo(self, sender: str, echo: Echo) -> None:
+        """{self} learns that {sender} echoes value {value}."""
+        if not add_vote(self.echoes, sender, echo.value):
+            self.because(f"only the first Echo from {self.name_of(sender)} counts", ECHO)
+        elif self.ready:
+            self.because(why_need_no_echo(self))
+        elif self.has_echo_quorum(echo.value):
+            self.send_ready(echo.value, why_count_echoes(self, echo.value))
+        else:
+            self.because(why_count_echoes(self, echo.value))
+
+    @upon(Ready)
+    def on_ready(self, sender: str, ready: Ready) -> None:
+        """{self} learns that {sender} is ready to deliver value {value}."""
+        if not add_vote(self.readies, sender, ready.value):
+            self.because(f"only the first Ready from {self.name_of(sender)} counts", DELIVER)
+        elif not self.ready and self.an_honest_node_is_ready(ready.value):
+            self.send_ready(ready.value, why_join(self, ready.value))
+        elif self.delivered:
+            self.because(f"{self.title} has already delivered value {self.delivered}", DELIVER)
+        elif self.has_ready_quorum(ready.value):
+            self.delivered = ready.value
+            self.because(why_deliver(self))
+        else:
+            self.because(why_count_readies(self, ready.value))
+
+    def has_echo_quorum(self, value: str) -> bool:
+        """More than (n + f) / 2 nodes have echoed the value."""
+        return len(self.echoes[value]) >= self.protocol.quorum
+
+    def an_honest_node_is_ready(self, value: str) -> bool:
+        """f + 1 nodes are ready to deliver the value."""
+        if self.mutated("no-amplification"):
+            return False
+        return len(self.readies[value]) > self.protocol.f
+
+    def has_ready_quorum(self, value: str) -> bool:
+        """2f + 1 nodes are ready to deliver the value."""
+        return len(self.readies[value]) >= self.protocol.deliver
+
+    def send_echo(self, value: str, why: Explanation) -> None:
+        """Sends the node's only Echo, which the node counts as well."""
+        self.echoed = value
+        self.broadcast(Echo(value), why)
+        add_vote(self.echoes, self.id, value)
+        if self.ready:
+            self.because(why_need_no_echo(self))
+        elif self.has_echo_quorum(value):
+            self.send_ready(value, why_count_echoes(self, value))
+        else:
+            self.because(why)
+
+    def send_ready(self, value: str, why: Explanation) -> None:
+        """Sends the node's only Ready, which the node counts as well."""
+        self.ready = value
+        self.broadcast(Ready(value), why)
+        add_vote(self.readies, self.id, value)
+        if not self.delivered and self.has_ready_quorum(value):
+            self.delivered = value
+            self.because(why_become_ready_and_deliver(self))
+        else:
+            self.because(why_become_ready(self, why))
+
+    def leading_value(self) -> str:
+        """The value that the node has delivered or is ready for, or else has heard most often."""
+        heard = most_votes(self.echoes or self.readies)[0]
+        return self.delivered or self.ready or heard
+
+
+class Sender(Peer):
+    """The sender sends its value to every node, and then acts like every other node."""
+
+    @started
+    def on_start(self) -> None:
+        """{self} has to send its value to every node."""
+        value = self.protocol.value
+        self.broadcast(Init(value), f"the sender wants to give value {value} to all nodes", INIT)
+        self.send_echo(value, why_echo_own_value(value))

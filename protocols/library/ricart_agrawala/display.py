@@ -1,0 +1,75 @@
+"""Ricart-Agrawala: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    GONE,
+    MISSING,
+    Cell,
+    Grid,
+    Scene,
+    Status,
+    Waits,
+    display_of,
+    quantity,
+    state_view,
+)
+from protocols.services.critical_section import (
+    OUTSIDE,
+    WAITING,
+    WORDS_MAX_NODES,
+    request_colour,
+    section_status,
+)
+
+from .rules import Peer
+
+if TYPE_CHECKING:
+    from . import RicartAgrawala
+
+
+@display_of(Peer).shown_as
+def peer_shown_as(me: Peer) -> Status:
+    """With the timestamp of its request, which decides the order of the entries."""
+    status = section_status(me.section, "every node's permission", request_colour(me.title))
+    return status._replace(detail=f"timestamp {me.stamp}") if status.lasts else status
+
+
+@display_of(Peer).waits_for
+def peer_waits_for(me: Peer) -> Waits | None:
+    """For the permissions that are missing."""
+    missing = me.missing_permissions()
+    what = quantity(len(missing), "permission")
+    return Waits(what, missing) if me.section == WAITING else None
+
+
+@state_view(
+    "Whose permission is missing?", columns="reply from", final="permission received",
+    held="reply postponed", missing="no reply yet", gone="already used",
+)  # fmt: skip
+def replies(protocol: RicartAgrawala, view: Scene) -> Grid:
+    """A row for each node's latest request."""
+    peers = list(view.each(Peer))
+    rows = {
+        one.id: {other.id: cell for other in peers if (cell := _reply_cell(protocol, one, other))}
+        for one in peers
+    }
+    notes = {p.id: f"{p.section}, time {p.stamp}" for p in peers if p.section != OUTSIDE}
+    caption = "A node enters when its row has every permission." if notes else "No node waits."
+    return Grid(rows, {one.id: one.title for one in peers}, notes=notes, caption=caption)
+
+
+def _reply_cell(protocol: RicartAgrawala, requester: Peer, other: Peer) -> Cell | None:
+    colour, words = request_colour(requester.title), protocol.n <= WORDS_MAX_NODES
+    if other.id in requester.permissions:
+        if requester.section == OUTSIDE and not protocol.keep:
+            return Cell("used" if words else "", colour, GONE)
+        return Cell("given" if words else "✓", colour, FINAL)
+    if requester.section != WAITING or other is requester:
+        return None
+    if other.deferred.get(requester.id) == requester.stamp:
+        return Cell("later" if words else "–", colour)
+    return Cell("none" if words else "?", state=MISSING)

@@ -1,0 +1,357 @@
+"""Sentinels replace a failed Redis master by a replica, which may lack confirmed writes.
+
+## The idea
+
+One Redis server, the master, takes all writes. The master confirms a write first and copies the
+write to its replicas afterwards. This asynchronous replication is fast, because no client waits for
+a replica.
+
+Separate processes, the Sentinels, watch the master. If the master stops answering, the Sentinels
+elect one Sentinel, which promotes a replica to master. This is a failover. Here each machine runs
+one Redis server and one Sentinel, such as R1 and S1.
+
+The Sentinels agree on who is master, but nobody agrees on the data. A failover can therefore lose
+writes that the old master has confirmed. This is by design, so Parley counts the lost writes and
+does not report them as a violation.
+
+## How a failover works
+
+- Step 1: a Sentinel suspects the master if the master has not answered a Ping for some time.
+- Step 2: the Sentinel asks the others. If a quorum of Sentinels suspects the master, the master
+  counts as down.
+- Step 3: the Sentinel asks for votes in a new epoch. Each Sentinel has one vote per epoch. The
+  winner needs the quorum, and also a majority of all Sentinels.
+- Step 4: the winner promotes a replica that it can reach. It prefers the lowest priority number,
+  and then the highest offset, which is the number of writes that the replica has.
+- Step 5: the winner announces the new master with the epoch. A higher epoch replaces a lower one.
+  The Sentinels repeat this configuration in Hello messages, to each other and through the servers.
+  A Sentinel that reaches no other Sentinel therefore still learns of the failover.
+- Step 6: when the old master is reachable again, the Sentinels make it a replica. The old master
+  replaces its data by that of the new master. Nothing is merged.
+
+## How confirmed writes get lost
+
+- The master crashes after it has confirmed a write and before a replica has received the write.
+- A partition separates the master and a client from most Sentinels. The old master keeps confirming
+  writes while the other side has a new master. This is a split brain.
+- A master without persistence restarts before a failover. It is empty, and its replicas copy that.
+
+With min-replicas-to-write, a master refuses writes once too few replicas have reported recently.
+That limits how long a split brain loses writes, but the first writes of the partition are still
+lost.
+
+## What the model leaves out
+
+- The data is a list of writes, and there are no reads. Redis has keys, counts its offset in bytes,
+  and compares replication IDs where this model compares the last write.
+- With persistence, a server here never loses a write in a crash. The model has no fsync settings.
+  In Redis, appendonly is off by default, and a restart loads the last snapshot (the setting save).
+  A server restarts empty only if both are off.
+- Real Sentinels always send Hello through the servers too, and ping every server. Here Hello goes
+  through the servers only after the first failover, because all Sentinels know the first master.
+  A Sentinel pings only the master and the servers that the master does not list as replicas.
+- Here a Sentinel waits a random time before every attempt to get votes. A real Sentinel starts its
+  first attempt immediately, and adds a random delay only to later attempts.
+- A real Sentinel closes the client connections of a server whose role it changes, so clients ask
+  for the master again. Here a client learns of the change only when its next write is refused.
+- A real Sentinel does not promote a replica that has been disconnected for long.
+- A client does not repeat a write. After a refusal or a timeout, it asks a Sentinel for the master
+  before its next write. The command WAIT is missing.
+- Times are ticks: Pings and offset reports go out every 5 ticks, and Hellos every 10 ticks.
+
+## What to look for
+
+- Crash R1 and follow the steps of the failover. Then restart R1: it returns as a master, until the
+  Sentinels make it a replica.
+- Separate C1, R1 and S1 from the rest and keep writing. After the partition heals, the state view
+  shows these writes in the row “Lost”.
+- Crash two Sentinels and the master: the last Sentinel cannot start a failover.
+- In a node's state, b@r1.2 is the value b, the second write that R1 has accepted as master.
+
+## Sources
+
+- Redis documentation: High availability with Redis Sentinel.
+  https://github.com/redis/redis-doc/blob/master/docs/management/sentinel.md
+- Redis documentation: Redis replication.
+  https://github.com/redis/redis-doc/blob/master/docs/management/replication.md
+- A summary of GitHub's “October 21 post-incident analysis” of 2018, with a link to the report. That
+  failover was one of MySQL, not of Redis. https://byu-se.github.io/idb/incidents/13.html
+"""
+
+from __future__ import annotations
+
+from itertools import combinations, pairwise
+from typing import Final
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Mutation,
+    Protocol,
+    Seat,
+    Timing,
+    View,
+    Violation,
+    faults,
+    listed,
+    liveness,
+    param,
+    safety,
+    switch,
+    usual_request,
+    witness,
+)
+from protocols.services import quorums
+from protocols.services.verb_agreement import with_verb
+
+from . import display
+from .display import _own, current_master, lost_in_words, lost_writes, running_masters
+from .narration import writes_in_words
+from .presets import PRESETS
+from .rules import (
+    ALL_SERVERS,
+    MACHINES_MAX,
+    PING_TICKS,
+    AskVote,
+    Client,
+    Copy,
+    DownReply,
+    Follow,
+    FullCopy,
+    Hello,
+    Info,
+    InfoReply,
+    IsDown,
+    MasterIs,
+    Offset,
+    Ok,
+    Ping,
+    Pong,
+    Promote,
+    Promoted,
+    Refused,
+    Sentinel,
+    Server,
+    Vote,
+    WhoIsMaster,
+    Write,
+)
+
+USUAL_PRIORITY: Final = 100
+
+
+class RedisSentinel(Protocol):
+    """Asynchronous replication, and failover by elected monitors."""
+
+    title = "Redis Sentinel"
+    family = "Replication"
+    shelf = 56
+    timing = Timing.PARTIAL_SYNCHRONY
+    links = "may lose, delay and reorder messages"
+    faults = faults(*(one for one in Fault if one not in (Fault.TRAITOR, Fault.DUPLICATE)))
+    horizon = 120
+    roles = (Client, Server, Sentinel)
+    layout = "layers: Client / Server / Sentinel"
+    messages = (
+        WhoIsMaster, MasterIs, Write, Ok, Refused, Copy, Offset, FullCopy, Ping, Pong, Hello,
+        IsDown, DownReply, AskVote, Vote, Info, InfoReply, Promote, Promoted, Follow,
+    )  # fmt: skip
+
+    n: int = param(
+        3, lo=2, hi=MACHINES_MAX, label="Machines",
+        help="Each machine runs one Redis server and one Sentinel.",
+    )  # fmt: skip
+    clients: int = param(1, lo=1, hi=2, label="Clients", help="The number of clients that write.")
+    quorum: int = param(
+        2, lo=1, hi=MACHINES_MAX, label="Quorum (sentinel monitor)",
+        help="So many Sentinels must suspect the master before one of them asks for votes.",
+    )  # fmt: skip
+    down_after: int = param(
+        10, lo=PING_TICKS + 3, hi=60, label="Master timeout (down-after-milliseconds)",
+        help="A Sentinel suspects the master after this many ticks without a Pong.",
+    )  # fmt: skip
+    min_replicas: int = param(
+        0, lo=0, hi=MACHINES_MAX - 1, label="Replicas needed (min-replicas-to-write)",
+        help="A master refuses writes while fewer replicas than this have reported recently.",
+    )  # fmt: skip
+    max_lag: int = param(
+        8, lo=PING_TICKS + 2, hi=30, label="Replica timeout (min-replicas-max-lag)",
+        help="A master counts a replica for this many ticks after the replica's last report.",
+    )  # fmt: skip
+    persistence: bool = switch(
+        True, label="Persistence (appendonly, save)",
+        help="Without persistence, a server restarts without data, as Redis does if both settings "
+        "are off. By default, Redis has appendonly off and saves snapshots.",
+    )  # fmt: skip
+    priority2: int = param(
+        USUAL_PRIORITY, lo=0, hi=200, label="Priority of R2 (replica-priority)",
+        help="Sentinels prefer a lower number, but never promote a replica with 0.",
+    )  # fmt: skip
+    priority3: int = param(
+        USUAL_PRIORITY, lo=0, hi=200, label="Priority of R3 (replica-priority)",
+        help="The same for R3. All other servers have priority 100.",
+    )  # fmt: skip
+
+    mutations = {
+        "no-majority": Mutation(
+            "The quorum alone authorises a failover",
+            "With a small quorum, two Sentinels can each promote a replica in the same epoch.",
+            ("one_failover",), "n=2&quorum=1&until=30", (Fault.CRASH,)),
+        "ignores-offset": Mutation(
+            "A Sentinel does not compare the offsets of the replicas",
+            "The failover then loses a write although a reachable replica has it.",
+            ("best_replica",), "quorum=1&until=30&do=request:c1:write:value=a@0",
+            (Fault.CRASH, Fault.DROP, Fault.DROP)),
+        "ignores-epoch": Mutation(
+            "A Sentinel believes every Hello, whatever its epoch",
+            "A Sentinel that has missed a failover then makes the others return to the old master.",
+            ("epochs_increase",), "quorum=1&until=40", (Fault.CRASH, Fault.DROP)),
+    }  # fmt: skip
+
+    @property
+    def servers(self) -> tuple[str, ...]:
+        """The ids r1, r2, …"""
+        return ALL_SERVERS[: self.n]
+
+    @property
+    def sentinels(self) -> tuple[str, ...]:
+        """The ids s1, s2, …"""
+        return tuple(f"s{i}" for i in range(1, self.n + 1))
+
+    @property
+    def votes_needed(self) -> int:
+        """The quorum, but at least a majority of the Sentinels."""
+        if self.mutated("no-majority"):
+            return self.quorum
+        return max(self.quorum, quorums.majority(self.n))
+
+    def priority_of(self, server: str) -> int:
+        """The server's replica-priority."""
+        return {"r2": self.priority2, "r3": self.priority3}.get(server, USUAL_PRIORITY)
+
+    def seats(self) -> list[Seat]:
+        """Machine by machine between the clients, so that a partition is one vertical line."""
+        seats = [Seat("c1", Client, "C1")]
+        for server, sentinel in zip(self.servers, self.sentinels, strict=True):
+            seats += [
+                Seat(server, Server, server.upper()),
+                Seat(sentinel, Sentinel, sentinel.upper()),
+            ]
+        return [*seats, Seat("c2", Client, "C2")] if self.clients > 1 else seats
+
+    def check(self) -> str | None:
+        """The quorum and the needed replicas must exist."""
+        if self.quorum > self.n:
+            return f"The quorum={self.quorum} must be at most the number of Sentinels, n={self.n}."
+        if self.min_replicas >= self.n:
+            return f"min_replicas={self.min_replicas} must be less than the n={self.n} servers."
+        return None
+
+    def tolerates(self) -> Budget:
+        """Enough Sentinels must remain for an election. Writes can be lost within this budget."""
+        spare = self.n - max(self.quorum, quorums.majority(self.n))
+        nothing = (
+            "" if self.persistence else "Without persistence, one restart can delete all data."
+        )
+        free = self.faults - {Fault.CRASH}
+        clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
+        return Budget(
+            spare, faults(Fault.CRASH), free, nothing=nothing, of=2 * self.n, exempt=clients
+        )
+
+    @usual_request("write", "Write a value", "from {node}")
+    def writers(self, view: View) -> list[Client]:
+        return list(view.each(Client))
+
+    @safety("At most one Sentinel leads a failover in each epoch", title="One failover per epoch")
+    def one_failover(self, view: View) -> str | None:
+        """Covers all epochs so far."""
+        for one, other in combinations(view.each(Sentinel), 2):
+            if both := set(one.won) & set(other.won):
+                said = f"{one.title} and {other.title} both lead a failover in epoch {min(both)}."
+                return Violation(said, f"{one.id}.won", f"{other.id}.won")
+        return None
+
+    @safety(
+        "Of the reachable replicas with equal priority, one with the most writes is promoted",
+        title="Best replica",
+    )
+    def best_replica(self, view: View) -> str | None:
+        """This keeps the loss small; it does not prevent it."""
+        for one in view.each(Sentinel):
+            for chosen, offsets in one.selections:
+                equal = [r for r in offsets if self.priority_of(r) == self.priority_of(chosen)]
+                best = max(equal, key=offsets.__getitem__)
+                if offsets[best] > offsets[chosen]:
+                    said = (
+                        f"{one.title} promotes {one.name_of(chosen)} with offset {offsets[chosen]}"
+                        f", although {one.name_of(best)} has offset {offsets[best]}."
+                    )
+                    return Violation(said, f"{one.id}.selections", f"{best}.data")
+        return None
+
+    @safety("A Sentinel never returns to an older configuration", title="Increasing epochs")
+    def epochs_increase(self, view: View) -> str | None:
+        """Otherwise the Sentinels could change between two masters for ever."""
+        for one in view.each(Sentinel):
+            for (epoch, master), (later_epoch, later) in pairwise(one.adopted):
+                if later_epoch < epoch:
+                    said = (
+                        f"{one.title} replaces master {one.name_of(master)} of epoch {epoch} by "
+                        f"{one.name_of(later)} of the older epoch {later_epoch}."
+                    )
+                    return Violation(said, f"{one.id}.master")
+        return None
+
+    @liveness(
+        "Eventually all live servers and Sentinels follow one master, whose data the replicas have",
+        title="Convergence", ends=True,
+    )  # fmt: skip
+    def one_master(self, view: View) -> str | None:
+        """Also waits until no client has an open write."""
+        master = current_master(view)
+        if master not in running_masters(view):
+            return f"{master.title} is no running master, and no failover has replaced it."
+        nodes: list[Server | Sentinel] = [*view.up(Server), *view.up(Sentinel)]
+        if astray := [one.title for one in nodes if one.master != master.id]:
+            return f"{with_verb(astray, 'does', 'do')} not follow {master.title}."
+        if behind := [one.title for one in view.up(Server) if one.data != master.data]:
+            return f"{with_verb(behind, 'does', 'do')} not have the same data as {master.title}."
+        if busy := [one.title for one in view.up(Client) if one.unsent or one.unanswered]:
+            return f"{with_verb(busy)} a write without an answer."
+        return None
+
+    @witness(
+        "Possible by design: a confirmed write is neither on the master nor on any running server",
+        title="Lost write",
+    )
+    def lost_write(self, view: View) -> str | None:
+        """Violates nothing: Redis does not promise that a confirmed write survives a failover."""
+        lost = lost_writes(view)
+        return lost_in_words(lost) if lost else None
+
+    @witness("Possible by design: two servers are masters at the same time", title="Split brain")
+    def split_brain(self, view: View) -> str | None:
+        """The old master does not learn of a failover until a Sentinel tells it."""
+        masters = [one.title for one in running_masters(view)]
+        return f"{listed(masters)} are masters at the same time." if len(masters) > 1 else None
+
+    @witness(
+        "Possible by design: two masters each have a write that the other lacks",
+        title="Diverged masters",
+    )
+    def diverged(self, view: View) -> str | None:
+        """Whichever master remains, the writes of the other one are lost."""
+        only = [
+            f"only {one.title} has {writes_in_words(own)}"
+            for one, own in _own(running_masters(view))
+        ]
+        return f"Of the masters, {listed(only)}." if len(only) > 1 else None
+
+    free_play = FreePlay("do=request:c1:write:value=a@1")
+
+    result_of = display.result_of
+    writes = display.writes
+    support = display.support
+    presets = PRESETS

@@ -1,0 +1,335 @@
+"""Redis Sentinel: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    GONE,
+    HELD,
+    Arrow,
+    Cell,
+    CellState,
+    Grid,
+    Lasting,
+    Scene,
+    Sending,
+    Status,
+    Tally,
+    View,
+    Waits,
+    display_of,
+    listed,
+    quantity,
+    state_view,
+)
+from protocols.services.shortened_lists import LISTED_VALUES_MAX, listed_or_counted
+from protocols.services.verb_agreement import quantity_or_no, quantity_with_verb
+
+from .constants import value_of
+from .narration import writes_in_words
+from .rules import (
+    CANDIDATE,
+    PROMOTING,
+    SELECTING,
+    VOTED,
+    WATCHING,
+    Client,
+    Copy,
+    DownReply,
+    Follow,
+    FullCopy,
+    Hello,
+    IsDown,
+    MasterIs,
+    Ok,
+    Pong,
+    Promoted,
+    Sentinel,
+    Server,
+    Vote,
+)
+
+if TYPE_CHECKING:
+    from . import RedisSentinel
+
+
+def master_of(write: str) -> str:
+    """The id of the master that accepted the write."""
+    return write.partition("@")[2].partition(".")[0]
+
+
+def master_label(master: str) -> str:
+    """“master R1”, as a status and as the meaning of a colour."""
+    return f"master {master.upper()}"
+
+
+@display_of(MasterIs).in_words
+def master_is_in_words(message: MasterIs, name_of: Callable[[str], str]) -> str:
+    return f"{name_of(message.master)} is the master"
+
+
+@display_of(MasterIs).drawn_as
+def master_is_drawn_as(message: MasterIs, sending: Sending) -> Arrow:
+    return Arrow(f"{message.master.upper()} is master", master_label(message.master), reply=True)
+
+
+@display_of(Ok).in_words
+def ok_in_words(message: Ok, name_of: Callable[[str], str]) -> str:
+    return f"I have stored {value_of(message.write)}"
+
+
+@display_of(Ok).drawn_as
+def ok_drawn_as(message: Ok, sending: Sending) -> Arrow:
+    return Arrow(
+        f"OK {value_of(message.write)}", master_label(master_of(message.write)), reply=True
+    )
+
+
+@display_of(Copy).in_words
+def copy_in_words(message: Copy, name_of: Callable[[str], str]) -> str:
+    return f"Append {writes_in_words(message.writes)}"
+
+
+@display_of(Copy).drawn_as
+def copy_drawn_as(message: Copy, sending: Sending) -> Arrow:
+    return Arrow(
+        f"Copy {writes_in_words(message.writes)}", master_label(master_of(message.writes[-1]))
+    )
+
+
+@display_of(FullCopy).in_words
+def full_copy_in_words(message: FullCopy, name_of: Callable[[str], str]) -> str:
+    return f"Replace your data by mine: {writes_in_words(message.writes)}"
+
+
+@display_of(FullCopy).drawn_as
+def full_copy_drawn_as(message: FullCopy, sending: Sending) -> Arrow:
+    return Arrow(f"Full copy: {writes_in_words(message.writes)}")
+
+
+@display_of(Pong).in_words
+def pong_in_words(message: Pong, name_of: Callable[[str], str]) -> str:
+    return f"I am here, and for me {name_of(message.master)} is the master"
+
+
+@display_of(Hello).in_words
+def hello_in_words(message: Hello, name_of: Callable[[str], str]) -> str:
+    return f"{name_of(message.master)} is the master since epoch {message.epoch}"
+
+
+@display_of(Hello).drawn_as
+def hello_drawn_as(message: Hello, sending: Sending) -> Arrow:
+    label = f"{message.master.upper()} is master, epoch {message.epoch}"
+    return Arrow(label, master_label(message.master), quiet=not isinstance(sending.cause, Promoted))
+
+
+@display_of(IsDown).in_words
+def is_down_in_words(message: IsDown, name_of: Callable[[str], str]) -> str:
+    return f"Do you also suspect {name_of(message.master)}?"
+
+
+@display_of(IsDown).drawn_as
+def is_down_drawn_as(message: IsDown, sending: Sending) -> Arrow:
+    return Arrow(f"Is {message.master.upper()} down?")
+
+
+@display_of(DownReply).in_words
+def down_reply_in_words(message: DownReply, name_of: Callable[[str], str]) -> str:
+    return f"I {'' if message.down else 'do not '}suspect {name_of(message.master)}"
+
+
+@display_of(DownReply).drawn_as
+def down_reply_drawn_as(message: DownReply, sending: Sending) -> Arrow:
+    return Arrow("down" if message.down else "not down", reply=True)
+
+
+@display_of(Vote).in_words
+def vote_in_words(message: Vote, name_of: Callable[[str], str]) -> str:
+    return f"I {'' if message.granted else 'do not '}vote for you in epoch {message.epoch}"
+
+
+@display_of(Vote).drawn_as
+def vote_drawn_as(message: Vote, sending: Sending) -> Arrow:
+    return Arrow("vote granted" if message.granted else "vote refused", reply=True)
+
+
+@display_of(Follow).in_words
+def follow_in_words(message: Follow, name_of: Callable[[str], str]) -> str:
+    return f"Become a replica of {name_of(message.master)}"
+
+
+@display_of(Follow).drawn_as
+def follow_drawn_as(message: Follow, sending: Sending) -> Arrow:
+    return Arrow(f"Follow {message.master.upper()}", master_label(message.master))
+
+
+@display_of(Server).shown_as
+def server_shown_as(me: Server) -> Status:
+    """The role. A master is drawn as a bar, so that two masters stand out."""
+    master = master_label(me.master)
+    if not me.is_master:
+        return Status("replica", master, colour=master)
+    replicas = quantity_or_no(len(me.replicas), "replica")
+    if len(me.replicas) < me.protocol.min_replicas:
+        return Status("read-only", replicas, Lasting.WAITING, "refuses writes", master)
+    return Status("master", replicas, Lasting.HOLDING, "accepts writes", master)
+
+
+@display_of(Sentinel).waits_for
+def sentinel_waits_for(me: Sentinel) -> Waits | None:
+    """For Sentinels that share its suspicion, for votes, or for offsets."""
+    if me.phase == CANDIDATE:
+        return me._waits(me.votes, me.protocol.votes_needed, "votes")
+    if me.phase == SELECTING:
+        silent = tuple(one for one in me.replicas if one not in me.offsets)
+        return Waits("a replica that it can promote", silent)
+    if me.phase == WATCHING and 0 < len(me.suspecting) < me.protocol.quorum:
+        return me._waits(me.suspecting, me.protocol.quorum, "suspecting Sentinels")
+    return None
+
+
+@display_of(Sentinel).shown_as
+def sentinel_shown_as(me: Sentinel) -> Status:
+    """Its part in a failover, or else what it thinks of which master."""
+    master = master_label(me.master)
+    if me.phase in (SELECTING, PROMOTING):
+        return Status("elected", f"epoch {me.epoch}", Lasting.HOLDING, "leads the failover")
+    if me.phase in (CANDIDATE, VOTED):
+        return Status(me.phase, f"epoch {me.epoch}")
+    if me.suspecting:
+        return Status("suspecting", master, Lasting.WAITING, f"no Pong from {master}", master)
+    return Status("watching", master, colour=master)
+
+
+@display_of(Client).waits_for
+def client_waits_for(me: Client) -> Waits | None:
+    """For a Sentinel, or for the master."""
+    if me.unsent:
+        return Waits("a Sentinel that names the master", me.protocol.sentinels)
+    if me.unanswered and me.master:
+        return Waits(f"an answer to {quantity(len(me.unanswered), 'write')}", (me.master,))
+    return None
+
+
+@display_of(Client).shown_as
+def client_shown_as(me: Client) -> Status:
+    """Where it writes."""
+    if me.master is None:
+        return Status("asking" if me.unsent else "idle")
+    master = master_label(me.master)
+    return Status("writing" if me.unanswered else "idle", master, colour=master)
+
+
+def result_of(protocol: RedisSentinel, view: View) -> str:
+    """Who is master, and what has become of the writes."""
+    masters, lost = running_masters(view), lost_writes(view)
+    if len(masters) > 1:
+        only = [f"only {one.title} has {writes_in_words(own)}" for one, own in _own(masters)]
+        names = listed(one.title for one in masters)
+        return f"{names} are masters{': ' if only else ''}{', '.join(only[:2])}."
+    said = "No master is running."
+    if masters:
+        said = f"{masters[0].title} is master and has {writes_in_words(masters[0].data)}."
+    if refused := [value for one in view.each(Client) for value in one.refused]:
+        said += f" Refused: {listed_or_counted(refused, 'write')}."
+    return f"{lost_in_words(lost)} {said}" if lost else said
+
+
+@state_view(
+    "Which writes does each server have?", columns="offset", final="on every server",
+    held="not on every server", gone="confirmed, but lost",
+)  # fmt: skip
+def writes(protocol: RedisSentinel, view: Scene) -> Grid:
+    """A write has the colour of the master that accepted it."""
+    servers, lost = list(view.each(Server)), lost_writes(view)
+    kept = {one.id: one.data for one in servers}
+    if not protocol.persistence:
+        kept |= {server: [] for server in kept if server in view.down}
+    everywhere = set.intersection(*map(set, kept.values()))
+    rows = {
+        server: {
+            offset: _cell(write, FINAL if write in everywhere else HELD)
+            for offset, write in enumerate(data, 1)
+        }
+        for server, data in kept.items()
+    }
+    if not lost:
+        return Grid(rows, caption="No confirmed write is lost.")
+    rows["lost"] = {}
+    for write, offset in lost.items():
+        cell, other = _cell(write, GONE), rows["lost"].get(offset)
+        rows["lost"][offset] = Cell(f"{other.text},{cell.text}", None, GONE) if other else cell
+    newest = _cell(next(reversed(lost)), GONE)
+    marks = {tuple(lost): newest._replace(note=f"{writes_in_words(lost)} lost")}
+    return Grid(
+        rows,
+        result="lost",
+        titles={"lost": "Lost"},
+        caption=lost_in_words(lost),
+        moments=marks,
+    )
+
+
+@state_view("May a Sentinel start a failover?", final="enough")
+def support(protocol: RedisSentinel, view: Scene) -> Tally | None:
+    """Who shares the suspicion of a Sentinel, and who has voted for it."""
+    rows = {
+        one.id: (
+            Cell(one.name_of(one.master), master_label(one.master)),
+            {
+                "Suspect it": (one.suspecting, protocol.quorum),
+                "Votes": (one.votes, protocol.votes_needed),
+            },
+        )
+        for one in view.up(Sentinel)
+        if one.suspecting or one.votes
+    }
+    return Tally(rows) if rows else None
+
+
+def current_master(view: View) -> Server:
+    """The master of the configuration with the highest epoch."""
+    return view.get(max(view.each(Sentinel), key=lambda one: one.master_epoch).master, Server)
+
+
+def running_masters(view: View) -> list[Server]:
+    return [one for one in view.up(Server) if one.is_master]
+
+
+def _own(masters: list[Server]) -> list[tuple[Server, list[str]]]:
+    """Each master that has writes which no other master has, with these writes."""
+    found = []
+    for one in masters:
+        elsewhere = {write for other in masters if other is not one for write in other.data}
+        if own := [write for write in one.data if write not in elsewhere]:
+            found.append((one, own))
+    return found
+
+
+def lost_writes(view: View) -> dict[str, int]:
+    """Confirmed writes with their offsets. A crashed server counts only while it is the master.
+
+    Without persistence its data is gone, but a running replica may still receive its last Copy.
+    """
+    master, running = current_master(view), list(view.up(Server))
+    stored = {write for one in running for write in one.data}
+    if running or master.protocol.persistence:
+        stored.update(master.data)
+    confirmed = (pair for one in view.each(Client) for pair in one.confirmed.items())
+    lost = ((write, offset) for write, offset in confirmed if write not in stored)
+    return dict(sorted(lost, key=lambda pair: pair[1]))
+
+
+def lost_in_words(lost: dict[str, int]) -> str:
+    """“2 confirmed writes are lost by design: b and c.”"""
+    said = f"{quantity_with_verb(len(lost), 'confirmed write', 'is', 'are')} lost by design"
+    return (
+        f"{said}." if len(lost) > LISTED_VALUES_MAX else f"{said}: {listed(map(value_of, lost))}."
+    )
+
+
+def _cell(write: str, state: CellState) -> Cell:
+    return Cell(value_of(write), master_label(master_of(write)), state)

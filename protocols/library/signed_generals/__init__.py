@@ -1,0 +1,186 @@
+"""Generals sign their orders, so that a traitor cannot misreport what another general said.
+
+## The idea
+
+A commander sends an order to his lieutenants, and some of the generals are traitors. All loyal
+lieutenants must obey the same order (IC1). If the commander is loyal, every loyal lieutenant must
+obey the commander's order (IC2).
+
+In this protocol, every general signs what he sends, and nobody can forge a signature. A traitor
+commander can still sign two different orders. A traitor lieutenant can still keep silent about an
+order. No traitor can claim that a loyal commander gave another order.
+
+## The algorithm SM(m)
+
+SM stands for “signed messages”. The number m is the largest number of traitors that SM(m)
+tolerates, and SM(m) takes m + 1 rounds.
+
+In round 1, the commander signs an order and sends it to every lieutenant. A lieutenant who receives
+a new order adds his own signature and, in the next round, shows the order to every lieutenant who
+has not signed it yet.
+
+After the last round, every lieutenant decides. A lieutenant who holds exactly one order obeys the
+order. A lieutenant who holds no order, or two different orders, retreats.
+
+## Why all loyal lieutenants agree
+
+Every order that one loyal lieutenant receives also reaches all other loyal lieutenants. A loyal
+lieutenant who receives an order before the last round still has time to show the order to the
+others. An order that arrives in the last round carries m + 1 signatures. At most m generals are
+traitors, so one of the m + 1 signatures belongs to a loyal general, who has already shown the order
+to the others.
+
+All loyal lieutenants therefore hold the same set of orders and make the same decision, however many
+generals there are. Three generals can tolerate one traitor with signatures, but not without
+signatures.
+
+## Why lieutenants count the signatures
+
+A lieutenant accepts an order in round 3 only if the order carries three signatures. If lieutenants
+did not count the signatures, a traitor could hide an order and show it to only one lieutenant in
+the last round. A lieutenant has no time to show the others an order that arrives in the last round.
+To delay an order by one round, the traitors need the signature of one more traitor.
+
+## What to look for
+
+- If the commander signs two different orders, the two signatures prove to every lieutenant that the
+  commander is a traitor.
+- A traitor lieutenant cannot change an order, and can only refuse to show the order to others.
+- With more than m traitors, a hidden order can appear in the last round and divide the loyal
+  lieutenants.
+- If all generals are loyal, n generals send (n - 1)² messages for every m above 0, because no
+  lieutenant relays the same order twice.
+
+## Sources
+
+- L. Lamport, R. Shostak, M. Pease: The Byzantine Generals Problem. ACM Transactions on Programming
+  Languages and Systems 4(3), 1982. Section 4. https://doi.org/10.1145/357172.357176
+- D. Dolev, H. R. Strong: Authenticated Algorithms for Byzantine Agreement. SIAM Journal on
+  Computing 12(4), 1983. https://doi.org/10.1137/0212045
+"""
+
+from __future__ import annotations
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Lie,
+    Message,
+    Network,
+    Timing,
+    View,
+    choice,
+    faults,
+    formula,
+    param,
+    safety,
+    strategy,
+    switch,
+)
+from protocols.services import generals
+from protocols.services.generals import ATTACK, COMMANDER, RETREAT, GeneralsProtocol
+from protocols.services.shared_accidents import accidents_of
+
+from . import display
+from .narration import PAPER
+from .presets import PRESETS
+from .rules import Commander, Lieutenant, Signed
+
+
+@strategy
+def confide(lie: Lie) -> Message | None:
+    """The traitor shows each order only to the first general who has not signed it."""
+    assert isinstance(lie.message, Signed)
+    fresh = [other for other in lie.node.everyone if other not in lie.message.chain]
+    return lie.message if lie.to == fresh[0] else None
+
+
+class SignedGenerals(GeneralsProtocol):
+    """The algorithm SM(m) for signed messages: its nodes, parameters, properties and presets."""
+
+    title = "Signed generals"
+    family = "Agreement"
+    shelf = 12
+    timing = Timing.SYNCHRONOUS
+    links = "reliable; nobody can forge a signature; a missing message is noticed after the round"
+    faults = faults(
+        Fault.TRAITOR, Fault.DROP, Fault.DELAY, Fault.DUPLICATE, Fault.CRASH, Fault.RECOVER,
+        Fault.PARTITION,
+    )  # fmt: skip
+    network = Network(2, 6)
+    roles = (Commander, Lieutenant)
+    layout = "star: Commander"
+    messages = (Signed,)
+    own_strategies = (confide,)
+    compare = ("byzantine-generals",)
+    accidents = accidents_of("signed-generals")
+
+    n: int = param(
+        4, lo=3, hi=8, label="Generals", help="The number of generals, including the commander."
+    )
+    m: int = param(
+        1, lo=0, hi=4, label="Rounds of relaying",
+        help="After the commander's order, the lieutenants show new orders to each other for this "
+        "many rounds (the m of SM(m)).",
+    )  # fmt: skip
+    order: str = choice(
+        ATTACK, RETREAT, label="Order",
+        help="A loyal commander sends this order to every lieutenant.",
+    )  # fmt: skip
+    check_length: bool = switch(
+        True, label="Count the signatures",
+        help="If this is off, a lieutenant accepts an order in any round, even if it carries too "
+        "few signatures.",
+    )  # fmt: skip
+
+    def tolerates(self) -> Budget:
+        """Up to m faulty generals among any number of generals.
+
+        If the lieutenants do not count signatures, at most one. Two traitors can then divide the
+        loyal lieutenants: a commander who signs two orders, and a lieutenant who hides one of them.
+        """
+        nodes = self.m if self.check_length else min(self.m, 1)
+        free = faults(Fault.DUPLICATE, Fault.RECOVER)
+        return Budget(nodes, faults(Fault.TRAITOR, Fault.CRASH), free)
+
+    def rounds(self) -> int:
+        """One round for the commander's order and m rounds of relaying."""
+        return self.m + 1
+
+    def check(self) -> str | None:
+        """Among fewer than m + 2 generals, m traitors leave no two loyal generals to disagree."""
+        if self.m <= self.n - 2:
+            return None
+        return f"m={self.m} needs at least {self.m + 2} generals; n={self.n}."
+
+    @formula(
+        "messages sent",
+        "(n−1)², however large m",
+        source=PAPER,
+        about="There are n generals, and all of them are loyal",
+    )
+    def messages_sent(self) -> float:
+        """The commander and each lieutenant send the order once; with m = 0 only the commander."""
+        return (self.n - 1) ** (2 if self.m else 1)
+
+    ic1 = generals.ic1
+    ic2 = generals.ic2
+    decided = generals.decided
+
+    @safety(
+        "No loyal lieutenant ever holds a proof that a loyal commander is a traitor",
+        title="Unforgeability",
+    )
+    def proof(self, view: View) -> str | None:
+        """Nobody can forge a second order with the signature of a loyal commander."""
+        if COMMANDER in view.traitors:
+            return None
+        misled = next((one for one in view.correct(Lieutenant) if one.proved_traitor), None)
+        held = "holds two different orders signed by the loyal commander"
+        return f"{misled.title} {held}." if misled else None
+
+    free_play = FreePlay(button=False)
+
+    signed_orders = display.signed_orders
+    presets = PRESETS

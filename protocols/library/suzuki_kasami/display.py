@@ -1,0 +1,107 @@
+"""Suzuki-Kasami: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    Arrow,
+    Cell,
+    Grid,
+    Lasting,
+    Scene,
+    Sending,
+    Status,
+    Waits,
+    display_of,
+    listed,
+    state_view,
+)
+from protocols.services.critical_section import (
+    INSIDE,
+    OUTSIDE,
+    WAITING,
+    ToRequester,
+    request_colour,
+    section_notes,
+    section_status,
+    undelivered,
+)
+from protocols.services.shortened_lists import nodes_with_verb
+
+from .rules import Peer, Token
+
+if TYPE_CHECKING:
+    from . import SuzukiKasami
+
+HAS = "has"
+QUEUE_PLACES = ("1st", "2nd", "3rd", "4th", "5th", "6th", "7th")
+
+
+@display_of(Token).in_words
+def token_in_words(message: Token, name_of: Callable[[str], str]) -> str:
+    """Names the nodes that wait behind the receiver."""
+    if not message.queue:
+        return "You get the token; its queue is empty"
+    return f"You get the token; its queue contains {listed([name_of(i) for i in message.queue])}"
+
+
+@display_of(Token).drawn_as
+def token_drawn_as(message: Token, sending: Sending) -> Arrow:
+    arrow = ToRequester.drawn_as(message, sending)
+    if not message.queue:
+        return arrow
+    return arrow._replace(label=f"Token, next: {sending.name_of(message.queue[0])}")
+
+
+@display_of(Peer).shown_as
+def peer_shown_as(me: Peer) -> Status:
+    """An idle node keeps the token until another node requests it."""
+    colour = request_colour(me.title)
+    if me.token and me.section == OUTSIDE:
+        return Status("token holder", "idle", Lasting.HOLDING, "may enter without asking", colour)
+    return section_status(me.section, "the token", colour)
+
+
+@display_of(Peer).waits_for
+def peer_waits_for(me: Peer) -> Waits | None:
+    """For the token, which any other node may have."""
+    return Waits("the token", me.others) if me.section == WAITING else None
+
+
+def _token_state(view: Scene) -> tuple[list[int], dict[str, str], str]:
+    """The served numbers, a word for each node that has the token or will get it, and a caption."""
+    if holders := [one for one in view.up(Peer) if one.token]:
+        first = holders[0]
+        queue = [*first.queue, *first.unqueued_requests()] if first.section == INSIDE else []
+        places = dict(zip(queue, QUEUE_PLACES, strict=False))
+        places |= {one.id: HAS for one in holders}
+        if holders[1:]:
+            return first.served, places, f"{nodes_with_verb(holders)} a token."
+        plan = f"would pass it to {first.name_of(queue[0])}" if queue else "keeps it for now"
+        return first.served, places, f"{first.title} has the token and {plan}."
+    for node in view.nodes:
+        if sent := undelivered(view, node, Token):
+            receiver, token = sent
+            places = dict(zip([receiver, *token.queue], QUEUE_PLACES, strict=False))
+            title = view.nodes[receiver].title
+            return token.served, places, f"The token was sent to {title} and has not arrived."
+    return max((one.served for one in view.each(Peer)), key=sum), {}, "No node has the token."
+
+
+@state_view("Who gets the token next?", columns="request no. of", final="has the token")
+def token_and_requests(protocol: SuzukiKasami, view: Scene) -> Grid:
+    """Each node's RN, then the token's LN, its place and its queue."""
+    rows = view.by_node(Peer, Peer.request_cells)
+    served, places, caption = _token_state(view)
+    rows["Served"] = view.get("0", Peer).number_cells(served)
+    rows["Token"] = {
+        node: Cell(text, request_colour(view.nodes[node].title), FINAL if text == HAS else HELD)
+        for node, text in places.items()
+    }
+    caption += " A request is open if its number is higher than the served number."
+    notes = section_notes(view, Peer) | {"Token": "and queue"}
+    return Grid(rows, result="Served", notes=notes, caption=caption)

@@ -1,0 +1,42 @@
+"""Suzuki-Kasami: the sentences for its steps. None of them decides anything."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation
+
+if TYPE_CHECKING:
+    from .rules import Peer
+
+PAPER = "Suzuki, Kasami 1985"
+ASK = f"{PAPER}: without the token, send a numbered request to every other node"
+ENTER = f"{PAPER}: enter the critical section only with the token"
+SEND = f"{PAPER}: send the token if the request number follows the last served request number"
+SERVE = (
+    f"{PAPER}: on leaving, queue every node with an open request and send the token to the first"
+)
+
+
+def why_request(me: Peer) -> Explanation:
+    return Explanation(f"{me.title} does not know which node has the token", ASK)
+
+
+def why_ignore_old_request(me: Peer, requester: str) -> Explanation:
+    name, last = me.name_of(requester), me.served[me.everyone.index(requester)]
+    why = f"request number {last} of {name} has already been served"
+    return Explanation(why, SEND, f"{me.title} ignores an old request from {name}.")
+
+
+def why_send_idle_token(me: Peer, requester: str) -> Explanation:
+    why = f"{me.title} does not need the token, and {me.name_of(requester)} requests it"
+    return Explanation(why, SEND)
+
+
+def why_serve_queue(me: Peer, head: str) -> Explanation:
+    return Explanation(f"{me.name_of(head)} is the first node in the queue of the token", SERVE)
+
+
+def why_keep_token(me: Peer) -> Explanation:
+    narration = f"{me.title} leaves the critical section and keeps the token."
+    return Explanation("no other node waits for the token", SERVE, narration)

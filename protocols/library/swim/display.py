@@ -1,0 +1,151 @@
+"""SWIM: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    Arrow,
+    Cell,
+    Grid,
+    Lasting,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    quantity,
+    state_view,
+)
+from protocols.services.shortened_lists import named_or_counted
+
+from .constants import ALIVE, DEAD, SUSPECT, MemberStatus
+from .rules import Ack, Member, Ping, PingReq, Updates
+
+if TYPE_CHECKING:
+    from . import Swim
+
+WORDED_MEMBERS_MAX = 4  # the view of a larger group has room only for signs
+LISTED = 4  # a sentence only counts the updates of a message if there are more
+
+
+@display_of(Ping).in_words
+def ping_in_words(message: Ping, name_of: Callable[[str], str]) -> str:
+    return f"{_updates(message.news, name_of)}Are you alive?"
+
+
+@display_of(Ping).drawn_as
+def ping_drawn_as(message: Ping, sending: Sending) -> Arrow:
+    return _with_updates(Arrow("Ping"), dict(message.news))
+
+
+@display_of(PingReq).in_words
+def ping_req_in_words(message: PingReq, name_of: Callable[[str], str]) -> str:
+    return f"{_updates(message.news, name_of)}Can you ping {name_of(message.target)} for me?"
+
+
+@display_of(PingReq).drawn_as
+def ping_req_drawn_as(message: PingReq, sending: Sending) -> Arrow:
+    return _with_updates(Arrow(f"PingReq for {message.target.upper()}"), dict(message.news))
+
+
+@display_of(Ack).in_words
+def ack_in_words(message: Ack, name_of: Callable[[str], str]) -> str:
+    updates = _updates(message.news, name_of)
+    own = dict(message.news).get(message.member)
+    if own and own.status == ALIVE and len(message.news) <= LISTED:
+        return updates.rstrip(" .")
+    return f"{updates}{name_of(message.member)} is alive"
+
+
+@display_of(Ack).drawn_as
+def ack_drawn_as(message: Ack, sending: Sending) -> Arrow:
+    label = "Ack" if message.member == sending.sender else f"Ack from {message.member.upper()}"
+    return _with_updates(Arrow(label, ALIVE, reply=True), dict(message.news))
+
+
+@display_of(Member).shown_as
+def member_shown_as(me: Member) -> Status:
+    """Whom the member suspects, otherwise whom it has declared dead."""
+    missing = [me.name_of(one) for one in me.doubts or me.dead()]
+    if not missing:
+        detail = f"incarnation {me.incarnation}" if me.incarnation else ""
+        return Status("no suspects", detail)
+    whom = f"{len(missing)} members" if missing[1:] else missing[0]
+    if me.doubts:
+        return Status("suspecting", whom, Lasting.WAITING, "waits for a refutation", SUSPECT)
+    return Status(f"sees {len(missing)} dead", "" if missing[1:] else whom)
+
+
+@display_of(Member).waits_for
+def member_waits_for(me: Member) -> Waits | None:
+    """For the Ack to the latest ping."""
+    if me.answer or me.target is None:
+        return None
+    return Waits(f"an Ack to ping number {me.number}", (me.target,))
+
+
+def words(view: View) -> Iterator[tuple[Member, Member, MemberStatus]]:
+    """What each member knows about each other member, as (member, other member, status)."""
+    for one in view.each(Member):
+        yield from ((one, view.get(who, Member), standing) for who, standing in one.view.items())
+
+
+def _with_status(view: View, status: str, participle: str) -> str:
+    """Which members have this status at live members, as a sentence; empty if none has."""
+    pairs = [(one, other) for one, other, standing in words(view) if standing.status == status]
+    if not pairs:
+        return ""
+    members = [one for one in view.each(Member) if any(one is other for _, other in pairs)]
+    if members[1:]:
+        return f"{named_or_counted(members, 'members')} are {participle} by other members."
+    by = named_or_counted([one for one, _ in pairs], "members")
+    return f"{members[0].title} is {participle} by {by}."
+
+
+def _updates(news: Mapping[str, MemberStatus], name_of: Callable[[str], str]) -> str:
+    """The membership updates that a message carries, as sentences; many are only counted."""
+    if len(news) > LISTED:
+        return f"I send you {len(news)} membership updates. "
+    return "".join(f"{name_of(one)} is {word.in_words()}. " for one, word in dict(news).items())
+
+
+def _with_updates(arrow: Arrow, news: Updates) -> Arrow:
+    """Adds the updates that a message carries; the worst status gives the colour."""
+    if not news:
+        return arrow
+    member, worst = max(news.items(), key=lambda one: (ALIVE, SUSPECT, DEAD).index(one[1].status))
+    label = f"{arrow.label}: {member.upper()} {worst.status}"
+    if len(news) > 1:
+        label += f", {quantity(len(news) - 1, 'more update')}"
+    elif worst.incarnation:
+        label += f", incarnation {worst.incarnation}"
+    return arrow._replace(label=label, colour=worst.status)
+
+
+def _member_cells(member: Member) -> dict[str, Cell]:
+    short = member.protocol.n > WORDED_MEMBERS_MAX
+    return {other: member.status_of(other).cell(short=short) for other in member.others}
+
+
+def result_of(protocol: Swim, view: View) -> str:
+    """Whom the live members have declared dead; otherwise whom they suspect."""
+    if not view.up(Member):
+        return "All members are down."
+    said = _with_status(view, DEAD, "declared dead") or _with_status(view, SUSPECT, "suspected")
+    if said:
+        return said
+    if refuting := [one for one in view.correct(Member) if one.incarnation]:
+        who = named_or_counted(refuting, "members")
+        return f"{who} refuted a suspicion, and no member is suspected any more."
+    return "No member is suspected or declared dead."
+
+
+@state_view("Who suspects whom?", columns="about")
+def membership(protocol: Swim, view: Scene) -> Grid:
+    """A member that is down has no membership list."""
+    rows = view.by_node(Member, _member_cells) | {one: {} for one in view.down}
+    caption = "Each row is what one member believes. A number is an incarnation."
+    return Grid(rows, {one: one.upper() for one in rows}, caption=caption)

@@ -1,0 +1,210 @@
+"""Validators vote in rounds to agree on one block, although some validators may lie.
+
+## The idea
+
+Several validators must agree on the next block of a blockchain. Fewer than a third of the
+validators may be faulty. A faulty validator may crash, lie, or send different votes to different
+validators. This playground shows the decision about one block, and writes each possible block as a
+letter.
+
+## One round
+
+Each round has one proposer, and the validators take turns as proposer. The proposer sends a value
+to all validators. Each validator answers with a first vote, called prevote: for the value, or for
+nil, which means “no value”. A validator prevotes nil if no proposal arrives before the timeout.
+
+The second vote is called precommit. A validator precommits the value if more than two thirds of the
+validators have prevoted the value. A validator that does not receive enough prevotes precommits
+nil. A validator decides a value when more than two thirds of the validators have precommitted the
+value. If no value is decided, the validators start the next round with a longer timeout.
+
+## Why two rounds cannot decide different values
+
+Any two groups of more than two thirds of the validators have an honest validator in common.
+Therefore one round cannot decide two different values. A second rule protects the decided value in
+the rounds that follow the decision. A validator that precommits a value is locked on the value: the
+validator may no longer prevote any other value. A lock from round 0 ends only when more than two
+thirds of the validators prevote another value in round 1 or later. If a value was decided, more
+than a third of the validators are honest and locked on the value, so no other value can get enough
+prevotes.
+
+## Why the locks do not stop the protocol
+
+Validators that are locked on different values could refuse each other's proposals for ever. To
+prevent such a deadlock, each validator remembers the last value that got prevotes from more than
+two thirds of the validators. A proposer proposes the remembered value again, together with the
+prevotes as proof. A validator may be locked on another value. If the prevotes in the proof are
+newer than the lock, the validator may still prevote the proposed value.
+
+In the original protocol, a gossip layer brings every message to every validator in the end. In this
+playground, a proposer sends the prevotes for a remembered value together with the proposal. A
+validator that has decided sends the deciding votes to every validator that has already started
+another round.
+
+## What to look for
+
+- In a good round, n validators send (n - 1)(2n + 1) messages: 27 messages among four validators.
+- A validator that is locked on a value stays locked after a round without a proposal. The lock ends
+  only if more than two thirds of the validators prevote another value.
+- A proposer that crashes costs one round, but no extra messages for choosing a new leader.
+
+## Sources
+
+- E. Buchman, J. Kwon, Z. Milosevic: The Latest Gossip on BFT Consensus. arXiv 1807.04938, 2018.
+  https://arxiv.org/abs/1807.04938
+- J. Kwon: Tendermint: Consensus without Mining. 2014.
+  https://tendermint.com/static/docs/tendermint.pdf
+"""
+
+from __future__ import annotations
+
+from itertools import combinations
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Lie,
+    Message,
+    Mutation,
+    Protocol,
+    Seat,
+    Timing,
+    View,
+    Violation,
+    formula,
+    liveness,
+    param,
+    safety,
+    strategy,
+)
+from protocols.services import quorums
+from protocols.services.shortened_lists import still_missing
+
+from . import display
+from .constants import BAD, DECIDED, NIL
+from .narration import PAPER
+from .presets import PRESETS
+from .rules import LIES, Commit, Precommit, Prevote, Proposal, Validator
+
+
+@strategy
+def amnesia(lie: Lie) -> Message | None:
+    """The traitor votes for every proposed value, and ignores its lock."""
+    if not isinstance(lie.message, Prevote | Precommit):
+        return lie.message
+    value = lie.node.proposals.get(lie.message.round, (-1, NIL))[1]
+    return lie.message.but(value=value if value in LIES else NIL)
+
+
+class Tendermint(Protocol):
+    """The decision about one block: parameters, properties, bugs and presets."""
+
+    title = "Tendermint"
+    family = "Consensus"
+    shelf = 29
+    timing = Timing.PARTIAL_SYNCHRONY
+    links = "reliable; delays have no limit at first, but are short in the end; votes are signed"
+    faults = frozenset(Fault)
+    roles = (Validator,)
+    layout = "clique"
+    messages = (Proposal, Prevote, Precommit, Commit)
+    own_strategies = (amnesia,)
+
+    n: int = param(
+        4, lo=4, hi=10, label="Validators",
+        help="The number of validators. Fewer than a third of them may be faulty.",
+    )  # fmt: skip
+    timeout: int = param(
+        3, lo=2, hi=30, label="Timeout",
+        help="In round 0, a validator waits this many ticks for a proposal or for missing votes.",
+    )  # fmt: skip
+    growth: int = param(
+        2, lo=0, hi=10, label="Timeout growth",
+        help="In each new round, the timeout is this many ticks longer than in the previous round.",
+    )  # fmt: skip
+    last: int = param(
+        4, lo=0, hi=9, label="Last round",
+        help="The validators give up after this round, so that the run ends.",
+    )  # fmt: skip
+
+    @property
+    def f(self) -> int:
+        """How many faulty validators are tolerated: fewer than a third."""
+        return quorums.traitors_tolerated(self.n)
+
+    @property
+    def quorum(self) -> int:
+        """How many equal votes are enough: more than two thirds, such as 2f + 1 of 3f + 1."""
+        return self.n - self.f
+
+    def proposer(self, number: int) -> str:
+        """The validators take turns: Validator 0 in round 0, Validator 1 in round 1, …"""
+        return str(number % self.n)
+
+    def seats(self) -> list[Seat]:
+        """All nodes have the same role."""
+        return [Seat(str(i), Validator, f"Validator {i}") for i in range(self.n)]
+
+    def tolerates(self) -> Budget:
+        """Up to f faulty validators. Agreement holds with any loss and delay of messages."""
+        return quorums.byzantine_budget(self.f, self.faults)
+
+    @formula("messages sent", "(n−1)(2n+1)", source=PAPER)
+    def messages_sent(self) -> float:
+        """One proposal to every other validator; then each sends two votes to every other one."""
+        return (self.n - 1) * (2 * self.n + 1)
+
+    failover = formula("messages sent", "(n−1)(4n−3)", source=PAPER, given="do=crash:0@0",
+        about="The first proposer is down")(lambda one: (one.n - 1) * (4 * one.n - 3))  # fmt: skip
+
+    @safety("No two honest validators decide different values")
+    def agreement(self, view: View) -> str | None:
+        """Holds also for decisions in different rounds."""
+        for one, two in combinations(view.honest(Validator), 2):
+            if None not in (one.decision, two.decision) and one.decision != two.decision:
+                decided = (f"{node.title} decides value {node.decision}" for node in (one, two))
+                said = f"{', but '.join(decided)}."
+                cells = {(DECIDED, v.id): f"{v.title} decided {v.decision}" for v in (one, two)}
+                return Violation(said, f"{one.id}.decision", f"{two.id}.decision", cells=cells)
+        return None
+
+    @safety("No honest validator decides an invalid value")
+    def validity(self, view: View) -> str | None:
+        """Holds also if a traitor proposes an invalid value."""
+        found = next((one for one in view.honest(Validator) if one.decision == BAD), None)
+        if found is None:
+            return None
+        cells = {(DECIDED, found.id): "an invalid value"}
+        return Violation(f"{found.title} decides an invalid value.", cells=cells)
+
+    @liveness("Every honest validator that does not crash decides a value", title="Termination")
+    def decided(self, view: View) -> str | None:
+        """Reached in the first round with an honest proposer in which no message is late."""
+        waiting = [one for one in view.correct(Validator) if one.decision is None]
+        return still_missing(waiting, "decided")
+
+    mutations = {
+        "ignores-lock": Mutation("A validator ignores its lock", "The validators can then decide "
+            "different values in different rounds.", ("agreement",), "last=1", (Fault.DROP,) * 4),
+        "unlocks-on-nil": Mutation("A validator drops its lock when it precommits nil",
+            "Another validator may already have decided the locked value, and the others can then "
+            "decide a different value.", ("agreement",)),
+        "forgets-valid": Mutation("A proposer always proposes a new value", "A validator that is "
+            "locked on an older value never prevotes the new value, so the new value may get too "
+            "few votes.",
+            ("decided",)),
+        "this-round-only": Mutation("A validator decides only in its current round", "A validator "
+            "in round 1 then ignores the proof that a value was decided in round 0.",
+            ("decided",)),
+        "counts-copies": Mutation("A validator counts duplicated votes", "A validator whose vote "
+            "is duplicated then counts twice, so too few validators can decide a value.",
+            ("agreement",), "last=1", (Fault.TRAITOR, *(Fault.DUPLICATE,) * 20)),
+    }  # fmt: skip
+
+    free_play = FreePlay()
+
+    result_of = display.result_of
+    locks = display.locks
+    quorum_votes = display.quorum_votes
+    presets = PRESETS

@@ -1,0 +1,115 @@
+"""Tendermint: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
+    Cell,
+    CellState,
+    Grid,
+    Lasting,
+    Scene,
+    Status,
+    Tally,
+    View,
+    Waits,
+    display_of,
+    state_view,
+)
+from protocols.services.shortened_lists import all_or_named, listed_or_counted
+from protocols.services.vote_count import most_votes
+
+from .constants import DECIDED, OVER, PREVOTE, PROPOSE, named
+from .rules import Precommit, Prevote, Proposal, Validator
+
+if TYPE_CHECKING:
+    from . import Tendermint
+
+
+@display_of(Proposal).in_words
+def proposal_in_words(message: Proposal, name_of: Callable[[str], str]) -> str:
+    return f"In round {message.round}, I propose {named(message.value)}"
+
+
+@display_of(Prevote).in_words
+def prevote_in_words(message: Prevote, name_of: Callable[[str], str]) -> str:
+    return f"In round {message.round}, I prevote {named(message.value)}"
+
+
+@display_of(Precommit).in_words
+def precommit_in_words(message: Precommit, name_of: Callable[[str], str]) -> str:
+    return f"In round {message.round}, I precommit {named(message.value)}"
+
+
+@display_of(Validator).shown_as
+def validator_shown_as(me: Validator) -> Status:
+    """The decision; before it, the lock or else the role in the current round."""
+    if me.decision is not None:
+        return Status(f"decided {me.decision}", colour=me.decision, filled=True)
+    now = f"round {me.round}"
+    if me.step == OVER:
+        return Status("gave up", f"after {now}")
+    if me.lock is not None:
+        reason = f"precommitted {me.lock} in round {me.lock_round}"
+        return Status(f"locked on {me.lock}", now, Lasting.HOLDING, reason, me.lock)
+    proposes = me.protocol.proposer(me.round) == me.id
+    return Status("proposer" if proposes else "undecided", now)
+
+
+@display_of(Validator).waits_for
+def validator_waits_for(me: Validator) -> Waits | None:
+    """The proposal, then enough prevotes, then enough precommits, then the next round."""
+    if me.decision is not None or me.step == OVER:
+        return None
+    if me.step == PROPOSE:
+        proposer = me.protocol.proposer(me.round)
+        return Waits("a proposal", (proposer,)) if proposer != me.id else None
+    tally = (me.prevotes if me.step == PREVOTE else me.precommits)[me.round]
+    value, voters = most_votes(tally)
+    need, heard = me.protocol.quorum, set().union(*tally.values())
+    more = need - len(voters)
+    what = f"{more} more of {need} {me.step}s for {named(value)}" if more > 0 else "the next round"
+    return Waits(what, tuple(one for one in me.others if one not in heard))
+
+
+def _value_cell(value: str | None, state: CellState = HELD, note: str = "") -> Cell:
+    return Cell(value, value, state, note, derived=True) if value else Cell(state=MISSING)
+
+
+def result_of(protocol: Tendermint, view: View) -> str:
+    """The decided value, and the round that the validators were in when they decided."""
+    decided = [one for one in view.honest(Validator) if one.decision is not None]
+    if not decided:
+        return "No honest validator has decided."
+    who = all_or_named(decided, protocol.n, "validator", "decides", "decide")
+    rounds = [str(number) for number in sorted({one.round for one in decided})]
+    return f"{who} value {decided[0].decision} in {listed_or_counted(rounds, 'round')}."
+
+
+@state_view("Who is locked on what?", missing="none")
+def locks(protocol: Tendermint, view: Scene) -> Grid:
+    """Under each lock stands the round in which it was taken."""
+    locks, decisions = {}, {}
+    for one in view.each(Validator):
+        locks[one.id] = _value_cell(one.lock, note=f"since round {one.lock_round}")
+        decisions[one.id] = _value_cell(one.decision, FINAL)
+    return Grid({"Locked on": locks, DECIDED: decisions}, result=DECIDED)
+
+
+@state_view("Who has a quorum?", held="voter", final="quorum reached")
+def quorum_votes(protocol: Tendermint, view: Scene) -> Tally:
+    """The votes that each validator has counted in its own round."""
+    rows, notes = {}, {}
+    for one in view.each(Validator):
+        number, value = one.leading_vote()
+        counted = {
+            Prevote.kind: (one.prevotes.get(number, {}).get(value, []), protocol.quorum),
+            Precommit.kind: (one.precommits.get(number, {}).get(value, []), protocol.quorum),
+        }
+        rows[one.id], notes[one.id] = (_value_cell(value), counted), f"round {number}"
+    return Tally(rows, notes=notes, caption="Each row counts only its leading value.")

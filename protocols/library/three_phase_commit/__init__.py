@@ -1,0 +1,164 @@
+"""Databases commit or abort a transaction together, and a crash never blocks the others.
+
+## The idea
+
+One transaction has changed data in several databases, which are called participants. All
+participants must commit the transaction, or all of them must abort it. A separate node, the
+coordinator, asks the participants for their votes.
+
+Two-phase commit can block participants. A participant that has voted yes cannot know whether a
+crashed coordinator has committed or aborted. Three-phase commit therefore adds one phase between
+voting and committing. The added phase tells every participant that all participants have voted yes.
+
+## How a transaction commits
+
+- Phase 1, voting: the coordinator sends CanCommit to every participant. Each participant votes yes
+  or no, and a single no vote aborts the transaction.
+- Phase 2, preparing to commit: after yes votes from all participants, the coordinator sends
+  PreCommit to every participant. The coordinator then waits for an Ack from each participant. A
+  participant that sends no Ack before the timeout is treated as crashed.
+- Phase 3, committing: the coordinator commits and sends DoCommit to every participant.
+
+## How the participants finish without the coordinator
+
+A participant that waits too long for the coordinator treats the coordinator as crashed. The live
+participant with the lowest number then takes over as the new coordinator. The new coordinator asks
+the other participants for their states and applies the first of these rules that fits:
+
+- If a participant has committed, all participants commit.
+- If a participant has aborted or has not voted, all participants abort.
+- If a participant has received PreCommit, the new coordinator sends PreCommit to the other
+  participants, and all participants commit.
+- If no participant has received PreCommit, all participants abort.
+
+If the new coordinator crashes too, the participant with the next number takes over after a longer
+timeout. A node that restarts after a crash asks the other nodes for the outcome, because the other
+nodes may have decided in the meantime.
+
+## Why the decision is safe
+
+No node commits before every live participant has received PreCommit. If no live participant has
+received PreCommit, no node can have committed, and the participants can safely abort. If a live
+participant has received PreCommit, all participants have voted yes, and the participants can safely
+commit.
+
+## Where the protocol fails
+
+Three-phase commit treats every node that is silent for too long as crashed. Treating silence as a
+crash is correct only if no message is lost and every message arrives within a known time.
+
+During a network partition, the nodes on each side treat the nodes on the other side as crashed. One
+side of the partition may then commit while the other side aborts. Two-phase commit may block
+participants during a partition, but never makes two nodes decide differently.
+
+## What it costs
+
+A commit with N participants costs 5N messages: N CanCommits, N votes, N PreCommits, N Acks and N
+DoCommits. Two-phase commit needs 4N messages.
+
+## What to look for
+
+- Crash the coordinator at any tick, and then the first participant that takes over: all live
+  participants still make the same decision.
+- Crash the coordinator after one PreCommit, and isolate the participant that received PreCommit:
+  the isolated participant commits, and the other participants abort.
+
+## Sources
+
+- D. Skeen: Nonblocking Commit Protocols. SIGMOD, 1981. https://doi.org/10.1145/582318.582339
+- D. Skeen, M. Stonebraker: A Formal Model of Crash Recovery in a Distributed System. IEEE
+  Transactions on Software Engineering SE-9(3), 1983. https://doi.org/10.1109/TSE.1983.236608
+- P. Bernstein, V. Hadzilacos, N. Goodman: Concurrency Control and Recovery in Database Systems.
+  Addison-Wesley, 1987. Chapter 7: the termination protocol.
+  https://www.microsoft.com/en-us/research/people/philbe/book/
+"""
+
+from __future__ import annotations
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    Mutation,
+    Timing,
+    View,
+    faults,
+    switch,
+    witness,
+)
+from protocols.services import atomic_commitment
+from protocols.services.atomic_commitment import Commitment, Vote
+
+from . import display
+from .narration import SKEEN
+from .presets import PRESETS
+from .rules import (
+    Abort,
+    Ack,
+    CanCommit,
+    Coordinator,
+    DoCommit,
+    Done,
+    Inquiry,
+    Participant,
+    PreCommit,
+    State,
+    StateReq,
+)
+
+
+class ThreePhaseCommit(Commitment):
+    """With Skeen's termination protocol."""
+
+    title = "Three-phase commit"
+    family = "Atomic commit"
+    shelf = 51
+    timing = Timing.SYNCHRONOUS
+    links = "no message is lost, and each arrives in less than half the reply timeout"
+    faults = frozenset(Fault) - {Fault.TRAITOR}
+    roles, layout = (Coordinator, Participant), "star: Coordinator"
+    messages = (CanCommit, Vote, PreCommit, Ack, DoCommit, Abort, Done, StateReq, State, Inquiry)
+    compare = ("two-phase-commit",)
+
+    confirm: bool = switch(
+        False, label="Confirm the commit",
+        help="Each participant answers DoCommit with one more message, Done.",
+    )  # fmt: skip
+
+    def tolerates(self) -> Budget:
+        """Crashes of all nodes but one; no loss, no partition, no reply after the timeout."""
+        free = faults(Fault.DUPLICATE, Fault.RECOVER, Fault.OVERTAKE)
+        return Budget(self.n, faults(Fault.CRASH), free, (self.patience - 1) // 2)
+
+    agreement = atomic_commitment.agreement
+    all_yes = atomic_commitment.all_yes
+    everybody_learns = atomic_commitment.everybody_learns
+    cost = atomic_commitment.cost(
+        "5N for N participants; 6N if they confirm the commit", SKEEN, lambda p: 5 + p.confirm
+    )
+
+    @witness("A situation to look for: a participant becomes the new coordinator", title="Takeover")
+    def taken_over(self, view: View) -> str | None:
+        leader = next((one for one in view.up(Participant) if one.heard or one.followers), None)
+        return f"{leader.title} is the new coordinator." if leader else None
+
+    mutations = {
+        "timers-alone": Mutation(
+            "Each participant decides alone after a timeout",
+            "A participant that has received PreCommit commits, and a participant without "
+            "PreCommit aborts.", ("agreement",)),
+        "no-ack-aborts": Mutation(
+            "The coordinator aborts when an Ack is missing",
+            "Participants that have received PreCommit may still commit.", ("agreement",)),
+        "returns-and-decides": Mutation(
+            "A restarted node decides alone from its log",
+            "The other nodes may have made a different decision in the meantime.",
+            ("agreement",)),
+    }  # fmt: skip
+
+    accidents = atomic_commitment.accidents("PreCommit")
+
+    free_play = FreePlay(button=False)
+
+    progress = display.progress
+    presets = PRESETS

@@ -1,0 +1,16 @@
+"""Three-phase commit: constants that several of its files use."""
+
+from __future__ import annotations
+
+from protocols.services.atomic_commitment import ABORTED, COMMITTED, PREPARED, WORKING
+
+PRE, LOST = "pre", "lost"
+# What a node in each state “has …”, for sentences.
+SITUATION = {
+    WORKING: "not voted yet",
+    PREPARED: "voted yes",
+    PRE: "received PreCommit",
+    LOST: "restarted without knowing the outcome",
+    COMMITTED: "committed",
+    ABORTED: "aborted",
+}

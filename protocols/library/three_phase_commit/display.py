@@ -1,0 +1,96 @@
+"""Three-phase commit: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    MISSING,
+    Arrow,
+    Cell,
+    Grid,
+    Lasting,
+    Message,
+    Scene,
+    Sending,
+    Status,
+    Waits,
+    display_of,
+    state_view,
+)
+from protocols.services.atomic_commitment import (
+    ABORTED,
+    COLOUR,
+    COMMITTED,
+    COORDINATOR,
+    PREPARED,
+    WORKING,
+    Site,
+    vote_and_outcome,
+)
+
+from .constants import LOST, PRE, SITUATION
+from .rules import Abort, Coordinator, Leader, Participant, State
+
+if TYPE_CHECKING:
+    from . import ThreePhaseCommit
+
+
+@display_of(Abort).drawn_as
+def abort_drawn_as(message: Abort, sending: Sending) -> Arrow:
+    return Message.drawn_as(message, sending)._replace(colour=COLOUR[ABORTED])
+
+
+@display_of(State).in_words
+def state_in_words(message: State, name_of: Callable[[str], str]) -> str:
+    """The state as a clause."""
+    return f"I have {SITUATION[message.what]}"
+
+
+@display_of(State).drawn_as
+def state_drawn_as(message: State, sending: Sending) -> Arrow:
+    label = "restarted" if message.what == LOST else SITUATION[message.what]
+    colour = COLOUR.get(COMMITTED if message.what == PRE else message.what, "")
+    return Arrow(label, colour, reply=True)
+
+
+@display_of(Leader).shown_as
+def leader_shown_as(me: Leader) -> Status:
+    """Adds the states that two-phase commit does not have, and the takeover."""
+    if me.state == LOST:
+        return Status("restarted", lasts=Lasting.WAITING, reason="waits for the outcome")
+    if me.awaited and me.id != COORDINATOR:
+        reason = "waits for Acks" if me.followers else "asks the others for states"
+        return Status("taking over", lasts=Lasting.HOLDING, reason=reason)
+    if me.state == PRE:
+        reason = "waits for Acks" if me.awaited else "waits for DoCommit"
+        return Status("precommitted", "", Lasting.WAITING, reason, COLOUR[COMMITTED])
+    return Site.shown_as(me)
+
+
+@display_of(Coordinator).waits_for
+def coordinator_waits_for(me: Coordinator) -> Waits | None:
+    """First for votes, then for Acks."""
+    what = "Acks" if me.state == PRE else "votes"
+    known = f"{len(me.awaited)} of {len(me.others)} {what}"
+    return Waits(known, tuple(me.awaited)) if me.awaited else None
+
+
+@display_of(Participant).waits_for
+def participant_waits_for(me: Participant) -> Waits | None:
+    """For the coordinator, or for those it leads."""
+    if me.awaited:
+        what = "Acks" if me.followers else "states"
+        return Waits(f"{len(me.awaited)} {what}", tuple(me.awaited))
+    word = {WORKING: "CanCommit", PREPARED: "PreCommit", PRE: "DoCommit", LOST: "the outcome"}
+    return Waits(word[me.state]) if me.state in word else None
+
+
+@state_view("How far has each node come?", final="decided", missing="not reached")
+def progress(protocol: ThreePhaseCommit, view: Scene) -> Grid:
+    """A crashed node keeps its row, because its log survives."""
+    rows = vote_and_outcome(view)
+    for one in view.each(Leader):
+        rows[one.id][PRE] = Cell("✓", COLOUR[COMMITTED]) if PRE in one.log else Cell(state=MISSING)
+    return Grid(rows, {"vote": "vote", PRE: "PreCommit", "outcome": "outcome"})

@@ -1,0 +1,362 @@
+"""Three-phase commit: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation, Message, recovered, request, started, timeout, upon
+from protocols.services.atomic_commitment import (
+    ABORTED,
+    COMMITTED,
+    COORDINATOR,
+    DONE,
+    NO,
+    PREPARED,
+    WORKING,
+    YES,
+    ForCommit,
+    Site,
+    Vote,
+)
+
+from .constants import LOST, PRE
+from .narration import (
+    ALONE,
+    FINAL,
+    RETURNED,
+    TERMINATION,
+    why_abort_after_no,
+    why_abort_without_ack,
+    why_abort_without_precommit,
+    why_abort_without_vote,
+    why_adopt_abort,
+    why_adopt_commit,
+    why_answer_earlier_inquiry,
+    why_answer_later,
+    why_ask_for_votes,
+    why_commit,
+    why_commit_after_takeover,
+    why_commit_without_ack,
+    why_confirm_precommit,
+    why_count_ack,
+    why_decide_alone,
+    why_decide_from_log,
+    why_follow_outcome,
+    why_ignore,
+    why_inquire,
+    why_keep_leading,
+    why_keep_logged_decision,
+    why_need_more_states,
+    why_need_more_votes,
+    why_note_state,
+    why_precommit,
+    why_refuse,
+    why_repeat_precommit,
+    why_report_state,
+    why_take_over,
+    why_vote_no,
+    why_vote_yes,
+    why_wait_for_acks,
+    why_wait_for_can_commit,
+    why_wait_for_coordinator,
+    why_wait_for_states,
+    why_wait_for_votes,
+)
+
+if TYPE_CHECKING:
+    from . import ThreePhaseCommit
+
+
+class CanCommit(ForCommit, says="Can you commit the transaction?"):
+    """The coordinator asks a participant whether it can commit."""
+
+
+class PreCommit(ForCommit, says="All participants have voted yes"):
+    """The coordinator tells a participant that all participants have voted yes."""
+
+
+class Ack(ForCommit, says="I know that all participants have voted yes", reply=True):
+    """A participant confirms PreCommit."""
+
+
+class DoCommit(ForCommit, says="Commit the transaction"):
+    """The coordinator has committed and tells a participant to commit."""
+
+
+class Abort(Message, says="Abort the transaction"):
+    """The coordinator has aborted and tells a participant to abort."""
+
+
+class Done(ForCommit, says="I have committed", reply=True):
+    """A participant confirms DoCommit."""
+
+
+class StateReq(Message, label="State?", says="What is your state?"):
+    """A participant that has taken over asks another participant for its state."""
+
+
+class State(Message, label="State: {what}"):
+    """A participant tells the new coordinator its state; “pre” means that it received PreCommit."""
+
+    what: str
+
+
+class Inquiry(Message, label="Outcome?", says="Did the transaction commit or abort?"):
+    """A restarted node asks another node for the outcome of the transaction."""
+
+
+class Leader(Site["ThreePhaseCommit"]):
+    """A node that can lead the others to a decision: the coordinator, or a participant later."""
+
+    followers: list[str] = []  # the participants to which this node will announce its decision
+    awaited: list[str] = []  # the participants whose vote, Ack or state is still missing
+    asked: list[str] = []  # the restarted nodes that have asked this node for the outcome
+
+    # Phase 2: preparing to commit
+
+    def precommit(self, participants: list[str], why: Explanation) -> None:
+        """Sends PreCommit to the participants that lack it, and waits for their Acks."""
+        self.because(why)
+        self.record(PRE)
+        self.awaited = participants
+        self.send(participants, PreCommit(), why)
+        self.set_timer("acks", self.protocol.patience, why=why_wait_for_acks(self))
+
+    @upon(Ack)
+    def on_ack(self, sender: str, ack: Ack) -> None:
+        """{self} receives an Ack from {sender}."""
+        self.stop_awaiting(sender)
+        leads_precommit = self.state == PRE and bool(self.followers)
+        if leads_precommit and not self.awaited:
+            self.decide_and_announce(COMMITTED, why_commit(self))
+        else:
+            self.because(why_count_ack(self))
+
+    @timeout("acks", title="Ack timeout", countdown=True)
+    def on_ack_timeout(self) -> None:
+        """{self} stops waiting for Acks and decides."""
+        if self.mutated("no-ack-aborts"):
+            self.decide_and_announce(ABORTED, why_abort_without_ack(self))
+        else:
+            self.decide_and_announce(COMMITTED, why_commit_without_ack(self))
+
+    def stop_awaiting(self, node: str) -> None:
+        self.awaited = [one for one in self.awaited if one != node]
+
+    # Phase 3: the decision
+
+    def decide_and_announce(self, outcome: str, why: Explanation) -> None:
+        self.because(why)
+        receivers = [one for one in self.followers if one not in self.asked]
+        self.decide(outcome)
+        self.send(receivers, self.outcome_message(), why)
+
+    @upon(DoCommit, Abort)
+    def on_outcome(self, sender: str, message: DoCommit | Abort) -> None:
+        """{self} receives the outcome from {sender}."""
+        outcome = COMMITTED if isinstance(message, DoCommit) else ABORTED
+        self.because(why_follow_outcome(self, sender, message, outcome))
+        self.decide(outcome)
+        if self.protocol.confirm and self.state == COMMITTED:
+            self.send(sender, Done(), f"{self.title} has committed", FINAL)
+
+    def decide(self, outcome: str) -> None:
+        """Logs the first decision that this node learns, and answers the nodes that have asked."""
+        if self.decided:
+            return
+        self.record(outcome)
+        self.awaited, self.followers = [], []
+        for one in self.asked:
+            self.send(one, self.outcome_message(), why_answer_earlier_inquiry(self, one))
+        timers = ("votes", "acks") if self.id == COORDINATOR else ("vote", "acks", "lead", "states")
+        self.cancel_timer(*timers, why=f"{self.title} has {outcome}")
+
+    def outcome_message(self) -> DoCommit | Abort:
+        return DoCommit() if self.state == COMMITTED else Abort()
+
+    # Recovery
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts and asks the other nodes for the outcome."""
+        self.state = next((record for record in self.log if record in DONE), LOST)
+        if self.decided:
+            self.because(why_keep_logged_decision(self))
+        elif self.mutated("returns-and-decides") and self.log:
+            outcome = COMMITTED if PRE in self.log else ABORTED
+            self.decide_and_announce(outcome, why_decide_from_log(self))
+        else:
+            why = why_inquire(self)
+            self.because(why)
+            self.broadcast(Inquiry(), why)
+
+    @upon(Inquiry)
+    def on_inquiry(self, sender: str, inquiry: Inquiry) -> None:
+        """{self} receives a question from {sender} and answers with the outcome."""
+        if self.decided:
+            self.send(sender, self.outcome_message(), f"{self.title} has {self.state}", RETURNED)
+        else:
+            self.asked = [*(one for one in self.asked if one != sender), sender]
+            self.because(why_answer_later(self, sender))
+
+
+class Coordinator(Leader):
+    """Collects the votes, sends PreCommit if all votes are yes, and commits after the Acks."""
+
+    @started
+    def on_start(self) -> None:
+        """{self} asks every participant whether it can commit."""
+        self.awaited = list(self.others)
+        self.broadcast(CanCommit(), why_ask_for_votes(self))
+        self.set_timer("votes", self.protocol.patience, why=why_wait_for_votes(self))
+
+    @upon(Vote)
+    def on_vote(self, sender: str, vote: Vote) -> None:
+        """{self} receives the vote of {sender}: {vote}."""
+        if self.state != WORKING:
+            self.because(f"{self.title} does not wait for votes any more")
+            return
+        self.stop_awaiting(sender)
+        self.followers = list(self.others)
+        if vote.vote == NO:
+            self.followers.remove(sender)
+            self.decide_and_announce(ABORTED, why_abort_after_no(self, sender))
+        elif self.awaited:
+            self.because(why_need_more_votes(self))
+        else:
+            self.cancel_timer("votes", why=f"{self.everybody()} voted yes")
+            self.precommit(list(self.others), why_precommit(self))
+
+    @timeout("votes", title="vote timeout", countdown=True)
+    def on_vote_timeout(self) -> None:
+        """{self} stops waiting for votes and aborts."""
+        self.followers = list(self.others)
+        self.decide_and_announce(ABORTED, why_abort_without_vote(self))
+
+
+class Participant(Leader):
+    """Votes, follows the coordinator, and takes over if the coordinator is silent for too long."""
+
+    willing: bool = True
+    heard: dict[str, str] = {}
+
+    # Phases 1 and 2: voting and preparing to commit
+
+    @started
+    def on_start(self) -> None:
+        """{self} has finished its part of the transaction and waits for CanCommit."""
+        self.set_timer("vote", self.protocol.patience, why=why_wait_for_can_commit(self))
+
+    @request("Vote no")
+    def refuse(self) -> None:
+        """{self} cannot commit and will vote no."""
+        self.willing = False
+        self.because(why_refuse(self))
+
+    @upon(CanCommit)
+    def on_can_commit(self, sender: str, question: CanCommit) -> None:
+        """{self} receives CanCommit and votes."""
+        if self.state not in (WORKING, ABORTED):
+            self.because(why_ignore(self, question))
+        elif self.state == WORKING and self.willing:
+            self.record(PREPARED)
+            self.answer(sender, Vote(YES), why_vote_yes(self))
+            self.cancel_timer("vote", why=f"{self.title} has received CanCommit")
+            self.reset_takeover_timer()
+        else:
+            self.answer(sender, Vote(NO), why_vote_no(self))
+            self.decide(ABORTED)
+
+    @timeout("vote", title="CanCommit timeout", countdown=True)
+    def on_can_commit_timeout(self) -> None:
+        """{self} has not received CanCommit in time and aborts."""
+        self.because(f"{self.title} has not voted yet, so no node can have committed", ALONE)
+        self.decide(ABORTED)
+
+    @upon(PreCommit)
+    def on_precommit(self, sender: str, message: PreCommit) -> None:
+        """{self} learns from {sender} that all participants have voted yes."""
+        if self.state not in (PREPARED, PRE):
+            self.because(why_ignore(self, message))
+            return
+        self.record(PRE)
+        self.answer(sender, Ack(), why_confirm_precommit(self))
+        self.reset_takeover_timer()
+
+    def answer(self, coordinator: str, reply: Vote | Ack, why: Explanation) -> None:
+        self.because(why)
+        self.send(coordinator, reply, why)
+
+    # The termination protocol. Timeouts elect the new coordinator: the first participant whose
+    # timeout expires takes over, and if two have taken over, the one with the lower id continues.
+
+    def reset_takeover_timer(self) -> None:
+        """The timeout is longer for higher numbers, so that the lowest live participant leads."""
+        ticks = self.protocol.doubt + self.protocol.patience * (self.index - 1)
+        self.set_timer("lead", ticks, why=why_wait_for_coordinator(self))
+
+    @timeout("lead", title="takeover timeout", countdown=True)
+    def on_takeover_timeout(self) -> None:
+        """{self} takes over as the new coordinator and asks the others for their states."""
+        if self.mutated("timers-alone"):
+            outcome = COMMITTED if self.state == PRE else ABORTED
+            self.decide_and_announce(outcome, why_decide_alone(self))
+            return
+        why = why_take_over(self)
+        self.because(why)
+        self.heard, self.awaited = {}, [one for one in self.others if one != COORDINATOR]
+        self.send(self.awaited, StateReq(), why)
+        if self.awaited:
+            self.set_timer("states", self.protocol.patience, why=why_wait_for_states(self))
+        else:
+            self.apply_termination_rule()
+
+    @upon(StateReq)
+    def on_state_request(self, sender: str, question: StateReq) -> None:
+        """{self} tells {sender} its state."""
+        has_taken_over = bool(self.awaited or self.followers)
+        if has_taken_over and self.id < sender:
+            self.because(why_keep_leading(self, sender))
+            return
+        why = why_report_state(self, sender)
+        # This node follows the sender, and gives up any takeover of its own.
+        self.awaited, self.followers = [], []
+        self.cancel_timer("states", "acks", why=why)
+        self.send(sender, State(self.state), why, TERMINATION)
+        if self.state in (PREPARED, PRE):
+            self.reset_takeover_timer()
+
+    @upon(State)
+    def on_state(self, sender: str, state: State) -> None:
+        """{self} receives the state of {sender}."""
+        self.because(why_note_state(self, sender, state))
+        if sender not in self.awaited or self.decided:
+            return
+        self.heard[sender] = state.what
+        self.stop_awaiting(sender)
+        if self.awaited:
+            self.because(why_need_more_states(self))
+        else:
+            self.cancel_timer("states", why="all other participants have answered")
+            self.apply_termination_rule()
+
+    @timeout("states", title="state timeout", countdown=True)
+    def on_state_timeout(self) -> None:
+        """{self} stops waiting for answers and applies the termination protocol."""
+        self.awaited = []
+        self.apply_termination_rule()
+
+    def apply_termination_rule(self) -> None:
+        self.followers = [one for one in self.others if one in self.heard]
+        states = {self.state, *self.heard.values()}
+        in_doubt = [one for one in self.followers if self.heard[one] == PREPARED]
+        if COMMITTED in states:
+            self.decide_and_announce(COMMITTED, why_adopt_commit())
+        elif ABORTED in states or WORKING in states:
+            self.decide_and_announce(ABORTED, why_adopt_abort())
+        elif PRE not in states:
+            self.decide_and_announce(ABORTED, why_abort_without_precommit(self))
+        elif in_doubt:
+            self.precommit(in_doubt, why_repeat_precommit(self, in_doubt))
+        else:
+            self.decide_and_announce(COMMITTED, why_commit_after_takeover(self))

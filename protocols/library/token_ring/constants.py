@@ -1,0 +1,3 @@
+"""Token ring: constants that several of its files use."""
+
+ACCEPTED, REJECTED = "accepted", "rejected"

@@ -1,0 +1,161 @@
+"""Several databases commit a transaction together, or all of them abort it.
+
+## The idea
+
+One transaction has changed data in several databases. Either every database must keep its changes,
+or every database must undo its changes. A database commits when it makes its changes permanent, and
+aborts when it undoes its changes.
+
+In two-phase commit, the databases are called participants. One more node, the coordinator, collects
+the votes of the participants and makes the decision. In this simulation, the participants have the
+names Site 1, Site 2 and so on.
+
+## How a transaction commits
+
+- Phase 1, voting: the coordinator sends Prepare to every participant. A participant that can commit
+  writes “prepared” to its log on disk and votes yes. A participant that cannot commit aborts and
+  votes no.
+- Phase 2, decision: the coordinator decides to commit if all participants have voted yes. The
+  coordinator decides to abort if a participant votes no or if a vote is missing after the timeout.
+- Confirmation: each participant writes the decision to its own log and sends an Ack to the
+  coordinator. The coordinator may forget the transaction when all Acks have arrived.
+
+## Why all nodes make the same decision
+
+A yes vote is a promise: the participant can no longer decide alone and must follow the coordinator.
+The coordinator writes its decision to its log before it sends the decision. A crash therefore
+cannot make the coordinator forget a decision that another node has already received.
+
+A node that restarts after a crash reads its log:
+
+- A node that finds a decision in its log follows this decision.
+- A participant that finds no “prepared” record in its log has not voted yes, and may abort alone.
+- A participant that finds “prepared” but no decision in its log must ask the other nodes for the
+  decision.
+- A coordinator that finds no decision in its log cannot have sent a decision, and aborts the
+  transaction.
+
+## When participants are blocked
+
+A participant that has voted yes may wait in vain for the decision, for example because the
+coordinator has crashed. A participant that waits too long asks all other nodes for the decision. A
+node that knows the decision answers “commit” or “abort”. If a participant is asked before it has
+voted, the participant aborts and answers “abort”.
+
+If every reachable participant has voted yes and none of them knows the decision, all of them are
+blocked. The coordinator may have decided to commit or to abort, so a blocked participant can safely
+do neither. Blocked participants keep their locks until they can reach the coordinator again, or
+another node that knows the decision. A longer timeout does not prevent blocking.
+
+Three-phase commit avoids blocking after crashes. However, three-phase commit can make different
+decisions on the two sides of a network partition.
+
+## What it costs
+
+A commit with N participants costs 4N messages: N Prepares, N votes, N decisions and N Acks. Each
+participant writes two records to its disk: “prepared” before it votes yes, and the decision before
+it sends its Ack. The coordinator writes its decision to its disk before it sends the decision.
+
+Presumed abort is a common variant that makes aborts cheaper. With presumed abort, the coordinator
+does not log an abort, and the participants do not confirm an abort. A coordinator that is asked
+about a transaction without a log record answers “abort”.
+
+## What to look for
+
+- Crash the coordinator after all participants have voted yes, but before it sends a decision: all
+  participants are blocked.
+- Crash the coordinator before it has sent the last Prepare: all participants abort.
+- Crash the coordinator after it has sent commit to one participant: the other participants ask that
+  participant and commit as well.
+
+## Sources
+
+- J. Gray: Notes on Data Base Operating Systems. In: Operating Systems, An Advanced Course, LNCS 60,
+  1978. https://doi.org/10.1007/3-540-08755-9_9
+- B. Lampson, H. Sturgis: Crash Recovery in a Distributed Data Storage System. Xerox PARC, 1979.
+  https://www.microsoft.com/en-us/research/publication/crash-recovery-in-a-distributed-data-storage-system/
+- C. Mohan, B. Lindsay, R. Obermarck: Transaction Management in the R* Distributed Database
+  Management System. ACM Transactions on Database Systems 11(4), 1986. Presumed abort.
+  https://doi.org/10.1145/7239.7266
+- P. Bernstein, V. Hadzilacos, N. Goodman: Concurrency Control and Recovery in Database Systems.
+  Addison-Wesley, 1987. Chapter 7: cooperative termination.
+  https://www.microsoft.com/en-us/research/people/philbe/book/
+"""
+
+from __future__ import annotations
+
+from protocols.kernel import Budget, Fault, FreePlay, Mutation, View, faults, param, switch, witness
+from protocols.services import atomic_commitment
+from protocols.services.atomic_commitment import PREPARED, Commitment, Vote
+from protocols.services.verb_agreement import with_verb
+
+from . import display
+from .narration import GRAY
+from .presets import PRESETS
+from .rules import Ack, Coordinator, Decision, DecisionReq, Participant, Prepare
+
+
+class TwoPhaseCommit(Commitment):
+    """With one coordinator, logs on disk and cooperative termination."""
+
+    title = "Two-phase commit"
+    family = "Atomic commit"
+    shelf = 50
+    links = "messages may be lost, delayed, duplicated or reordered; logs on disk survive a crash"
+    faults = frozenset(Fault) - {Fault.TRAITOR}
+    roles = (Coordinator, Participant)
+    layout = "star: Coordinator"
+    messages = (Prepare, Vote, Decision, Ack, DecisionReq)
+    compare = ("three-phase-commit",)
+
+    tries: int = param(
+        1, lo=1, hi=5, label="Attempts to learn the decision",
+        help="A participant that lacks the decision asks all other nodes this many times before it "
+        "gives up.",
+    )  # fmt: skip
+    presume: bool = switch(
+        False, label="Presumed abort",
+        help="The coordinator does not log an abort, and participants do not confirm an abort.",
+    )  # fmt: skip
+
+    def tolerates(self) -> Budget:
+        """All faults but a lost disk: they can block participants, but never break agreement."""
+        crash = faults(Fault.CRASH)
+        return Budget(self.n + 1, crash, self.faults - crash)
+
+    agreement = atomic_commitment.agreement
+    all_yes = atomic_commitment.all_yes
+    everybody_learns = atomic_commitment.everybody_learns
+    cost = atomic_commitment.cost("4N, for N participants", GRAY, lambda _: 4)
+
+    @witness(
+        "A situation to look for: a participant votes yes and cannot learn the decision",
+        title="Blocking",
+    )
+    def blocked(self, view: View) -> str | None:
+        """Lasts until a crashed node restarts or the network heals."""
+        stuck = [one.title for one in view.up(Participant) if one.state == PREPARED and view.idle]
+        return f"{with_verb(stuck, 'is', 'are')} blocked." if stuck else None
+
+    mutations = {
+        "doubt-aborts": Mutation(
+            "A participant that has voted yes aborts when the decision is late",
+            "Another participant may already have received the decision to commit.",
+            ("agreement",)),
+        "tells-first": Mutation(
+            "The coordinator sends its decision before logging it",
+            "A coordinator that crashes right after sending the decision then forgets its "
+            "decision.",
+            ("agreement",)),
+        "silence-is-yes": Mutation(
+            "The coordinator counts a missing vote as yes",
+            "A participant that has not voted may already have aborted alone.",
+            ("agreement", "all_yes")),
+    }  # fmt: skip
+
+    accidents = atomic_commitment.accidents("Decision")
+
+    free_play = FreePlay(button=False)
+
+    outcomes = display.outcomes
+    presets = PRESETS

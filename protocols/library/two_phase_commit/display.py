@@ -1,0 +1,65 @@
+"""Two-phase commit: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Arrow, Grid, Scene, Sending, Waits, display_of, state_view
+from protocols.services.atomic_commitment import (
+    ABORTED,
+    COLOUR,
+    COMMITTED,
+    COORDINATOR,
+    NO,
+    PREPARED,
+    VERB,
+    WORKING,
+    vote_and_outcome,
+)
+
+from .rules import Ack, Coordinator, Decision, DecisionReq, Participant
+
+if TYPE_CHECKING:
+    from . import TwoPhaseCommit
+
+
+@display_of(Decision).drawn_as
+def decision_drawn_as(message: Decision, sending: Sending) -> Arrow:
+    colour = COLOUR[COMMITTED if message.decision == VERB[COMMITTED] else ABORTED]
+    return Arrow(message.decision, colour, reply=isinstance(sending.cause, DecisionReq))
+
+
+@display_of(Ack).drawn_as
+def ack_drawn_as(message: Ack, sending: Sending) -> Arrow:
+    colour = sending.cause.drawn_as(sending).colour if sending.cause else ""
+    return Arrow("Ack", colour, reply=True)
+
+
+@display_of(Coordinator).waits_for
+def coordinator_waits_for(me: Coordinator) -> Waits | None:
+    """First for votes, then for confirmations."""
+    if me.state == WORKING:
+        missing = tuple(one for one in me.others if one not in me.votes)
+        return Waits(f"{len(missing)} of {len(me.others)} votes", missing)
+    if me.unconfirmed:
+        informed = sum(me.votes.get(one) != NO for one in me.others)
+        what = f"{len(me.unconfirmed)} of {informed} confirmations"
+        return Waits(what, tuple(me.unconfirmed))
+    return None
+
+
+@display_of(Participant).waits_for
+def participant_waits_for(me: Participant) -> Waits | None:
+    """First for Prepare, then for the decision."""
+    if me.state == WORKING:
+        return Waits("Prepare", (COORDINATOR,))
+    return Waits("the decision", me.others) if me.state == PREPARED else None
+
+
+@state_view("Who knows the outcome?", final="outcome in its log on disk")
+def outcomes(protocol: TwoPhaseCommit, view: Scene) -> Grid:
+    """A crashed node keeps its row, because its log survives."""
+    columns = {"vote": "vote", "outcome": "outcome"}
+    in_doubt = any(one.state == PREPARED for one in view.up(Participant))
+    caption = "A site in doubt has voted yes and must not decide alone." if in_doubt else ""
+    return Grid(vote_and_outcome(view), columns, caption=caption)

@@ -1,0 +1,304 @@
+"""Two-phase commit: its messages, and the fields and handlers of its roles."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from protocols.kernel import Explanation, Message, recovered, request, started, timeout, upon
+from protocols.services.atomic_commitment import (
+    ABORTED,
+    COMMITTED,
+    COORDINATOR,
+    DONE,
+    NO,
+    PREPARED,
+    VERB,
+    WORKING,
+    YES,
+    ForCommit,
+    Site,
+    Vote,
+)
+
+from .narration import (
+    HELPING,
+    why_abort_after_no,
+    why_abort_after_restart,
+    why_abort_in_doubt,
+    why_abort_when_asked,
+    why_abort_without_prepare,
+    why_abort_without_record,
+    why_abort_without_vote,
+    why_announce,
+    why_answer_as_coordinator,
+    why_answer_as_participant,
+    why_ask_after_restart,
+    why_ask_after_timeout,
+    why_cannot_help,
+    why_commit,
+    why_commit_without_vote,
+    why_confirm,
+    why_count_ack,
+    why_finish_log_write,
+    why_follow_decision,
+    why_forget,
+    why_ignore_late_vote,
+    why_ignore_second_prepare,
+    why_keep_logged_decision,
+    why_need_more_votes,
+    why_no_decision_yet,
+    why_nothing_left,
+    why_prepare,
+    why_presume_abort,
+    why_refuse,
+    why_repeat_decision,
+    why_stop_vote_timer,
+    why_vote_no,
+    why_vote_yes,
+    why_wait_for_answer,
+    why_wait_for_decision,
+    why_wait_for_log,
+    why_wait_for_prepare,
+    why_wait_for_votes,
+)
+
+if TYPE_CHECKING:
+    from . import TwoPhaseCommit
+
+END = "end"  # the log record that all participants have confirmed the decision
+WRITE = 1  # ticks that the coordinator needs to write its decision to disk
+
+
+class Prepare(ForCommit, says="Can you commit the transaction?"):
+    """The coordinator asks a participant whether it can commit."""
+
+
+class Decision(Message, label="{decision}", tint="decision", says="The decision is to {decision}"):
+    """A node that knows the decision, commit or abort, tells a participant."""
+
+    decision: str
+
+
+class Ack(Message, says="I have logged the decision"):
+    """A participant confirms to the coordinator that the decision is in its log."""
+
+
+class DecisionReq(Message, label="Decision?", says="What is the decision?"):
+    """A participant that has voted yes asks another node for the missing decision."""
+
+
+class Coordinator(Site["TwoPhaseCommit"]):
+    """Collects the votes, decides, and sends the decision to the participants."""
+
+    votes: dict[str, str] = {}
+    unconfirmed: list[str] = []
+
+    # Phase 1: voting
+
+    @started
+    def on_start(self) -> None:
+        """{self} asks every participant whether it can commit."""
+        self.broadcast(Prepare(), why_prepare(self))
+        self.set_timer("votes", self.protocol.patience, why=why_wait_for_votes(self))
+
+    @upon(Vote)
+    def on_vote(self, sender: str, vote: Vote) -> None:
+        """{self} receives the vote of {sender}: {vote}."""
+        if self.decided:
+            self.because(why_ignore_late_vote(self))
+            return
+        self.votes[sender] = vote.vote
+        all_have_voted = len(self.votes) == len(self.others)
+        if vote.vote == NO:
+            self.decide(ABORTED, why_abort_after_no(self, sender))
+        elif all_have_voted:
+            self.decide(COMMITTED, why_commit(self))
+        else:
+            self.because(why_need_more_votes(self))
+
+    @timeout("votes", title="vote timeout", countdown=True)
+    def on_vote_timeout(self) -> None:
+        """{self} stops waiting for votes and decides."""
+        if self.mutated("silence-is-yes"):
+            self.decide(COMMITTED, why_commit_without_vote(self))
+        else:
+            self.decide(ABORTED, why_abort_without_vote(self))
+
+    # Phase 2: the decision
+
+    def decide(self, decision: str, why: Explanation) -> None:
+        """Logs the decision one tick before sending it, so that a crash can come in between."""
+        self.because(why)
+        self.state = decision
+        self.cancel_timer("votes", why=why_stop_vote_timer(self))
+        if self.mutated("tells-first"):
+            self.announce_decision()
+        else:
+            self.log_decision()
+        self.set_timer("written", WRITE, why=why_wait_for_log(self))
+
+    @timeout("written", title="send timer")
+    def on_log_written(self) -> None:
+        """{self} has written its decision to its log and sends the decision."""
+        self.because(why_finish_log_write(self))
+        if self.mutated("tells-first"):
+            self.log_decision()
+        else:
+            self.announce_decision()
+
+    def log_decision(self) -> None:
+        if not self.abort_is_presumed():
+            self.log.append(self.state)
+
+    def announce_decision(self) -> None:
+        """A participant that has voted no has already aborted."""
+        may_be_prepared = [one for one in self.others if self.votes.get(one) != NO]
+        self.send_decision(may_be_prepared, why_announce(self, may_be_prepared))
+
+    def send_decision(self, participants: Sequence[str], why: Explanation) -> None:
+        self.send(participants, Decision(VERB[self.state]), why)
+        self.unconfirmed = [] if self.abort_is_presumed() else list(participants)
+
+    def abort_is_presumed(self) -> bool:
+        """Whether the decision is an abort that needs neither a log record nor an Ack."""
+        return self.protocol.presume and self.state == ABORTED
+
+    @upon(Ack)
+    def on_ack(self, sender: str, ack: Ack) -> None:
+        """{self} receives the confirmation of {sender}."""
+        self.unconfirmed = [one for one in self.unconfirmed if one != sender]
+        if not self.unconfirmed and END not in self.log:
+            self.log.append(END)
+            self.because(why_forget(self, sender))
+        else:
+            self.because(why_count_ack(self))
+
+    # Termination and recovery
+
+    @upon(DecisionReq)
+    def on_decision_request(self, sender: str, question: DecisionReq) -> None:
+        """{self} receives a question from {sender} and answers with the decision."""
+        if self.decided:
+            self.send(sender, Decision(VERB[self.state]), why_answer_as_coordinator(self))
+        else:
+            self.because(why_no_decision_yet(self, sender))
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts and reads its log."""
+        self.state = next((record for record in self.log if record in DONE), WORKING)
+        if END in self.log:
+            self.because(why_nothing_left(self))
+        elif self.decided:
+            why = why_repeat_decision(self)
+            self.because(why)
+            self.send_decision(self.others, why)
+        elif self.protocol.presume:
+            self.state = ABORTED
+            self.because(why_presume_abort(self))
+        else:
+            self.decide(ABORTED, why_abort_without_record(self))
+
+
+class Participant(Site["TwoPhaseCommit"]):
+    """Votes, and follows the decision of the coordinator after a yes vote."""
+
+    willing: bool = True
+    questions: int = 0
+
+    # Phase 1: voting
+
+    @started
+    def on_start(self) -> None:
+        """{self} has finished its part of the transaction and waits for Prepare."""
+        self.set_timer("prepare", self.protocol.patience, why=why_wait_for_prepare(self))
+
+    @request("Vote no")
+    def refuse(self) -> None:
+        """{self} cannot commit and will vote no."""
+        self.willing = False
+        self.because(why_refuse(self))
+
+    @upon(Prepare)
+    def on_prepare(self, sender: str, prepare: Prepare) -> None:
+        """{self} receives Prepare and votes."""
+        if self.state in (PREPARED, COMMITTED):
+            self.because(why_ignore_second_prepare(self))
+        elif self.state == WORKING and self.willing:
+            self.record(PREPARED)
+            self.cancel_timer("prepare", why=f"{self.title} has received Prepare")
+            self.vote(YES, why_vote_yes(self))
+            self.set_timer("decision", self.protocol.doubt, why=why_wait_for_decision(self))
+        else:
+            self.vote(NO, why_vote_no(self))
+            self.decide(ABORTED)
+
+    def vote(self, vote: str, why: Explanation) -> None:
+        self.because(why)
+        self.send(COORDINATOR, Vote(vote), why)
+
+    @timeout("prepare", title="Prepare timeout", countdown=True)
+    def on_prepare_timeout(self) -> None:
+        """{self} has not received Prepare in time and aborts."""
+        self.because(why_abort_without_prepare(self))
+        self.decide(ABORTED)
+
+    # Phase 2: the decision
+
+    @upon(Decision)
+    def on_decision(self, sender: str, decision: Decision) -> None:
+        """{self} receives the decision from {sender}: {decision}."""
+        outcome = COMMITTED if decision.decision == VERB[COMMITTED] else ABORTED
+        self.because(why_follow_decision(self, sender, outcome))
+        self.decide(outcome)
+        abort_is_presumed = self.protocol.presume and self.state == ABORTED
+        if sender == COORDINATOR and not abort_is_presumed:
+            self.send(sender, Ack(), why_confirm(self))
+
+    def decide(self, outcome: str) -> None:
+        """Logs the first decision that this participant learns, and ignores later ones."""
+        if not self.decided:
+            self.record(outcome)
+            self.cancel_timer("prepare", "decision", why=f"{self.title} has {outcome}")
+
+    # Cooperative termination and recovery
+
+    @timeout("decision", title="decision timeout", countdown=True)
+    def on_decision_timeout(self) -> None:
+        """{self} has voted yes, receives no decision, and asks the other nodes."""
+        if self.mutated("doubt-aborts"):
+            self.because(why_abort_in_doubt(self))
+            self.decide(ABORTED)
+        else:
+            self.ask_for_decision(why_ask_after_timeout(self))
+
+    def ask_for_decision(self, why: Explanation) -> None:
+        self.because(why)
+        self.questions += 1
+        self.broadcast(DecisionReq(), why.why, HELPING)
+        if self.questions < self.protocol.tries:
+            self.set_timer("decision", self.protocol.doubt, why=why_wait_for_answer(self))
+
+    @upon(DecisionReq)
+    def on_decision_request(self, sender: str, question: DecisionReq) -> None:
+        """{self} receives a question from {sender} and answers with the decision."""
+        if self.state == WORKING:
+            self.because(why_abort_when_asked(self, sender))
+            self.decide(ABORTED)
+        if self.decided:
+            self.send(sender, Decision(VERB[self.state]), why_answer_as_participant(self))
+        else:
+            self.because(why_cannot_help(self, sender))
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts and reads its log."""
+        self.state = self.log[-1] if self.log else WORKING
+        if self.state == PREPARED:
+            self.ask_for_decision(why_ask_after_restart(self))
+        elif self.state == WORKING:
+            self.because(why_abort_after_restart(self))
+            self.decide(ABORTED)
+        else:
+            self.because(why_keep_logged_decision(self))

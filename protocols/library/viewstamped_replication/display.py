@@ -1,0 +1,298 @@
+"""Viewstamped Replication: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from functools import lru_cache
+from typing import TYPE_CHECKING, Final
+
+from protocols.kernel import (
+    FINAL,
+    GONE,
+    HELD,
+    Arrow,
+    Cell,
+    Grid,
+    Lasting,
+    Scene,
+    Sending,
+    Status,
+    Tally,
+    View,
+    Waits,
+    display_of,
+    quantity,
+    state_view,
+)
+from protocols.services.client_updates import value_of
+from protocols.services.shortened_lists import all_or_named
+
+from .constants import EXECUTED, NORMAL, RECOVERING, TRANSFERRING, VIEW_CHANGE
+from .narration import _operation, operations
+from .rules import (
+    Client,
+    Commit,
+    DoViewChange,
+    GetState,
+    NewState,
+    Prepare,
+    PrepareOk,
+    Recovery,
+    RecoveryResponse,
+    Replica,
+    Reply,
+    Request,
+    StartView,
+    StartViewChange,
+)
+
+if TYPE_CHECKING:
+    from . import ViewstampedReplication
+
+LABELLED_OPERATIONS_MAX: Final = 3  # an arrow's label counts the operations of a longer log
+
+
+@display_of(Request).in_words
+def request_in_words(message: Request, name_of: Callable[[str], str]) -> str:
+    return f"Execute {_operation(message.entry)}"
+
+
+@display_of(Request).drawn_as
+def request_drawn_as(message: Request, sending: Sending) -> Arrow:
+    return Arrow(f"Request {value_of(message.entry)}", _operation(message.entry))
+
+
+@display_of(Prepare).in_words
+def prepare_in_words(message: Prepare, name_of: Callable[[str], str]) -> str:
+    return f"In view {message.view}, {_operation(message.entry)} has op-number {message.number}"
+
+
+@display_of(Prepare).drawn_as
+def prepare_drawn_as(message: Prepare, sending: Sending) -> Arrow:
+    label = f"Prepare {value_of(message.entry)}: op {message.number}, view {message.view}"
+    return Arrow(label, _operation(message.entry))
+
+
+@display_of(PrepareOk).drawn_as
+def prepare_ok_drawn_as(message: PrepareOk, sending: Sending) -> Arrow:
+    asked = sending.cause
+    colour = _operation(asked.entry) if isinstance(asked, Prepare) else ""
+    return Arrow(f"PrepareOk: op {message.number}", colour, reply=True)
+
+
+@display_of(Reply).in_words
+def reply_in_words(message: Reply, name_of: Callable[[str], str]) -> str:
+    return f"I have executed {_operation(message.entry)}; the view is {message.view}"
+
+
+@display_of(Reply).drawn_as
+def reply_drawn_as(message: Reply, sending: Sending) -> Arrow:
+    return Arrow(f"Reply: {value_of(message.entry)} done", _operation(message.entry), reply=True)
+
+
+@display_of(Commit).in_words
+def commit_in_words(message: Commit, name_of: Callable[[str], str]) -> str:
+    committed = f", and the log is committed up to op-number {message.commit}"
+    return f"I am the primary of view {message.view}{committed if message.commit else ''}"
+
+
+@display_of(Commit).drawn_as
+def commit_drawn_as(message: Commit, sending: Sending) -> Arrow:
+    return Arrow("Commit (heartbeat)", "", quiet=True)
+
+
+@display_of(StartViewChange).drawn_as
+def start_view_change_drawn_as(message: StartViewChange, sending: Sending) -> Arrow:
+    return Arrow(f"StartViewChange: view {message.view}", "")
+
+
+@display_of(DoViewChange).in_words
+def do_view_change_in_words(message: DoViewChange, name_of: Callable[[str], str]) -> str:
+    log = f"my log is from view {message.last_normal} and has {operations(message.entries)}"
+    return f"You may start view {message.view}; {log}"
+
+
+@display_of(DoViewChange).drawn_as
+def do_view_change_drawn_as(message: DoViewChange, sending: Sending) -> Arrow:
+    return Arrow(f"DoViewChange: {_short(message.entries)} of view {message.last_normal}", "")
+
+
+@display_of(StartView).in_words
+def start_view_in_words(message: StartView, name_of: Callable[[str], str]) -> str:
+    return f"View {message.view} starts with {operations(message.entries)} in the log"
+
+
+@display_of(StartView).drawn_as
+def start_view_drawn_as(message: StartView, sending: Sending) -> Arrow:
+    return Arrow(f"StartView: view {message.view}, {_short(message.entries)}", "")
+
+
+@display_of(Recovery).drawn_as
+def recovery_drawn_as(message: Recovery, sending: Sending) -> Arrow:
+    return Arrow("Recovery", "")
+
+
+@display_of(RecoveryResponse).in_words
+def recovery_response_in_words(message: RecoveryResponse, name_of: Callable[[str], str]) -> str:
+    if message.entries is None:
+        return f"I am a backup in view {message.view}"
+    return f"I am the primary of view {message.view}, and my log has {operations(message.entries)}"
+
+
+@display_of(RecoveryResponse).drawn_as
+def recovery_response_drawn_as(message: RecoveryResponse, sending: Sending) -> Arrow:
+    log = "" if message.entries is None else f", {_short(message.entries)}"
+    return Arrow(f"Response: view {message.view}{log}", "", reply=True)
+
+
+@display_of(GetState).in_words
+def get_state_in_words(message: GetState, name_of: Callable[[str], str]) -> str:
+    return f"Send me the log of view {message.view} from op-number {message.after + 1} on"
+
+
+@display_of(GetState).drawn_as
+def get_state_drawn_as(message: GetState, sending: Sending) -> Arrow:
+    return Arrow(f"GetState: from op {message.after + 1}", "")
+
+
+@display_of(NewState).in_words
+def new_state_in_words(message: NewState, name_of: Callable[[str], str]) -> str:
+    has = f"the log of view {message.view} has {operations(message.entries)}"
+    return f"From op-number {message.after + 1} on, {has}"
+
+
+@display_of(NewState).drawn_as
+def new_state_drawn_as(message: NewState, sending: Sending) -> Arrow:
+    return Arrow(f"NewState: up to op {message.after + len(message.entries)}", "", reply=True)
+
+
+@display_of(Client).shown_as
+def client_shown_as(me: Client) -> Status:
+    """A bar while the client waits for a reply."""
+    if not me.pending:
+        return Status("idle")
+    operation = value_of(me.pending[0])
+    return Status("waiting", f"sent {operation}", Lasting.WAITING, f"no reply for {operation}")
+
+
+@display_of(Client).waits_for
+def client_waits_for(me: Client) -> Waits | None:
+    """For the replica that the client believes to be the primary."""
+    if not me.pending:
+        return None
+    primary = me.protocol.primary_of(me.view)
+    return Waits(f"the reply for {_operation(me.pending[0])}", (primary,))
+
+
+@display_of(Replica).shown_as
+def replica_shown_as(me: Replica) -> Status:
+    """The role or the status, and the view."""
+    view = f"view {me.view}"
+    if me.status == RECOVERING:
+        return Status(RECOVERING, "", Lasting.WAITING, "has lost its log")
+    if me.status == VIEW_CHANGE:
+        return Status("view change", f"to {view}", Lasting.WAITING, "waits for a new primary")
+    if me.status == TRANSFERRING:
+        return Status(TRANSFERRING, view, Lasting.WAITING, "waits for NewState")
+    if me.is_primary():
+        return Status("primary", view, Lasting.HOLDING, f"in {view}")
+    return Status("backup", view)
+
+
+@display_of(Replica).waits_for
+def replica_waits_for(me: Replica) -> Waits | None:
+    """The messages that the replica needs for its next step."""
+    if me.status == RECOVERING:
+        what = f"answers from {me.protocol.majority} replicas, among them the primary"
+        return Waits(what, me.peers_except(list(me.responses)) or tuple(me.peers()))
+    if me.status == TRANSFERRING:
+        primary = me.protocol.primary_of(me.missed_view)
+        return Waits(f"the log of view {me.missed_view}", (primary,))
+    if me.status == VIEW_CHANGE:
+        return me.waits_in_view_change()
+    if not me.is_primary():
+        return Waits("the next message of the primary", (me.primary(),))
+    if me.commit >= len(me.log):
+        return None
+    return Waits(f"PrepareOk for op-number {len(me.log)}", me.peers_except(me.copies()))
+
+
+def _short(entries: Sequence[str]) -> str:
+    """For an arrow's label: “empty log”, “log [a, b]”, or “11 ops”."""
+    if not entries:
+        return "empty log"
+    if len(entries) > LABELLED_OPERATIONS_MAX:
+        return quantity(len(entries), "op")
+    return f"log [{', '.join(map(value_of, entries))}]"
+
+
+@lru_cache(1024)
+def _cell(entry: str, is_executed: bool) -> Cell:
+    return Cell(value_of(entry), _operation(entry), FINAL if is_executed else HELD)
+
+
+def _log_cells(replica: Replica) -> dict[int, Cell]:
+    return {at: _cell(entry, at <= replica.commit) for at, entry in enumerate(replica.log, 1)}
+
+
+def _moments(replicas: Sequence[Replica], ahead: Replica) -> Iterator[Cell]:
+    """Marks for the diagram: the latest execution, and a backup that enters a view without an
+    operation from an earlier view. `ahead` is the replica that has executed the most operations.
+    """
+    if ahead.executed:
+        entry = ahead.executed[-1]
+        note = f"executes {value_of(entry)} as op {len(ahead.executed)}"
+        yield _cell(entry, True)._replace(note=note)
+    for backup in (one for one in replicas if one.status == NORMAL and not one.is_primary()):
+        at = len(backup.log)
+        if at < len(ahead.executed) and ahead.executed_in[at] < backup.last_normal:
+            entry = ahead.executed[at]
+            note = f"enters view {backup.view} without {value_of(entry)}"
+            yield Cell(value_of(entry), _operation(entry), GONE, note)
+
+
+def latest_primary(replicas: Sequence[Replica]) -> Replica | None:
+    """The primary with the highest view; an older one may not know yet that it is replaced."""
+    return max((one for one in replicas if one.is_primary()), key=lambda r: r.view, default=None)
+
+
+def result_of(protocol: ViewstampedReplication, view: View) -> str:
+    """Who the primary is, and which live replicas have executed the most operations."""
+    up = view.up(Replica)
+    primary = latest_primary(up)
+    if primary is None:
+        return "No live replica is the primary."
+    leads = f"{primary.title} is the primary of view {primary.view}."
+    most = max((one.log[: one.commit] for one in up), key=len)
+    if not most:
+        return f"{leads} No live replica has executed an operation."
+    done = [one for one in up if one.log[: one.commit] == most]
+    return f"{leads} {all_or_named(done, protocol.n, 'replica')} executed {operations(most)}."
+
+
+@state_view("What is in each log?", columns="op-number", final="executed", held="not executed here")
+def logs(protocol: ViewstampedReplication, view: Scene) -> Grid:
+    """The last row keeps every executed operation, also if all logs have lost it."""
+    replicas = list(view.each(Replica))
+    ahead = max(replicas, key=lambda one: len(one.executed))
+    rows = dict(view.by_node(Replica, _log_cells))
+    rows[EXECUTED] = {at: _cell(entry, True) for at, entry in enumerate(ahead.executed, 1)}
+    moments = {cell.note: cell for cell in _moments(replicas, ahead)}
+    caption = "The last row has every operation that a replica has ever executed."
+    return Grid(rows, result=EXECUTED, caption=caption, moments=moments)
+
+
+@state_view("Who has a majority?", final="majority")
+def majorities(protocol: ViewstampedReplication, view: Scene) -> Tally | None:
+    """What a primary, a replica in a view change or a recovering replica is counting."""
+    rows = {}
+    for one in view.up(Replica):
+        if one.status == RECOVERING:
+            rows[one.id] = (Cell("recovery"), {"Answers": (list(one.responses), protocol.majority)})
+        elif one.status == VIEW_CHANGE and one.primary() == one.id:
+            logs = {"Logs": (list(one.offers), protocol.majority)}
+            rows[one.id] = (Cell(f"view {one.view}"), logs)
+        elif one.is_primary() and one.commit < len(one.log):
+            copies = {"Copies": (one.copies(), protocol.majority)}
+            rows[one.id] = (_cell(one.log[-1], False), copies)
+    return Tally(rows) if rows else None

@@ -1,0 +1,240 @@
+"""Zab (ZooKeeper): what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import lru_cache
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    MISSING,
+    Arrow,
+    Cell,
+    Grid,
+    Lasting,
+    Scene,
+    Sending,
+    Status,
+    View,
+    Waits,
+    display_of,
+    listed,
+    state_view,
+)
+from protocols.services.replicated_log import common_prefix
+from protocols.services.shortened_lists import all_or_named
+
+from .constants import (
+    BROADCAST,
+    FOLLOWER,
+    LEADER,
+    LOOKING,
+    NO_ZXID,
+    SYNCHRONISATION,
+    last_zxid,
+    order,
+    rank,
+    zxid_of,
+)
+from .narration import _transactions, _value, credentials, last
+from .rules import DISCOVERY, AckEpoch, Client, CommitLeader, NewLeader, Read, Server, Value, Vote
+
+if TYPE_CHECKING:
+    from . import Zab
+
+
+@display_of(Vote).in_words
+def vote_in_words(message: Vote, name_of: Callable[[str], str]) -> str:
+    has = credentials(message.current_epoch, message.last_zxid)
+    return f"I vote for {name_of(message.candidate)}, which has {has}"
+
+
+@display_of(Vote).drawn_as
+def vote_drawn_as(message: Vote, sending: Sending) -> Arrow:
+    return Arrow(f"vote for {message.candidate.upper()}")
+
+
+@display_of(AckEpoch).in_words
+def ack_epoch_in_words(message: AckEpoch, name_of: Callable[[str], str]) -> str:
+    has = credentials(message.current_epoch, message.last_zxid)
+    return f"I accept epoch {message.epoch}; I have {has}"
+
+
+@display_of(AckEpoch).drawn_as
+def ack_epoch_drawn_as(message: AckEpoch, sending: Sending) -> Arrow:
+    return Arrow(f"ACK-E: {last(message.last_zxid)}", f"epoch {message.epoch}", reply=True)
+
+
+@display_of(NewLeader).in_words
+def new_leader_in_words(message: NewLeader, name_of: Callable[[str], str]) -> str:
+    after = f" after zxid {message.keep}" if message.keep != NO_ZXID else ""
+    orders = [f"delete your history{after}"] if message.truncate else []
+    if message.missing:
+        orders.append(f"append {_transactions(message.missing)}")
+    return listed([*orders, f"store epoch {message.epoch}"]).capitalize()
+
+
+@display_of(NewLeader).drawn_as
+def new_leader_drawn_as(message: NewLeader, sending: Sending) -> Arrow:
+    changes = ["truncate"] if message.truncate else []
+    if message.missing:
+        changes.append(f"add {_short(message.missing)}")
+    return Arrow(f"NEWLEADER: {', '.join(changes) or 'no change'}", f"epoch {message.epoch}")
+
+
+@display_of(CommitLeader).in_words
+def commit_leader_in_words(message: CommitLeader, name_of: Callable[[str], str]) -> str:
+    commit = f"; commit up to zxid {message.zxid}" if message.zxid != NO_ZXID else ""
+    return f"A majority is in epoch {message.epoch}{commit}"
+
+
+@display_of(CommitLeader).drawn_as
+def commit_leader_drawn_as(message: CommitLeader, sending: Sending) -> Arrow:
+    up_to = f": up to zxid {message.zxid}" if message.zxid != NO_ZXID else ""
+    return Arrow(f"COMMIT-LD{up_to}", f"epoch {message.epoch}")
+
+
+@display_of(Read).in_words
+def read_in_words(message: Read, name_of: Callable[[str], str]) -> str:
+    seen = f"; I have already seen zxid {message.seen}" if message.seen != NO_ZXID else ""
+    return f"Send me the value{seen}"
+
+
+@display_of(Value).in_words
+def value_in_words(message: Value, name_of: Callable[[str], str]) -> str:
+    if not message.transaction:
+        return "No value has been written"
+    return f"The value is {message.transaction[-1]}, from zxid {zxid_of(message.transaction)}"
+
+
+@display_of(Value).drawn_as
+def value_drawn_as(message: Value, sending: Sending) -> Arrow:
+    return Arrow(_value(message.transaction), reply=True)
+
+
+@display_of(Server).shown_as
+def server_shown_as(me: Server) -> Status:
+    """The role and the epoch; a bar lasts until the server takes part in the broadcast."""
+    epoch = f"epoch {me.accepted_epoch}"
+    if me.role == LOOKING:
+        vote = me.votes.get(me.id, me.as_candidate())
+        return Status(LOOKING, f"vote: {me.name_of(vote[2])}", Lasting.WAITING, "no leader")
+    if me.phase == BROADCAST:
+        lasts = Lasting.HOLDING if me.role == LEADER else None
+        return Status(me.role, epoch, lasts, f"leads {epoch}" if lasts else "", epoch)
+    if me.role == LEADER:
+        return Status("elected", "", Lasting.WAITING, "waits for a majority")
+    if me.writes_due:
+        return Status("syncing", epoch, Lasting.WAITING, "writes to disk", epoch)
+    return Status("joining", f"leader {me.name_of(me.leader or me.id)}")
+
+
+@display_of(Server).waits_for
+def server_waits_for(me: Server) -> Waits | None:
+    """Each phase waits for a majority; a follower waits for its disk or its leader."""
+    if me.role == FOLLOWER:
+        if me.writes_due:
+            return Waits(f"the disk write of its {me.writes_due[0]}", ())
+        return Waits("the next message of the leader", (me.leader or me.id,))
+    if me.role == LOOKING:
+        what, have = "equal votes", me.supporters()
+    elif not me.has_epoch():
+        what, have = "CEPOCH", list(me.epochs)
+    elif me.phase == DISCOVERY:
+        what, have = "ACK-E", sorted(me.promised)
+    elif me.phase == SYNCHRONISATION:
+        what, have = "ACK-LD", list(me.acked)
+    elif me.committed < len(me.history):
+        newest = last_zxid(me.history)
+        what, have = f"ACK of zxid {newest}", [f for f, z in me.acked.items() if z == newest]
+    else:
+        return None
+    silent = tuple(server for server in me.other_servers() if server not in have)
+    if me.protocol.n - len(silent) >= me.protocol.majority:
+        return None
+    return Waits(f"{what} from a majority", silent)
+
+
+@display_of(Client).shown_as
+def client_shown_as(me: Client) -> Status:
+    """The result of the last read."""
+    return Status(me.answer or "idle")
+
+
+def _short(transactions: Sequence[str]) -> str:
+    """For the label of an arrow."""
+    count = len(transactions)
+    return ", ".join(transactions) if count <= 2 else f"{count} transactions"
+
+
+def newest_leader(servers: Sequence[Server]) -> Server | None:
+    """The established leader with the highest epoch; an older one may not have timed out yet."""
+    leaders = (server for server in servers if server.is_established())
+    return max(leaders, key=lambda server: server.current_epoch, default=None)
+
+
+def _history_cells(server: Server) -> dict[int, Cell]:
+    """Reads `ever_committed` instead of `committed`, which a crash resets."""
+    known = server.known()
+    on_disk = common_prefix(known, server.flushed("history"))
+    committed = common_prefix(known, server.ever_committed)
+    return {
+        at: _transaction_cell(one, on_disk=at <= on_disk, committed=at <= committed)
+        for at, one in enumerate(known, 1)
+    }
+
+
+@lru_cache(1024)
+def _transaction_cell(transaction: str, *, on_disk: bool, committed: bool) -> Cell:
+    state = FINAL if committed else HELD
+    return Cell(transaction, order(zxid_of(transaction))[0], state if on_disk else MISSING)
+
+
+def _epoch_cells(server: Server) -> dict[str, Cell]:
+    current, zxid = server.current_epoch, last_zxid(server.history)
+    return {
+        "current": Cell(current, current or None),
+        "zxid": Cell(zxid, order(zxid)[0]) if server.history else Cell("none"),
+    }
+
+
+def result_of(protocol: Zab, view: View) -> str:
+    """Who leads, and what is committed."""
+    up = view.up(Server)
+    leader = newest_leader(up)
+    leads = f"{leader.title} leads epoch {leader.current_epoch}." if leader else "Nobody leads."
+    most = max((server.known()[: server.committed] for server in up), key=len, default=[])
+    if not most:
+        return f"{leads} No live server has committed a transaction."
+    servers = [server for server in up if server.committed == len(most)]
+    return f"{leads} {all_or_named(servers, protocol.n, 'server')} committed {_transactions(most)}."
+
+
+@state_view(
+    "What is in each history?", columns="position", colour="epoch {}", final="committed",
+    held="not committed here", missing="not on disk",
+)  # fmt: skip
+def histories(protocol: Zab, view: Scene) -> Grid:
+    """The diagram marks a transaction where a leader first commits it."""
+    rows, commits = view.by_node(Server, _history_cells), {}
+    for server in view.each(Server):
+        if server.is_established() and (cell := rows[server.id].get(server.committed)):
+            commits[cell.text] = Cell(cell.text, cell.colour, FINAL, f"commits {cell.text}")
+    caption = "All histories are empty."
+    if example := next((s.history[0] for s in view.each(Server) if s.history), ""):
+        epoch, counter = order(zxid_of(example))
+        caption = f"{example} is write {counter} of epoch {epoch}, with value {example[-1]}."
+    return Grid(rows, caption=caption, moments=commits)
+
+
+@state_view("Who would win an election?", colour="epoch {}")
+def candidates(protocol: Zab, view: Scene) -> Grid:
+    """What each server has stored, in the order in which votes compare it."""
+    columns = {"current": "current epoch", "zxid": "last zxid"}
+    best = max(view.up(Server), key=lambda server: rank(server.as_candidate()), default=None)
+    caption = "Too few servers are up for an election."
+    if best and len(view.up(Server)) >= protocol.majority:
+        caption = f"If all live servers voted now, {best.title} would win."
+    return Grid(view.by_node(Server, _epoch_cells), columns, caption=caption)

@@ -1,0 +1,62 @@
+"""Each protocol of the library is a package in which the rules have files of their own."""
+
+import ast
+from graphlib import TopologicalSorter
+from pathlib import Path
+
+import pytest
+
+import protocols
+
+LIBRARY = Path(protocols.__file__).parent / "library"
+PACKAGES = [slug.replace("-", "_") for slug in protocols.catalogue()]
+NOT_RULES = {"__init__", "narration", "display", "presets", "challenges"}
+HANDLERS = {"upon", "timeout", "request", "started", "recovered", "on_round"}
+DISPLAY_METHODS = {"in_words", "drawn_as", "shown_as", "waits_for", "player_prompt"}
+
+
+def modules_of(package):
+    paths = (LIBRARY / package).glob("*.py")
+    return {path.stem: ast.parse(path.read_text("utf-8")) for path in paths}
+
+
+def imported_at_run_time(module):
+    """The modules of the same package. Imports for the type checker are not at the top level."""
+    relative = (one for one in module.body if isinstance(one, ast.ImportFrom) and one.level)
+    return {one.module or alias.name for one in relative for alias in one.names}
+
+
+def names_in(module):
+    return {node.id for node in ast.walk(module) if isinstance(node, ast.Name)}
+
+
+@pytest.mark.parametrize("package", PACKAGES)
+def test_each_part_is_in_its_file(package):
+    modules = modules_of(package)
+    assert {"__init__", "rules", "display", "presets"} <= modules.keys()
+    for name, module in modules.items():
+        functions = [one for one in ast.walk(module) if isinstance(one, ast.FunctionDef)]
+        decorators = set().union(*(names_in(d) for one in functions for d in one.decorator_list))
+        assert name not in NOT_RULES or not decorators & HANDLERS, name
+        assert name == "narration" or not any(f.name.startswith("why_") for f in functions), name
+        assert name == "display" or not decorators & {"state_view", "display_of"}, name
+        assert name == "presets" or "Preset" not in names_in(module), name
+
+
+@pytest.mark.parametrize("package", PACKAGES)
+def test_no_message_or_role_has_a_display_method_in_its_class(package):
+    protocol = protocols.get(package.replace("_", "-"))
+    for kind in (*protocol.messages, *protocol.roles):
+        methods = [getattr(kind, name) for name in DISPLAY_METHODS if hasattr(kind, name)]
+        own = [one for one in methods if one.__module__.startswith("protocols.library")]
+        assert all(one.__module__.endswith(".display") for one in own), kind
+
+
+@pytest.mark.parametrize("package", PACKAGES)
+def test_imports_go_in_one_direction_and_rules_need_no_display(package):
+    modules = modules_of(package)
+    imported = {name: imported_at_run_time(module) for name, module in modules.items()}
+    assert set().union(*imported.values()) <= modules.keys()
+    TopologicalSorter(imported).prepare()  # raises CycleError
+    for name in modules.keys() - NOT_RULES:
+        assert not imported[name] & {"display", "presets", "challenges"}, name
