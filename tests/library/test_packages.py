@@ -12,7 +12,6 @@ LIBRARY = Path(protocols.__file__).parent / "library"
 PACKAGES = [slug.replace("-", "_") for slug in protocols.catalogue()]
 NOT_RULES = {"__init__", "narration", "display", "presets", "challenges"}
 HANDLERS = {"upon", "timeout", "request", "started", "recovered", "on_round"}
-DISPLAY_METHODS = {"in_words", "drawn_as", "shown_as", "waits_for", "player_prompt"}
 
 
 def modules_of(package):
@@ -46,10 +45,10 @@ def test_each_part_is_in_its_file(package):
 @pytest.mark.parametrize("package", PACKAGES)
 def test_no_message_or_role_has_a_display_method_in_its_class(package):
     protocol = protocols.get(package.replace("_", "-"))
-    for kind in (*protocol.messages, *protocol.roles):
-        methods = [getattr(kind, name) for name in DISPLAY_METHODS if hasattr(kind, name)]
-        own = [one for one in methods if one.__module__.startswith("protocols.library")]
-        assert all(one.__module__.endswith(".display") for one in own), kind
+    methods = [one for kind in protocol.messages for one in (kind.in_words, kind.drawn_as)]
+    methods += [one for r in protocol.roles for one in (r.shown_as, r.waits_for, r.player_prompt)]
+    own = [one for one in methods if one.__module__.startswith("protocols.library")]
+    assert [one for one in own if not one.__module__.endswith(".display")] == []
 
 
 @pytest.mark.parametrize("package", PACKAGES)
