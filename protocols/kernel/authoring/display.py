@@ -16,11 +16,11 @@ from protocols.kernel.common.errors import Misdeclared
 
 M = TypeVar("M", bound=Message)
 N = TypeVar("N", bound=Node[Any])
+S = TypeVar("S", bound=Status | None)
+W = TypeVar("W", bound=Waits | None)
 Function = TypeVar("Function", bound=Callable[..., Any])
 InWords = Callable[[M, Callable[[str], str]], str]
 DrawnAs = Callable[[M, Sending], Arrow]
-ShownAs = Callable[[N], Status | None]
-WaitsFor = Callable[[N], Waits | None]
 PlayerPrompt = Callable[[N, Any], str]
 
 
@@ -43,10 +43,10 @@ class RoleDisplay(Generic[N]):
 
     role: type[N]
 
-    def shown_as(self, function: ShownAs[N]) -> ShownAs[N]:
+    def shown_as(self, function: Callable[[N], S]) -> Callable[[N], S]:
         return _define(self.role, "shown_as", function)
 
-    def waits_for(self, function: WaitsFor[N]) -> WaitsFor[N]:
+    def waits_for(self, function: Callable[[N], W]) -> Callable[[N], W]:
         return _define(self.role, "waits_for", function)
 
     def player_prompt(self, function: PlayerPrompt[N]) -> PlayerPrompt[N]:
