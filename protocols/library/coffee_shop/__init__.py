@@ -77,8 +77,6 @@ the customer never comes.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from protocols.kernel import (
     Fault,
     FreePlay,
@@ -96,21 +94,19 @@ from protocols.kernel import (
 from protocols.services import workflow_history, workflow_messages
 from protocols.services.side_effect_texts import repeated_effect
 from protocols.services.verb_agreement import quantity_or_no
-from protocols.services.workflow_history import Activity
 from protocols.services.workflow_messages import WorkflowProtocol
 from protocols.services.workflow_view import wrong_effects
 
 from . import display
-from .constants import EFFECTS
 from .presets import PRESETS
 from .rules import (
     BEANS,
     BREW,
-    CANCEL,
-    PAY,
-    PICKED_UP,
-    RESERVE,
-    SERVE,
+    CANCELLED,
+    EXPIRED,
+    SERVED,
+    SERVICES,
+    UNDOES,
     Barista,
     Barkeeper,
     Counter,
@@ -121,46 +117,10 @@ from .rules import (
     QueryStatus,
     Ready,
     Status,
+    coffee,
 )
 
-REFUND, RETURN, DISCARD = "Refund", "ReturnIngredients", "DiscardDrink"
-STEPS = (PAY, RESERVE, BREW, SERVE)
-UNDOES = {REFUND: PAY, RETURN: RESERVE, DISCARD: BREW}
-SERVICES = {PAY: "payment", RESERVE: "inventory", BREW: "barista", SERVE: "notifier"}
-SERVED, EXPIRED, CANCELLED, REFUSED = "served", "expired", "cancelled", "refused"
 BOOKS = ("payment.charged", "payment.refunded", "barista.brewed", "inventory.stock")
-
-
-def coffee(patience: int, refund_late: bool) -> workflow_history.Program:
-    """The whole code of the workflow: the activities in order, and their compensations."""
-
-    def order(signals: Sequence[str]) -> workflow_history.Code:
-        begun: list[str] = []
-        outcome = REFUSED
-        for step in STEPS:
-            if CANCEL in signals:
-                outcome = CANCELLED
-                break
-            end = yield Activity(step)
-            if end.detail != workflow_messages.REFUSED:  # any other failure may have taken effect
-                begun.append(step)
-            if not end.ok:
-                break
-        else:
-            end = yield workflow_history.Timer("pickup", patience, until=(PICKED_UP, CANCEL))
-            if end.name != CANCEL:
-                return SERVED if end.name == PICKED_UP else EXPIRED
-            outcome = CANCELLED
-        wasted = False
-        if BREW in begun:
-            wasted = (yield Activity(DISCARD)).detail != workflow_messages.NEVER_DONE
-        if RESERVE in begun and not wasted:
-            yield Activity(RETURN)
-        if PAY in begun and (refund_late or outcome == REFUSED or not wasted):
-            yield Activity(REFUND)
-        return outcome
-
-    return order
 
 
 class CoffeeShop(WorkflowProtocol):
@@ -265,7 +225,8 @@ class CoffeeShop(WorkflowProtocol):
         payments, coffees = quantity_or_no(paid, "payment"), quantity_or_no(drinks, "coffee")
         said = f"The result is “{result}”, but there are {payments}, {coffees} and "
         said += f"ingredients used for {quantity_or_no(used, 'coffee')}."
-        cells = wrong_effects(EFFECTS, (paid, used, drinks), (good[0], barista.brewed, good[1]))
+        expected = (good[0], barista.brewed, good[1])
+        cells = wrong_effects(display.EFFECTS, (paid, used, drinks), expected)
         return Violation(said, "server.result", *BOOKS, cells=cells)
 
     @liveness("The order eventually ends", title="Termination")

@@ -10,11 +10,13 @@ from protocols.services.side_effect_texts import payment_in_words
 from protocols.services.workflow_nodes import Client
 from protocols.services.workflow_view import history_ledger
 
-from .constants import EFFECTS
 from .rules import Barista, Counter, Customer, Payment
 
 if TYPE_CHECKING:
     from . import CoffeeShop
+
+# The text of a total in the view -> the id of its service
+EFFECTS = {"Payment": "payment", "Ingredients": "inventory", "Coffee": "barista"}
 
 
 @display_of(Customer).waits_for

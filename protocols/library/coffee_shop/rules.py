@@ -1,21 +1,64 @@
-"""Coffee shop: its messages, and the fields and handlers of its roles."""
+"""Coffee shop: the code of the workflow, and what each service does in an activity.
+
+The rules of the engine are in `protocols/services/`: replay in `workflow_history.py`, timeouts and
+retries in `workflow_server.py`, and the worker and idempotency keys in `workflow_nodes.py`.
+"""
 
 from __future__ import annotations
+
+from collections.abc import Sequence
 
 from protocols.kernel import Message, durable, quantity, request, timeout, upon
 from protocols.kernel import Status as NodeStatus
 from protocols.services import workflow_history, workflow_messages
 from protocols.services.side_effect_texts import effect_status, payment_status
 from protocols.services.verb_agreement import quantity_or_no
-from protocols.services.workflow_history import HistoryEvent
+from protocols.services.workflow_history import Activity, HistoryEvent
 from protocols.services.workflow_nodes import Client, Service, Worker
 from protocols.services.workflow_server import Server
 
 PAY, RESERVE, BREW, SERVE = "TakePayment", "ReserveIngredients", "Brew", "Serve"
+REFUND, RETURN, DISCARD = "Refund", "ReturnIngredients", "DiscardDrink"
+STEPS = (PAY, RESERVE, BREW, SERVE)
+UNDOES = {REFUND: PAY, RETURN: RESERVE, DISCARD: BREW}
+SERVICES = {PAY: "payment", RESERVE: "inventory", BREW: "barista", SERVE: "notifier"}
+SERVED, EXPIRED, CANCELLED, REFUSED = "served", "expired", "cancelled", "refused"
 CANCEL, PICKED_UP = "cancel", "picked_up"
 BEANS = 5
 SIGNALLED = "Temporal docs, Workflow Message Passing: a signal informs a running workflow"
 QUERIED = "Temporal docs, Workflow Message Passing: a query reads the state of a workflow"
+
+
+def coffee(patience: int, refund_late: bool) -> workflow_history.Program:
+    """The whole code of the workflow: the activities in order, and their compensations."""
+
+    def order(signals: Sequence[str]) -> workflow_history.Code:
+        begun: list[str] = []
+        outcome = REFUSED
+        for step in STEPS:
+            if CANCEL in signals:
+                outcome = CANCELLED
+                break
+            end = yield Activity(step)
+            if end.detail != workflow_messages.REFUSED:  # any other failure may have taken effect
+                begun.append(step)
+            if not end.ok:
+                break
+        else:
+            end = yield workflow_history.Timer("pickup", patience, until=(PICKED_UP, CANCEL))
+            if end.name != CANCEL:
+                return SERVED if end.name == PICKED_UP else EXPIRED
+            outcome = CANCELLED
+        wasted = False
+        if BREW in begun:
+            wasted = (yield Activity(DISCARD)).detail != workflow_messages.NEVER_DONE
+        if RESERVE in begun and not wasted:
+            yield Activity(RETURN)
+        if PAY in begun and (refund_late or outcome == REFUSED or not wasted):
+            yield Activity(REFUND)
+        return outcome
+
+    return order
 
 
 class Ready(Message, label="Coffee is ready", says="Your coffee is ready"):

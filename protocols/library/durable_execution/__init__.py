@@ -97,8 +97,6 @@ activities themselves. In Temporal, workers run the activities as well as the co
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from protocols.kernel import (
     Fault,
     FreePlay,
@@ -123,17 +121,14 @@ from protocols.services.workflow_server import Server
 from protocols.services.workflow_view import wrong_effects
 
 from . import display
-from .constants import EFFECTS
 from .presets import PRESETS
 from .rules import (
     CANCELLED,
-    DONE,
-    PAY,
-    RESERVE,
+    SERVICES,
     SHIP,
-    SHIPPED,
+    STEPS,
     SWAPPED,
-    TELL,
+    UNDOES,
     Coder,
     Customer,
     Inventory,
@@ -141,36 +136,10 @@ from .rules import (
     Notification,
     Payment,
     Shipping,
+    order_flow,
 )
 
-REFUND, RELEASE, RECALL = "RefundPayment", "ReleaseInventory", "RecallParcel"
-STEPS = (PAY, RESERVE, SHIP, TELL)
-UNDOES = {REFUND: PAY, RELEASE: RESERVE, RECALL: SHIP}
-UNDONE_BY = {step: undo for undo, step in UNDOES.items()}
-SERVICES = {PAY: "payment", RESERVE: "inventory", SHIP: "shipping", TELL: "notification"}
 BOOKS = ("payment.charged", "payment.refunded", "inventory.reserved", "shipping.shipped")
-
-
-def order_flow(steps: Sequence[str], pause: int) -> workflow_history.Program:
-    """The whole code of the workflow: the activities in order, and their compensations."""
-
-    def order(_signals: Sequence[str]) -> workflow_history.Code:
-        compensations: list[str] = []
-        for step in steps:
-            if step == SHIP and pause:
-                yield workflow_history.Timer("pause", pause)
-            end = yield workflow_history.Activity(step)
-            if step == TELL:
-                break  # the parcel is on its way, even if the email to the customer fails
-            if end.detail != workflow_messages.REFUSED:  # any other failure may have taken effect
-                compensations.append(UNDONE_BY[step])
-            if not end.ok:
-                for undo in reversed(compensations):
-                    yield workflow_history.Activity(undo)
-                return CANCELLED
-        return SHIPPED if SHIP in steps else DONE
-
-    return order
 
 
 class DurableExecution(WorkflowProtocol):
@@ -274,7 +243,8 @@ class DurableExecution(WorkflowProtocol):
         nouns = ("payment", "reservation", "parcel")
         paid, reserved, shipped = map(quantity_or_no, books, nouns)
         said = f"The result is “{result}”, but there are {paid}, {reserved} and {shipped}."
-        return Violation(said, "server.result", *BOOKS, cells=wrong_effects(EFFECTS, books, good))
+        cells = wrong_effects(display.EFFECTS, books, good)
+        return Violation(said, "server.result", *BOOKS, cells=cells)
 
     @liveness(
         "The workflow eventually ends, and its email is sent unless the order is cancelled",

@@ -10,11 +10,13 @@ from protocols.services.workflow_nodes import Client
 from protocols.services.workflow_server import Server
 from protocols.services.workflow_view import history_ledger
 
-from .constants import EFFECTS
 from .rules import Customer, Payment
 
 if TYPE_CHECKING:
     from . import DurableExecution
+
+# The text of a total in the view -> the id of its service
+EFFECTS = {"Payment": "payment", "Goods": "inventory", "Parcel": "shipping"}
 
 
 @display_of(Customer).waits_for

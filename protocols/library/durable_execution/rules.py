@@ -1,16 +1,49 @@
-"""Durable execution: its messages, and the fields and handlers of its roles."""
+"""Durable execution: the code of the workflow, and what each service does in an activity.
+
+The rules of the engine are in `protocols/services/`: replay in `workflow_history.py`, timeouts and
+retries in `workflow_server.py`, and the worker and idempotency keys in `workflow_nodes.py`.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from protocols.kernel import Message, Status, durable, request, upon
-from protocols.services import workflow_messages
+from protocols.services import workflow_history, workflow_messages
 from protocols.services.side_effect_texts import effect_status, payment_status
 from protocols.services.verb_agreement import quantity_or_no
 from protocols.services.workflow_nodes import Client, Service, Worker
 
 PAY, RESERVE, SHIP, TELL = "ProcessPayment", "ReserveInventory", "ShipOrder", "NotifyCustomer"
+REFUND, RELEASE, RECALL = "RefundPayment", "ReleaseInventory", "RecallParcel"
+STEPS = (PAY, RESERVE, SHIP, TELL)
+UNDOES = {REFUND: PAY, RELEASE: RESERVE, RECALL: SHIP}
+UNDONE_BY = {step: undo for undo, step in UNDOES.items()}
+SERVICES = {PAY: "payment", RESERVE: "inventory", SHIP: "shipping", TELL: "notification"}
 SHIPPED, CANCELLED, DONE = "shipped", "cancelled", "done"
 ORIGINAL, SWAPPED = "original", "swapped"
+
+
+def order_flow(steps: Sequence[str], pause: int) -> workflow_history.Program:
+    """The whole code of the workflow: the activities in order, and their compensations."""
+
+    def order(_signals: Sequence[str]) -> workflow_history.Code:
+        compensations: list[str] = []
+        for step in steps:
+            if step == SHIP and pause:
+                yield workflow_history.Timer("pause", pause)
+            end = yield workflow_history.Activity(step)
+            if step == TELL:
+                break  # the parcel is on its way, even if the email to the customer fails
+            if end.detail != workflow_messages.REFUSED:  # any other failure may have taken effect
+                compensations.append(UNDONE_BY[step])
+            if not end.ok:
+                for undo in reversed(compensations):
+                    yield workflow_history.Activity(undo)
+                return CANCELLED
+        return SHIPPED if SHIP in steps else DONE
+
+    return order
 
 
 class Mail(Message, label="Email: {news}", says="Your order has been {news}"):
