@@ -103,25 +103,22 @@ from protocols.kernel import (
 from protocols.services.service_calls import ServiceCalls
 
 from . import display
-from .constants import CHARGED, RECORDED
-from .presets import PRESETS
-from .rules import (
-    AT,
-    ENDED,
+from .messages import (
     REFUND,
     SUCCEEDED,
     Answer,
     Charge,
-    Gateway,
     Pay,
-    Payer,
-    Provider,
     Query,
     Refund,
     Refunded,
     Result,
     Webhook,
 )
+from .payer import Payer
+from .presets import PRESETS
+from .provider import Provider
+from .rules import AT, ENDED, Gateway
 
 
 def _lines_of(view: View, key: str) -> dict[tuple[str, str, int], str]:
@@ -240,7 +237,7 @@ class Payments(ServiceCalls):
             if one.told == SUCCEEDED and (times := charges.count(one.key)) != 1:
                 said = f"{one.title} was told that the payment {one.key} has succeeded"
                 said += f", but the card was charged {times} times."
-                return Violation(said, cells={CHARGED: ""})
+                return Violation(said, cells={display.CHARGED: ""})
         return None
 
     @safety(
@@ -253,7 +250,7 @@ class Payments(ServiceCalls):
         if one.receipts > self.dates:
             payments = quantity(self.dates, "payment")
             said.append(f"The gateway has sent {one.receipts} receipts for {payments}.")
-        return Violation(" ".join(said), cells={RECORDED: ""}) if said else None
+        return Violation(" ".join(said), cells={display.RECORDED: ""}) if said else None
 
     @safety(
         "Once the system is idle, the gateway is up and every payment has succeeded or failed, the "
@@ -268,7 +265,8 @@ class Payments(ServiceCalls):
         said = f"The providers have recorded {charges}, but the gateway has recorded {booked}."
         if not rest or booked == taken:
             return None
-        return Violation(said, cells={CHARGED: "", RECORDED: "The two totals differ"})
+        cells = {display.CHARGED: "", display.RECORDED: "The two totals differ"}
+        return Violation(said, cells=cells)
 
     @safety("No refund is paid more than once", title="At-most-once refund")
     def refunded_once(self, view: View) -> str | None:

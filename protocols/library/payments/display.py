@@ -29,10 +29,10 @@ from protocols.services.service_calls import RepeatingClient
 from protocols.services.side_effect_texts import how_often
 from protocols.services.verb_agreement import with_verb
 
-from .constants import CALL, CAPTURED, CHARGED, RECORDED, VOID, VOIDED, WORKING
-from .rules import (
-    AT,
+from .constants import CALL, VOID
+from .messages import (
     BUSY,
+    CAPTURED,
     DECLINED,
     FAILED,
     NO_RECORD,
@@ -42,19 +42,22 @@ from .rules import (
     REUSED,
     REVIEW,
     SUCCEEDED,
+    VOIDED,
+    WORKING,
     Answer,
     Charge,
-    Gateway,
-    Payer,
     PaymentMessage,
-    Provider,
     Query,
     Result,
 )
+from .payer import Payer
+from .provider import Provider
+from .rules import AT, Gateway
 
 if TYPE_CHECKING:
     from . import Payments
 
+CHARGED, RECORDED = "Charged by the providers", "Recorded by the gateway"  # totals of the view
 ANSWERS = {
     SUCCEEDED: "The payment {key} has succeeded",
     FAILED: "The payment {key} has failed",
@@ -120,12 +123,17 @@ def payer_shown_as(me: Payer) -> Status:
     return RepeatingClient.shown_as(me)._replace(colour=payment_of(me.key), filled=paid)
 
 
+def _charge_counts(provider: Provider) -> list[int]:
+    """How often it has charged the card, for each payment that it has charged."""
+    return [times for key, times in provider.taken.items() if not key.startswith(REFUND)]
+
+
 @display_of(Provider).shown_as
 def provider_shown_as(me: Provider) -> Status:
     """“2 charges” are of different payments; “charged twice” is of the same payment."""
     if me.broken or me.pending:
         return Status("overloaded" if me.broken else "charging")
-    counts = me.charge_counts()
+    counts = _charge_counts(me)
     if not counts:
         return Status("no charge", min(me.charges.values(), default=""))
     refunds = sum(me.taken.values()) - sum(counts)
@@ -160,7 +168,7 @@ def _payment_cell(key: str, state: CellState) -> Cell:
 
 def result_of(protocol: Payments, view: View) -> str:
     """Which providers have charged the card; of a single payment, also how it has ended."""
-    counts = {one.title: len(one.charge_counts()) for one in view.each(Provider) if one.taken}
+    counts = {one.title: len(_charge_counts(one)) for one in view.each(Provider) if one.taken}
     if counts and protocol.dates > 1:
         where = listed(f"{count} at {title}" for title, count in counts.items())
         total = sum(counts.values())

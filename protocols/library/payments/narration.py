@@ -7,10 +7,13 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation
 from protocols.services.idempotence_reason import ONCE
 
-from .constants import CALL, KEY_LIFETIME, QUESTIONS, VOID, VOIDED
+from .constants import CALL, KEY_LIFETIME, QUESTIONS, VOID
+from .messages import VOIDED, Webhook
 
 if TYPE_CHECKING:
-    from .rules import Gateway, Payer, Provider
+    from .payer import Payer
+    from .provider import Provider
+    from .rules import Gateway
 
 KEY = "IETF Idempotency-Key draft: a new request gets a new key, a retry sends the same key"
 REPLAY = "Stripe, Idempotent Requests: the first result is stored and repeated for the same key"
@@ -22,13 +25,17 @@ PRUNED = "Stripe, Idempotent Requests: old keys are deleted and then count as ne
 SETTLE = "a second provider may charge only if the first one never has and never will"
 
 
-def why_ask_for_refund(me: Payer) -> Explanation:
-    narration = f"{me.title} decides to ask for a partial refund of the payment {me.key}."
-    return Explanation(narration=narration)
+def why_nothing_to_refund(me: Payer) -> Explanation:
+    return Explanation(narration=f"{me.title} has no successful payment that could be refunded.")
 
 
 def why_forge(me: Payer) -> str:
     return f"{me.title} wants the gateway to believe that the payment {me.key} has succeeded"
+
+
+def why_receive_charge(me: Provider, key: str) -> Explanation:
+    narration = f"{me.title} receives the request to charge the card for the payment {key}."
+    return Explanation(narration=narration)
 
 
 def why_overloaded(me: Provider) -> str:
@@ -53,6 +60,11 @@ def why_report_capture(me: Provider, payment: str) -> str:
 def why_report_state(me: Provider, key: str, state: str) -> Explanation:
     why = f"the records of {me.title} say “{state}” for the payment {key}"
     return Explanation(why, SETTLE if state == VOIDED else "")
+
+
+def why_receive_refund(me: Provider, payment: str) -> Explanation:
+    narration = f"{me.title} receives the request for a partial refund of the payment {payment}."
+    return Explanation(narration=narration)
 
 
 def why_already_refunded(me: Provider, payment: str) -> Explanation:
@@ -163,6 +175,11 @@ def why_answer(me: Gateway) -> Explanation:
 
 def why_delete_key(me: Gateway) -> str:
     return f"the key {me.current} is deleted {KEY_LIFETIME} ticks after its payment"
+
+
+def why_receive_webhook(me: Gateway, sender: str, hook: Webhook) -> Explanation:
+    receives = f"{me.title} receives a webhook from {me.name_of(sender)}"
+    return Explanation(narration=f"{receives}: the payment {hook.key} is {hook.state}.")
 
 
 def why_reject_webhook(me: Gateway, sender: str) -> Explanation:

@@ -1,31 +1,52 @@
-"""Payment gateway: its messages, and the fields and handlers of its roles."""
+"""Payment gateway: the fields and handlers of the gateway.
+
+The messages are in `messages.py`, the client in `payer.py`, and the providers in `provider.py`.
+Backoff and circuit breakers are in `protocols/services/service_calls.py`.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, Node, durable, recovered, request, timeout, upon
-from protocols.services.service_calls import NodeWithBreakers, RepeatingClient
+from protocols.kernel import durable, recovered, timeout, upon
+from protocols.services.service_calls import NodeWithBreakers
 
-from .constants import ASK, CALL, CAPTURED, KEY_LIFETIME, QUESTIONS, RESOLVE, VOID, VOIDED, WORKING
+from .constants import ASK, CALL, KEY_LIFETIME, QUESTIONS, RESOLVE, VOID
+from .messages import (
+    BUSY,
+    CAPTURED,
+    DECLINED,
+    FAILED,
+    NO_RECORD,
+    OVERLOADED,
+    REFUND,
+    REFUNDED,
+    REUSED,
+    REVIEW,
+    SUCCEEDED,
+    VOIDED,
+    Answer,
+    Charge,
+    Pay,
+    Query,
+    Refund,
+    Refunded,
+    Result,
+    Webhook,
+    without_number,
+)
 from .narration import (
     CONFLICT,
-    KEY,
-    MISUSE,
     PRUNED,
-    why_already_refunded,
     why_answer,
     why_ask_again,
     why_ask_both_providers,
-    why_ask_for_refund,
     why_call,
-    why_capture,
     why_charge_is_unknown,
     why_charge_timed_out,
     why_charge_was_refused,
     why_confirm_refund,
     why_delete_key,
-    why_forge,
     why_half_open,
     why_ignore_result,
     why_in_doubt,
@@ -34,14 +55,10 @@ from .narration import (
     why_not_call,
     why_not_retry_declined,
     why_number_payment,
-    why_overloaded,
-    why_refunded,
+    why_receive_webhook,
     why_reject_reused_key,
     why_reject_webhook,
     why_repeat_answer,
-    why_repeat_result,
-    why_report_capture,
-    why_report_state,
     why_review,
     why_start_payment,
     why_void,
@@ -49,194 +66,11 @@ from .narration import (
 )
 
 if TYPE_CHECKING:
-    from . import Payments
+    from . import Payments  # noqa: F401 (the base class names it in quotes)
 
-SUCCEEDED, FAILED, REVIEW, BUSY = "succeeded", "failed", "review", "in progress"
-REFUNDED = "refunded"
-REUSED = "422: key reused"
 AT = "at "  # in the gateway's records, before the provider that it has turned to
 ENDED = (SUCCEEDED, FAILED)
-DECLINED, NO_RECORD, OVERLOADED = "declined", "none", "503"
 PROVIDERS = ("p1", "p2")
-REFUND = "refund-"  # before the payment's key: the idempotency key of its refund
-
-
-def without_number(key: str) -> str:
-    """The client's key: the gateway numbers a request that it takes for a new payment."""
-    return key.partition("#")[0]
-
-
-class PaymentMessage(Message):
-    """A message has the colour of the payment that its key concerns."""
-
-    key: str
-
-
-class Pay(
-    PaymentMessage,
-    label="Pay {key}, amount {amount}",
-    says="Please pay {amount} (idempotency key: {key})",
-):
-    """The client asks the gateway to make a payment; every retry carries the same key."""
-
-    key: str
-    amount: int
-
-
-class Answer(PaymentMessage, label="{status}", reply=True):
-    """The gateway tells the client the result of the payment, or that it is still in progress."""
-
-    key: str
-    status: str
-
-
-class Charge(
-    PaymentMessage, label="Charge {key}", says="Please charge the card for the payment {key}"
-):
-    """The gateway asks a provider to charge the card, with the key as the reference."""
-
-    key: str
-
-
-class Query(PaymentMessage, label="{what} {key}"):
-    """The gateway asks a provider about a charge, or voids the charge if it has not been made."""
-
-    key: str
-    what: str
-
-
-class Result(PaymentMessage, label="{state}", reply=True):
-    """The provider answers the gateway with the state of a charge, or with an error (503)."""
-
-    key: str
-    state: str
-
-
-class Webhook(
-    PaymentMessage, label="Webhook: {state}", says="Webhook: the payment {key} is {state}"
-):
-    """The provider reports a change of a charge to the gateway without being asked."""
-
-    key: str
-    state: str
-    event: str
-
-
-class Refund(PaymentMessage, label="Refund {key}", says="Please refund 5 of the payment {key}"):
-    """The client asks for a partial refund; the gateway forwards the request to the providers."""
-
-    key: str
-
-
-class Refunded(
-    PaymentMessage, label="refunded", reply=True, says="I have paid the refund of the payment {key}"
-):
-    """A provider confirms to the gateway that a refund is paid."""
-
-    key: str
-
-
-class Payer(RepeatingClient["Payments"]):
-    """A client or scheduler that requests one payment after the other from the gateway."""
-
-    def ask_for(self, key: str, why: str, *, other: bool = False) -> None:
-        """Every retry is the same message; `other` reuses the key for another amount."""
-        if key.startswith(REFUND):
-            self.send("gateway", Refund(key.removeprefix(REFUND)), why, KEY)
-        else:
-            self.send("gateway", Pay(key, 90 if other else 20), why, MISUSE if other else KEY)
-
-    @upon(Answer)
-    def on_answer(self, sender: str, answer: Answer) -> None:
-        """{self} receives the answer “{status}” to the request with the key {key}."""
-        self.note_result(answer.key, answer.status, busy=BUSY, misuse=REUSED)
-
-    @request("Ask for a refund")
-    def refund(self) -> None:
-        """{self} has no successful payment that could be refunded."""
-        if self.told == SUCCEEDED:
-            self.because(why_ask_for_refund(self))
-            self.later.insert(0, f"{REFUND}{self.key}")
-            self.set_timer("due", 1, why="the request for the refund goes before the next payment")
-
-    @request("Forge a webhook")
-    def forge(self) -> None:
-        """{self} pretends to be P1 and reports that the payment {key} has succeeded."""
-        forged = Webhook(self.key, CAPTURED, f"p1.{self.key}.{CAPTURED}")
-        self.send("gateway", forged, why_forge(self))
-
-
-class Provider(Node["Payments"]):
-    """A provider charges cards; with idempotency keys, once for each reference."""
-
-    chips = ("taken",)
-    taken: dict[str, int] = durable({})  # payments and refunds -> how often each was made
-    charges: dict[str, str] = durable({})
-    pending: list[str] = []
-    broken: int = durable(0)
-
-    @upon(Charge)
-    def on_charge(self, sender: str, charge: Charge) -> None:
-        """{self} receives the request to charge the card for the payment {key}."""
-        key, checks_keys = charge.key, self.protocol.keys
-        if self.broken:
-            self.broken -= 1
-            self.send(sender, Result(key, OVERLOADED), why_overloaded(self))
-        elif checks_keys and key in self.charges:
-            self.send(sender, Result(key, self.charges[key]), why_repeat_result(self, key))
-        elif self.protocol.declined:
-            self.charges[key] = DECLINED
-            self.send(sender, Result(key, DECLINED), "the bank declines the card")
-        elif not (checks_keys and key in self.pending):
-            self.pending.append(key)
-            self.send_webhook(key, WORKING)
-            self.set_timer("capture", 1, why=f"{self.title} needs 1 tick to charge the card")
-
-    @timeout("capture")
-    def on_capture_timer(self) -> None:
-        """{self} charges the card."""
-        keys, self.pending = self.pending, []
-        self.because(why_capture(self, keys))
-        for key in keys:
-            payment = without_number(key)
-            self.charges[key] = CAPTURED
-            self.taken[payment] = self.taken.get(payment, 0) + 1
-            self.send("gateway", Result(key, CAPTURED), why_report_capture(self, payment))
-            self.send_webhook(key, CAPTURED)
-
-    @upon(Query)
-    def on_query(self, sender: str, query: Query) -> None:
-        """{self} looks up the payment {key} in its records."""
-        key = query.key
-        if query.what == VOID and key not in self.charges:
-            self.pending = [one for one in self.pending if one != key]
-            self.charges[key] = VOIDED
-        state = self.charges.get(key, WORKING if key in self.pending else NO_RECORD)
-        self.send(sender, Result(key, state), why_report_state(self, key, state))
-
-    @upon(Refund)
-    def on_refund(self, sender: str, refund: Refund) -> None:
-        """{self} receives the request for a partial refund of the payment {key}."""
-        payment, key = refund.key, f"{REFUND}{refund.key}"
-        if payment not in self.taken:
-            self.because(f"{self.title} has never charged the card for the payment {payment}")
-        elif self.protocol.keys and key in self.charges:
-            self.send(sender, Refunded(payment), why_already_refunded(self, payment))
-        else:
-            self.charges[key] = REFUNDED
-            self.taken[key] = self.taken.get(key, 0) + 1
-            self.send(sender, Refunded(payment), why_refunded(self, payment, self.taken[key]))
-
-    def send_webhook(self, key: str, state: str) -> None:
-        if self.protocol.webhooks:
-            webhook = Webhook(key, state, f"{self.id}.{key}.{state}")
-            self.send(
-                "gateway", webhook, f"the state of the payment {key} has changed to “{state}”"
-            )
-
-    def charge_counts(self) -> list[int]:
-        """How often it has charged the card, for each payment that it has charged."""
-        return [times for key, times in self.taken.items() if not key.startswith(REFUND)]
 
 
 class Gateway(NodeWithBreakers["Payments"]):
@@ -360,7 +194,7 @@ class Gateway(NodeWithBreakers["Payments"]):
 
     @timeout("silence", title="provider timeout", countdown=True)
     def on_provider_timeout(self) -> None:
-        """{self} gets no answer."""
+        """{self} repeats an unanswered call; the last unanswered question leads to a review."""
         self.because(why_in_doubt(self))
         if self.step == CALL:
             self.retry_charge(why_charge_timed_out(self))
@@ -443,7 +277,8 @@ class Gateway(NodeWithBreakers["Payments"]):
 
     @upon(Webhook)
     def on_webhook(self, sender: str, hook: Webhook) -> None:
-        """{self} receives a webhook from {sender}: the payment {key} is {state}."""
+        """{self} records the charge that a provider reports in a signed webhook."""
+        self.because(why_receive_webhook(self, sender, hook))
         is_signed = sender in PROVIDERS  # stands for a signature that only a provider can make
         if self.mutated("unsigned-webhooks"):
             is_signed = True

@@ -1,0 +1,48 @@
+"""Payment gateway: the client or scheduler that requests payments and refunds.
+
+The rules by which it repeats a request are in `protocols/services/service_calls.py`.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import request, upon
+from protocols.services.service_calls import RepeatingClient
+
+from .messages import BUSY, CAPTURED, REFUND, REUSED, SUCCEEDED, Answer, Pay, Refund, Webhook
+from .narration import KEY, MISUSE, why_forge, why_nothing_to_refund
+
+if TYPE_CHECKING:
+    from . import Payments  # noqa: F401 (the base class names it in quotes)
+
+
+class Payer(RepeatingClient["Payments"]):
+    """A client or scheduler that requests one payment after the other from the gateway."""
+
+    def ask_for(self, key: str, why: str, *, other: bool = False) -> None:
+        """Every retry is the same message; `other` reuses the key for another amount."""
+        if key.startswith(REFUND):
+            self.send("gateway", Refund(key.removeprefix(REFUND)), why, KEY)
+        else:
+            self.send("gateway", Pay(key, 90 if other else 20), why, MISUSE if other else KEY)
+
+    @upon(Answer)
+    def on_answer(self, sender: str, answer: Answer) -> None:
+        """{self} receives the answer “{status}” to the request with the key {key}."""
+        self.note_result(answer.key, answer.status, busy=BUSY, misuse=REUSED)
+
+    @request("Ask for a refund")
+    def refund(self) -> None:
+        """{self} decides to ask for a partial refund of the payment {key}."""
+        if self.told != SUCCEEDED:
+            self.because(why_nothing_to_refund(self))
+        else:
+            self.later.insert(0, f"{REFUND}{self.key}")
+            self.set_timer("due", 1, why="the request for the refund goes before the next payment")
+
+    @request("Forge a webhook")
+    def forge(self) -> None:
+        """{self} pretends to be P1 and reports that the payment {key} has succeeded."""
+        forged = Webhook(self.key, CAPTURED, f"p1.{self.key}.{CAPTURED}")
+        self.send("gateway", forged, why_forge(self))
