@@ -102,7 +102,6 @@ from protocols.services.side_effect_texts import repeated_effect
 from protocols.services.verb_agreement import quantity_or_no
 
 from . import display
-from .constants import subject
 from .presets import PRESETS
 from .rules import (
     CANCELLED,
@@ -120,13 +119,7 @@ from .rules import (
     Service,
     Shipping,
 )
-
-# Which service has subscribed to which event, without compensation and with it.
-LISTENERS = {"OrderCreated": "payment", "PaymentProcessed ok": "inventory",
-    "InventoryReserved ok": "shipping", "OrderShipped ok": "notification"}  # fmt: skip
-COMPENSATORS = LISTENERS | {"PaymentProcessed failed": "order", "PaymentRefunded": "order",
-    "InventoryReserved failed": "payment", "OrderShipped failed": "inventory",
-    "InventoryReleased": "payment"}  # fmt: skip
+from .subscriptions import COMPENSATORS, LISTENERS, subject
 
 
 class Choreography(Protocol):

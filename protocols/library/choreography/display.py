@@ -18,9 +18,14 @@ from protocols.kernel import (
     quantity,
     state_view,
 )
-from protocols.services.side_effect_texts import effect_cell, payment_in_words
+from protocols.services.side_effect_texts import (
+    effect_cell,
+    effect_status,
+    payment_in_words,
+    payment_status,
+)
+from protocols.services.verb_agreement import quantity_or_no
 
-from .constants import subject
 from .rules import (
     CANCELLED,
     SHIPPED,
@@ -30,12 +35,14 @@ from .rules import (
     Event,
     Inventory,
     Mail,
+    Notification,
     Order,
     Payment,
     Sender,
     Service,
     Shipping,
 )
+from .subscriptions import subject
 
 if TYPE_CHECKING:
     from . import Choreography
@@ -71,9 +78,25 @@ def broker_shown_as(me: Broker) -> Status:
     )
 
 
+def _effects(service: Service) -> Status:
+    """What its step has done so far: “charged”, “shipped twice”."""
+    match service:
+        case Order():
+            return Status(service.status or "no order", filled=service.status == "placed")
+        case Payment():
+            return payment_status(service.charged, service.refunded)
+        case Inventory():
+            return effect_status("reserved", service.reserved)
+        case Shipping():
+            return effect_status("shipped", service.shipped)
+        case Notification():
+            return Status(quantity_or_no(service.mails, "email"), filled=service.mails > 0)
+    raise NotImplementedError(f"`_effects` has no case for {type(service).__name__}")
+
+
 @display_of(Service).shown_as
 def service_shown_as(me: Service) -> Status:
-    return me.effects()._replace(colour=me.title if me.done else "")
+    return _effects(me)._replace(colour=me.title if me.done else "")
 
 
 def result_of(protocol: Choreography, view: View) -> str:
@@ -116,7 +139,7 @@ def _undelivered(protocol: Choreography, view: Scene, node: str) -> str:
 
 
 def _step_cell(service: Service) -> Cell:
-    effect = service.effects()
+    effect = _effects(service)
     if effect.filled or not service.done:
         return effect_cell(effect, service.title)
     if len(service.done) == 1:  # it has reacted to one event, without an effect

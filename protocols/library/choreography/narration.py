@@ -8,7 +8,7 @@ from protocols.kernel import Explanation, Message
 from protocols.services.idempotence_reason import ONCE
 from protocols.services.verb_agreement import quantity_or_no
 
-from .constants import subject
+from .subscriptions import subject
 
 if TYPE_CHECKING:
     from .rules import Broker, Inventory, Notification, Payment, Sender, Service, Shipping, Step

@@ -1,4 +1,7 @@
-"""Choreography: its messages, and the fields and handlers of its roles."""
+"""Choreography: its messages, and the fields and handlers of its roles.
+
+`subscriptions.py` says to which service the broker forwards each event.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,6 @@ from protocols.kernel import (
     Explanation,
     Message,
     Node,
-    Status,
     durable,
     recovered,
     request,
@@ -16,10 +18,7 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services.side_effect_texts import effect_status, payment_status
-from protocols.services.verb_agreement import quantity_or_no
 
-from .constants import subject
 from .narration import (
     why_acknowledge,
     why_cancel,
@@ -42,6 +41,7 @@ from .narration import (
     why_ship,
     why_wait_for_ack,
 )
+from .subscriptions import subject
 
 if TYPE_CHECKING:
     from . import Choreography
@@ -167,7 +167,7 @@ class Broker(Sender):
 
     @upon(*EVENTS)
     def on_event(self, sender: str, event: Message) -> None:
-        """{self} receives an event from {sender}."""
+        """{self} forwards an event to the service that has subscribed to it."""
         self.acknowledge(sender, event)
         subscriber = self.protocol.subscriber_of(event)
         if subscriber is None:
@@ -209,10 +209,6 @@ class Service(Sender):
         for to, result in results:
             self.transmit(to, result, why_report(self, to))
 
-    def effects(self) -> Status:
-        """What its step has done so far: “charged”, “shipped twice”."""
-        raise NotImplementedError
-
 
 class Step(Service):
     """A service whose step may fail."""
@@ -245,9 +241,6 @@ class Order(Service):
             self.status = CANCELLED
             self.finish_step(Mail(CANCELLED), why_cancel(event), to="customer")
 
-    def effects(self) -> Status:
-        return Status(self.status or "no order", filled=self.status == "placed")
-
 
 class Payment(Step):
     """The Payment Service charges the customer, and refunds the customer if the order fails."""
@@ -273,9 +266,6 @@ class Payment(Step):
         if self.accept(sender, event):
             self.refunded += 1
             self.finish_step(PaymentRefunded(), why_refund(event))
-
-    def effects(self) -> Status:
-        return payment_status(self.charged, self.refunded)
 
 
 class Inventory(Step):
@@ -303,9 +293,6 @@ class Inventory(Step):
             self.stock, self.reserved = self.stock + 1, self.reserved - 1
             self.finish_step(InventoryReleased(), why_release())
 
-    def effects(self) -> Status:
-        return effect_status("reserved", self.reserved)
-
 
 class Shipping(Step):
     """The Shipping Service ships the parcel."""
@@ -324,9 +311,6 @@ class Shipping(Step):
             self.shipped += 1
             self.finish_step(OrderShipped(OK), why_ship(self))
 
-    def effects(self) -> Status:
-        return effect_status("shipped", self.shipped)
-
 
 class Notification(Service):
     """The Notification Service writes to the customer when the parcel is on its way."""
@@ -340,6 +324,3 @@ class Notification(Service):
         if self.accept(sender, event):
             self.mails += 1
             self.finish_step(Mail(SHIPPED), why_mail(self), to="customer")
-
-    def effects(self) -> Status:
-        return Status(quantity_or_no(self.mails, "email"), filled=self.mails > 0)

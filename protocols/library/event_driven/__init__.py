@@ -85,10 +85,11 @@ from protocols.services.message_broker import Worker
 from protocols.services.publish_subscribe import QUEUE
 
 from . import display
-from .constants import CREATED, DELETED, owner_of
 from .narration import named
 from .presets import PRESETS
 from .rules import (
+    CREATED,
+    DELETED,
     SUBSCRIPTIONS,
     WORKERS,
     Answer,
@@ -101,6 +102,7 @@ from .rules import (
     Reader,
     Subscriber,
     Users,
+    owner_of,
 )
 
 STORIES = {

@@ -25,6 +25,7 @@ from protocols.services.side_effect_texts import how_often
 from protocols.services.verb_agreement import quantity_or_no
 
 from .rules import (
+    CREATED,
     Answer,
     Broker,
     Client,
@@ -59,27 +60,38 @@ def client_shown_as(me: Client) -> Status:
     return Status("done" if result == "ok" else result, wish.split()[0])
 
 
+def _rows_in_words(owner: Owner, noun: str) -> str:
+    """How many of its rows are not deleted: “1 user”, “no note”."""
+    return quantity_or_no(list(owner.rows.values()).count(CREATED), noun)
+
+
+def _coloured(subscriber: Subscriber, status: Status) -> Status:
+    """The status in the colour of the event that took effect last."""
+    applied = subscriber.applied
+    return status._replace(colour=applied[-1], filled=True) if applied else status
+
+
 @display_of(Users).shown_as
 def users_shown_as(me: Users) -> Status:
-    return me.publishing_status() or Status(me.rows_in_words("user"))
+    return me.publishing_status() or Status(_rows_in_words(me, "user"))
 
 
 @display_of(Notes).shown_as
 def notes_shown_as(me: Notes) -> Status:
     users = quantity_or_no(len(me.known), "user")
-    return me.publishing_status() or me.coloured(Status(users, me.rows_in_words("note")))
+    return me.publishing_status() or _coloured(me, Status(users, _rows_in_words(me, "note")))
 
 
 @display_of(Notifier).shown_as
 def notifier_shown_as(me: Notifier) -> Status:
-    return me.coloured(Status(quantity_or_no(len(me.mails), "email")))
+    return _coloured(me, Status(quantity_or_no(len(me.mails), "email")))
 
 
 @display_of(Reader).shown_as
 def reader_shown_as(me: Reader) -> Status:
     notes = sum("/" in about for about in me.known)
     users = quantity_or_no(len(me.known) - notes, "user")
-    return me.coloured(Status(users, quantity_or_no(notes, "note")))
+    return _coloured(me, Status(users, quantity_or_no(notes, "note")))
 
 
 def _outbox_cell(view: Scene, owner: Owner, event: str) -> Cell:
@@ -111,7 +123,8 @@ def _subscriber_cell(subscriber: Subscriber, event: str) -> Cell:
 def result_of(protocol: EventDriven, view: View) -> str:
     """What the owners store, and whether the subscribers have processed the events about it."""
     users, notes = view.get("users", Users), view.get("notes", Notes)
-    said = f"The services store {users.rows_in_words('user')} and {notes.rows_in_words('note')}."
+    stored = f"{_rows_in_words(users, 'user')} and {_rows_in_words(notes, 'note')}"
+    said = f"The services store {stored}."
     expected = set(protocol.expected_deliveries(view))
     if left := {event for _, event in expected - set(protocol.processed_events(view))}:
         return f"{said} Subscribers have yet to process {quantity(len(left), 'event')}."

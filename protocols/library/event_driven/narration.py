@@ -6,21 +6,23 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation
 
-from .constants import POISON, TRIES, owner_of
-
 if TYPE_CHECKING:
     from .rules import Client, Owner, Subscriber
 
 TOMB = "tombstone: a service remembers a deletion and ignores later events about the deleted user"
 
 
+def why_no_command(me: Client) -> Explanation:
+    return Explanation(narration=f"{me.title} has no command to send.")
+
+
 def why_give_up(me: Client, command: str) -> Explanation:
-    narration = f"{me.title} gives up on the command {command} after {TRIES} requests."
+    narration = f"{me.title} gives up on the command {command} after {me.tries} requests."
     return Explanation(narration=narration)
 
 
-def why_send_command(me: Client, command: str) -> Explanation:
-    why = f"the command {command} has no answer yet (request {me.tries} of {TRIES})"
+def why_send_command(me: Client, command: str, tries_max: int) -> Explanation:
+    why = f"the command {command} has no answer yet (request {me.tries} of {tries_max})"
     return Explanation(why, narration=f"{me.title} sends the command {command}.")
 
 
@@ -28,8 +30,12 @@ def why_wait_for_answer(me: Client, command: str) -> str:
     return f"{me.title} repeats the command {command} if no answer arrives"
 
 
-def why_reject_stranger(me: Owner, about: str) -> str:
-    return f"{me.title} does not know the user {owner_of(about)}"
+def why_receive_command(me: Owner, command: str) -> Explanation:
+    return Explanation(narration=f"{me.title} receives the command {command}.")
+
+
+def why_reject_stranger(me: Owner, user: str) -> str:
+    return f"{me.title} does not know the user {user}"
 
 
 def why_reject_change(about: str, row: str, wanted: str) -> str:
@@ -40,12 +46,12 @@ def why_confirm(me: Owner, about: str) -> str:
     return f"{me.title} has stored the row for {named(about)}"
 
 
-def why_fail_on_poison(me: Subscriber) -> str:
-    return f"{me.title} fails to process a user called “{POISON}”"
+def why_fail_on_poison(me: Subscriber, user: str) -> str:
+    return f"{me.title} fails to process a user called “{user}”"
 
 
-def why_ignore_late_event(event: str, about: str) -> Explanation:
-    why = f"the user {owner_of(about)} is deleted, so the event {event} comes too late"
+def why_ignore_late_event(event: str, user: str) -> Explanation:
+    why = f"the user {user} is deleted, so the event {event} comes too late"
     return Explanation(why, TOMB)
 
 

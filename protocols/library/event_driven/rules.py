@@ -1,31 +1,25 @@
-"""Event-driven services: its messages, and the fields and handlers of its roles."""
+"""Event-driven services: its messages, and the fields and handlers of its roles.
+
+The rules of the outbox and of deduplication are in `protocols/services/publish_subscribe.py`, and
+those of the broker in `protocols/services/message_broker.py`.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import (
-    Message,
-    Node,
-    Status,
-    durable,
-    recovered,
-    request,
-    started,
-    timeout,
-    upon,
-)
+from protocols.kernel import Message, Node, durable, recovered, request, started, timeout, upon
 from protocols.services import message_broker, publish_subscribe
 from protocols.services.publish_subscribe import CALL
-from protocols.services.verb_agreement import quantity_or_no
 
-from .constants import CREATED, DELETED, POISON, TRIES, UNKNOWN, owner_of
 from .narration import (
     named,
     why_confirm,
     why_fail_on_poison,
     why_give_up,
     why_ignore_late_event,
+    why_no_command,
+    why_receive_command,
     why_reject_change,
     why_reject_stranger,
     why_send_command,
@@ -35,8 +29,15 @@ from .narration import (
 if TYPE_CHECKING:
     from . import EventDriven
 
+UNKNOWN, CREATED, DELETED, POISON = "unknown", "created", "deleted", "null"
+TRIES = 3  # requests for one command, until the client gives up
 SUBSCRIPTIONS = ("notes", "notifier", "search", "analytics")
 WORKERS = ("worker1", "worker2", "worker3")
+
+
+def owner_of(about: str) -> str:
+    """The user whom a note belongs to; a user is its own owner."""
+    return about.partition("/")[0]
 
 
 def command_for(event: str) -> str:
@@ -77,8 +78,9 @@ class Client(Node["EventDriven"]):
     @recovered
     @timeout("next", title="command timer")
     def send_next_command(self) -> None:
-        """{self} has no command to send."""
+        """{self} sends its next command, and repeats it if no answer arrives."""
         if not self.todo:
+            self.because(why_no_command(self))
             return
         command = self.todo[0]
         if self.tries == TRIES:
@@ -86,7 +88,7 @@ class Client(Node["EventDriven"]):
             self.finish_command("no answer")
             return
         self.tries += 1
-        why = why_send_command(self, command)
+        why = why_send_command(self, command, TRIES)
         self.narrate(why.narration)
         self.send("users" if "User" in command else "notes", Command(command), why)
         self.set_timer("next", self.protocol.patience, why=why_wait_for_answer(self, command))
@@ -122,13 +124,14 @@ class Owner(publish_subscribe.Publisher):
 
     @upon(Command)
     def on_command(self, sender: str, command: Command) -> None:
-        """{self} receives the command {wish}."""
+        """{self} executes the command {wish} and publishes an event about the change."""
+        self.because(why_receive_command(self, command.wish))
         verb, about = command.wish.split()
         row = self.rows.get(about, UNKNOWN)
         wanted = CREATED if verb.startswith("Create") else DELETED
         rejected = Answer(command.wish, "rejected")
         if not self.knows_owner_of(about):
-            self.send(sender, rejected, why_reject_stranger(self, about))
+            self.send(sender, rejected, why_reject_stranger(self, owner_of(about)))
         elif row == wanted:
             self.send(sender, Answer(command.wish, "ok"), f"{named(about)} is already {row}")
         elif (row, wanted) not in ((UNKNOWN, CREATED), (CREATED, DELETED)):
@@ -149,10 +152,6 @@ class Owner(publish_subscribe.Publisher):
     def failed(self, event: str, why: str) -> None:
         self.send("client", Answer(command_for(event), "failed"), why, CALL)
 
-    def rows_in_words(self, noun: str) -> str:
-        """How many of its rows are not deleted: “1 user”, “no note”."""
-        return quantity_or_no(list(self.rows.values()).count(CREATED), noun)
-
 
 class Subscriber(publish_subscribe.Consumer):
     """A service that keeps a copy of the users and notes of other services."""
@@ -163,13 +162,13 @@ class Subscriber(publish_subscribe.Consumer):
 
     def reason_to_reject(self, event: str) -> str:
         is_poison = self.id == "notes" and event.split()[1] == POISON
-        return why_fail_on_poison(self) if is_poison else ""
+        return why_fail_on_poison(self, POISON) if is_poison else ""
 
     def ignores(self, event: str) -> bool:
         about = event.split()[1]
         is_deleted = about in self.tombstones or owner_of(about) in self.tombstones
         if is_deleted:
-            self.because(why_ignore_late_event(event, about))
+            self.because(why_ignore_late_event(event, owner_of(about)))
         return is_deleted
 
     def apply(self, event: str) -> None:
@@ -178,10 +177,6 @@ class Subscriber(publish_subscribe.Consumer):
         self.known = self.known | {about} if what.endswith("Created") else kept
         if what.endswith("Deleted") and self.protocol.tombstones:
             self.tombstones.add(about)
-
-    def coloured(self, status: Status) -> Status:
-        """The status in the colour of the event that took effect last."""
-        return status._replace(colour=self.applied[-1], filled=True) if self.applied else status
 
 
 class Users(Owner):

@@ -87,7 +87,6 @@ from protocols.kernel import (
 from protocols.services.saga import CONFIRMED, PENDING
 
 from . import display
-from .constants import STOCK
 from .presets import PRESETS
 from .rules import (
     Client,
@@ -290,7 +289,7 @@ class Orders(Protocol):
         shelf = view.get("product", Product).shelf
         for sku, count in shelf.items():
             if count < 0:
-                cells = {(STOCK, sku): f"Item {sku} is oversold"}
+                cells = {(display.STOCK, sku): f"Item {sku} is oversold"}
                 return Violation(f"The stock of item {sku} is {count}.", cells=cells)
         return None
 

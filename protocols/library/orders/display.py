@@ -29,7 +29,6 @@ from protocols.services import saga
 from protocols.services.saga import CONFIRMED, FAILED
 from protocols.services.verb_agreement import quantity_or_no
 
-from .constants import STOCK
 from .rules import (
     CENTS,
     Client,
@@ -48,6 +47,7 @@ from .rules import (
 if TYPE_CHECKING:
     from . import Orders
 
+STOCK = "In stock"  # the last row of the view
 DONE = {
     "user": "The customer of order {order} is active",
     "read": "The stock of item {sku} is {number}",

@@ -9,7 +9,7 @@ from protocols.services.idempotence_reason import ONCE
 from protocols.services.saga import BARE, CONFIRMED, ENDS, UNDO
 
 if TYPE_CHECKING:
-    from .rules import Client, Gateway, Order, Payment, Product, Reserve, User
+    from .rules import Client, Confirm, Gateway, Order, Pay, Payment, Product, Reserve, User
 
 ROUTE = "Richardson 2018, API gateway: clients reach all services through one entry point"
 REPLY = "Richardson 2018, saga: a service does its step and sends the orchestrator the result"
@@ -18,6 +18,19 @@ EXPIRY = (
 )
 ATOMIC = "a conditional update reduces the stock only if enough items are left"
 BLIND = "a plain update reduces the stock without checking whether enough items are left"
+STEPS = {
+    "user": "check the customer",
+    "read": "read the stock of item {sku}",
+    "reserve": "reserve item {sku}",
+    "pay": "charge the customer",
+    "confirm": "sell the reserved items",
+    "refund": "refund the customer",
+    "release": "release the reserved items",
+}
+
+
+def why_not_order_again(me: Client) -> Explanation:
+    return Explanation(narration=f"{me.title} starts and already knows the result of its order.")
 
 
 def why_give_up(me: Client) -> Explanation:
@@ -42,6 +55,10 @@ def why_forward(me: Gateway, sender: str, to: str) -> Explanation:
     return Explanation(f"the {what} is for {receiver}", ROUTE, narration)
 
 
+def why_receive_order(me: Order, key: str) -> Explanation:
+    return Explanation(narration=f"{me.title} receives order {key}.")
+
+
 def why_repeat_reply(me: Order, order: str) -> Explanation:
     return Explanation(f"order {order} is already {me.status[order]}", ONCE)
 
@@ -60,6 +77,11 @@ def why_reply(me: Order, order: str, why: str) -> Explanation:
 def why_answer_about_customer(me: User, order: str) -> Explanation:
     state = "inactive" if me.protocol.inactive else "active"
     return Explanation(f"the customer of order {order} is {state}", REPLY)
+
+
+def why_receive_reserve(me: Product, ask: Reserve) -> Explanation:
+    narration = f"{me.title} receives the request to reserve {ask.quantity} of item {ask.sku}."
+    return Explanation(narration=narration)
 
 
 def why_already_reserved(ask: Reserve) -> Explanation:
@@ -84,6 +106,11 @@ def why_wait_for_confirm(order: str) -> str:
     return f"the items return to stock if order {order} is not confirmed"
 
 
+def why_receive_confirm(me: Product, ask: Confirm) -> Explanation:
+    request = f"the request to sell the reserved items of order {ask.order}"
+    return Explanation(narration=f"{me.title} receives {request}.")
+
+
 def why_sell(order: str) -> Explanation:
     return Explanation(f"the items of order {order} were still reserved", REPLY)
 
@@ -102,6 +129,11 @@ def why_expire(me: Product, order: str, count: int) -> Explanation:
     return Explanation(f"{items} of order {order} stayed unconfirmed for {ticks} ticks", EXPIRY)
 
 
+def why_receive_bill(me: Payment, bill: Pay) -> Explanation:
+    request = f"the request to charge {bill.cents} cents for order {bill.order}"
+    return Explanation(narration=f"{me.title} receives {request}.")
+
+
 def why_already_paid(me: Payment, order: str) -> Explanation:
     why = f"the customer has already paid {me.taken[order]} cents for order {order}"
     return Explanation(why, ONCE)
@@ -114,3 +146,9 @@ def why_paid(me: Payment, order: str) -> Explanation:
 def why_refund(order: str, cents: int) -> Explanation:
     why = f"{cents} cents of order {order} are refunded, and the order is closed"
     return Explanation(why, UNDO)
+
+
+def step_in_words(step: str) -> str:
+    """The step as an infinitive: “reserve item A”."""
+    verb, _, sku = step.partition(" ")
+    return STEPS[verb].format(sku=sku)

@@ -1,4 +1,8 @@
-"""Order services: its messages, and the fields and handlers of its roles."""
+"""Order services: its messages, and the fields and handlers of its roles.
+
+The rules of a saga (the next step, retries and compensation) are in `protocols/services/saga.py`.
+`path` and `undoing` in `__init__.py` list the steps of an order and their compensations.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +14,7 @@ from protocols.services.saga import CONFIRMED, ENDS, FAILED, PENDING, Orchestrat
 
 from .narration import (
     REPLY,
+    step_in_words,
     why_already_paid,
     why_already_reserved,
     why_answer_about_customer,
@@ -17,10 +22,15 @@ from .narration import (
     why_forward,
     why_give_up,
     why_half_open,
+    why_not_order_again,
     why_not_sell,
     why_out_of_stock,
     why_paid,
     why_place_order,
+    why_receive_bill,
+    why_receive_confirm,
+    why_receive_order,
+    why_receive_reserve,
     why_refund,
     why_refuse_closed_order,
     why_release,
@@ -36,15 +46,6 @@ if TYPE_CHECKING:
     from . import Orders
 
 SERVICE = {"user": "user", "pay": "payment", "refund": "payment"}  # all other steps: product
-STEPS = {
-    "user": "check the customer",
-    "read": "read the stock of item {sku}",
-    "reserve": "reserve item {sku}",
-    "pay": "charge the customer",
-    "confirm": "sell the reserved items",
-    "refund": "refund the customer",
-    "release": "release the reserved items",
-}
 CENTS = {"A": 1250, "B": 399}  # prices are whole numbers
 GAVE_UP = "gave up"
 CLIENTS = ("c1", "c2", "c3", "c4", "c5")  # an order has its client's id; each has its own timer
@@ -154,9 +155,10 @@ class Client(Node["Orders"]):
     @started
     @recovered
     def on_start(self) -> None:
-        """{self} starts and already knows the result of its order."""
-        if not self.told:
-            self.narrate(f"{self.title} starts and has an order to place.")
+        """{self} starts and has an order to place."""
+        if self.told:
+            self.because(why_not_order_again(self))
+        else:
             self.set_timer("ask", self.start, why=f"{self.title} has an order to place")
 
     @timeout("ask", title="order timer")
@@ -183,7 +185,7 @@ class Gateway(Node["Orders"]):
 
     @upon(CreateOrder, Reply)
     def on_order_or_reply(self, sender: str, message: CreateOrder | Reply) -> None:
-        """{self} forwards a message."""
+        """{self} forwards an order to Order Service, or a result to its client."""
         to = message.key if sender == "order" else "order"
         why = why_forward(self, sender, to)
         self.narrate(why.narration)
@@ -197,7 +199,8 @@ class Order(Orchestrator):
 
     @upon(CreateOrder)
     def on_create_order(self, sender: str, ask: CreateOrder) -> None:
-        """{self} receives order {key}."""
+        """{self} starts a saga for order {key}, unless it recognises a repeated order."""
+        self.because(why_receive_order(self, ask.key))
         earlier = [order for order in self.status if client_of(order) == ask.key]
         is_repeat = self.protocol.key and bool(earlier)
         if not is_repeat:
@@ -216,7 +219,7 @@ class Order(Orchestrator):
 
     @timeout(*CLIENTS, title="answer timeout (order {timer})", countdown=True)
     def on_answer_timeout(self, client: str) -> None:
-        """{self} has received no answer in time."""
+        """{self} repeats an unanswered call, or compensates the order after the last attempt."""
         self.narrate(f"{self.title} has received no answer for order {client} in time.")
         self.continue_sagas(client)
 
@@ -230,8 +233,7 @@ class Order(Orchestrator):
         return SERVICE.get(step, "product")
 
     def in_words(self, step: str) -> str:
-        verb, _, sku = step.partition(" ")
-        return STEPS[verb].format(sku=sku)
+        return step_in_words(step)
 
     def message(self, order: str, step: str) -> Message:
         match step.split():
@@ -288,7 +290,8 @@ class Product(Node["Orders"]):
 
     @upon(Reserve)
     def on_reserve(self, sender: str, ask: Reserve) -> None:
-        """{self} receives the request to reserve {quantity} of item {sku}."""
+        """{self} reserves {quantity} of item {sku} if enough items are in stock."""
+        self.because(why_receive_reserve(self, ask))
         order, step, left = ask.order, f"reserve {ask.sku}", self.shelf[ask.sku]
         reserved = Ok(order, step, "reserved", CENTS[ask.sku] * ask.quantity)
         if self.protocol.key and (order, ask.sku) in self.gone:
@@ -304,7 +307,8 @@ class Product(Node["Orders"]):
 
     @upon(Confirm)
     def on_confirm(self, sender: str, ask: Confirm) -> None:
-        """{self} receives the request to sell the reserved items of order {order}."""
+        """{self} sells the reserved items of order {order}, unless the reservation has expired."""
+        self.because(why_receive_confirm(self, ask))
         order = ask.order
         has_items = any(owner == order for owner, _ in self.gone)
         if has_items:
@@ -365,7 +369,8 @@ class Payment(Node["Orders"]):
 
     @upon(Pay)
     def on_pay(self, sender: str, bill: Pay) -> None:
-        """{self} receives the request to charge {cents} cents for order {order}."""
+        """{self} charges {cents} cents for order {order}; with idempotency keys, only once."""
+        self.because(why_receive_bill(self, bill))
         order = bill.order
         declined, paid = Refused(order, "pay", "declined"), Ok(order, "pay", "paid", 0)
         if self.protocol.declined:

@@ -1,3 +1,0 @@
-"""Order services: constants that several of its files use."""
-
-STOCK = "In stock"  # the last row of the view
