@@ -53,7 +53,7 @@ def overdue(consumer: str) -> Callable[[Broker], None]:
 
     @timeout(consumer, title=f"Ack timeout ({consumer})", countdown=True)
     def late(self: Broker) -> None:
-        """{self} has received no Ack in time."""
+        """{self} delivers an unacknowledged event again, or gives up after the last attempt."""
         self.because(_why_overdue(self, consumer))
         self.expire(consumer)
 
@@ -70,7 +70,8 @@ class Broker(Node[Any]):
 
     @upon(Publish)
     def append(self, sender: str, event: Publish) -> None:
-        """{self} receives the event {event} for its subscribers."""
+        """{self} stores the event {event} and delivers it to its subscribers."""
+        self.because(_why_receive(self, event.event))
         keeps, offset = self.protocol.mode == QUEUE, len(self.log)
         self.log.append(event.event)
         if keeps:
@@ -173,6 +174,10 @@ class Broker(Node[Any]):
 def _why_overdue(me: Broker, consumer: str) -> Explanation:
     event = f"the event that it sent to {me.name_of(consumer)}"
     return Explanation(narration=f"{me.title} has received no Ack for {event}.")
+
+
+def _why_receive(me: Broker, event: str) -> Explanation:
+    return Explanation(narration=f"{me.title} receives the event {event} for its subscribers.")
 
 
 def _why_confirm(event: str, offset: int) -> Explanation:

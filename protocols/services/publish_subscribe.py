@@ -207,7 +207,8 @@ class Consumer(Node[Any]):
 
     @upon(Deliver)
     def take(self, sender: str, event: Deliver) -> None:
-        """{self} receives the event {event}."""
+        """{self} processes the event {event} and acknowledges it."""
+        self.because(_why_receive(self, event.event))
         mode = self.protocol.mode
         to = sender if mode == SYNC else "broker"  # also if a worker has passed the event on
         if complaint := self.reason_to_reject(event.event):
@@ -281,6 +282,10 @@ def _why_wait_for_answer(me: Publisher) -> str:
 
 def _why_fail(me: Publisher, event: str) -> str:
     return f"{me.name_of(me.calls[0])} has not acknowledged the event {event}"
+
+
+def _why_receive(me: Consumer, event: str) -> Explanation:
+    return Explanation(narration=f"{me.title} receives the event {event}.")
 
 
 def _why_process_later(event: str) -> str:

@@ -72,7 +72,7 @@ class Server(Node[Any]):
 
     @upon(TaskCompleted)
     def take(self, sender: str, done: TaskCompleted) -> None:
-        """{self} learns that the workflow has no new command."""
+        """{self} records the commands of the workflow code and executes them."""
         if not self._is_open(done.task):
             self.because(_why_ignore_task(self, done.task))
             return
@@ -80,8 +80,7 @@ class Server(Node[Any]):
         self._end_task(*workflow_history.completed(self.history, self.waiting, done.commands))
         for command in done.commands:
             self._perform(command)
-        if done.commands:
-            self.because(_why_record_commands(self, done))
+        self.because(_why_record_commands(self, done))
         if workflow_history.task_open(self.history):
             self._send_task("the history has new events that the worker has not seen yet")
 
@@ -287,6 +286,8 @@ def _why_confirm_order() -> Explanation:
 
 
 def _why_record_commands(me: Server, done: TaskCompleted) -> Explanation:
+    if not done.commands:
+        return Explanation(narration=f"{me.title} learns that the workflow has no new command.")
     commands = " and ".join(map(command_in_words, done.commands))
     return Explanation(narration=f"{me.title} records the next step of the workflow: {commands}.")
 
