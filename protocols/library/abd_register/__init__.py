@@ -96,10 +96,10 @@ from protocols.services import quorums
 from protocols.services.shared_accidents import accidents_of
 
 from . import display
-from .constants import Stamp
-from .narration import PAPER, _stamp
+from .narration import PAPER, request_in_words, stamp_in_words
 from .presets import PRESETS
 from .rules import IDLE, Ack, Client, Read, Server, Value, Write
+from .timestamps import Stamp
 
 
 class AbdRegister(Protocol):
@@ -235,9 +235,10 @@ class AbdRegister(Protocol):
             for stamp, told in one.sent.items():
                 for value in told:
                     if values.setdefault(stamp, value) != value:
-                        said = f"The values {values[stamp]} and {value} both have {_stamp(stamp)}."
+                        named = stamp_in_words(stamp)
+                        said = f"The values {values[stamp]} and {value} both have {named}."
                         users = (c for c in view.each(Client) if c.stamp == stamp)
-                        cells = {c.id: f"uses {_stamp(stamp)} for {c.value}" for c in users}
+                        cells = {c.id: f"uses {named} for {c.value}" for c in users}
                         return Violation(said, cells=cells)
         return None
 
@@ -245,7 +246,7 @@ class AbdRegister(Protocol):
     def finished(self, view: View) -> str | None:
         """Needs a majority of the servers."""
         late = [
-            f"{one.title} has started a {one.request_in_words()} that has not ended yet"
+            f"{one.title} has started a {request_in_words(one)} that has not ended yet"
             for one in view.up(Client)
             if one.doing
         ]

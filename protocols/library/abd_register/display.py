@@ -23,9 +23,9 @@ from protocols.kernel import (
     state_view,
 )
 
-from .constants import FIRST
-from .narration import _stamp
+from .narration import stamp_in_words
 from .rules import ASKING, IDLE, STORING, Ack, Client, Server, Value, Write
+from .timestamps import writer_of
 
 if TYPE_CHECKING:
     from . import AbdRegister
@@ -34,13 +34,13 @@ if TYPE_CHECKING:
 @display_of(Value).in_words
 def value_in_words(message: Value, name_of: Callable[[str], str]) -> str:
     """The value and its timestamp."""
-    return f"I have value {message.value}, {_stamp(message.stamp)}"
+    return f"I have value {message.value}, {stamp_in_words(message.stamp)}"
 
 
 @display_of(Write).in_words
 def write_in_words(message: Write, name_of: Callable[[str], str]) -> str:
     """The value and its timestamp."""
-    return f"Please store value {message.value}, {_stamp(message.stamp)}"
+    return f"Please store value {message.value}, {stamp_in_words(message.stamp)}"
 
 
 @display_of(Ack).drawn_as
@@ -81,8 +81,8 @@ def server_shown_as(me: Server) -> Status:
 
 def _stamped(node: Client | Server) -> str:
     """The node's value in a cell: “a (1)”, or “a (1, C2)” if there are several writers."""
-    number, writer = node.stamp
-    name = f", {writer.upper()}" if node.protocol.many and writer != FIRST[1] else ""
+    number, writer = node.stamp[0], writer_of(node.stamp)
+    name = f", {writer.upper()}" if node.protocol.many and writer else ""
     return f"{node.value} ({number}{name})" if number else node.value
 
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, quantity
 
-from .constants import FIRST, Stamp
+from .timestamps import Stamp, writer_of
 
 if TYPE_CHECKING:
     from .rules import Client, Server, Write
@@ -21,7 +21,7 @@ MANY = "Lynch & Shvartsman 1997: a writer asks a majority for the highest number
 
 
 def why_still_busy(me: Client) -> Explanation:
-    busy = f"its {me.request_in_words()} has not ended yet"
+    busy = f"its {request_in_words(me)} has not ended yet"
     return Explanation(narration=f"{me.title} starts nothing new: {busy}.")
 
 
@@ -56,6 +56,10 @@ def why_use_next_number(me: Client, number: int) -> Explanation:
     return Explanation(f"{highest}, so {me.title} chooses {number}", MANY, chooses)
 
 
+def why_receive_ack(me: Client, server: str) -> Explanation:
+    return Explanation(narration=f"{me.title} receives an Ack from {me.name_of(server)}.")
+
+
 def why_finish(me: Client) -> Explanation:
     verb = "has read" if me.doing == "read" else "has written"
     return Explanation(narration=f"{me.title} {verb} value {me.value}.")
@@ -70,14 +74,14 @@ def why_set_retry_timer(me: Client) -> str:
 
 
 def why_answer(me: Server) -> Explanation:
-    return Explanation(f"{me.title} has value {me.value}, {_stamp(me.stamp)}", ASK)
+    return Explanation(f"{me.title} has value {me.value}, {stamp_in_words(me.stamp)}", ASK)
 
 
 def why_store(me: Server, write: Write) -> Explanation:
     if write.stamp <= me.stamp:
         return Explanation(f"{me.title} does not compare the timestamps")
     newer = f"value {write.value} is newer than value {me.value}"
-    higher = f"{_stamp(write.stamp)} is higher than {_stamp(me.stamp)}"
+    higher = f"{stamp_in_words(write.stamp)} is higher than {stamp_in_words(me.stamp)}"
     return Explanation(f"{newer}, because {higher}", NEWER)
 
 
@@ -85,16 +89,21 @@ def why_keep_value(me: Server, write: Write) -> Explanation:
     if write.stamp == me.stamp:
         return Explanation(narration=f"{me.title} already has value {me.value}.")
     older = f"value {write.value} is older than value {me.value}"
-    lower = f"{_stamp(write.stamp)} is lower than {_stamp(me.stamp)}"
+    lower = f"{stamp_in_words(write.stamp)} is lower than {stamp_in_words(me.stamp)}"
     keeps = f"{me.title} keeps value {me.value}, which is newer than value {write.value}."
     return Explanation(f"{older}, because {lower}", NEWER, keeps)
 
 
 def why_acknowledge(me: Server) -> Explanation:
-    return Explanation(f"{me.title} now has the value with {_stamp(me.stamp)}", STORE)
+    return Explanation(f"{me.title} now has the value with {stamp_in_words(me.stamp)}", STORE)
 
 
-def _stamp(stamp: Stamp) -> str:
-    """A timestamp in a sentence; “c0” is no writer's name."""
-    number, writer = stamp
-    return f"timestamp {number}" + (f" of {writer.upper()}" if writer != FIRST[1] else "")
+def request_in_words(client: Client) -> str:
+    """What the client is doing, such as “write of value a”."""
+    return "read" if client.doing == "read" else f"write of value {client.wish}"
+
+
+def stamp_in_words(stamp: Stamp) -> str:
+    """A timestamp in a sentence: “timestamp 2 of C1”."""
+    number, writer = stamp[0], writer_of(stamp)
+    return f"timestamp {number}" + (f" of {writer.upper()}" if writer else "")

@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import Explanation, Message, Node, durable, ghost, request, timeout, upon
 
-from .constants import FIRST, Stamp
 from .narration import (
     ASK,
     STORE,
@@ -17,6 +16,7 @@ from .narration import (
     why_finish,
     why_keep_value,
     why_need_more,
+    why_receive_ack,
     why_retry,
     why_set_retry_timer,
     why_still_busy,
@@ -25,6 +25,7 @@ from .narration import (
     why_use_own_number,
     why_write_back,
 )
+from .timestamps import FIRST, Stamp
 
 if TYPE_CHECKING:
     from . import AbdRegister
@@ -156,7 +157,8 @@ class Client(Node["AbdRegister"]):
 
     @upon(Ack)
     def on_ack(self, sender: str, ack: Ack) -> None:
-        """{self} receives an Ack from {sender}."""
+        """{self} ends its request as soon as a majority of the servers has sent an Ack."""
+        self.because(why_receive_ack(self, sender))
         if ack.number != self.number or self.phase != STORING:
             self.because(f"{self.title} no longer needs this Ack")
             return
@@ -188,10 +190,6 @@ class Client(Node["AbdRegister"]):
 
     def set_retry_timer(self) -> None:
         self.set_timer("again", self.protocol.wait, why=why_set_retry_timer(self))
-
-    def request_in_words(self) -> str:
-        """What the client is doing, such as “write of value a”."""
-        return "read" if self.doing == "read" else f"write of value {self.wish}"
 
 
 class Server(Node["AbdRegister"]):

@@ -97,7 +97,7 @@ from protocols.services.client_updates import (
 from protocols.services.shared_accidents import accidents_of
 
 from . import display
-from .narration import PAPER
+from .narration import PAPER, awaited_in_words
 from .presets import PRESETS
 from .rules import (
     MASTER,
@@ -263,7 +263,7 @@ class ChainReplication(Protocol):
     def done(self, view: View) -> str | None:
         """Only heartbeats are left to send."""
         clients = [one for one in view.up(Client) if one.doing]
-        waiting = [f"{one.title} waits for {one.awaited()}" for one in clients]
+        waiting = [f"{one.title} waits for {awaited_in_words(one)}" for one in clients]
         dead = [one for one in view.get(MASTER, Master).chain if one in view.down]
         busy = [one.title for one in view.up(Server) if one.sent or {*one.chain} & view.down]
         if waiting:

@@ -30,9 +30,8 @@ from protocols.services.client_updates import (
 )
 from protocols.services.verb_agreement import quantity_or_no
 
-from .constants import QUERY
-from .narration import chain_in_words
-from .rules import IS_DONE, MASTER, Alive, Answer, Chain, Client, Master, Server
+from .narration import awaited_in_words, chain_in_words
+from .rules import IS_DONE, MASTER, QUERY, Alive, Answer, Chain, Client, Master, Server
 
 if TYPE_CHECKING:
     from . import ChainReplication
@@ -87,7 +86,7 @@ def server_shown_as(me: Server) -> Status:
 @display_of(Client).waits_for
 def client_waits_for(me: Client) -> Waits | None:
     """For the tail, also where the request went to the head."""
-    return Waits(me.awaited(), (me.chain[-1],)) if me.doing else None
+    return Waits(awaited_in_words(me), (me.chain[-1],)) if me.doing else None
 
 
 @display_of(Client).shown_as

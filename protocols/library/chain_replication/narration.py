@@ -8,8 +8,6 @@ from typing import TYPE_CHECKING, Final
 from protocols.kernel import Explanation
 from protocols.services.client_updates import client_of, update_in_words, value_of
 
-from .constants import QUERY
-
 if TYPE_CHECKING:
     from .rules import Ack, Answer, Chain, Client, Master, Reply, Server
 
@@ -80,6 +78,11 @@ def why_acknowledged(me: Server, ack: Ack) -> Explanation:
     return Explanation(narration=f"{me.title} learns that the tail has applied {named}.")
 
 
+def why_ignore_ack(me: Server, sender: str) -> Explanation:
+    narration = f"{me.title} receives a repeated Ack from {me.name_of(sender)} and ignores it."
+    return Explanation(narration=narration)
+
+
 def why_answer(me: Server, last: str | None) -> Explanation:
     rule = TAIL if me.is_tail() else ""
     if last is None:
@@ -118,9 +121,9 @@ def why_resend(me: Server, entry: str) -> Explanation:
 
 def why_send_request(me: Client) -> Explanation:
     server = me.server_to_ask()
-    place = "tail" if me.doing == QUERY and server == me.chain[-1] else "head"
+    place = "tail" if me.is_querying() and server == me.chain[-1] else "head"
     why = f"{me.name_of(server)} is the {place} of the chain"
-    if me.doing == QUERY and me.mutated("reads-at-head"):
+    if me.is_querying() and me.mutated("reads-at-head"):
         why += " and answers queries too"
     return Explanation(why, _rule_of_request(me))
 
@@ -146,6 +149,10 @@ def why_query_is_answered(me: Client, answer: Answer) -> Explanation:
     return Explanation(narration=f"{me.title} learns that the last update was {named}.")
 
 
+def why_ignore_answer(me: Client, sender: str) -> Explanation:
+    return Explanation(narration=f"{me.title} ignores an old answer from {me.name_of(sender)}.")
+
+
 def why_ask_new_server(me: Client, old_server: str) -> Explanation:
     why = f"{me.name_of(old_server)} has left the chain and may not have handled the request"
     return Explanation(why, _rule_of_request(me))
@@ -158,9 +165,16 @@ def why_repeat_request(me: Client) -> Explanation:
 
 def _rule_of_request(me: Client) -> str:
     """A query that does not go to the tail follows no rule of the paper."""
-    if me.doing != QUERY:
+    if not me.is_querying():
         return DOWN
     return TAIL if me.server_to_ask() == me.chain[-1] else ""
+
+
+def awaited_in_words(client: Client) -> str:
+    """What the client waits for while it has a request."""
+    if client.is_querying():
+        return "the answer to its query"
+    return f"the reply to its update {value_of(client.doing)}"
 
 
 def chain_in_words(servers: Sequence[str], name_of: Callable[[str], str]) -> str:

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, ClassVar, Final
 from protocols.kernel import Explanation, Message, Node, ghost, request, started, timeout, upon
 from protocols.services.client_updates import AboutUpdate, client_of
 
-from .constants import QUERY
 from .narration import (
     MASTER_RULE,
     why_acknowledge,
@@ -19,6 +18,8 @@ from .narration import (
     why_ask_new_server,
     why_forward,
     why_heartbeat,
+    why_ignore_ack,
+    why_ignore_answer,
     why_ignore_chain,
     why_ignore_client_update,
     why_ignore_second_reply,
@@ -39,13 +40,13 @@ from .narration import (
 if TYPE_CHECKING:
     from . import ChainReplication
 
+QUERY = "query"
 IS_DONE = "is done"  # ends the result of a client's update, but not that of a query
 MASTER: Final = "m"
 SERVERS_MAX: Final = 6
 SERVER_TIMERS: Final = tuple(f"watch_{i}" for i in range(1, SERVERS_MAX + 1))
-SERVER_TIMER_TITLE: Final = (
-    "heartbeat timeout (S{timer[6]})"  # character 6 of “watch 1” is the number
-)
+# Character 6 of “watch 1” is the number.
+SERVER_TIMER_TITLE: Final = "heartbeat timeout (S{timer[6]})"
 
 
 class Update(AboutUpdate, label="Update {entry}", tint="entry", says="Please apply {update}"):
@@ -158,7 +159,7 @@ class Server(Node["ChainReplication"]):
 
     @upon(Update)
     def on_update(self, sender: str, update: Update) -> None:
-        """{self} receives an update from {sender}."""
+        """{self} applies an update and forwards it to its successor; the tail replies instead."""
         entry = update.entry
         is_from_client = sender not in self.protocol.servers
         if is_from_client and not self.is_head():
@@ -195,12 +196,14 @@ class Server(Node["ChainReplication"]):
 
     @upon(Ack)
     def on_ack(self, sender: str, ack: Ack) -> None:
-        """{self} receives a repeated Ack from {sender} and ignores it."""
+        """{self} removes the acknowledged updates from Sent and tells its predecessor."""
         if ack.entry in self.sent:
             self.because(why_acknowledged(self, ack))
             # An Ack clears its update and all earlier ones from Sent.
             self.sent = self.sent[self.sent.index(ack.entry) + 1 :]
             self.acknowledge()
+        else:
+            self.because(why_ignore_ack(self, sender))
 
     @upon(Query)
     def on_query(self, sender: str, query: Query) -> None:
@@ -222,7 +225,7 @@ class Server(Node["ChainReplication"]):
 
     @upon(Chain)
     def on_chain(self, sender: str, chain: Chain) -> None:
-        """{self} learns the new chain from {sender}."""
+        """{self} adopts the new chain and takes over the work of a crashed neighbour."""
         if chain.number <= self.number or self.id not in chain.servers:
             self.because(why_ignore_chain(self, chain))
             return
@@ -297,20 +300,23 @@ class Client(Node["ChainReplication"]):
         self.send_request(why_send_request(self))
 
     def send_request(self, why: Explanation) -> None:
-        message = Query(self.counter) if self.doing == QUERY else Update(self.doing)
+        message = Query(self.counter) if self.is_querying() else Update(self.doing)
         self.send(self.server_to_ask(), message, why)
         self.set_timer("again", self.reply_timeout(), why=why_set_reply_timer(self))
+
+    def is_querying(self) -> bool:
+        return self.doing == QUERY
 
     def server_to_ask(self) -> str:
         """Updates go to the head, and queries to the tail."""
         head, tail = self.chain[0], self.chain[-1]
         if self.mutated("reads-at-head"):
             return head
-        return tail if self.doing == QUERY else head
+        return tail if self.is_querying() else head
 
     @upon(Reply)
     def on_reply(self, sender: str, reply: Reply) -> None:
-        """{self} receives a reply from {sender}."""
+        """{self} learns that its update is done."""
         if reply.entry != self.doing:
             self.because(why_ignore_second_reply(self, reply))
             return
@@ -320,12 +326,14 @@ class Client(Node["ChainReplication"]):
 
     @upon(Answer)
     def on_answer(self, sender: str, answer: Answer) -> None:
-        """{self} ignores an old answer from {sender}."""
-        if self.doing == QUERY and answer.number == self.counter:
+        """{self} learns from the answer to its query which update was the last."""
+        if self.is_querying() and answer.number == self.counter:
             self.because(why_query_is_answered(self, answer))
             if answer.last:
                 self.seen.append(answer.last)
             self.finish_request(answer.last or "nothing yet")
+        else:
+            self.because(why_ignore_answer(self, sender))
 
     def finish_request(self, result: str) -> None:
         self.doing, self.result = "", result
@@ -350,9 +358,3 @@ class Client(Node["ChainReplication"]):
     def reply_timeout(self) -> int:
         """In ticks; the master has removed a crashed server by then."""
         return 2 * self.protocol.patience
-
-    def awaited(self) -> str:
-        """What this client waits for while it has a request."""
-        if self.doing == QUERY:
-            return "the answer to its query"
-        return f"the reply to its update {self.doing.partition('@')[0]}"

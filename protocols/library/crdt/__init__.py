@@ -89,16 +89,14 @@ from protocols.kernel import (
 from protocols.services.verb_agreement import quantity_with_verb
 
 from . import display
-from .constants import G_COUNTER, IN, OR_SET, PN_COUNTER, Entries
+from .constants import G_COUNTER, IN, OR_SET, PN_COUNTER
 from .narration import PAPER
 from .presets import PRESETS
-from .rules import ITEMS, NOTHING, GCounter, ORSet, PNCounter, Replica, Seen, State, larger
+from .rules import ITEMS, NOTHING, Entries, GCounter, ORSet, PNCounter, Replica, Seen, State, larger
 
 APART, ALIKE, EMPTY = "apart", "alike", "empty"
 IDS = "abcde"
 AMOUNTS = (5, 3, 2, 4, 1)  # what A, B, C, … have counted before the run
-
-
 ROLES: dict[str, type[Replica]] = {G_COUNTER: GCounter, PN_COUNTER: PNCounter, OR_SET: ORSet}
 
 

@@ -23,7 +23,7 @@ from protocols.kernel import (
 )
 
 from .constants import IN, OR_SET
-from .narration import _listed, tags
+from .narration import entries_in_words, tags
 from .rules import NOTHING, Replica, State
 
 if TYPE_CHECKING:
@@ -36,7 +36,7 @@ LABEL_MAX_CHARS = 28  # an arrow only counts the entries of a longer state
 @display_of(State).in_words
 def state_in_words(message: State, name_of: Callable[[str], str]) -> str:
     """The entries in words."""
-    return f"My state is: {_listed(dict(message.entries))}"
+    return f"My state is: {entries_in_words(dict(message.entries))}"
 
 
 @display_of(State).drawn_as

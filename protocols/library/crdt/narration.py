@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation
 
-from .constants import IN, OR_SET, OUT, Entries
+from .constants import IN, OR_SET, OUT
 
 if TYPE_CHECKING:
-    from .rules import GCounter, ORSet, PNCounter, Replica
+    from .rules import Entries, GCounter, ORSet, PNCounter, Replica
 
 PAPER = "Shapiro et al. 2011"
 GOSSIP = f"{PAPER}, §2: replicas send their whole states, and messages may be lost"
@@ -34,7 +34,7 @@ def why_merge(me: Replica, sender: str, old_entries: Entries) -> Explanation:
         how, rule = "adds the two values of each entry", ""
     elif me.protocol.data == OR_SET:
         how = "keeps every tag, and a removed tag stays removed"
-    why = f"the merge {how}; the merged state is: {_listed(me.entries)}"
+    why = f"the merge {how}; the merged state is: {entries_in_words(me.entries)}"
     if me.entries == old_entries:
         return Explanation(why, rule, f"{me.title} learns nothing new from {me.name_of(sender)}.")
     return Explanation(why, rule)
@@ -62,7 +62,7 @@ def tags(found: list[str]) -> str:
     return ", ".join(tag.partition(" ")[2] for tag in found)
 
 
-def _listed(entries: Entries) -> str:
+def entries_in_words(entries: Entries) -> str:
     """The entries in words: “A has added 5, B has added 3”, or “milk (tag a1) is removed”."""
     return ", ".join(_entry(key, value) for key, value in sorted(entries.items())) or "empty"
 

@@ -16,7 +16,7 @@ from protocols.kernel import (
     upon,
 )
 
-from .constants import IN, OUT, Entries
+from .constants import IN, OUT
 from .narration import (
     why_add,
     why_decrement,
@@ -30,8 +30,9 @@ from .narration import (
 if TYPE_CHECKING:
     from . import Crdt
 
-ITEMS = ("milk", "eggs", "tea", "jam", "rice")  # or added
+ITEMS = ("milk", "eggs", "tea", "jam", "rice")  # what A, B, C, … have added before the run
 NOTHING = "nothing"
+Entries = dict[str, Any]  # the count of a replica, or IN or OUT for a tag
 Seen = dict[str, int]  # for each replica, how many of its updates have been seen
 
 

@@ -59,7 +59,7 @@ def why_grant_on_request(me: LockService) -> Explanation:
 
 def why_wait_in_queue(me: LockService, client: str, holder: str) -> Explanation:
     why = f"{me.name_of(holder)} still has the lock, so {me.name_of(client)} must wait"
-    return Explanation(why, GRANT)
+    return Explanation(why, GRANT, f"{me.title} receives a lock request from {me.name_of(client)}.")
 
 
 def why_ignore_release(me: LockService, client: str) -> Explanation:

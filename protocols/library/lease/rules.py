@@ -167,7 +167,7 @@ class LockService(Node["Lease"]):
 
     @upon(Acquire)
     def on_acquire(self, sender: str, acquire: Acquire) -> None:
-        """{self} receives a lock request from {sender}."""
+        """{self} grants the next lease unless another client has the lock."""
         if sender not in self.queue:
             self.queue.append(sender)
         if self.holder is None or self.holder == sender:

@@ -35,6 +35,11 @@ def why_done(me: Client, done: Done) -> Explanation:
     return Explanation(narration=f"{me.title} learns that its update {value} is done.")
 
 
+def why_ignore_second_reply(me: Client) -> Explanation:
+    narration = f"{me.title} receives a second reply for the same update and ignores it."
+    return Explanation(narration=narration)
+
+
 def why_ask_other_server(me: Client, silent_server: str) -> Explanation:
     why = f"{me.name_of(silent_server)} did not reply within {me.protocol.patience} ticks"
     return Explanation(why, TAKES_OVER)
@@ -56,6 +61,11 @@ def why_apply(me: Server, update: str, *, applied: bool, takes_over: bool = Fals
 
 def why_copy() -> Explanation:
     return Explanation("both servers must apply the update before the client gets a reply", SAFE)
+
+
+def why_ignore_ack(me: Server, backup: str) -> Explanation:
+    narration = f"{me.title} ignores the Ack: it has stopped waiting for {me.name_of(backup)}."
+    return Explanation(narration=narration)
 
 
 def why_acknowledged(me: Server, backup: str, ack: Ack) -> Explanation:

@@ -16,6 +16,8 @@ from .narration import (
     why_ask_other_server,
     why_copy,
     why_done,
+    why_ignore_ack,
+    why_ignore_second_reply,
     why_reply_without_ack,
     why_set_ack_timer,
     why_set_reply_timer,
@@ -80,12 +82,14 @@ class Client(Node["PrimaryBackup"]):
 
     @upon(Done)
     def on_done(self, sender: str, done: Done) -> None:
-        """{self} receives a second reply for the same update and ignores it."""
+        """{self} learns that its update is done."""
         if done.what == self.doing:
             self.doing, self.result = "", done.what
             self.promised.append(done.what)
             self.because(why_done(self, done))
             self.cancel_timer("answer", why=f"{self.title} has received its reply")
+        else:
+            self.because(why_ignore_second_reply(self))
 
     @timeout("answer", title="reply timeout", countdown=True)
     def on_reply_timeout(self) -> None:
@@ -109,7 +113,7 @@ class Server(Node["PrimaryBackup"]):
 
     @upon(Update)
     def on_update(self, sender: str, update: Update) -> None:
-        """{self} applies an update of {sender}."""
+        """{self} applies an update of {sender}; the primary also copies it to the backup."""
         takes_over = self.duty == BACKUP
         if takes_over:
             self.duty = ALONE
@@ -146,8 +150,9 @@ class Server(Node["PrimaryBackup"]):
 
     @upon(Ack)
     def on_ack(self, sender: str, ack: Ack) -> None:
-        """{self} ignores the Ack: it has stopped waiting for {sender}."""
+        """{self} tells the client that its update is done, because both servers have it."""
         if ack.what not in self.waiting:
+            self.because(why_ignore_ack(self, sender))
             return
         self.waiting.remove(ack.what)
         self.because(why_acknowledged(self, sender, ack))

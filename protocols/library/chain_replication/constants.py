@@ -1,3 +1,0 @@
-"""Chain replication: constants that several of its files use."""
-
-QUERY = "query"
