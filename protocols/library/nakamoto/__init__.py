@@ -91,9 +91,21 @@ from protocols.kernel import (
 )
 
 from . import display
-from .constants import ATTACKER, SHOP
 from .presets import PRESETS
-from .rules import DOUBLE, GENESIS, NONE, SELFISH, STOCKED, Attacker, Block, Follower, Miner, Shop
+from .rules import (
+    ATTACKER,
+    DOUBLE,
+    GENESIS,
+    NONE,
+    SELFISH,
+    SHOP,
+    STOCKED,
+    Attacker,
+    Block,
+    Follower,
+    Miner,
+    Shop,
+)
 
 HARD = 4  # the work in an honest block, where the attacker's have 1
 
@@ -161,15 +173,6 @@ class Nakamoto(Protocol):
     def work(self, chain: Sequence[str]) -> int:
         """The work in a chain: an easy block of the attacker counts 1, an honest block `hard`."""
         return sum(1 if block[0] == ATTACKER else self.hard for block in chain)
-
-    def beats(self, new: Sequence[str], old: Sequence[str]) -> bool:
-        """Whether a node replaces the old chain by the new one."""
-        if self.mutated("counts-blocks"):
-            return len(new) > len(old)
-        ahead = self.work(new) - self.work(old)
-        if self.mutated("equal-will-do") and ahead == 0:
-            return [*new] != [*old]
-        return ahead > 0
 
     def confirmations(self, chain: Sequence[str]) -> int:
         """How many blocks confirm the payment, which is in the first block of an honest chain."""

@@ -27,12 +27,13 @@ from protocols.kernel import (
 )
 from protocols.services.shortened_lists import nodes_with_verb
 
-from .constants import ATTACKER, SHOP
 from .rules import (
+    ATTACKER,
     DELIVERED,
     DOUBLE,
     GENESIS,
     SELFISH,
+    SHOP,
     STOCKED,
     Attacker,
     Block,

@@ -6,8 +6,6 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed, quantity
 
-from .constants import _discarded
-
 if TYPE_CHECKING:
     from .rules import Attacker, Block, Follower, Miner, Shop
 
@@ -22,9 +20,9 @@ HIDE = "Eyal & Sirer 2014, algorithm 1: a selfish miner publishes when another m
 RACE = "Eyal & Sirer 2014, algorithm 1: after a tie, a selfish miner publishes its next block"
 
 
-def why_accept_block(me: Follower, block: Block) -> Explanation:
+def why_accept_block(me: Follower, block: Block, lost: list[str]) -> Explanation:
     narration = f"{me.title} adds block {block.block} to its chain."
-    if lost := _discarded(me.chain, block.blocks):
+    if lost:
         discards = f"discards {'block' if len(lost) == 1 else 'the blocks'} {listed(lost)}"
         narration = f"{me.title} switches to the chain of block {block.block} and {discards}."
     why, has_more_work = _compare_chains(me, block)
@@ -35,10 +33,12 @@ def why_accept_block(me: Follower, block: Block) -> Explanation:
 
 
 def why_keep_chain(me: Follower, block: Block) -> Explanation:
+    narration = f"{me.title} receives block {block.block} and does not change its chain."
     why, has_more_work = _compare_chains(me, block)
     if has_more_work:
-        return Explanation(f"{why}, but with the deliberate bug, {me.title} refuses the block")
-    return Explanation(f"{why}, so {me.title} keeps its own chain", MOST_WORK)
+        why = f"{why}, but with the deliberate bug, {me.title} refuses the block"
+        return Explanation(why, "", narration)
+    return Explanation(f"{why}, so {me.title} keeps its own chain", MOST_WORK, narration)
 
 
 def _compare_chains(me: Follower, block: Block) -> tuple[str, bool]:
@@ -70,8 +70,12 @@ def why_first_secret_block(me: Attacker) -> Explanation:
     return Explanation(why, ATTACK, f"{me.title} starts with the secret block {me.own[0]}.")
 
 
+def why_receive_block(me: Attacker, block: Block) -> Explanation:
+    return Explanation(narration=f"{me.title} receives block {block.block}.")
+
+
 def why_keep_secret(me: Attacker) -> Explanation:
-    if me.protocol.beats(me.own, me.chain):
+    if me.beats(me.own, me.chain):
         why = "the shop has not delivered the goods yet"
     else:
         work = _compared(me.protocol.work(me.own), me.protocol.work(me.chain))

@@ -17,7 +17,6 @@ from protocols.kernel import (
     upon,
 )
 
-from .constants import _discarded
 from .narration import (
     why_accept_block,
     why_deliver_goods,
@@ -29,6 +28,7 @@ from .narration import (
     why_keep_secret_despite,
     why_mine,
     why_publish_block,
+    why_receive_block,
     why_reveal,
     why_take_payment_back,
     why_win_tie,
@@ -37,6 +37,7 @@ from .narration import (
 if TYPE_CHECKING:
     from . import Nakamoto
 
+ATTACKER, SHOP = "x", "shop"
 NONE, DOUBLE, SELFISH = "none", "double-spend", "selfish"
 STOCKED, DELIVERED = "in the shop", "delivered"
 GENESIS = "genesis"  # the first block, which every chain extends
@@ -62,12 +63,21 @@ class Follower(Node["Nakamoto"]):
 
     @upon(Block)
     def on_block(self, sender: str, block: Block) -> None:
-        """{self} receives block {block} and does not change its chain."""
-        if self.protocol.beats(block.blocks, self.chain):
-            self.because(why_accept_block(self, block))
+        """{self} adopts the chain of block {block} if that chain has more work than its own."""
+        if self.beats(block.blocks, self.chain):
+            self.because(why_accept_block(self, block, _discarded(self.chain, block.blocks)))
             self.follow(block.blocks)
         else:
             self.because(why_keep_chain(self, block))
+
+    def beats(self, new: Sequence[str], old: Sequence[str]) -> bool:
+        """Whether a node replaces the old chain by the new one."""
+        if self.mutated("counts-blocks"):
+            return len(new) > len(old)
+        ahead = self.protocol.work(new) - self.protocol.work(old)
+        if self.mutated("equal-will-do") and ahead == 0:
+            return [*new] != [*old]
+        return ahead > 0
 
     def follow(self, chain: Sequence[str]) -> None:
         """Replaces the chain, and records for the properties what the node has discarded."""
@@ -88,7 +98,7 @@ class Shop(Follower):
 
     @upon(Block)
     def on_block(self, sender: str, block: Block) -> None:
-        """{self} receives block {block} and does not change its chain."""
+        """{self} follows the chain with the most work, and delivers after enough confirmations."""
         super().on_block(sender, block)
         self.confirmations = self.protocol.confirmations(self.chain)
         if self.goods == STOCKED and self.confirmations >= self.protocol.enough:
@@ -147,15 +157,17 @@ class Attacker(Miner):
 
     @upon(Block)
     def on_block(self, sender: str, block: Block) -> None:
-        """{self} receives block {block}."""
-        old_length = len(self.chain)
+        """{self} follows the public chain, and decides whether to publish its secret blocks."""
+        old_chain = self.chain
         super().on_block(sender, block)
+        if self.chain == old_chain:
+            self.because(why_receive_block(self, block))
         if self.over:
             return
         if self.protocol.attack == DOUBLE:
             self.because(why_keep_secret_despite(self, block))
             self.try_double_spend()
-        elif len(self.chain) > old_length:
+        elif len(self.chain) > len(old_chain):
             self.answer_public_block()
 
     @timeout("block", title="mining timer")
@@ -179,7 +191,7 @@ class Attacker(Miner):
         """Publishes a chain with more work after the shop has delivered, or gives up."""
         behind = self.protocol.work(self.chain) - self.protocol.work(self.own)
         has_delivered = self.protocol.confirmations(self.chain) >= self.protocol.enough
-        if has_delivered and self.protocol.beats(self.own, self.chain):
+        if has_delivered and self.beats(self.own, self.chain):
             self.over = True
             self.reveal(len(self.own), why_take_payment_back())
         elif behind >= self.protocol.patience:
@@ -204,12 +216,18 @@ class Attacker(Miner):
         self.publish(revealed, why)
         self.because(why)
         self.narrate(f"{self.title} publishes its chain up to block {revealed[-1]}.")
-        if self.protocol.beats(revealed, self.chain):
+        if self.beats(revealed, self.chain):
             self.follow(revealed)
 
     def set_own_chain(self, chain: Sequence[str], published: int) -> None:
         """The other nodes know the first `published` blocks of the chain."""
         self.own, self.shown, self.secret = list(chain), published, _tail(chain[published:])
+
+
+def _discarded(old: list[str], new: Sequence[str]) -> list[str]:
+    """The blocks of the old chain from the first one in which the new chain differs."""
+    pairs = zip(old, new, strict=False)
+    return old[next((i for i, (one, two) in enumerate(pairs) if one != two), len(old)) :]
 
 
 def _tail(chain: Sequence[str]) -> str:
