@@ -14,7 +14,7 @@ from .messages import BUSY, CAPTURED, REFUND, REUSED, SUCCEEDED, Answer, Pay, Re
 from .narration import KEY, MISUSE, why_forge, why_nothing_to_refund
 
 if TYPE_CHECKING:
-    from . import Payments  # noqa: F401 (the base class names it in quotes)
+    from . import Payments
 
 
 class Payer(RepeatingClient["Payments"]):

@@ -66,7 +66,7 @@ from .narration import (
 )
 
 if TYPE_CHECKING:
-    from . import Payments  # noqa: F401 (the base class names it in quotes)
+    from . import Payments
 
 AT = "at "  # in the gateway's records, before the provider that it has turned to
 ENDED = (SUCCEEDED, FAILED)
