@@ -109,6 +109,7 @@ The scenarios with these numbers are reduced models of the bugs, with schedules 
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import lru_cache
 from itertools import chain, combinations, pairwise
 from typing import Any, Final
@@ -140,31 +141,26 @@ from protocols.services.replicated_log import common_prefix
 from protocols.services.verb_agreement import with_verb
 
 from . import display
-from .constants import BROADCAST, NO_ZXID, order, zxid_of
-from .display import newest_leader
+from .connections import Ping, Pong
+from .election import Leading, Vote
 from .narration import PAPER
 from .presets import PRESETS
+from .reads import Client, Read, Refusal, Value
 from .rules import (
     RUNNING,
     Ack,
     AckEpoch,
     AckLeader,
     CEpoch,
-    Client,
     Commit,
     CommitLeader,
-    Leading,
     NewEpoch,
     NewLeader,
-    Ping,
-    Pong,
     Propose,
-    Read,
-    Refusal,
     Server,
-    Value,
-    Vote,
 )
+from .state import BROADCAST
+from .transactions import NO_ZXID, order, zxid_of
 
 # For each start with an election: the current epoch, the history, and how many of its transactions
 # are committed, of Z1, Z2 and Z3.
@@ -294,9 +290,14 @@ class Zab(Protocol):
             return f"The disk write time disk={self.disk} must be at least 4 less than {limit}."
         return None
 
+    def newest_leader(self, servers: Sequence[Server]) -> Server | None:
+        """The established leader of the highest epoch; an older one may not have timed out yet."""
+        leaders = (server for server in servers if server.is_established())
+        return max(leaders, key=lambda server: server.current_epoch, default=None)
+
     @usual_request("submit", "Write a value", "at {node}")
     def write_takers(self, view: View) -> list[Server] | str:
-        leader = newest_leader(view.up(Server))
+        leader = self.newest_leader(view.up(Server))
         return [leader] if leader else "No leader is ready."
 
     @formula(
@@ -364,7 +365,7 @@ class Zab(Protocol):
         up = view.up(Server)
         if len(up) < self.majority:
             return f"Too few servers are up to have a leader: {len(up)} of {self.n}."
-        leader = newest_leader(up)
+        leader = self.newest_leader(up)
         if leader is None:
             return "No leader has synchronised a majority."
         following = (leader.id, leader.current_epoch, BROADCAST)

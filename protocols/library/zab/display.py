@@ -26,20 +26,12 @@ from protocols.kernel import (
 from protocols.services.replicated_log import common_prefix
 from protocols.services.shortened_lists import all_or_named
 
-from .constants import (
-    BROADCAST,
-    FOLLOWER,
-    LEADER,
-    LOOKING,
-    NO_ZXID,
-    SYNCHRONISATION,
-    last_zxid,
-    order,
-    rank,
-    zxid_of,
-)
-from .narration import _transactions, _value, credentials, last
-from .rules import DISCOVERY, AckEpoch, Client, CommitLeader, NewLeader, Read, Server, Value, Vote
+from .election import Vote
+from .narration import credentials, last, transactions_in_words
+from .reads import Client, Read, Value
+from .rules import AckEpoch, CommitLeader, NewLeader, Server
+from .state import BROADCAST, DISCOVERY, FOLLOWER, LEADER, LOOKING, SYNCHRONISATION, rank
+from .transactions import NO_ZXID, describe_value, last_zxid, order, zxid_of
 
 if TYPE_CHECKING:
     from . import Zab
@@ -72,7 +64,7 @@ def new_leader_in_words(message: NewLeader, name_of: Callable[[str], str]) -> st
     after = f" after zxid {message.keep}" if message.keep != NO_ZXID else ""
     orders = [f"delete your history{after}"] if message.truncate else []
     if message.missing:
-        orders.append(f"append {_transactions(message.missing)}")
+        orders.append(f"append {transactions_in_words(message.missing)}")
     return listed([*orders, f"store epoch {message.epoch}"]).capitalize()
 
 
@@ -111,7 +103,7 @@ def value_in_words(message: Value, name_of: Callable[[str], str]) -> str:
 
 @display_of(Value).drawn_as
 def value_drawn_as(message: Value, sending: Sending) -> Arrow:
-    return Arrow(_value(message.transaction), reply=True)
+    return Arrow(describe_value(message.transaction), reply=True)
 
 
 @display_of(Server).shown_as
@@ -169,12 +161,6 @@ def _short(transactions: Sequence[str]) -> str:
     return ", ".join(transactions) if count <= 2 else f"{count} transactions"
 
 
-def newest_leader(servers: Sequence[Server]) -> Server | None:
-    """The established leader with the highest epoch; an older one may not have timed out yet."""
-    leaders = (server for server in servers if server.is_established())
-    return max(leaders, key=lambda server: server.current_epoch, default=None)
-
-
 def _history_cells(server: Server) -> dict[int, Cell]:
     """Reads `ever_committed` instead of `committed`, which a crash resets."""
     known = server.known()
@@ -203,13 +189,14 @@ def _epoch_cells(server: Server) -> dict[str, Cell]:
 def result_of(protocol: Zab, view: View) -> str:
     """Who leads, and what is committed."""
     up = view.up(Server)
-    leader = newest_leader(up)
+    leader = protocol.newest_leader(up)
     leads = f"{leader.title} leads epoch {leader.current_epoch}." if leader else "Nobody leads."
     most = max((server.known()[: server.committed] for server in up), key=len, default=[])
     if not most:
         return f"{leads} No live server has committed a transaction."
     servers = [server for server in up if server.committed == len(most)]
-    return f"{leads} {all_or_named(servers, protocol.n, 'server')} committed {_transactions(most)}."
+    who = all_or_named(servers, protocol.n, "server")
+    return f"{leads} {who} committed {transactions_in_words(most)}."
 
 
 @state_view(

@@ -1,4 +1,4 @@
-"""Zab (ZooKeeper): constants that several of its files use."""
+"""Zab (ZooKeeper): how a transaction is written, and how zxids are compared."""
 
 from __future__ import annotations
 
@@ -7,12 +7,7 @@ from collections.abc import Sequence
 from functools import lru_cache
 from typing import Final
 
-LOOKING, FOLLOWER, LEADER = "looking", "follower", "leader"
-SYNCHRONISATION, BROADCAST = "synchronisation", "broadcast"
-HISTORY, EPOCH = "history", "epoch"  # the two disk writes of synchronisation, and their timers
 NO_ZXID: Final = "0.0"
-Candidate = tuple[int, str, str]
-"""The current epoch, the last zxid and the id of a server."""
 
 
 def zxid_of(transaction: str) -> str:
@@ -36,7 +31,6 @@ def count_up_to(history: Sequence[str], zxid: str) -> int:
     return bisect_right(history, order(zxid), key=lambda transaction: order(zxid_of(transaction)))
 
 
-def rank(candidate: Candidate) -> tuple[int, tuple[int, int], str]:
-    """The candidate with the highest rank wins an election."""
-    epoch, zxid, server = candidate
-    return epoch, order(zxid), server
+def describe_value(transaction: str) -> str:
+    """What the client stores as its answer."""
+    return f"value {transaction[-1]}" if transaction else "no value"
