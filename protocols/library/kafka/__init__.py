@@ -128,17 +128,12 @@ from protocols.services.replicated_log import term_of as epoch_of
 from protocols.services.verb_agreement import with_verb
 
 from . import display
-from .display import _running
-from .narration import _records, isr_is_too_small
-from .presets import PRESETS
-from .rules import (
+from .controller import Controller
+from .messages import (
     BROKERS,
     CONTROLLER,
-    LEADER,
     PRODUCER,
     AlterIsr,
-    Broker,
-    Controller,
     Diverged,
     Fetch,
     Fetched,
@@ -147,11 +142,14 @@ from .rules import (
     Metadata,
     Produce,
     Produced,
-    Producer,
     Refused,
     Register,
     ShuttingDown,
 )
+from .narration import isr_is_too_small, records_in_words
+from .presets import PRESETS
+from .producer import Producer
+from .rules import LEADER, STOPPED, Broker
 
 
 class Kafka(Protocol):
@@ -267,6 +265,9 @@ class Kafka(Protocol):
             return f"Heartbeat interval h={self.h} must be less than {timeouts}."
         return None
 
+    def running_brokers(self, view: View) -> list[Broker]:
+        return [one for one in view.up(Broker) if one.role != STOPPED]
+
     @usual_request("produce", "Send a record", "")
     def producers(self, view: View) -> list[Producer]:
         return list(view.each(Producer))
@@ -319,7 +320,7 @@ class Kafka(Protocol):
     )  # fmt: skip
     def settled(self, view: View) -> str | None:
         """Needs min.insync.replicas running brokers, and one of them in the ISR or the ELR."""
-        controller, up = view.get(CONTROLLER, Controller), _running(view)
+        controller, up = view.get(CONTROLLER, Controller), self.running_brokers(view)
         current = (one for one in up if one.leader_epoch == controller.leader_epoch)
         leader = next((one for one in current if one.role == LEADER), None)
         if leader is None or controller.leader is None:
@@ -332,7 +333,7 @@ class Kafka(Protocol):
         if behind := [one.title for one in up if not one.high_watermark == len(one.log) == end]:
             return f"{with_verb(behind)} not yet committed the log of the leader, {leader.title}."
         if waiting := view.get(PRODUCER, Producer).waiting:
-            return f"Producer has no answer for {_records(waiting)}."
+            return f"Producer has no answer for {records_in_words(waiting)}."
         return None
 
     @witness(

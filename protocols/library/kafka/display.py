@@ -23,25 +23,21 @@ from protocols.kernel import (
 )
 from protocols.services.replicated_log import term_of as epoch_of
 
-from .narration import _records, names
-from .rules import (
+from .controller import Controller
+from .messages import (
     CONTROLLER,
-    FOLLOWER,
-    LEADER,
     PRODUCER,
-    STARTING,
-    STOPPED,
     AlterIsr,
-    Broker,
-    Controller,
     Diverged,
     Fetch,
     Fetched,
     Metadata,
     Produced,
-    Producer,
     Register,
 )
+from .narration import names, records_in_words
+from .producer import Producer
+from .rules import FOLLOWER, LEADER, STARTING, STOPPED, Broker
 
 if TYPE_CHECKING:
     from . import Kafka
@@ -76,14 +72,14 @@ def fetched_in_words(message: Fetched, name_of: Callable[[str], str]) -> str:
     watermark = f"high watermark is offset {message.high_watermark}"
     if not message.records:
         return f"The {watermark}"
-    return f"Append {_records(message.records)}; the {watermark}"
+    return f"Append {records_in_words(message.records)}; the {watermark}"
 
 
 @display_of(Fetched).drawn_as
 def fetched_drawn_as(message: Fetched, sending: Sending) -> Arrow:
     epoch = f"epoch {message.fetch[0]}"
     if message.records:
-        return Arrow(_records(message.records), epoch)
+        return Arrow(records_in_words(message.records), epoch)
     return Arrow(f"high watermark: offset {message.high_watermark}", epoch, reply=True)
 
 
@@ -145,7 +141,7 @@ def producer_shown_as(me: Producer) -> Status:
 def producer_waits_for(me: Producer) -> Waits | None:
     if not me.waiting:
         return None
-    return Waits(f"the confirmation of {_records(me.waiting)}", (me.leader,))
+    return Waits(f"the confirmation of {records_in_words(me.waiting)}", (me.leader,))
 
 
 @display_of(Broker).shown_as
@@ -205,10 +201,6 @@ def _record_cell(record: str, is_final: bool) -> Cell:
     return Cell(record, epoch_of(record), FINAL if is_final else HELD)
 
 
-def _running(view: View) -> list[Broker]:
-    return [one for one in view.up(Broker) if one.role != STOPPED]
-
-
 def _membership(controller: Controller, broker: str) -> str:
     if broker == controller.leader:
         return LEADER
@@ -223,9 +215,11 @@ def result_of(protocol: Kafka, view: View) -> str:
     values = [record[-1] for _, record in view.get(PRODUCER, Producer).confirmed]
     kept = "No record is confirmed."
     if values:
-        kept = f"Kafka has confirmed and kept {_records(values)}."
+        kept = f"Kafka has confirmed and kept {records_in_words(values)}."
     leads = "No live broker leads."
-    if controller.leader and controller.leader in (one.id for one in _running(view)):
+    if controller.leader and controller.leader in (
+        one.id for one in protocol.running_brokers(view)
+    ):
         leads = f"{controller.leader.upper()} leads epoch {controller.leader_epoch}."
     return f"{kept} {leads}"
 

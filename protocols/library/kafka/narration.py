@@ -10,7 +10,10 @@ from protocols.services.shortened_lists import listed_or_counted
 from protocols.services.verb_agreement import with_verb
 
 if TYPE_CHECKING:
-    from .rules import Broker, Controller, Fetch, Fetched, Metadata, Produce, Produced, Producer
+    from .controller import Controller
+    from .messages import Fetch, Fetched, Metadata, Produce, Produced
+    from .producer import Producer
+    from .rules import Broker
 
 SOURCE: Final = "Vanlightly, Kafka replication"
 ACKS_1: Final = f"{SOURCE}, §2.5: with acks=1, the leader confirms a record when it has appended it"
@@ -36,6 +39,14 @@ def why_note_confirmation(me: Producer, leader: str, reply: Produced) -> Explana
     )
 
 
+def why_learn_leader(me: Producer) -> Explanation:
+    return Explanation(narration=f"{me.title} learns that {me.name_of(me.leader)} is the leader.")
+
+
+def why_keep_leader(me: Producer) -> Explanation:
+    return Explanation(narration=f"{me.title} learns of no new leader.")
+
+
 def why_register(me: Broker) -> Explanation:
     return Explanation(f"{me.title} has restarted and is not registered yet", REGISTRATION)
 
@@ -44,13 +55,21 @@ def why_heartbeat(me: Broker) -> str:
     return f"the controller fences {me.title} after {me.protocol.session} ticks without a heartbeat"
 
 
+def why_miss_message(me: Broker) -> Explanation:
+    return Explanation(narration=f"{me.title} has stopped and does not read the message.")
+
+
+def why_ignore_metadata(me: Broker) -> Explanation:
+    return Explanation(narration=f"{me.title} ignores outdated metadata.")
+
+
 def why_adopt(me: Broker, metadata: Metadata) -> Explanation:
     if metadata.leader is None:
         news = "learns that the partition has no leader"
     elif metadata.leader_epoch == me.leader_epoch:
         news = f"learns that the ISR is {names(metadata.isr)}"
     elif metadata.leader == me.id:
-        log = f"{_records(me.log)} in its log" if me.log else "an empty log"
+        log = f"{records_in_words(me.log)} in its log" if me.log else "an empty log"
         news = f"becomes the leader of epoch {metadata.leader_epoch}, with {log}"
     else:
         news = f"follows {me.name_of(metadata.leader)} in epoch {metadata.leader_epoch}"
@@ -63,7 +82,8 @@ def why_truncate_at_watermark(me: Broker) -> Explanation:
         return Explanation()
     bug = f"the deliberate bug makes {me.title} truncate its log when it starts to follow a leader"
     still = f"its high watermark is still offset {me.high_watermark}"
-    return Explanation(bug, narration=f"{me.title} deletes {_records(gone)}, because {still}.")
+    deletes = f"{me.title} deletes {records_in_words(gone)}, because {still}."
+    return Explanation(bug, narration=deletes)
 
 
 def why_follow(me: Broker) -> Explanation:
@@ -90,10 +110,8 @@ def why_ignore_other_epoch(me: Broker, follower: str, fetch: Fetch) -> Explanati
 
 
 def why_diverged(me: Broker, follower: str, fetch: Fetch) -> Explanation:
-    name, epoch = (
-        me.name_of(follower),
-        f" from epoch {fetch.last_epoch}" if fetch.last_epoch else "",
-    )
+    name = me.name_of(follower)
+    epoch = f" from epoch {fetch.last_epoch}" if fetch.last_epoch else ""
     why = f"{name} has a record{epoch} at offset {fetch.offset - 1}, and {me.title} does not"
     return Explanation(why, DIVERGENCE, f"{me.title} finds that the log of {name} diverges.")
 
@@ -101,23 +119,23 @@ def why_diverged(me: Broker, follower: str, fetch: Fetch) -> Explanation:
 def why_note_fetch(me: Broker, follower: str, fetch: Fetch) -> Explanation:
     name = me.name_of(follower)
     if fetch.offset < len(me.log):
-        news = f"learns that {name} lacks {_records(me.log[fetch.offset :])}"
+        news = f"learns that {name} lacks {records_in_words(me.log[fetch.offset :])}"
     elif fetch.offset > me.stored_by(follower):
         news = f"learns that {name} stores the log up to offset {fetch.offset - 1}"
     elif fetch.high_watermark < me.high_watermark:
         news = f"learns that the high watermark of {name} is outdated"
     else:
-        return Explanation()
+        news = f"has nothing new for {name} and lets the fetch wait"
     return Explanation(narration=f"{me.title} {news}.")
 
 
 def why_answer_fetch(me: Broker, follower: str, reply: Fetched) -> Explanation:
-    lacks = _records(reply.records) if reply.records else "the new high watermark"
+    lacks = records_in_words(reply.records) if reply.records else "the new high watermark"
     return Explanation(f"{me.name_of(follower)} has sent a fetch and lacks {lacks}", PULL)
 
 
 def why_commit(me: Broker, end: int) -> Explanation:
-    records = _records(me.log[me.high_watermark : end])
+    records = records_in_words(me.log[me.high_watermark : end])
     why = f"every member of the ISR ({names(me.isr)}) stores {records}"
     return Explanation(why, WATERMARK, f"{me.title} commits {records}, which the whole ISR stores.")
 
@@ -148,17 +166,22 @@ def why_fetch_more(me: Broker) -> Explanation:
     return Explanation(f"{me.title} stores {quantity(len(me.log), 'record')} now", PULL)
 
 
+def why_ignore_reply(me: Broker, sender: str) -> Explanation:
+    return Explanation(narration=f"{me.title} ignores an outdated reply from {me.name_of(sender)}.")
+
+
 def why_store(me: Broker, reply: Fetched) -> Explanation:
     if reply.records:
-        return Explanation(narration=f"{me.title} appends {_records(reply.records)} to its log.")
+        appends = f"{me.title} appends {records_in_words(reply.records)} to its log."
+        return Explanation(narration=appends)
     records = me.log[me.high_watermark : reply.high_watermark]
-    committed = f"{_records(records)} {'is' if len(records) == 1 else 'are'} committed"
+    committed = f"{records_in_words(records)} {'is' if len(records) == 1 else 'are'} committed"
     return Explanation(narration=f"{me.title} learns that {committed}.")
 
 
 def why_truncate(me: Broker, end: int) -> Explanation:
     gone = me.log[end:]
-    does = f"deletes {_records(gone)} from its log" if gone else "keeps its whole log"
+    does = f"deletes {records_in_words(gone)} from its log" if gone else "keeps its whole log"
     if me.mutated("end-without-epoch"):
         why = f"the deliberate bug makes {me.title} use only the offset, {end}, and not the epoch"
         return Explanation(why, narration=f"{me.title} {does}.")
@@ -166,8 +189,31 @@ def why_truncate(me: Broker, end: int) -> Explanation:
     return Explanation(why, DIVERGENCE, f"{me.title} {does}.")
 
 
+def why_note_heartbeat(me: Controller, broker: str) -> Explanation:
+    return Explanation(narration=f"{me.title} receives a heartbeat from {me.name_of(broker)}.")
+
+
+def why_note_repeated_registration(me: Controller, broker: str) -> Explanation:
+    name = me.name_of(broker)
+    return Explanation(narration=f"{me.title} receives a repeated registration from {name}.")
+
+
+def why_note_earlier_shutdown(me: Controller, broker: str) -> Explanation:
+    return Explanation(narration=f"{me.title} learns that {me.name_of(broker)} has shut down.")
+
+
 def why_fence(me: Controller, broker: str) -> str:
     return f"{me.name_of(broker)} has sent no heartbeat before its session timeout and is fenced"
+
+
+def why_reject_proposal(me: Controller, leader: str) -> Explanation:
+    name = me.name_of(leader)
+    return Explanation(narration=f"{me.title} rejects an outdated proposal of {name}.")
+
+
+def why_refuse_move(me: Controller) -> Explanation:
+    why = "only a running follower in the ISR can take over the leadership"
+    return Explanation(why, narration=f"{me.title} leaves the leadership where it is.")
 
 
 def why_publish(me: Controller, cause: str, elected: str | None) -> Explanation:
@@ -194,7 +240,7 @@ def isr_is_too_small(me: Broker) -> str:
     return f"the ISR has {members}, but min.insync.replicas is {me.protocol.min_isr}"
 
 
-def _records(records: Sequence[str]) -> str:
+def records_in_words(records: Sequence[str]) -> str:
     return listed_or_counted(records, "record")
 
 

@@ -1,18 +1,18 @@
-"""Kafka replication: its messages, and the fields and handlers of its roles."""
+"""Kafka replication: a broker, as the leader and as a follower.
+
+The other roles are in controller.py and producer.py, and the messages in messages.py.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from string import ascii_lowercase
-from typing import TYPE_CHECKING, ClassVar, Final
+from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import (
     Explanation,
-    Message,
     Node,
     buffered,
     durable,
-    ghost,
     recovered,
     request,
     started,
@@ -22,6 +22,25 @@ from protocols.kernel import (
 from protocols.services.replicated_log import last_term as last_epoch
 from protocols.services.replicated_log import term_of as epoch_of
 
+from .messages import (
+    BROKERS,
+    CONTROLLER,
+    FIRST_LEADER,
+    NOT_LEADER,
+    PRODUCER,
+    TOO_FEW_REPLICAS,
+    AlterIsr,
+    Diverged,
+    Fetch,
+    Fetched,
+    Heartbeat,
+    Metadata,
+    Produce,
+    Produced,
+    Refused,
+    Register,
+    ShuttingDown,
+)
 from .narration import (
     isr_is_too_small,
     why_adopt,
@@ -29,21 +48,20 @@ from .narration import (
     why_commit,
     why_confirm_at_once,
     why_diverged,
-    why_fence,
     why_fetch_more,
     why_follow,
     why_heartbeat,
+    why_ignore_metadata,
     why_ignore_other_epoch,
+    why_ignore_reply,
     why_lagging,
-    why_note_confirmation,
+    why_miss_message,
     why_note_fetch,
     why_propose,
-    why_publish,
     why_refuse_as_follower,
     why_refuse_small_isr,
     why_register,
     why_repeat_fetch,
-    why_send_record,
     why_store,
     why_truncate,
     why_truncate_at_watermark,
@@ -53,164 +71,12 @@ from .narration import (
 if TYPE_CHECKING:
     from . import Kafka
 
-PRODUCER, CONTROLLER = "p", "c"
-BROKERS: Final = ("b1", "b2", "b3", "b4", "b5")
-FIRST_LEADER: Final = BROKERS[0]
 LEADER, FOLLOWER, STARTING, STOPPED = "leader", "follower", "starting", "stopped"
-NOT_LEADER, TOO_FEW_REPLICAS = "not the leader", "not enough replicas"
-REQUEST_TIMEOUT_SESSIONS: Final = 2  # session timeouts: the producer outwaits a change of the ISR
-
-
-class Produce(Message, label="Produce {value}", says="Append record {value}"):
-    """The producer sends a record to the broker that it believes to be the leader."""
-
-    value: str
-
-
-class Produced(Message):
-    """The leader confirms a record to the producer."""
-
-    offset: int
-    record: str
-
-
-class Refused(
-    Message, label="{value} fails: {error}", says="I cannot confirm {value}: {error}", reply=True
-):
-    """A broker does not confirm a record. If it has appended the record, the record may remain."""
-
-    value: str
-    error: str
-
-
-class Fetch(Message):
-    """A follower asks for records, and thereby tells the leader how far it stores the log."""
-
-    leader_epoch: int
-    broker_epoch: int
-    offset: int
-    last_epoch: int | None  # None only with a deliberate bug: the leader compares no epochs
-    high_watermark: int
-
-
-class Fetched(Message):
-    """The leader answers a fetch with new records and its high watermark."""
-
-    fetch: tuple[int, int, int | None]  # the leader epoch, offset and last epoch of the fetch
-    records: tuple[str, ...]
-    high_watermark: int
-
-
-class Diverged(Message):
-    """The leader tells a follower that their logs differ, and where an epoch ends in its log."""
-
-    fetch: tuple[int, int, int | None]
-    epoch: int
-    end: int
-
-
-class AlterIsr(Message):
-    """The leader asks the controller to change the in-sync replicas."""
-
-    partition_epoch: int
-    isr: tuple[str, ...]
-
-
-class Heartbeat(Message, label="heartbeat or repeated fetch", says="I am running", quiet=True):
-    """A broker tells the controller that it is running, and which metadata it has."""
-
-    broker_epoch: int
-    partition_epoch: int
-
-
-class Register(Message):
-    """A broker tells the controller that it has restarted, and whether it may have lost records."""
-
-    broker_epoch: int
-    clean: bool
-
-
-class ShuttingDown(Message, label="controlled shutdown", says="I am shutting down"):
-    """A broker tells the controller that it stops, so that no session timeout is needed."""
-
-    broker_epoch: int
-
-
-class FindLeader(Message, label="Who leads?", says="Which broker is the leader?"):
-    """The producer asks the controller for the current leader."""
-
-
-class Metadata(Message):
-    """The controller announces the leader and the in-sync replicas."""
-
-    partition_epoch: int
-    leader: str | None
-    leader_epoch: int
-    isr: tuple[str, ...]
-    unfenced: tuple[tuple[str, int], ...]  # each broker with its broker epoch
 
 
 def end_of_epoch(log: Sequence[str], epoch: int) -> int:
     """The number of records from this epoch and earlier ones."""
     return sum(epoch_of(record) <= epoch for record in log)
-
-
-class Producer(Node["Kafka"]):
-    """Sends each record once to the leader, and waits for the confirmation."""
-
-    chips: ClassVar[tuple[str, ...]] = ()
-
-    leader: str = durable(FIRST_LEADER)
-    leader_epoch: int = durable(1)
-    waiting: list[str] = []
-    confirmed: list[tuple[int, str]] = ghost([])  # offset and record
-
-    @request("Send a record", value=tuple(ascii_lowercase))
-    def produce(self, value: str) -> None:
-        """{self} sends record {value}."""
-        self.send(self.leader, Produce(value), why_send_record(self))
-        if not self.waiting:
-            self.await_answer()
-        self.waiting.append(value)
-
-    @upon(Produced)
-    def on_produced(self, sender: str, reply: Produced) -> None:
-        """{self} receives a confirmation from {sender}."""
-        self.because(why_note_confirmation(self, sender, reply))
-        self.confirmed.append((reply.offset, reply.record))
-        self.stop_waiting_for(reply.record[-1])
-
-    @upon(Refused)
-    def on_refused(self, sender: str, reply: Refused) -> None:
-        """{self} learns that {sender} does not confirm record {value}."""
-        self.stop_waiting_for(reply.value)
-        if reply.error == NOT_LEADER and sender == self.leader:
-            self.send(CONTROLLER, FindLeader(), f"{self.name_of(sender)} is not the leader")
-
-    @timeout("request", title="request timeout")
-    def on_request_timeout(self) -> None:
-        """{self} times out and stops waiting for its unconfirmed records."""
-        self.waiting = []
-        self.send(CONTROLLER, FindLeader(), "no answer arrived, so the leader may have changed")
-
-    @upon(Metadata)
-    def on_metadata(self, sender: str, metadata: Metadata) -> None:
-        """{self} learns of no new leader."""
-        if metadata.leader and metadata.leader_epoch > self.leader_epoch:
-            self.leader, self.leader_epoch = metadata.leader, metadata.leader_epoch
-            self.narrate(f"{self.title} learns that {self.name_of(self.leader)} is the leader.")
-
-    def stop_waiting_for(self, value: str) -> None:
-        if value in self.waiting:
-            self.waiting.remove(value)
-        if not self.waiting:
-            self.cancel_timer("request", why="every record has an answer")
-        else:
-            self.await_answer()
-
-    def await_answer(self) -> None:
-        ticks = REQUEST_TIMEOUT_SESSIONS * self.protocol.session
-        self.set_timer("request", ticks, why="the record or its answer may get lost")
 
 
 class Broker(Node["Kafka"]):
@@ -295,13 +161,15 @@ class Broker(Node["Kafka"]):
 
     @upon(Metadata)
     def on_metadata(self, sender: str, metadata: Metadata) -> None:
-        """{self} ignores outdated metadata."""
+        """{self} adopts the leader and the ISR that the controller announces."""
         is_registered = self.role != STARTING or (self.id, self.broker_epoch) in metadata.unfenced
         if self.role == STOPPED:
-            self.narrate(_misses_message(self))
+            self.because(why_miss_message(self))
         elif is_registered and metadata.partition_epoch > self.partition_epoch:
             self.because(why_adopt(self, metadata))
             self.adopt(metadata)
+        else:
+            self.because(why_ignore_metadata(self))
 
     def adopt(self, metadata: Metadata) -> None:
         is_new = (metadata.leader, metadata.leader_epoch) != (self.leader, self.leader_epoch)
@@ -351,7 +219,7 @@ class Broker(Node["Kafka"]):
         """{self} appends record {value} to its log."""
         waits_for_all = self.protocol.acks == "all"
         if self.role == STOPPED:
-            self.narrate(_misses_message(self))
+            self.because(why_miss_message(self))
             return
         if self.role != LEADER:
             self.refuse(produce.value, NOT_LEADER, why_refuse_as_follower(self, produce))
@@ -379,7 +247,7 @@ class Broker(Node["Kafka"]):
 
     @upon(Fetch)
     def on_fetch(self, sender: str, fetch: Fetch) -> None:
-        """{self} has nothing new for {sender} and lets the fetch wait."""
+        """{self} notes how far {sender} stores the log, and sends it the records that it lacks."""
         progress = (fetch.broker_epoch, fetch.offset)
         position = (fetch.leader_epoch, fetch.offset, fetch.last_epoch)
         if self.role != LEADER or fetch.leader_epoch != self.leader_epoch:
@@ -497,10 +365,12 @@ class Broker(Node["Kafka"]):
 
     @upon(Fetched)
     def on_fetched(self, sender: str, reply: Fetched) -> None:
-        """{self} ignores an outdated reply from {sender}."""
+        """{self} appends the fetched records to its log, and fetches again."""
         if sender != self.leader or reply.fetch != self.position():
+            self.because(why_ignore_reply(self, sender))
             return
         if not reply.records and reply.high_watermark <= self.high_watermark:
+            self.because(why_ignore_reply(self, sender))
             return
         self.because(why_store(self, reply))
         self.high_watermark = max(self.high_watermark, reply.high_watermark)
@@ -509,8 +379,9 @@ class Broker(Node["Kafka"]):
 
     @upon(Diverged)
     def on_diverged(self, sender: str, reply: Diverged) -> None:
-        """{self} ignores an outdated reply from {sender}."""
+        """{self} truncates its log where it differs from the log of {sender}."""
         if sender != self.leader or reply.fetch != self.position():
+            self.because(why_ignore_reply(self, sender))
             return
         end = min(reply.end, end_of_epoch(self.log, reply.epoch))
         if self.mutated("end-without-epoch"):
@@ -538,150 +409,3 @@ class Broker(Node["Kafka"]):
         self.clean = False
         self.flush("clean")
         return was_clean
-
-
-class Controller(Node["Kafka"]):
-    """Watches the brokers' heartbeats, stores the ISR and elects the leader."""
-
-    chips: ClassVar[tuple[str, ...]] = ()
-
-    leader: str | None = durable(FIRST_LEADER)
-    leader_epoch: int = durable(1)
-    partition_epoch: int = durable(1)  # grows with every change that is published
-    isr: tuple[str, ...] = durable(())
-    elr: tuple[str, ...] = durable(())
-    broker_epochs: dict[str, int] = durable({})
-    fenced: set[str] = durable(set())
-    last_leader: str = durable(FIRST_LEADER)
-    expected: dict[str, int] = {}  # broker -> the partition epoch at its previous heartbeat
-
-    @started
-    @recovered
-    def on_start(self) -> None:
-        """{self} waits for the heartbeats of the brokers."""
-        for broker in self.unfenced():
-            self.set_session_timer(broker)
-
-    @upon(Heartbeat)
-    def on_heartbeat(self, sender: str, heartbeat: Heartbeat) -> None:
-        """{self} receives a heartbeat from {sender}."""
-        if heartbeat.broker_epoch == self.broker_epochs[sender]:
-            self.renew_session(sender, heartbeat.partition_epoch)
-
-    @upon(Register)
-    def on_register(self, sender: str, register: Register) -> None:
-        """{self} receives a repeated registration from {sender}."""
-        if register.broker_epoch > self.broker_epochs[sender]:
-            self.broker_epochs[sender] = register.broker_epoch
-            self.fence(sender)
-            if not register.clean:
-                self.elr = tuple(one for one in self.elr if one != sender)
-        if register.broker_epoch == self.broker_epochs[sender]:
-            self.renew_session(sender, known_epoch=0)
-
-    @upon(ShuttingDown)
-    def on_shutting_down(self, sender: str, notice: ShuttingDown) -> None:
-        """{self} learns that {sender} has shut down."""
-        if notice.broker_epoch == self.broker_epochs[sender]:
-            why = f"{self.name_of(sender)} has shut down"
-            self.cancel_timer(f"session_{sender}", why=why)
-            self.fence(sender)
-            self.publish(why)
-
-    def renew_session(self, broker: str, known_epoch: int) -> None:
-        self.set_session_timer(broker)
-        if broker in self.fenced:
-            self.fenced.remove(broker)
-            self.publish(f"{self.name_of(broker)} is running again")
-        elif known_epoch < self.expected.get(broker, 1):  # newer metadata may be on its way
-            self.send(broker, self.metadata(), f"{self.name_of(broker)} has outdated metadata")
-        self.expected[broker] = self.partition_epoch
-
-    def set_session_timer(self, broker: str) -> None:
-        why = f"{self.name_of(broker)} is fenced if its heartbeats stop"
-        self.set_timer(f"session_{broker}", self.protocol.session, why=why)
-
-    @timeout(*(f"session_{broker}" for broker in BROKERS), title="session timeout", countdown=True)
-    def on_session_timeout(self, timer: str) -> None:
-        """{self} fences a broker."""
-        broker = timer.removeprefix("session_")
-        self.fence(broker)
-        self.publish(why_fence(self, broker))
-
-    def fence(self, broker: str) -> None:
-        self.fenced.add(broker)
-        if broker == self.leader:
-            self.leader = None
-        rest = tuple(one for one in self.isr if one != broker)
-        if self.mutated("last-replica-stays"):
-            rest = rest or self.isr
-        self.change_isr(rest)
-
-    def change_isr(self, isr: tuple[str, ...]) -> None:
-        """Nothing is committed while the ISR is too small, so those who leave it stay eligible."""
-        is_too_small = len(isr) < self.protocol.min_isr
-        self.elr = tuple(sorted({*self.elr, *self.isr} - {*isr})) if is_too_small else ()
-        if self.mutated("last-replica-stays"):
-            self.elr = ()
-        self.isr = isr
-
-    @upon(AlterIsr)
-    def on_alter_isr(self, sender: str, proposal: AlterIsr) -> None:
-        """{self} rejects an outdated proposal of {sender}."""
-        if proposal.partition_epoch == self.partition_epoch:
-            self.change_isr(proposal.isr)
-            self.publish(f"the leader, {self.name_of(sender)}, has proposed this ISR")
-        else:
-            self.send(sender, self.metadata(), "the proposal is based on outdated metadata")
-
-    @request("Move the leadership", to=lambda me: me.protocol.brokers)
-    def move(self, to: str) -> None:
-        """{self} leaves the leadership where it is."""
-        if to == self.leader or to not in self.isr or to in self.fenced:
-            self.because("only a running follower in the ISR can take over the leadership")
-            return
-        self.leader = None
-        self.publish(f"an operator moves the leadership to {self.name_of(to)}", preferred=to)
-
-    def publish(self, cause: str, preferred: str | None = None) -> None:
-        """Ends every change: elects a leader if there is none, and tells the brokers."""
-        elected = None if self.leader else preferred or self.candidate()
-        why = why_publish(self, cause, elected)
-        if elected:
-            self.elect(elected)
-        self.partition_epoch += 1
-        self.because(why)
-        self.send(self.unfenced(), self.metadata(), why)
-        if elected:
-            self.send(PRODUCER, self.metadata(), why)
-
-    def candidate(self) -> str | None:
-        allowed = self.eligible() + (self.protocol.brokers if self.protocol.unclean else ())
-        return next((one for one in allowed if one not in self.fenced), None)
-
-    def eligible(self) -> tuple[str, ...]:
-        return self.isr + self.elr or (self.last_leader,)
-
-    def elect(self, broker: str) -> None:
-        if broker in self.elr:
-            self.change_isr((broker,))
-        elif broker not in self.isr:  # from now on, only the new leader's log counts
-            self.isr, self.elr = (broker,), ()
-        self.leader = self.last_leader = broker
-        self.leader_epoch += 1
-
-    @upon(FindLeader)
-    def on_find_leader(self, sender: str, ask: FindLeader) -> None:
-        """{self} tells {sender} which broker leads."""
-        self.send(sender, self.metadata(), "the producer has asked for the leader")
-
-    def unfenced(self) -> list[str]:
-        return [one for one in self.protocol.brokers if one not in self.fenced]
-
-    def metadata(self) -> Metadata:
-        unfenced = tuple((one, self.broker_epochs[one]) for one in self.unfenced())
-        return Metadata(self.partition_epoch, self.leader, self.leader_epoch, self.isr, unfenced)
-
-
-def _misses_message(me: Broker) -> str:
-    return f"{me.title} has stopped and does not read the message."

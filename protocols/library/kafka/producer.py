@@ -1,0 +1,85 @@
+"""Kafka replication: the producer, which sends records to the leader."""
+
+from __future__ import annotations
+
+from string import ascii_lowercase
+from typing import TYPE_CHECKING, ClassVar, Final
+
+from protocols.kernel import Node, durable, ghost, request, timeout, upon
+
+from .messages import (
+    CONTROLLER,
+    FIRST_LEADER,
+    NOT_LEADER,
+    FindLeader,
+    Metadata,
+    Produce,
+    Produced,
+    Refused,
+)
+from .narration import why_keep_leader, why_learn_leader, why_note_confirmation, why_send_record
+
+if TYPE_CHECKING:
+    from . import Kafka
+
+REQUEST_TIMEOUT_SESSIONS: Final = 2  # session timeouts: the producer outwaits a change of the ISR
+
+
+class Producer(Node["Kafka"]):
+    """Sends each record once to the leader, and waits for the confirmation."""
+
+    chips: ClassVar[tuple[str, ...]] = ()
+
+    leader: str = durable(FIRST_LEADER)
+    leader_epoch: int = durable(1)
+    waiting: list[str] = []
+    confirmed: list[tuple[int, str]] = ghost([])  # offset and record
+
+    @request("Send a record", value=tuple(ascii_lowercase))
+    def produce(self, value: str) -> None:
+        """{self} sends record {value}."""
+        self.send(self.leader, Produce(value), why_send_record(self))
+        if not self.waiting:
+            self.await_answer()
+        self.waiting.append(value)
+
+    @upon(Produced)
+    def on_produced(self, sender: str, reply: Produced) -> None:
+        """{self} learns that {sender} has confirmed a record."""
+        self.because(why_note_confirmation(self, sender, reply))
+        self.confirmed.append((reply.offset, reply.record))
+        self.stop_waiting_for(reply.record[-1])
+
+    @upon(Refused)
+    def on_refused(self, sender: str, reply: Refused) -> None:
+        """{self} learns that {sender} does not confirm record {value}."""
+        self.stop_waiting_for(reply.value)
+        if reply.error == NOT_LEADER and sender == self.leader:
+            self.send(CONTROLLER, FindLeader(), f"{self.name_of(sender)} is not the leader")
+
+    @timeout("request", title="request timeout")
+    def on_request_timeout(self) -> None:
+        """{self} times out and stops waiting for its unconfirmed records."""
+        self.waiting = []
+        self.send(CONTROLLER, FindLeader(), "no answer arrived, so the leader may have changed")
+
+    @upon(Metadata)
+    def on_metadata(self, sender: str, metadata: Metadata) -> None:
+        """{self} learns which broker is the new leader."""
+        if metadata.leader and metadata.leader_epoch > self.leader_epoch:
+            self.leader, self.leader_epoch = metadata.leader, metadata.leader_epoch
+            self.because(why_learn_leader(self))
+        else:
+            self.because(why_keep_leader(self))
+
+    def stop_waiting_for(self, value: str) -> None:
+        if value in self.waiting:
+            self.waiting.remove(value)
+        if not self.waiting:
+            self.cancel_timer("request", why="every record has an answer")
+        else:
+            self.await_answer()
+
+    def await_answer(self) -> None:
+        ticks = REQUEST_TIMEOUT_SESSIONS * self.protocol.session
+        self.set_timer("request", ticks, why="the record or its answer may get lost")
