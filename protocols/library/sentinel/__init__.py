@@ -106,15 +106,13 @@ from protocols.services import quorums
 from protocols.services.verb_agreement import with_verb
 
 from . import display
-from .display import _own, current_master, lost_in_words, lost_writes, running_masters
-from .narration import writes_in_words
-from .presets import PRESETS
-from .rules import (
+from .client import Client
+from .masters import current_master, lost_writes, running_masters, unshared_writes
+from .messages import (
     ALL_SERVERS,
     MACHINES_MAX,
     PING_TICKS,
     AskVote,
-    Client,
     Copy,
     DownReply,
     Follow,
@@ -131,12 +129,14 @@ from .rules import (
     Promote,
     Promoted,
     Refused,
-    Sentinel,
-    Server,
     Vote,
     WhoIsMaster,
     Write,
 )
+from .narration import lost_in_words, writes_in_words
+from .presets import PRESETS
+from .rules import Sentinel
+from .server import Server
 
 USUAL_PRIORITY: Final = 100
 
@@ -345,7 +345,7 @@ class RedisSentinel(Protocol):
         """Whichever master remains, the writes of the other one are lost."""
         only = [
             f"only {one.title} has {writes_in_words(own)}"
-            for one, own in _own(running_masters(view))
+            for one, own in unshared_writes(running_masters(view))
         ]
         return f"Of the masters, {listed(only)}." if len(only) > 1 else None
 

@@ -25,18 +25,12 @@ from protocols.kernel import (
     quantity,
     state_view,
 )
-from protocols.services.shortened_lists import LISTED_VALUES_MAX, listed_or_counted
-from protocols.services.verb_agreement import quantity_or_no, quantity_with_verb
+from protocols.services.shortened_lists import listed_or_counted
+from protocols.services.verb_agreement import quantity_or_no
 
-from .constants import value_of
-from .narration import writes_in_words
-from .rules import (
-    CANDIDATE,
-    PROMOTING,
-    SELECTING,
-    VOTED,
-    WATCHING,
-    Client,
+from .client import Client
+from .masters import lost_writes, running_masters, unshared_writes
+from .messages import (
     Copy,
     DownReply,
     Follow,
@@ -47,18 +41,16 @@ from .rules import (
     Ok,
     Pong,
     Promoted,
-    Sentinel,
-    Server,
     Vote,
+    master_of,
+    value_of,
 )
+from .narration import lost_in_words, writes_in_words
+from .rules import CANDIDATE, PROMOTING, SELECTING, VOTED, WATCHING, Sentinel
+from .server import Server
 
 if TYPE_CHECKING:
     from . import RedisSentinel
-
-
-def master_of(write: str) -> str:
-    """The id of the master that accepted the write."""
-    return write.partition("@")[2].partition(".")[0]
 
 
 def master_label(master: str) -> str:
@@ -83,9 +75,8 @@ def ok_in_words(message: Ok, name_of: Callable[[str], str]) -> str:
 
 @display_of(Ok).drawn_as
 def ok_drawn_as(message: Ok, sending: Sending) -> Arrow:
-    return Arrow(
-        f"OK {value_of(message.write)}", master_label(master_of(message.write)), reply=True
-    )
+    colour = master_label(master_of(message.write))
+    return Arrow(f"OK {value_of(message.write)}", colour, reply=True)
 
 
 @display_of(Copy).in_words
@@ -95,9 +86,8 @@ def copy_in_words(message: Copy, name_of: Callable[[str], str]) -> str:
 
 @display_of(Copy).drawn_as
 def copy_drawn_as(message: Copy, sending: Sending) -> Arrow:
-    return Arrow(
-        f"Copy {writes_in_words(message.writes)}", master_label(master_of(message.writes[-1]))
-    )
+    colour = master_label(master_of(message.writes[-1]))
+    return Arrow(f"Copy {writes_in_words(message.writes)}", colour)
 
 
 @display_of(FullCopy).in_words
@@ -182,12 +172,12 @@ def server_shown_as(me: Server) -> Status:
 def sentinel_waits_for(me: Sentinel) -> Waits | None:
     """For Sentinels that share its suspicion, for votes, or for offsets."""
     if me.phase == CANDIDATE:
-        return me._waits(me.votes, me.protocol.votes_needed, "votes")
+        return _waits(me, me.votes, me.protocol.votes_needed, "votes")
     if me.phase == SELECTING:
         silent = tuple(one for one in me.replicas if one not in me.offsets)
         return Waits("a replica that it can promote", silent)
     if me.phase == WATCHING and 0 < len(me.suspecting) < me.protocol.quorum:
-        return me._waits(me.suspecting, me.protocol.quorum, "suspecting Sentinels")
+        return _waits(me, me.suspecting, me.protocol.quorum, "suspecting Sentinels")
     return None
 
 
@@ -223,11 +213,18 @@ def client_shown_as(me: Client) -> Status:
     return Status("writing" if me.unanswered else "idle", master, colour=master)
 
 
+def _waits(me: Sentinel, have: set[str], needed: int, noun: str) -> Waits:
+    others = tuple(one for one in me.peers if one not in have)
+    return Waits(f"{needed - len(have)} more of {needed} {noun}", others)
+
+
 def result_of(protocol: RedisSentinel, view: View) -> str:
     """Who is master, and what has become of the writes."""
     masters, lost = running_masters(view), lost_writes(view)
     if len(masters) > 1:
-        only = [f"only {one.title} has {writes_in_words(own)}" for one, own in _own(masters)]
+        only = [
+            f"only {one.title} has {writes_in_words(own)}" for one, own in unshared_writes(masters)
+        ]
         names = listed(one.title for one in masters)
         return f"{names} are masters{': ' if only else ''}{', '.join(only[:2])}."
     said = "No master is running."
@@ -288,47 +285,6 @@ def support(protocol: RedisSentinel, view: Scene) -> Tally | None:
         if one.suspecting or one.votes
     }
     return Tally(rows) if rows else None
-
-
-def current_master(view: View) -> Server:
-    """The master of the configuration with the highest epoch."""
-    return view.get(max(view.each(Sentinel), key=lambda one: one.master_epoch).master, Server)
-
-
-def running_masters(view: View) -> list[Server]:
-    return [one for one in view.up(Server) if one.is_master]
-
-
-def _own(masters: list[Server]) -> list[tuple[Server, list[str]]]:
-    """Each master that has writes which no other master has, with these writes."""
-    found = []
-    for one in masters:
-        elsewhere = {write for other in masters if other is not one for write in other.data}
-        if own := [write for write in one.data if write not in elsewhere]:
-            found.append((one, own))
-    return found
-
-
-def lost_writes(view: View) -> dict[str, int]:
-    """Confirmed writes with their offsets. A crashed server counts only while it is the master.
-
-    Without persistence its data is gone, but a running replica may still receive its last Copy.
-    """
-    master, running = current_master(view), list(view.up(Server))
-    stored = {write for one in running for write in one.data}
-    if running or master.protocol.persistence:
-        stored.update(master.data)
-    confirmed = (pair for one in view.each(Client) for pair in one.confirmed.items())
-    lost = ((write, offset) for write, offset in confirmed if write not in stored)
-    return dict(sorted(lost, key=lambda pair: pair[1]))
-
-
-def lost_in_words(lost: dict[str, int]) -> str:
-    """“2 confirmed writes are lost by design: b and c.”"""
-    said = f"{quantity_with_verb(len(lost), 'confirmed write', 'is', 'are')} lost by design"
-    return (
-        f"{said}." if len(lost) > LISTED_VALUES_MAX else f"{said}: {listed(map(value_of, lost))}."
-    )
 
 
 def _cell(write: str, state: CellState) -> Cell:

@@ -5,21 +5,26 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Explanation, quantity
-from protocols.services.shortened_lists import listed_or_counted
+from protocols.kernel import Explanation, listed, quantity
+from protocols.services.shortened_lists import LISTED_VALUES_MAX, listed_or_counted
 from protocols.services.verb_agreement import quantity_with_verb
 
-from .constants import value_of
+from .messages import (
+    AskVote,
+    Copy,
+    FullCopy,
+    Hello,
+    IsDown,
+    Offset,
+    Promoted,
+    Vote,
+    Write,
+    value_of,
+)
 
 if TYPE_CHECKING:
-    from .rules import AskVote, Copy, FullCopy, Hello, IsDown, Offset, Sentinel, Server, Write
-
-
-def writes_in_words(writes: Iterable[str]) -> str:
-    """“write a”, “writes a and b”, “11 writes” or “no write”."""
-    values = [value_of(one) for one in writes]
-    return listed_or_counted(values, "write") if values else "no write"
-
+    from .rules import Sentinel
+    from .server import Server
 
 ASYNCHRONOUS: Final = "Redis replication: the master does not wait for its replicas"
 MIN_REPLICAS: Final = "Redis replication: a master may refuse writes while it has too few replicas"
@@ -84,7 +89,25 @@ def why_report(me: Server) -> str:
     return f"{me.name_of(me.master)} is its master and must know which writes {me.title} has"
 
 
-def why_ignore_other_master(me: Server, sender: str) -> str:
+def why_ignore_copy(me: Server, sender: str) -> Explanation:
+    return Explanation(_not_its_master(me, sender), narration=_receives_writes(me, sender))
+
+
+def why_ignore_gap(me: Server, sender: str) -> Explanation:
+    why = f"these writes do not directly follow the last write of {me.title}"
+    return Explanation(why, narration=_receives_writes(me, sender))
+
+
+def why_ignore_full_copy(me: Server, sender: str) -> Explanation:
+    said = f"{me.title} receives all data of {me.name_of(sender)}."
+    return Explanation(_not_its_master(me, sender), narration=said)
+
+
+def _receives_writes(me: Server, sender: str) -> str:
+    return f"{me.title} receives writes from {me.name_of(sender)}."
+
+
+def _not_its_master(me: Server, sender: str) -> str:
     return f"{me.title} ignores the writes, because it is no replica of {me.name_of(sender)}"
 
 
@@ -101,6 +124,10 @@ def why_replace_data(me: Server, copy: FullCopy) -> Explanation:
 
 def why_set_down_timer(me: Sentinel) -> str:
     return f"{me.title} suspects {me.name_of(me.master)} unless a Pong arrives in time"
+
+
+def why_note_pong(me: Sentinel, server: str) -> Explanation:
+    return Explanation(narration=f"{me.title} receives a Pong from {me.name_of(server)}.")
 
 
 def why_ignore_pong(me: Sentinel) -> Explanation:
@@ -155,6 +182,11 @@ def why_grant_vote(me: Sentinel, candidate: str, ask: AskVote) -> Explanation:
     return Explanation(f"{me.title} has not voted in epoch {ask.epoch} yet", ONE_VOTE, said)
 
 
+def why_note_vote(me: Sentinel, voter: str, vote: Vote) -> Explanation:
+    answer = f"the answer of {me.name_of(voter)} for epoch {vote.epoch}"
+    return Explanation(narration=f"{me.title} receives {answer}.")
+
+
 def why_elected(me: Sentinel) -> Explanation:
     why = f"{me.title} has {quantity(len(me.votes), 'vote')} and needs {me.protocol.votes_needed}"
     return Explanation(
@@ -175,10 +207,14 @@ def why_promote(me: Sentinel, best: str) -> Explanation:
     return Explanation("; ".join(known), SELECTION, f"{me.title} selects {me.name_of(best)}.")
 
 
+def why_ignore_promotion(me: Sentinel, server: str, promoted: Promoted) -> Explanation:
+    why = f"{me.title} has given up the failover of epoch {promoted.epoch}"
+    said = f"{me.title} learns that {me.name_of(server)} is now a master."
+    return Explanation(why, narration=said)
+
+
 def why_announce(me: Sentinel) -> Explanation:
-    master = me.name_of(me.master)
-    said = f"{me.title} announces {master} as the master of epoch {me.master_epoch}."
-    return Explanation(f"{master} has confirmed its promotion", HIGHER_EPOCH, said)
+    return Explanation(f"{me.name_of(me.master)} has confirmed its promotion", HIGHER_EPOCH)
 
 
 def why_publish_hello(me: Sentinel) -> Explanation:
@@ -198,6 +234,11 @@ def why_adopt(me: Sentinel, hello: Hello) -> Explanation:
     )
 
 
+def why_keep_configuration(me: Sentinel, sender: str) -> Explanation:
+    said = f"{me.title} compares the configuration from {me.name_of(sender)} with its own."
+    return Explanation(narration=said)
+
+
 def why_wait_before_correction(me: Sentinel, server: str) -> str:
     return (
         f"{me.name_of(server)} does not follow {me.name_of(me.master)}, but a Hello may still show "
@@ -205,7 +246,26 @@ def why_wait_before_correction(me: Sentinel, server: str) -> str:
     )
 
 
+def why_not_correct(me: Sentinel) -> Explanation:
+    why = f"{me.title} corrects no server while the master may be replaced"
+    return Explanation(why, narration=f"{me.title} has waited in vain for a newer configuration.")
+
+
 def why_correct(me: Sentinel, server: str) -> Explanation:
     name, master = me.name_of(server), me.name_of(me.master)
     why = f"{name} did not follow {master}, and no newer configuration has arrived since"
     return Explanation(why, IMPOSED, f"{me.title} makes {name} a replica of {master}.")
+
+
+def writes_in_words(writes: Iterable[str]) -> str:
+    """“write a”, “writes a and b”, “11 writes” or “no write”."""
+    values = [value_of(one) for one in writes]
+    return listed_or_counted(values, "write") if values else "no write"
+
+
+def lost_in_words(lost: dict[str, int]) -> str:
+    """“2 confirmed writes are lost by design: b and c.”"""
+    said = f"{quantity_with_verb(len(lost), 'confirmed write', 'is', 'are')} lost by design"
+    if len(lost) > LISTED_VALUES_MAX:
+        return f"{said}."
+    return f"{said}: {listed(map(value_of, lost))}."

@@ -1,0 +1,42 @@
+"""Redis Sentinel: which servers are masters, and which writes they have or have lost."""
+
+from __future__ import annotations
+
+from protocols.kernel import View
+
+from .client import Client
+from .rules import Sentinel
+from .server import Server
+
+
+def current_master(view: View) -> Server:
+    """The master of the configuration with the highest epoch."""
+    return view.get(max(view.each(Sentinel), key=lambda one: one.master_epoch).master, Server)
+
+
+def running_masters(view: View) -> list[Server]:
+    return [one for one in view.up(Server) if one.is_master]
+
+
+def unshared_writes(masters: list[Server]) -> list[tuple[Server, list[str]]]:
+    """Each master that has writes which no other master has, with these writes."""
+    found = []
+    for one in masters:
+        elsewhere = {write for other in masters if other is not one for write in other.data}
+        if own := [write for write in one.data if write not in elsewhere]:
+            found.append((one, own))
+    return found
+
+
+def lost_writes(view: View) -> dict[str, int]:
+    """Confirmed writes with their offsets. A crashed server counts only while it is the master.
+
+    Without persistence its data is gone, but a running replica may still receive its last Copy.
+    """
+    master, running = current_master(view), list(view.up(Server))
+    stored = {write for one in running for write in one.data}
+    if running or master.protocol.persistence:
+        stored.update(master.data)
+    confirmed = (pair for one in view.each(Client) for pair in one.confirmed.items())
+    lost = ((write, offset) for write, offset in confirmed if write not in stored)
+    return dict(sorted(lost, key=lambda pair: pair[1]))
