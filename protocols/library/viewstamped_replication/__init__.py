@@ -125,13 +125,9 @@ from protocols.services.replicated_log import common_prefix
 from protocols.services.verb_agreement import with_verb
 
 from . import display
-from .constants import EXECUTED, NORMAL, RECOVERING
-from .display import latest_primary
-from .narration import PAPER, _operation
-from .presets import PRESETS
-from .rules import (
-    INITIAL_STATES,
-    Client,
+from .client import Client
+from .display import EXECUTED
+from .messages import (
     Commit,
     DoViewChange,
     GetState,
@@ -140,12 +136,15 @@ from .rules import (
     PrepareOk,
     Recovery,
     RecoveryResponse,
-    Replica,
     Reply,
     Request,
     StartView,
     StartViewChange,
 )
+from .narration import PAPER, operation_of
+from .presets import PRESETS
+from .rules import Replica
+from .states import INITIAL_STATES, NORMAL, RECOVERING
 
 
 class ViewstampedReplication(Protocol):
@@ -273,6 +272,11 @@ class ViewstampedReplication(Protocol):
             return None
         return f"Heartbeat interval h={self.h} must be less than view timeout t={self.t}."
 
+    def latest_primary(self, replicas: Sequence[Replica]) -> Replica | None:
+        """The primary of the highest view; an older one may not know yet that it is replaced."""
+        primaries = (one for one in replicas if one.is_primary())
+        return max(primaries, key=lambda one: one.view, default=None)
+
     @usual_request("submit", "Send a request", "from {node}")
     def requesters(self, view: View) -> list[Client]:
         return list(view.each(Client))
@@ -315,7 +319,7 @@ class ViewstampedReplication(Protocol):
     def settled(self, view: View) -> str | None:
         """Names the first thing that is missing: a majority, a primary, a backup or a reply."""
         up = view.up(Replica)
-        primary = latest_primary(up)
+        primary = self.latest_primary(up)
         recovering = [one.title for one in up if one.status == RECOVERING]
         if recovering:
             return f"{with_verb(recovering)} not recovered."
@@ -327,7 +331,7 @@ class ViewstampedReplication(Protocol):
         if waiting := [one.title for one in view.up(Client) if one.pending]:
             return f"{with_verb(waiting)} no reply."
         if behind := [one.title for one in up if one.commit < len(primary.log)]:
-            return f"{with_verb(behind)} not executed {_operation(primary.log[-1])}."
+            return f"{with_verb(behind)} not executed {operation_of(primary.log[-1])}."
         return None
 
     @witness(
@@ -355,7 +359,7 @@ def _different_operations(replicas: Sequence[Replica]) -> str | None:
             if done == first.executed[: len(done)]:
                 continue
             at = common_prefix(done, first.executed)
-            one, two = _operation(first.executed[at]), _operation(done[at])
+            one, two = operation_of(first.executed[at]), operation_of(done[at])
             but = "and later" if other.id == first.id else f"but {other.title} executed"
             said = f"At op-number {at + 1}, {first.title} executed {one}, {but} {two}."
             cells = {(EXECUTED, at + 1): f"was {one}", (other.id, at + 1): f"executed {two}"}
@@ -403,6 +407,6 @@ def _repeated_request(replicas: Sequence[Replica]) -> str | None:
             entry = next(entry for entry in done if done.count(entry) > 1)
             places = [at for at, other in enumerate(done, 1) if other == entry]
             cells = {(one.id, at): f"executed {value_of(entry)} as op {at}" for at in places}
-            said = f"{one.title} has executed one request, {_operation(entry)}, twice."
+            said = f"{one.title} has executed one request, {operation_of(entry)}, twice."
             return Violation(said, f"{one.id}.executed", cells=cells)
     return None

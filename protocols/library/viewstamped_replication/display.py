@@ -27,10 +27,8 @@ from protocols.kernel import (
 from protocols.services.client_updates import value_of
 from protocols.services.shortened_lists import all_or_named
 
-from .constants import EXECUTED, NORMAL, RECOVERING, TRANSFERRING, VIEW_CHANGE
-from .narration import _operation, operations
-from .rules import (
-    Client,
+from .client import Client
+from .messages import (
     Commit,
     DoViewChange,
     GetState,
@@ -39,55 +37,58 @@ from .rules import (
     PrepareOk,
     Recovery,
     RecoveryResponse,
-    Replica,
     Reply,
     Request,
     StartView,
     StartViewChange,
 )
+from .narration import operation_of, operations
+from .rules import Replica
+from .states import NORMAL, RECOVERING, TRANSFERRING, VIEW_CHANGE
 
 if TYPE_CHECKING:
     from . import ViewstampedReplication
 
+EXECUTED: Final = "Executed"  # the row of the state view with everything that was ever executed
 LABELLED_OPERATIONS_MAX: Final = 3  # an arrow's label counts the operations of a longer log
 
 
 @display_of(Request).in_words
 def request_in_words(message: Request, name_of: Callable[[str], str]) -> str:
-    return f"Execute {_operation(message.entry)}"
+    return f"Execute {operation_of(message.entry)}"
 
 
 @display_of(Request).drawn_as
 def request_drawn_as(message: Request, sending: Sending) -> Arrow:
-    return Arrow(f"Request {value_of(message.entry)}", _operation(message.entry))
+    return Arrow(f"Request {value_of(message.entry)}", operation_of(message.entry))
 
 
 @display_of(Prepare).in_words
 def prepare_in_words(message: Prepare, name_of: Callable[[str], str]) -> str:
-    return f"In view {message.view}, {_operation(message.entry)} has op-number {message.number}"
+    return f"In view {message.view}, {operation_of(message.entry)} has op-number {message.number}"
 
 
 @display_of(Prepare).drawn_as
 def prepare_drawn_as(message: Prepare, sending: Sending) -> Arrow:
     label = f"Prepare {value_of(message.entry)}: op {message.number}, view {message.view}"
-    return Arrow(label, _operation(message.entry))
+    return Arrow(label, operation_of(message.entry))
 
 
 @display_of(PrepareOk).drawn_as
 def prepare_ok_drawn_as(message: PrepareOk, sending: Sending) -> Arrow:
     asked = sending.cause
-    colour = _operation(asked.entry) if isinstance(asked, Prepare) else ""
+    colour = operation_of(asked.entry) if isinstance(asked, Prepare) else ""
     return Arrow(f"PrepareOk: op {message.number}", colour, reply=True)
 
 
 @display_of(Reply).in_words
 def reply_in_words(message: Reply, name_of: Callable[[str], str]) -> str:
-    return f"I have executed {_operation(message.entry)}; the view is {message.view}"
+    return f"I have executed {operation_of(message.entry)}; the view is {message.view}"
 
 
 @display_of(Reply).drawn_as
 def reply_drawn_as(message: Reply, sending: Sending) -> Arrow:
-    return Arrow(f"Reply: {value_of(message.entry)} done", _operation(message.entry), reply=True)
+    return Arrow(f"Reply: {value_of(message.entry)} done", operation_of(message.entry), reply=True)
 
 
 @display_of(Commit).in_words
@@ -181,7 +182,7 @@ def client_waits_for(me: Client) -> Waits | None:
     if not me.pending:
         return None
     primary = me.protocol.primary_of(me.view)
-    return Waits(f"the reply for {_operation(me.pending[0])}", (primary,))
+    return Waits(f"the reply for {operation_of(me.pending[0])}", (primary,))
 
 
 @display_of(Replica).shown_as
@@ -204,17 +205,34 @@ def replica_waits_for(me: Replica) -> Waits | None:
     """The messages that the replica needs for its next step."""
     if me.status == RECOVERING:
         what = f"answers from {me.protocol.majority} replicas, among them the primary"
-        return Waits(what, me.peers_except(list(me.responses)) or tuple(me.peers()))
+        return Waits(what, _peers_except(me, list(me.responses)) or tuple(me.peers()))
     if me.status == TRANSFERRING:
         primary = me.protocol.primary_of(me.missed_view)
         return Waits(f"the log of view {me.missed_view}", (primary,))
     if me.status == VIEW_CHANGE:
-        return me.waits_in_view_change()
+        return _waits_in_view_change(me)
     if not me.is_primary():
         return Waits("the next message of the primary", (me.primary(),))
     if me.commit >= len(me.log):
         return None
-    return Waits(f"PrepareOk for op-number {len(me.log)}", me.peers_except(me.copies()))
+    return Waits(f"PrepareOk for op-number {len(me.log)}", _peers_except(me, _copies(me)))
+
+
+def _waits_in_view_change(me: Replica) -> Waits:
+    if not me.has_sent_log:
+        return Waits(f"StartViewChange for view {me.view}", _peers_except(me, me.changing))
+    if me.primary() == me.id:
+        return Waits(f"DoViewChange for view {me.view}", _peers_except(me, list(me.offers)))
+    return Waits(f"StartView for view {me.view}", (me.primary(),))
+
+
+def _peers_except(me: Replica, heard: Sequence[str]) -> tuple[str, ...]:
+    return tuple(peer for peer in me.peers() if peer not in heard)
+
+
+def _copies(me: Replica) -> list[str]:
+    """The replicas that the primary knows to have its whole log, itself first."""
+    return [me.id, *(one for one, at in me.prepared.items() if at >= len(me.log))]
 
 
 def _short(entries: Sequence[str]) -> str:
@@ -228,7 +246,7 @@ def _short(entries: Sequence[str]) -> str:
 
 @lru_cache(1024)
 def _cell(entry: str, is_executed: bool) -> Cell:
-    return Cell(value_of(entry), _operation(entry), FINAL if is_executed else HELD)
+    return Cell(value_of(entry), operation_of(entry), FINAL if is_executed else HELD)
 
 
 def _log_cells(replica: Replica) -> dict[int, Cell]:
@@ -248,18 +266,13 @@ def _moments(replicas: Sequence[Replica], ahead: Replica) -> Iterator[Cell]:
         if at < len(ahead.executed) and ahead.executed_in[at] < backup.last_normal:
             entry = ahead.executed[at]
             note = f"enters view {backup.view} without {value_of(entry)}"
-            yield Cell(value_of(entry), _operation(entry), GONE, note)
-
-
-def latest_primary(replicas: Sequence[Replica]) -> Replica | None:
-    """The primary with the highest view; an older one may not know yet that it is replaced."""
-    return max((one for one in replicas if one.is_primary()), key=lambda r: r.view, default=None)
+            yield Cell(value_of(entry), operation_of(entry), GONE, note)
 
 
 def result_of(protocol: ViewstampedReplication, view: View) -> str:
     """Who the primary is, and which live replicas have executed the most operations."""
     up = view.up(Replica)
-    primary = latest_primary(up)
+    primary = protocol.latest_primary(up)
     if primary is None:
         return "No live replica is the primary."
     leads = f"{primary.title} is the primary of view {primary.view}."
@@ -293,6 +306,6 @@ def majorities(protocol: ViewstampedReplication, view: Scene) -> Tally | None:
             logs = {"Logs": (list(one.offers), protocol.majority)}
             rows[one.id] = (Cell(f"view {one.view}"), logs)
         elif one.is_primary() and one.commit < len(one.log):
-            copies = {"Copies": (one.copies(), protocol.majority)}
+            copies = {"Copies": (_copies(one), protocol.majority)}
             rows[one.id] = (_cell(one.log[-1], False), copies)
     return Tally(rows) if rows else None

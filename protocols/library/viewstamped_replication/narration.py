@@ -10,10 +10,12 @@ from protocols.services.client_updates import value_of
 from protocols.services.replicated_log import common_prefix
 from protocols.services.shortened_lists import listed_or_counted
 
-from .constants import NORMAL, RECOVERING, TRANSFERRING, VIEW_CHANGE
+from .states import NORMAL, RECOVERING, TRANSFERRING, VIEW_CHANGE
 
 if TYPE_CHECKING:
-    from .rules import Client, Commit, Prepare, Recovery, Replica, Reply, Request
+    from .client import Client
+    from .messages import Commit, Prepare, Recovery, Reply, Request
+    from .rules import Replica
 
 PAPER: Final = "Liskov & Cowling 2012"
 ONE_REQUEST: Final = f"{PAPER}, §4: a client has at most one request outstanding"
@@ -43,19 +45,24 @@ def why_ask_primary(me: Client) -> Explanation:
 
 
 def why_queue_request(me: Client) -> Explanation:
-    why = f"{me.title} still waits for the reply for {_operation(me.pending[0])}"
-    return Explanation(why, ONE_REQUEST, f"{me.title} queues {_operation(me.pending[-1])}.")
+    why = f"{me.title} still waits for the reply for {operation_of(me.pending[0])}"
+    return Explanation(why, ONE_REQUEST, f"{me.title} queues {operation_of(me.pending[-1])}.")
 
 
 def why_note_reply(me: Client, reply: Reply, is_awaited: bool) -> Explanation:
     learns = "learns" if is_awaited else "already knows"
-    return Explanation(narration=f"{me.title} {learns} that {_operation(reply.entry)} is executed.")
+    said = f"{me.title} {learns} that {operation_of(reply.entry)} is executed."
+    return Explanation(narration=said)
 
 
 def why_ask_everyone(me: Client) -> Explanation:
-    repeats = f"{me.title} sends {_operation(me.pending[0])} again, to all replicas."
+    repeats = f"{me.title} sends {operation_of(me.pending[0])} again, to all replicas."
     why = f"{me.title} has no reply, and another replica may be the primary by now"
     return Explanation(why, TO_ALL, repeats)
+
+
+def why_repeat_nothing(me: Client) -> Explanation:
+    return Explanation(narration=f"{me.title} has no request that waits for a reply.")
 
 
 def why_ignore_while_recovering(me: Replica, sender: str) -> Explanation:
@@ -75,23 +82,23 @@ def why_ignore_request(me: Replica, client: str) -> Explanation:
 
 
 def why_prepare(me: Replica) -> Explanation:
-    operation, needed = _operation(me.log[-1]), f"{me.protocol.majority} of {me.protocol.n}"
+    operation, needed = operation_of(me.log[-1]), f"{me.protocol.majority} of {me.protocol.n}"
     appends = f"{me.title}, the primary, appends {operation} at op-number {len(me.log)}."
     return Explanation(f"{needed} replicas must have {operation} to commit it", PREPARE, appends)
 
 
 def why_repeat_reply(me: Replica, ask: Request) -> Explanation:
-    why = f"{me.title} has already executed {_operation(ask.entry)}"
+    why = f"{me.title} has already executed {operation_of(ask.entry)}"
     return Explanation(why, CLIENT_TABLE, f"{me.title} recognises the request and replies again.")
 
 
 def why_ignore_repeated_request(me: Replica, ask: Request) -> Explanation:
-    why = f"{_operation(ask.entry)} is already in the log of {me.title}, but not committed yet"
+    why = f"{operation_of(ask.entry)} is already in the log of {me.title}, but not committed yet"
     return Explanation(why, CLIENT_TABLE, f"{me.title} ignores the repeated request.")
 
 
 def why_accept_prepare(me: Replica, prepare: Prepare, is_new: bool) -> Explanation:
-    does = f"{me.title} {'appends' if is_new else 'already has'} {_operation(prepare.entry)}"
+    does = f"{me.title} {'appends' if is_new else 'already has'} {operation_of(prepare.entry)}"
     return Explanation(narration=f"{does} at op-number {prepare.number}.")
 
 
@@ -114,7 +121,7 @@ def why_count_copies(me: Replica, number: int, stored: list[int]) -> Explanation
 def why_reply(me: Replica, entry: str) -> Explanation:
     if me.mutated("executes-uncommitted"):
         return Explanation(f"the deliberate bug lets {me.title} reply without waiting for backups")
-    return Explanation(f"{me.title} has executed the committed {_operation(entry)}", COMMITTED)
+    return Explanation(f"{me.title} has executed the committed {operation_of(entry)}", COMMITTED)
 
 
 def why_heartbeat(me: Replica) -> Explanation:
@@ -123,13 +130,14 @@ def why_heartbeat(me: Replica) -> Explanation:
 
 
 def why_repeat_prepare(me: Replica, backup: str) -> Explanation:
-    why = f"{me.name_of(backup)} has not confirmed the uncommitted {_operation(me.log[-1])}"
+    why = f"{me.name_of(backup)} has not confirmed the uncommitted {operation_of(me.log[-1])}"
     return Explanation(why, PREPARE)
 
 
-def why_learn_commit(me: Replica, heartbeat: Commit) -> Explanation:
+def why_learn_commit(me: Replica, primary: str, heartbeat: Commit) -> Explanation:
     if heartbeat.commit <= me.commit:
-        return Explanation()
+        receives = f"{me.title} receives a heartbeat from the primary, {me.name_of(primary)}."
+        return Explanation(narration=receives)
     why = f"the primary has committed the log up to op-number {heartbeat.commit}"
     executes = f"{me.title} executes {operations(me.log[me.commit : heartbeat.commit])}."
     return Explanation(why, HEARTBEAT, executes)
@@ -240,12 +248,13 @@ def why_ignore_old_response(me: Replica, sender: str) -> Explanation:
     return Explanation(f"{me.title} no longer waits for this answer", narration=ignores)
 
 
-def why_need_more_responses(me: Replica, latest: int) -> Explanation:
+def why_need_more_responses(me: Replica, sender: str, latest: int) -> Explanation:
     if len(me.responses) < me.protocol.majority:
         why = f"{me.title} has {len(me.responses)} of {me.protocol.majority} required answers"
     else:
         why = f"{me.title} knows of view {latest}, but has no answer from that view's primary"
-    return Explanation(why, RECOVERED)
+    receives = f"{me.title} receives the answer of {me.name_of(sender)} to its Recovery message."
+    return Explanation(why, RECOVERED, receives)
 
 
 def why_recovered(me: Replica, primary: str) -> Explanation:
@@ -284,7 +293,7 @@ def _status_in_words(me: Replica) -> str:
     return f"{me.title} {doing[me.status]}"
 
 
-def _operation(entry: str) -> str:
+def operation_of(entry: str) -> str:
     """“operation a”; also what the colour of an arrow or a cell stands for."""
     return f"operation {value_of(entry)}"
 

@@ -1,33 +1,36 @@
-"""Viewstamped Replication: its messages, and the fields and handlers of its roles."""
+"""Viewstamped Replication: a replica, in the order of the paper's sections.
+
+The messages are in messages.py, and the client is in client.py.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, ClassVar, Final, NamedTuple
+from typing import TYPE_CHECKING, ClassVar
 
-from protocols.kernel import (
-    Explanation,
-    Message,
-    Node,
-    Waits,
-    durable,
-    ghost,
-    recovered,
-    request,
-    started,
-    timeout,
-    upon,
-)
+from protocols.kernel import Explanation, Node, durable, ghost, recovered, started, timeout, upon
 from protocols.services.client_updates import client_of
 
-from .constants import NORMAL, RECOVERING, TRANSFERRING, VIEW_CHANGE
+from .messages import (
+    Commit,
+    DoViewChange,
+    GetState,
+    Log,
+    NewState,
+    Prepare,
+    PrepareOk,
+    Recovery,
+    RecoveryResponse,
+    Reply,
+    Request,
+    StartView,
+    StartViewChange,
+)
 from .narration import (
     NEW_VIEW,
     TRANSFER,
     why_accept_prepare,
     why_answer_recovery,
-    why_ask_everyone,
-    why_ask_primary,
     why_confirm,
     why_count_copies,
     why_follow,
@@ -44,9 +47,7 @@ from .narration import (
     why_need_more_logs,
     why_need_more_responses,
     why_not_answer,
-    why_note_reply,
     why_prepare,
-    why_queue_request,
     why_recover,
     why_recover_again,
     why_recovered,
@@ -63,170 +64,10 @@ from .narration import (
     why_wait_for_primary,
     why_wait_for_state,
 )
+from .states import INITIAL_STATES, NORMAL, RECOVERING, TRANSFERRING, VIEW_CHANGE, Initial
 
 if TYPE_CHECKING:
     from . import ViewstampedReplication
-
-# An entry is a client's request: `a@c1.2` is operation a, the second request of client c1.
-Log = tuple[str, ...]
-
-
-class Initial(NamedTuple):
-    """How a replica starts. In a view change, it is changing to the view after `last_normal`."""
-
-    last_normal: int = 0
-    log: Log = ()
-    commit: int = 0
-    status: str = NORMAL
-
-
-X, Y = "x@c1.0", "y@c2.0"
-# Three replicas in the middle of a run. From there, a search reaches a deep bug in a few steps.
-INITIAL_STATES: Final[dict[str, dict[str, Initial]]] = {
-    "empty": {},
-    "missed-view": {
-        "r0": Initial(0, (X,), 1, VIEW_CHANGE), "r1": Initial(1, (X,), 1), "r2": Initial(0, (X,)),
-    },
-    "old-primary": {
-        "r0": Initial(0, (X, Y)), "r1": Initial(1, (Y,), 1), "r2": Initial(1, (Y,), 1),
-    },
-    "lost-log": {"r0": Initial(0, (X,), 1), "r1": Initial(status=RECOVERING)},
-}  # fmt: skip
-
-
-class Request(Message):
-    """A client asks the primary to execute an operation."""
-
-    entry: str
-
-
-class Prepare(Message):
-    """The primary sends an operation with its op-number, and says how many are committed."""
-
-    view: int
-    entry: str
-    number: int
-    commit: int
-
-
-class PrepareOk(Message, says="I have your log up to op-number {number}"):
-    """A backup tells the primary up to which op-number it has the log."""
-
-    view: int
-    number: int
-
-
-class Reply(Message):
-    """The primary tells the client that it has executed the operation, and in which view."""
-
-    view: int
-    entry: str
-
-
-class Commit(Message):
-    """The primary's heartbeat, which says up to which op-number the log is committed."""
-
-    view: int
-    commit: int
-
-
-class StartViewChange(Message, says="I am changing to view {view}"):
-    """A replica tells the others that it has left the old view."""
-
-    view: int
-
-
-class DoViewChange(Message):
-    """A replica sends the new primary its log, and the last view in which it was normal."""
-
-    view: int
-    entries: Log
-    last_normal: int
-    commit: int
-
-
-class StartView(Message):
-    """The new primary announces its view and sends the log that it has chosen."""
-
-    view: int
-    entries: Log
-    commit: int
-
-
-class Recovery(Message, says="I have restarted and lost my log. What is the current view?"):
-    """A restarted replica asks for the current state, and names the view that it has saved."""
-
-    view: int
-    nonce: int
-
-
-class RecoveryResponse(Message):
-    """A replica tells a restarted replica its view; only the primary adds its log."""
-
-    view: int
-    nonce: int
-    entries: Log | None
-    commit: int
-
-
-class GetState(Message):
-    """A backup that is behind asks the primary for the log after an op-number."""
-
-    view: int
-    after: int
-
-
-class NewState(Message):
-    """The primary sends the part of its log that a backup has asked for."""
-
-    view: int
-    after: int
-    entries: Log
-    commit: int
-
-
-class Client(Node["ViewstampedReplication"]):
-    """Sends one request at a time, and repeats the request until a primary replies."""
-
-    pending: list[str] = durable([])  # the first entry has been sent
-    requests: int = durable(0)
-    view: int = durable(0)
-
-    @request("Request an operation", operation=tuple("abcdefghijklmnopqrstuvwxyz"))
-    def submit(self, operation: str) -> None:
-        """{self} wants the replicas to execute operation {operation}."""
-        self.requests += 1
-        self.pending.append(f"{operation}@{self.id}.{self.requests}")
-        if len(self.pending) == 1:
-            self.send_request([self.protocol.primary_of(self.view)], why_ask_primary(self))
-        else:
-            self.because(why_queue_request(self))
-
-    @upon(Reply)
-    def on_reply(self, sender: str, reply: Reply) -> None:
-        """{self} receives a reply from {sender}."""
-        self.view = max(self.view, reply.view)
-        is_awaited = self.pending[:1] == [reply.entry]
-        self.because(why_note_reply(self, reply, is_awaited))
-        if not is_awaited:
-            return
-        del self.pending[0]
-        if self.pending:
-            self.send_request([self.protocol.primary_of(self.view)], why_ask_primary(self))
-        else:
-            self.cancel_timer("retry", why=f"{self.title} has its reply")
-
-    @recovered
-    @timeout("retry", title="client timeout")
-    def on_retry_timeout(self) -> None:
-        """{self} has no request that waits for a reply."""
-        if self.pending:
-            self.send_request(self.protocol.replicas, why_ask_everyone(self))
-
-    def send_request(self, to: Sequence[str], why: Explanation) -> None:
-        self.because(why)
-        self.send(to, Request(self.pending[0]), why)
-        self.set_timer("retry", self.protocol.retry, why="the primary may have changed or crashed")
 
 
 class Replica(Node["ViewstampedReplication"]):
@@ -290,7 +131,7 @@ class Replica(Node["ViewstampedReplication"]):
 
     @upon(Request)
     def on_request(self, sender: str, ask: Request) -> None:
-        """{self} receives a request from {sender}."""
+        """{self}, the primary, appends a new request to its log and sends it to the backups."""
         is_repeated = ask.entry in self.log
         if self.mutated("no-client-table"):
             is_repeated = False
@@ -316,7 +157,7 @@ class Replica(Node["ViewstampedReplication"]):
 
     @upon(Prepare)
     def on_prepare(self, sender: str, prepare: Prepare) -> None:
-        """{self} receives a Prepare from {sender}."""
+        """{self} appends the operation at op-number {number}, and confirms it to the primary."""
         if self.ignores(sender, prepare.view):
             return
         if self.is_behind(prepare.view, prepare.number - 1):
@@ -364,13 +205,13 @@ class Replica(Node["ViewstampedReplication"]):
 
     @upon(Commit)
     def on_commit(self, sender: str, heartbeat: Commit) -> None:
-        """{self} receives a heartbeat from the primary, {sender}."""
+        """{self} executes the operations that the primary, {sender}, has committed."""
         if self.ignores(sender, heartbeat.view):
             return
         if self.is_behind(heartbeat.view, heartbeat.commit):
             self.request_state(sender, heartbeat.view)
             return
-        self.because(why_learn_commit(self, heartbeat))
+        self.because(why_learn_commit(self, sender, heartbeat))
         self.execute_up_to(heartbeat.commit)
         self.reset_view_timer(why_wait_for_primary(self))
 
@@ -513,7 +354,7 @@ class Replica(Node["ViewstampedReplication"]):
 
     @upon(RecoveryResponse)
     def on_recovery_response(self, sender: str, response: RecoveryResponse) -> None:
-        """{self} receives the answer of {sender} to its Recovery message."""
+        """{self} recovers once a majority has answered, including the latest primary."""
         if self.status != RECOVERING or response.nonce != self.nonce:
             self.because(why_ignore_old_response(self, sender))
             return
@@ -523,7 +364,7 @@ class Replica(Node["ViewstampedReplication"]):
         primary = self.protocol.primary_of(latest)
         has_primary = primary in self.responses and self.responses[primary][0] == latest
         if len(self.responses) < self.protocol.majority or not has_primary:
-            self.because(why_need_more_responses(self, latest))
+            self.because(why_need_more_responses(self, sender, latest))
             return
         self.because(why_recovered(self, primary))
         self.follow(*self.responses[primary])
@@ -559,7 +400,7 @@ class Replica(Node["ViewstampedReplication"]):
 
     @upon(NewState)
     def on_new_state(self, sender: str, state: NewState) -> None:
-        """{self} receives the missing part of the log from {sender}."""
+        """{self} completes its log with the part that {sender} has sent."""
         if self.ignores(sender, state.view):
             return
         log = [*self.log[: state.after], *state.entries]
@@ -572,17 +413,3 @@ class Replica(Node["ViewstampedReplication"]):
             return
         self.because(why_follow(self, sender, state.view, log, TRANSFER))
         self.follow(state.view, log, state.commit)
-
-    def waits_in_view_change(self) -> Waits:
-        if not self.has_sent_log:
-            return Waits(f"StartViewChange for view {self.view}", self.peers_except(self.changing))
-        if self.primary() == self.id:
-            return Waits(f"DoViewChange for view {self.view}", self.peers_except(list(self.offers)))
-        return Waits(f"StartView for view {self.view}", (self.primary(),))
-
-    def peers_except(self, heard: Sequence[str]) -> tuple[str, ...]:
-        return tuple(peer for peer in self.peers() if peer not in heard)
-
-    def copies(self) -> list[str]:
-        """The replicas that the primary knows to have its whole log, itself first."""
-        return [self.id, *(one for one, at in self.prepared.items() if at >= len(self.log))]
