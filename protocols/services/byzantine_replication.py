@@ -137,7 +137,8 @@ class Client(Node[P]):
 
     @upon(Reply)
     def hear(self, sender: str, reply: Reply) -> None:
-        """{self} receives result {result} for operation {op} from {sender}."""
+        """{self} accepts result {result} for operation {op} once f + 1 replicas report it."""
+        self.narrate(_why_note_reply(self, sender, reply))
         if reply.op != self._current:
             self.because(f"{self.title} is not waiting for a result of operation {reply.op}")
             return
@@ -200,6 +201,11 @@ class Client(Node[P]):
 def _why_request_later(me: Client[P], number: int) -> str:
     later = f"operation {_operation(number)} after operation {_operation(number - 1)}"
     return f"{me.title} will request {later}."
+
+
+def _why_note_reply(me: Client[P], sender: str, reply: Reply) -> str:
+    result = f"result {reply.result} for operation {reply.op}"
+    return f"{me.title} receives {result} from {me.name_of(sender)}."
 
 
 def _why_count_reply(me: Client[P], reply: Reply, equal: int, need: int) -> str:

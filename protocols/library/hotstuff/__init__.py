@@ -99,10 +99,9 @@ from protocols.services.replicated_log import last_term as view_of
 from protocols.services.shortened_lists import still_missing
 
 from . import display
-from .constants import Chain
 from .narration import PAPER
 from .presets import PRESETS
-from .rules import COMMANDS, NEXT, RELAXED, SAME, STRICT, NewView, Proposal, Replica, Vote
+from .rules import COMMANDS, NEXT, RELAXED, SAME, STRICT, Chain, NewView, Proposal, Replica, Vote
 
 
 @strategy
@@ -188,7 +187,7 @@ class HotStuff(Protocol):
     def one_certificate(self, view: View) -> str | None:
         """Two quorums share an honest replica, which votes once in a view."""
         for one in view.honest(Replica):
-            for a, b in combinations(self._certified(one), 2):
+            for a, b in combinations(self.certified_by(one), 2):
                 if view_of(a) == view_of(b):
                     both = f"block {a[-1]} and for block {b[-1]}"
                     said = f"{one.title} has at least {self.quorum} votes for {both}."
@@ -205,7 +204,7 @@ class HotStuff(Protocol):
         """Otherwise replicas could execute conflicting blocks."""
         for one, two in product(view.honest(Replica), repeat=2):
             done = tuple(one.executed)
-            for block in self._certified(two):
+            for block in self.certified_by(two):
                 if view_of(block) > view_of(done) and block[: len(done)] != done:
                     said = f"{one.title} has executed block {done[-1]}, but the certified block"
                     said = f"{said} {block[-1]} does not extend block {done[-1]}."
@@ -221,7 +220,7 @@ class HotStuff(Protocol):
         waiting = [one for one in view.correct(Replica) if not one.executed]
         return still_missing(waiting, "executed any block")
 
-    def _certified(self, one: Replica) -> list[Chain]:
+    def certified_by(self, one: Replica) -> list[Chain]:
         return [block for block, who in one.votes.items() if len(who) >= self.quorum]
 
     mutations = {

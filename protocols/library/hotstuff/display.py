@@ -26,8 +26,7 @@ from protocols.kernel import (
 from protocols.services import byzantine_replication
 from protocols.services.replicated_log import last_term as view_of
 
-from .constants import Chain
-from .rules import COMMANDS, NewView, Proposal, Replica, below
+from .rules import COMMANDS, Chain, NewView, Proposal, Replica, below
 
 if TYPE_CHECKING:
     from . import HotStuff
@@ -113,7 +112,7 @@ def block_tree(protocol: HotStuff, view: Scene) -> Tree:
     replicas = list(view.each(Replica))
     sent = {one.message for node in view.nodes for one in view.sent(node)}
     proposals = [one for one in sent if isinstance(one, Proposal)]
-    known = [chain for one in replicas for chain in (one.high, *protocol._certified(one))]
+    known = [chain for one in replicas for chain in (one.high, *protocol.certified_by(one))]
     certified = _with_ancestors([*known, *(one.certified for one in proposals)])
     proposed = {
         (*under, f"{one.view}{one.command}")

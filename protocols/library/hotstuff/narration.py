@@ -7,10 +7,8 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation, listed
 from protocols.services.verb_agreement import quantity_with_verb
 
-from .constants import Chain
-
 if TYPE_CHECKING:
-    from .rules import Replica
+    from .rules import Chain, Replica, Vote
 
 PAPER = "Yin et al. 2019"
 SAFE = (
@@ -63,6 +61,11 @@ def why_execute(me: Replica, certified: Chain, executed: list[str]) -> tuple[Exp
     if me.mutated("two-chain") or me.mutated("ignores-gaps"):
         return Explanation(f"{known}, which is enough with the deliberate bug"), action
     return Explanation(f"{known}, so block {executed[-1]} is final", COMMIT), action
+
+
+def why_note_vote(me: Replica, voter: str, vote: Vote) -> Explanation:
+    what = f"a vote for block {vote.view}{vote.command}"
+    return Explanation(narration=f"{me.title} receives {what} from {me.name_of(voter)}.")
 
 
 def why_count_vote(me: Replica, block: Chain) -> Explanation:

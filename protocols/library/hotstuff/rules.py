@@ -20,13 +20,13 @@ from protocols.services.byzantine_replication import Executor
 from protocols.services.replicated_log import last_term as view_of
 from protocols.services.replicated_log import term_of
 
-from .constants import Chain
 from .narration import (
     SAFE,
     why_actions,
     why_count_vote,
     why_execute,
     why_leave_view,
+    why_note_vote,
     why_pass_certificate,
     why_propose,
     why_refuse_second_vote,
@@ -40,6 +40,7 @@ if TYPE_CHECKING:
 
 COMMANDS = "abcdefghijklmnopqrstuvwxyz"
 NEXT, SAME, RELAXED, STRICT = "next", "same", "relaxed", "strict"
+Chain = tuple[str, ...]  # blocks from the first on, each its view and its command: 1a, 2b, 5c
 
 
 class Proposal(Message, label="Block {view}{command}, after view {parent}", tint="command"):
@@ -107,7 +108,7 @@ class Replica(Executor["HotStuff"]):
 
     @upon(Proposal)
     def on_proposal(self, sender: str, proposal: Proposal) -> None:
-        """{self} receives block {view}{command} from {sender}."""
+        """{self} votes for block {view}{command} if it is safe, and learns its certificate."""
         certified = below(proposal)
         if certified is None:
             self.because(f"the proposal proves no certified block of view {proposal.parent}", SAFE)
@@ -117,7 +118,8 @@ class Replica(Executor["HotStuff"]):
 
     @upon(Vote)
     def on_vote(self, sender: str, vote: Vote) -> None:
-        """{self} receives a vote for block {view}{command} from {sender}."""
+        """{self} counts the vote of {sender}; n - f votes certify block {view}{command}."""
+        self.because(why_note_vote(self, sender, vote))
         certified = below(vote)
         if certified is not None:
             self.end_event(self.count_vote(sender, (*certified, f"{vote.view}{vote.command}")))

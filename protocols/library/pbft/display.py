@@ -24,7 +24,8 @@ from protocols.kernel import (
 )
 from protocols.services import byzantine_replication
 
-from .constants import named
+from .constants import COMMIT, PREPARE
+from .narration import named
 from .rules import Commit, NewView, Prepare, PrePrepare, Replica, ViewChange
 
 if TYPE_CHECKING:
@@ -33,9 +34,8 @@ if TYPE_CHECKING:
 
 @display_of(PrePrepare).in_words
 def pre_prepare_in_words(message: PrePrepare, name_of: Callable[[str], str]) -> str:
-    return (
-        f"In view {message.view}, sequence number {message.number} belongs to {named(message.op)}"
-    )
+    belongs = f"sequence number {message.number} belongs to {named(message.op)}"
+    return f"In view {message.view}, {belongs}"
 
 
 @display_of(Prepare).in_words
@@ -77,11 +77,38 @@ def replica_waits_for(me: Replica) -> Waits | None:
     """For the next messages that an operation needs, or for the next view."""
     held = me.wanted.get(me.view, {})
     if me.view == me.entered:
-        return me._next_needed() if me.pending else None
+        return _next_needed(me) if me.pending else None
     missing = tuple(one for one in me.replicas if one not in held)
     more = max(0, me.protocol.quorum - len(held))
     requests = f"{quantity(more, 'more request')} for view {me.view}"
     return Waits(requests if more else f"view {me.view} to begin", missing)
+
+
+def _next_needed(me: Replica) -> Waits:
+    number, primary = _current_number(me), me.primary(me.view)
+    op = me.accepted.get((me.view, number))
+    for phase, (voters, needed) in _matching_votes(me, number).items():
+        if op and number not in me.committed and len(voters) < needed:
+            silent = [one for one in me.other_replicas() if one not in voters]
+            senders = tuple(one for one in silent if phase == "Commit" or one != primary)
+            more = quantity(needed - len(voters), f"more {phase}")
+            return Waits(f"{more} for {named(op)}", senders)
+    return Waits("the next PrePrepare", () if primary == me.id else (primary,))
+
+
+def _current_number(me: Replica) -> int:
+    """The first sequence number of this view that is not committed; else the last one."""
+    numbers = sorted(number for view, number in me.accepted if view == me.view)
+    return next((one for one in numbers if one not in me.committed), max(numbers, default=1))
+
+
+def _matching_votes(me: Replica, number: int) -> dict[str, tuple[list[str], int]]:
+    """For each phase: who has voted for the accepted operation, and how many must."""
+    subject = (me.view, number, me.accepted.get((me.view, number)))
+    return {
+        "Prepare": (me.votes.get((PREPARE, *subject), []), me.protocol.quorum - 1),
+        "Commit": (me.votes.get((COMMIT, *subject), []), me.protocol.quorum),
+    }
 
 
 def result_of(protocol: PBFT, view: View) -> str:
@@ -99,9 +126,9 @@ def quorum_votes(protocol: PBFT, view: Scene) -> Tally:
     """Each replica's current sequence number, in its own view."""
     rows, notes, asking = {}, {}, []
     for one in view.each(Replica):
-        number = one.current_number()
+        number = _current_number(one)
         op = one.accepted.get((one.view, number))
-        rows[one.id] = (Cell(op, op) if op else Cell(state=MISSING), one.matching_votes(number))
+        rows[one.id] = (Cell(op, op) if op else Cell(state=MISSING), _matching_votes(one, number))
         if one.view == one.entered:
             notes[one.id] = f"view {one.view}, no. {number}"
         else:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation, Message, quantity
 from protocols.services.verb_agreement import quantity_with_verb
 
-from .constants import PREPARE, named
+from .constants import NULL, PREPARE
 
 if TYPE_CHECKING:
     from .rules import Commit, NewView, Prepare, PrePrepare, Replica, ViewChange
@@ -131,3 +131,7 @@ def why_ignore_unproved_new_view(me: Replica, message: NewView) -> Explanation:
 
 def _ignores(me: Replica, message: Message, why: str) -> Explanation:
     return Explanation(why, "", f"{me.title} ignores the {message.kind}, because {why}.")
+
+
+def named(op: str) -> str:
+    return "a null request" if op == NULL else f"operation {op}"

@@ -4,20 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from protocols.kernel import (
-    Explanation,
-    Message,
-    Waits,
-    among,
-    quantity,
-    signed,
-    timeout,
-    upon,
-    whole,
-)
+from protocols.kernel import Explanation, Message, among, signed, timeout, upon, whole
 from protocols.services.byzantine_replication import CLIENT, OPERATIONS, Executor, Reply, Request
 
-from .constants import COMMIT, NULL, PREPARE, named
+from .constants import COMMIT, NULL, PREPARE
 from .narration import (
     why_ask_for_view,
     why_assign,
@@ -170,7 +160,7 @@ class Replica(Executor["PBFT"]):
 
     @upon(Prepare)
     def on_prepare(self, sender: str, message: Prepare) -> None:
-        """{self} receives a Prepare for operation {op} from {sender}."""
+        """{self} counts the Prepare of {sender}, and sends a Commit once it has prepared {op}."""
         if sender == self.primary(message.view):
             self.because(why_ignore_prepare_of_primary(self, message))
         else:
@@ -178,7 +168,7 @@ class Replica(Executor["PBFT"]):
 
     @upon(Commit)
     def on_commit(self, sender: str, message: Commit) -> None:
-        """{self} receives a Commit for operation {op} from {sender}."""
+        """{self} counts the Commit of {sender}, and commits {op} with 2f + 1 Commits."""
         self.count_vote(COMMIT, sender, message)
 
     def count_vote(self, phase: str, sender: str, vote: Prepare | Commit) -> None:
@@ -331,31 +321,6 @@ class Replica(Executor["PBFT"]):
         else:
             for number, op in enumerate(proposed, 1):
                 self.send_prepare(number, op)
-
-    def current_number(self) -> int:
-        """The first sequence number of this view that is not committed; else the last one."""
-        numbers = sorted(number for view, number in self.accepted if view == self.view)
-        return next((one for one in numbers if one not in self.committed), max(numbers, default=1))
-
-    def matching_votes(self, number: int) -> dict[str, tuple[list[str], int]]:
-        """For each phase: who has voted for the accepted operation, and how many must."""
-        subject = (self.view, number, self.accepted.get((self.view, number)))
-        return {
-            "Prepare": (self.votes.get((PREPARE, *subject), []), self.protocol.quorum - 1),
-            "Commit": (self.votes.get((COMMIT, *subject), []), self.protocol.quorum),
-        }
-
-    def _next_needed(self) -> Waits:
-        number, primary = self.current_number(), self.primary(self.view)
-        op = self.accepted.get((self.view, number))
-        for phase, (voters, needed) in self.matching_votes(number).items():
-            if op and number not in self.committed and len(voters) < needed:
-                silent = [one for one in self.other_replicas() if one not in voters]
-                senders = tuple(one for one in silent if phase == "Commit" or one != primary)
-                return Waits(
-                    f"{quantity(needed - len(voters), f'more {phase}')} for {named(op)}", senders
-                )
-        return Waits("the next PrePrepare", () if primary == self.id else (primary,))
 
 
 def proposals(wanted: tuple[tuple[str, Certificates], ...]) -> tuple[str, ...]:

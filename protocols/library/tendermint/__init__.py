@@ -82,7 +82,8 @@ from protocols.services import quorums
 from protocols.services.shortened_lists import still_missing
 
 from . import display
-from .constants import BAD, DECIDED, NIL
+from .constants import BAD, NIL
+from .display import DECIDED
 from .narration import PAPER
 from .presets import PRESETS
 from .rules import LIES, Commit, Precommit, Prevote, Proposal, Validator

@@ -24,11 +24,14 @@ from protocols.kernel import (
 from protocols.services.shortened_lists import all_or_named, listed_or_counted
 from protocols.services.vote_count import most_votes
 
-from .constants import DECIDED, OVER, PREVOTE, PROPOSE, named
-from .rules import Precommit, Prevote, Proposal, Validator
+from .constants import OVER, PREVOTE, PROPOSE
+from .narration import named
+from .rules import Precommit, Prevote, Proposal, Validator, Vote
 
 if TYPE_CHECKING:
     from . import Tendermint
+
+DECIDED = "Decided"  # the row of the view that shows the decisions
 
 
 @display_of(Proposal).in_words
@@ -81,6 +84,18 @@ def _value_cell(value: str | None, state: CellState = HELD, note: str = "") -> C
     return Cell(value, value, state, note, derived=True) if value else Cell(state=MISSING)
 
 
+def _leading_vote(me: Validator) -> Vote:
+    """The deciding round and value; else this round's value with a quorum or most votes."""
+    if decided := me.precommit_quorum():
+        return decided[:2]
+    first, second = me.prevotes.get(me.round, {}), me.precommits.get(me.round, {})
+    for value, voters in map(most_votes, (second, first)):
+        if len(voters) >= me.protocol.quorum:
+            return me.round, value
+    both = {value: first.get(value, []) + second.get(value, []) for value in first | second}
+    return me.round, most_votes(both)[0]
+
+
 def result_of(protocol: Tendermint, view: View) -> str:
     """The decided value, and the round that the validators were in when they decided."""
     decided = [one for one in view.honest(Validator) if one.decision is not None]
@@ -106,7 +121,7 @@ def quorum_votes(protocol: Tendermint, view: Scene) -> Tally:
     """The votes that each validator has counted in its own round."""
     rows, notes = {}, {}
     for one in view.each(Validator):
-        number, value = one.leading_vote()
+        number, value = _leading_vote(one)
         counted = {
             Prevote.kind: (one.prevotes.get(number, {}).get(value, []), protocol.quorum),
             Precommit.kind: (one.precommits.get(number, {}).get(value, []), protocol.quorum),

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation, listed, quantity
 from protocols.services.vote_count import Votes, most_votes
 
-from .constants import NIL, PREVOTE, named
+from .constants import NIL, PREVOTE
 
 if TYPE_CHECKING:
     from .rules import Precommit, Prevote, Proof, Validator
@@ -54,6 +54,14 @@ def why_restart(me: Validator) -> Explanation:
 def why_join_round(me: Validator, number: int) -> Explanation:
     names = listed(map(me.name_of, sorted(me.validators_in(number))))
     return Explanation(f"{names} are already in round {number}", _line(55))
+
+
+def why_start_round(me: Validator) -> str:
+    return f"{me.title} starts round {me.round}."
+
+
+def why_give_up(me: Validator) -> str:
+    return f"{me.title} stops without a decision, because the last round is over."
 
 
 def why_no_proposal(me: Validator) -> Explanation:
@@ -138,6 +146,10 @@ def why_precommit(me: Validator, value: str) -> Explanation:
     return Explanation(_has_prevotes(me, value), _line(45 if value == NIL else 40))
 
 
+def why_vote(me: Validator, value: str, cause: Explanation) -> str:
+    return f"{me.title} {me.step}s {named(value)}, because {cause.why}."
+
+
 def why_now_locked(me: Validator, precommit_sentence: str) -> str:
     return f"{precommit_sentence} {me.title} is now locked on value {me.lock}."
 
@@ -177,3 +189,7 @@ def why_stop_waiting(me: Validator) -> str:
 
 def why_stop_timeouts(me: Validator) -> str:
     return f"{me.title} has decided value {me.decision}"
+
+
+def named(value: str) -> str:
+    return value if value == NIL else f"value {value}"

@@ -18,11 +18,12 @@ from protocols.kernel import (
 )
 from protocols.services.vote_count import Votes, add_vote, most_votes
 
-from .constants import BAD, NIL, OVER, PRECOMMIT, PREVOTE, PROPOSE, named
+from .constants import BAD, NIL, OVER, PRECOMMIT, PREVOTE, PROPOSE
 from .narration import (
     why_count_vote,
     why_decide,
     why_first_round,
+    why_give_up,
     why_ignore_lock,
     why_ignore_vote,
     why_invalid,
@@ -40,9 +41,11 @@ from .narration import (
     why_remember,
     why_restart,
     why_send_commit,
+    why_start_round,
     why_steps,
     why_stop_timeouts,
     why_stop_waiting,
+    why_vote,
     why_wait_for_proposal,
     why_wait_for_votes,
 )
@@ -140,14 +143,14 @@ class Validator(Node["Tendermint"]):
 
     @upon(Prevote)
     def on_prevote(self, sender: str, vote: Prevote) -> None:
-        """{self} receives a prevote for {value} from {sender}."""
+        """{self} counts the prevote of {sender}, and precommits a value with 2f + 1 prevotes."""
         self.count_vote(self.prevotes, sender, vote)
         if (decided := self.precommit_quorum()) and vote.round > decided[0]:
             self.send(sender, Commit(*decided), why_send_commit(self, sender, vote, decided))
 
     @upon(Precommit)
     def on_precommit(self, sender: str, vote: Precommit) -> None:
-        """{self} receives a precommit for {value} from {sender}."""
+        """{self} counts the precommit of {sender}, and decides a value with 2f + 1 of them."""
         self.count_vote(self.precommits, sender, vote)
 
     @upon(Commit)
@@ -159,7 +162,7 @@ class Validator(Node["Tendermint"]):
 
     @timeout(PROPOSE, PREVOTE, PRECOMMIT, ROUND, title="{timer} timeout", countdown=True)
     def on_timeout(self, timer: str) -> None:
-        """{self} stops waiting."""
+        """{self} times out, and votes for nil or starts the next round."""
         if timer == PROPOSE:  # line 59
             self.apply_rules(self.vote(PREVOTE, NIL, why_no_proposal(self)))
         elif timer == PREVOTE:  # line 63
@@ -205,14 +208,14 @@ class Validator(Node["Tendermint"]):
         self.because(why)
         if number > self.protocol.last:
             self.step = OVER
-            return f"{self.title} stops without a decision, because the last round is over."
+            return why_give_up(self)
         self.round, self.step, self.timed = number, PROPOSE, []
         self.set_timeout(ROUND, why_limit_round(self), ROUND_TIMES)
         if self.protocol.proposer(number) == self.id:
             return self.propose()
         if number not in self.proposals:
             self.set_timeout(PROPOSE, why_wait_for_proposal(self))
-        return f"{self.title} starts round {number}."
+        return why_start_round(self)
 
     def propose(self) -> str:
         """Proposes the last value that got 2f + 1 prevotes, or else a new value."""
@@ -258,7 +261,7 @@ class Validator(Node["Tendermint"]):
         self.because(why)
         self.broadcast(kind(self.round, value), why)
         add_vote(votes.setdefault(self.round, {}), self.id, value)
-        return f"{self.title} {step}s {named(value)}, because {why.why}."
+        return why_vote(self, value, why)
 
     def decide(self, decided: Proof) -> str:
         _round, self.decision, _voters = decided
@@ -322,14 +325,3 @@ class Validator(Node["Tendermint"]):
         for votes in (self.prevotes, self.precommits):
             senders.update(*votes.get(number, {}).values())
         return senders
-
-    def leading_vote(self) -> Vote:
-        """The deciding round and value; else this round's value with a quorum or most votes."""
-        if decided := self.precommit_quorum():
-            return decided[:2]
-        first, second = self.prevotes.get(self.round, {}), self.precommits.get(self.round, {})
-        for value, voters in map(most_votes, (second, first)):
-            if len(voters) >= self.protocol.quorum:
-                return self.round, value
-        both = {value: first.get(value, []) + second.get(value, []) for value in first | second}
-        return self.round, most_votes(both)[0]
