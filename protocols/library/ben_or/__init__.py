@@ -97,7 +97,6 @@ from protocols.services.shortened_lists import still_missing
 
 from . import display
 from .constants import CRASHES, LIES, ONE, ZERO
-from .display import _decided
 from .narration import named
 from .presets import PRESETS
 from .rules import REPORT, Decided, Peer, Proposal, Report
@@ -214,10 +213,14 @@ class BenOr(Protocol):
         each = self.n * (self.n - 1)
         return None if self.phases is None else each * (2 * self.phases + 1)
 
+    def decided_nodes(self, view: View) -> list[Peer]:
+        """The nodes that have decided, without traitors; a node that crashed later is included."""
+        return [one for one in view.honest(Peer) if one.decision is not None]
+
     @safety("No two honest nodes decide different values")
     def agreement(self, view: View) -> str | None:
         """Holds also for a node that crashes after its decision."""
-        decided = _decided(view)
+        decided = self.decided_nodes(view)
         for one, two in combinations(decided, 2):
             if one.decision != two.decision:
                 said = (f"{node.title} decides {named(node.decision or '')}" for node in (one, two))
@@ -231,7 +234,7 @@ class BenOr(Protocol):
     def validity(self, view: View) -> str | None:
         """If all honest nodes begin with the same value, no other decision is possible."""
         begun = {s.fields["estimate"] for s in self.seats() if s.id not in view.traitors}
-        odd = next((one for one in _decided(view) if one.decision not in begun), None)
+        odd = next((one for one in self.decided_nodes(view) if one.decision not in begun), None)
         if odd is None:
             return None
         value = named(odd.decision or "")
@@ -244,7 +247,7 @@ class BenOr(Protocol):
     )
     def close(self, view: View) -> str | None:
         """All nodes that do not decide in the first phase of a decision adopt the decided value."""
-        phases = {one.decided_in: one for one in _decided(view)}
+        phases = {one.decided_in: one for one in self.decided_nodes(view)}
         first, last = min(phases, default=0), max(phases, default=0)
         if last <= first + 1:
             return None

@@ -74,7 +74,7 @@ def _estimate_cell(value: str, state: CellState = HELD) -> Cell:
 
 def result_of(protocol: BenOr, view: View) -> str:
     """The decided value, and the phases of the decisions."""
-    decided = _decided(view)
+    decided = protocol.decided_nodes(view)
     if not decided:
         return "No honest node has decided." if view.traitors else "No node has decided."
     who = all_or_named(decided, protocol.n, "node", "decides", "decide")
@@ -100,8 +100,3 @@ def estimates(protocol: BenOr, view: Scene) -> Grid:
                 rows[one.id][message.phase - 1] = _estimate_cell(message.value)
     caption = "Column 0 shows the initial values. The last cell of a row is the newest."
     return Grid(rows, caption=caption)
-
-
-def _decided(view: View) -> list[Peer]:
-    """The nodes that have decided, without traitors; a node that crashed later is included."""
-    return [one for one in view.honest(Peer) if one.decision is not None]

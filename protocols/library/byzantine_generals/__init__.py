@@ -107,10 +107,9 @@ from protocols.services.generals import ATTACK, RETREAT, GeneralsProtocol
 from protocols.services.shared_accidents import accidents_of
 
 from . import display
-from .messages import Order
 from .narration import PAPER
 from .presets import PRESETS
-from .rules import Commander, Lieutenant
+from .rules import Commander, Lieutenant, Order
 
 
 @strategy

@@ -8,6 +8,8 @@ from math import perm
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
     MISSING,
     Arrow,
     Cell,
@@ -23,8 +25,8 @@ from protocols.kernel import (
 from protocols.services import generals
 from protocols.services.generals import COMMANDER, DECISION, RETREAT
 
-from .messages import Order
-from .rules import Commander, Lieutenant
+from .narration import said_along
+from .rules import Commander, Lieutenant, Order, Path
 
 if TYPE_CHECKING:
     from . import ByzantineGenerals
@@ -32,15 +34,7 @@ if TYPE_CHECKING:
 
 @display_of(Order).in_words
 def order_in_words(message: Order, name_of: Callable[[str], str]) -> str:
-    """What the last general of the path says, such as “Lieutenant 5 told me: retreat”."""
-    if message.path == (COMMANDER,):
-        return f"My order is to {message.value}"
-    *between, _speaker = message.path[1:]
-    if not between:
-        return f"The commander told me: {message.value}"
-    *earlier, last = map(name_of, between)
-    heard = [f"{last} told me", *(f"{name} told him" for name in reversed(earlier))]
-    return f"{' that '.join(heard)}: {message.value}"
+    return said_along(message.path, message.value, name_of)
 
 
 @display_of(Order).drawn_as
@@ -104,8 +98,31 @@ def lieutenant_player_prompt(me: Lieutenant, message: Order | None) -> str:
     elif path == (COMMANDER,):
         news = f"The commander told you: {message.value}"
     else:
-        news = f"{chain[0]} told you: “{Order(path, message.value).in_words(me.name_of)}”"
+        news = f"{chain[0]} told you: “{said_along(path, message.value, me.name_of)}”"
     return f"{news}. What do you tell the others?"
+
+
+def _report_cell(me: Lieutenant, path: Path) -> Cell:
+    """The value that this lieutenant has for a path."""
+    value = me.heard.get(path)
+    return Cell(value, value) if value else Cell(state=MISSING)
+
+
+def _vote_cell(me: Lieutenant, path: Path) -> Cell:
+    """The value that counts for a path. A majority is known once the lieutenant decides."""
+    if len(path) > me.protocol.m:
+        return _report_cell(me, path)
+    value = me.resolve(path) if me.decision else None
+    return Cell(value or "", value, HELD if value else MISSING, derived=True)
+
+
+def _decision_cell(me: Lieutenant) -> Cell:
+    """The decision, and the votes for and against it."""
+    if not me.decision:
+        return Cell(state=MISSING)
+    votes = me.votes((COMMANDER,)) if me.protocol.m else [me.decision]
+    won = votes.count(me.decision)
+    return Cell(me.decision, me.decision, FINAL, f"{won} to {len(votes) - won}")
 
 
 def _initial(cell: Cell) -> Cell:
@@ -124,10 +141,10 @@ def reports(protocol: ByzantineGenerals, view: Scene) -> Grid | None:
     for one in lieutenants:
         senders = {got.sender for got in view.received(one.id)}
         for sender in [other for other in rows if other != one.id]:
-            cell = one.report_cell((COMMANDER,) if sender == COMMANDER else (COMMANDER, sender))
+            cell = _report_cell(one, (COMMANDER,) if sender == COMMANDER else (COMMANDER, sender))
             rows[sender][one.id] = cell if sender in senders else cell._replace(state=MISSING)
     assumed = any(c.text and c.state == MISSING for row in rows.values() for c in row.values())
-    rows[DECISION] = {one.id: one.decision_cell() for one in view.up(Lieutenant)}
+    rows[DECISION] = {one.id: _decision_cell(one) for one in view.up(Lieutenant)}
     if protocol.n > 5:
         rows = {key: {to: _initial(c) for to, c in row.items()} for key, row in rows.items()}
     columns = {one.id: f"to Lt {one.id}" for one in lieutenants}
@@ -141,16 +158,16 @@ def majorities(protocol: ByzantineGenerals, view: Scene, lieutenant: Lieutenant)
     if protocol.m <= 1:
         return None
     root = (DECISION, lieutenant.id)
-    order = lieutenant.report_cell((COMMANDER,))
+    order = _report_cell(lieutenant, (COMMANDER,))
     rows: dict[object, tuple[Hashable, Cell, list[Cell]]] = {
-        root: (None, lieutenant.decision_cell(), []),
+        root: (None, _decision_cell(lieutenant), []),
         COMMANDER: (root, order._replace(note="Commander"), [_initial(order)]),
     }
     peers = lieutenant.others[1:]
     for peer in peers:
         path = (COMMANDER, peer)
-        relayed = [lieutenant.vote_cell((*path, other)) for other in peers if other != peer]
-        inputs = [_initial(cell) for cell in (lieutenant.report_cell(path), *relayed)]
-        rows[peer] = (root, lieutenant.vote_cell(path)._replace(note=f"Lt {peer}"), inputs)
+        relayed = [_vote_cell(lieutenant, (*path, other)) for other in peers if other != peer]
+        inputs = [_initial(cell) for cell in (_report_cell(lieutenant, path), *relayed)]
+        rows[peer] = (root, _vote_cell(lieutenant, path)._replace(note=f"Lt {peer}"), inputs)
     caption = "Each vote is the majority of the reports about one general. A: attack, R: retreat."
     return Tree(rows, ("decision", "votes", "reports"), caption=caption)

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed
 from protocols.services.generals import ATTACK, COMMANDER, RETREAT
 
-from .messages import Order, Path
-
 if TYPE_CHECKING:
-    from .rules import Commander, Lieutenant
+    from .rules import Commander, Lieutenant, Order, Path
 
 PAPER = "Lamport, Shostak & Pease 1982, algorithm OM(m)"
 SEND = f"{PAPER}, step 1: the commander sends his value to every lieutenant"
@@ -22,9 +21,13 @@ def why_command(me: Commander) -> Explanation:
     return Explanation(f"round 1 begins, and the commander's order is {me.order}", SEND)
 
 
+def why_send_nothing(me: Commander, number: int) -> Explanation:
+    sends = f"{me.title} sends nothing in round {number}"
+    return Explanation(narration=f"{sends}, because only lieutenants relay reports.")
+
+
 def why_obey_own_order(me: Commander) -> Explanation:
-    why = f"a loyal commander obeys his own order, which is {me.order}"
-    return Explanation(why, "", f"{me.title} decides to {me.order}.")
+    return Explanation(f"a loyal commander obeys his own order, which is {me.order}")
 
 
 def why_store(me: Lieutenant, sender: str, order: Order) -> Explanation:
@@ -48,7 +51,7 @@ def why_relay(me: Lieutenant, path: Path, missing: list[Path]) -> Explanation:
     elif path == (COMMANDER,):
         why = f"{me.title} received the order “{value}” from the commander"
     else:
-        why = f"{me.title} heard from {sender}: “{Order(path, value).in_words(me.name_of)}”"
+        why = f"{me.title} heard from {sender}: “{said_along(path, value, me.name_of)}”"
     return Explanation(why, RELAY)
 
 
@@ -58,6 +61,18 @@ def why_decide(me: Lieutenant, votes: list[str], missing: list[Path]) -> Explana
         count += ", which is not a majority"
     why = f"{count}; {_about_missing(me, missing)}" if missing else count
     return Explanation(why, DECIDE, f"{me.title} decides to {me.decision}, because {count}.")
+
+
+def said_along(path: Path, value: str, name_of: Callable[[str], str]) -> str:
+    """What the last general of the path says, such as “Lieutenant 5 told me: retreat”."""
+    if path == (COMMANDER,):
+        return f"My order is to {value}"
+    *between, _speaker = path[1:]
+    if not between:
+        return f"The commander told me: {value}"
+    *earlier, last = map(name_of, between)
+    heard = [f"{last} told me", *(f"{name} told him" for name in reversed(earlier))]
+    return f"{' that '.join(heard)}: {value}"
 
 
 def _hears(me: Lieutenant, sender: str, order: Order) -> str:

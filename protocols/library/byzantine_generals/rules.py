@@ -1,14 +1,13 @@
-"""Byzantine generals: the fields and handlers of its roles."""
+"""Byzantine generals: its message, and the fields and handlers of its roles."""
 
 from __future__ import annotations
 
 from itertools import permutations
 from typing import TYPE_CHECKING, ClassVar
 
-from protocols.kernel import FINAL, HELD, MISSING, Cell, Node, on_round, upon
+from protocols.kernel import Message, Node, among, on_round, upon
 from protocols.services.generals import ATTACK, COMMANDER, RETREAT
 
-from .messages import Order, Path
 from .narration import (
     why_command,
     why_decide,
@@ -16,6 +15,7 @@ from .narration import (
     why_obey_own_order,
     why_relay,
     why_relay_round,
+    why_send_nothing,
     why_store,
 )
 
@@ -23,9 +23,23 @@ if TYPE_CHECKING:
     from . import ByzantineGenerals
 
 
+Path = tuple[str, ...]
+"""The generals who passed a value on, the commander first: ("0", "2") is what 2 says 0 ordered."""
+
+
+class Order(Message, label="{path}: {value}", tint="value"):
+    """The commander sends his order to every lieutenant, and the lieutenants report the order.
+
+    The label “Lt 2 said attack” means: the sender reports what Lieutenant 2 has told him.
+    """
+
+    path: Path
+    value: str = among(ATTACK, RETREAT)
+
+
 # Whenever a handler (`on_round`, `upon`) runs, the page shows one sentence: the handler's docstring
 # with the names in braces filled in, unless `narrate` or `because` gives another. `because` also
-# gives the reason and its source, from the `why_` functions below the roles.
+# gives the reason and its source, from the `why_` functions in narration.py.
 class Commander(Node["ByzantineGenerals"]):
     """The commander sends his order to every lieutenant, and obeys the order himself."""
 
@@ -41,10 +55,12 @@ class Commander(Node["ByzantineGenerals"]):
 
     @on_round()
     def on_round_start(self, number: int, inbox: object) -> None:
-        """{self} sends nothing in round {round}, because only lieutenants relay reports."""
+        """{self} decides to {order}."""
         if number == self.protocol.m + 2:  # the last round is over
             self.decision = self.order
             self.because(why_obey_own_order(self))
+        else:
+            self.because(why_send_nothing(self, number))
 
 
 class Lieutenant(Node["ByzantineGenerals"]):
@@ -107,26 +123,6 @@ class Lieutenant(Node["ByzantineGenerals"]):
         """
         paths = [path for length in range(longest) for path in self.paths(length + 1)]
         return [path for path in paths if path not in self.heard]
-
-    def vote_cell(self, path: Path) -> Cell:
-        """The value that counts for a path. A majority is known once the lieutenant decides."""
-        if len(path) > self.protocol.m:
-            return self.report_cell(path)
-        value = self.resolve(path) if self.decision else None
-        return Cell(value or "", value, HELD if value else MISSING, derived=True)
-
-    def report_cell(self, path: Path) -> Cell:
-        """The value that this lieutenant has for a path."""
-        value = self.heard.get(path)
-        return Cell(value, value) if value else Cell(state=MISSING)
-
-    def decision_cell(self) -> Cell:
-        """The decision, and the votes for and against it."""
-        if not self.decision:
-            return Cell(state=MISSING)
-        votes = self.votes((COMMANDER,)) if self.protocol.m else [self.decision]
-        won = votes.count(self.decision)
-        return Cell(self.decision, self.decision, FINAL, f"{won} to {len(votes) - won}")
 
 
 def _majority(votes: list[str]) -> str:

@@ -60,6 +60,12 @@ def peer_waits_for(me: Peer) -> Waits | None:
     return Waits(f"{need - len(voters)} more of {need} {kind} messages for value {value}", silent)
 
 
+def _leading_value(me: Peer) -> str:
+    """The value that the node has delivered or is ready for, or else has heard most often."""
+    heard = most_votes(me.echoes or me.readies)[0]
+    return me.delivered or me.ready or heard
+
+
 def result_of(protocol: ReliableBroadcast, view: View) -> str:
     """Which honest nodes deliver which value."""
     delivered = [one for one in view.honest(Peer) if one.delivered]
@@ -77,7 +83,7 @@ def vote_counts(protocol: ReliableBroadcast, view: Scene) -> Tally:
     """The Echo and Ready messages that each node has counted, its own included."""
     rows, notes = {}, {}
     for one in view.each(Peer):
-        value = one.leading_value()
+        value = _leading_value(one)
         state = FINAL if one.delivered else HELD if value else MISSING
         counted = {
             Echo.kind: (one.echoes.get(value, []), protocol.quorum),

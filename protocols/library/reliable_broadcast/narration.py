@@ -17,12 +17,21 @@ JOIN = "Bracha 1987: a node becomes ready when f + 1 nodes are ready, as one of 
 DELIVER = "Bracha 1987: a node delivers a value when 2f + 1 nodes are ready to deliver it"
 
 
+def why_receive_init(me: Peer, value: str) -> Explanation:
+    return Explanation(narration=f"{me.title} receives the value {value} from the sender.")
+
+
 def why_echo(me: Peer, value: str) -> Explanation:
     return Explanation(f"{me.title} received value {value} from the sender", ECHO)
 
 
 def why_echo_own_value(value: str) -> Explanation:
     return Explanation(f"the sender echoes its own value {value}", ECHO)
+
+
+def why_receive_echo(me: Peer, sender: str, value: str) -> Explanation:
+    narration = f"{me.title} learns that {me.name_of(sender)} echoes value {value}."
+    return Explanation(narration=narration)
 
 
 def why_count_echoes(me: Peer, value: str) -> Explanation:
@@ -33,6 +42,11 @@ def why_count_echoes(me: Peer, value: str) -> Explanation:
 
 def why_need_no_echo(me: Peer) -> Explanation:
     return Explanation(f"{me.title} is ready already, and needs no more Echo messages", QUORUM)
+
+
+def why_receive_ready(me: Peer, sender: str, value: str) -> Explanation:
+    narration = f"{me.title} learns that {me.name_of(sender)} is ready to deliver value {value}."
+    return Explanation(narration=narration)
 
 
 def why_join(me: Peer, value: str) -> Explanation:

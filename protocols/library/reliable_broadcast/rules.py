@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message, Node, among, started, upon
-from protocols.services.vote_count import Votes, add_vote, most_votes
+from protocols.services.vote_count import Votes, add_vote
 
 from .narration import (
     DELIVER,
@@ -21,6 +21,9 @@ from .narration import (
     why_echo_own_value,
     why_join,
     why_need_no_echo,
+    why_receive_echo,
+    why_receive_init,
+    why_receive_ready,
 )
 
 if TYPE_CHECKING:
@@ -62,7 +65,8 @@ class Peer(Node["ReliableBroadcast"]):
 
     @upon(Init)
     def on_init(self, sender: str, init: Init) -> None:
-        """{self} receives the value {value} from the sender."""
+        """{self} echoes the first value that it receives from the sender."""
+        self.because(why_receive_init(self, init.value))
         if sender != SENDER or self.echoed:
             self.because("only the first Init message from the sender counts", ECHO)
             return
@@ -73,7 +77,8 @@ class Peer(Node["ReliableBroadcast"]):
 
     @upon(Echo)
     def on_echo(self, sender: str, echo: Echo) -> None:
-        """{self} learns that {sender} echoes value {value}."""
+        """{self} becomes ready when more than (n + f) / 2 nodes have echoed a value."""
+        self.because(why_receive_echo(self, sender, echo.value))
         if not add_vote(self.echoes, sender, echo.value):
             self.because(f"only the first Echo from {self.name_of(sender)} counts", ECHO)
         elif self.ready:
@@ -85,7 +90,8 @@ class Peer(Node["ReliableBroadcast"]):
 
     @upon(Ready)
     def on_ready(self, sender: str, ready: Ready) -> None:
-        """{self} learns that {sender} is ready to deliver value {value}."""
+        """{self} becomes ready when f + 1 nodes are ready, and delivers when 2f + 1 are."""
+        self.because(why_receive_ready(self, sender, ready.value))
         if not add_vote(self.readies, sender, ready.value):
             self.because(f"only the first Ready from {self.name_of(sender)} counts", DELIVER)
         elif not self.ready and self.an_honest_node_is_ready(ready.value):
@@ -134,11 +140,6 @@ class Peer(Node["ReliableBroadcast"]):
             self.because(why_become_ready_and_deliver(self))
         else:
             self.because(why_become_ready(self, why))
-
-    def leading_value(self) -> str:
-        """The value that the node has delivered or is ready for, or else has heard most often."""
-        heard = most_votes(self.echoes or self.readies)[0]
-        return self.delivered or self.ready or heard
 
 
 class Sender(Peer):

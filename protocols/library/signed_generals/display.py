@@ -21,9 +21,8 @@ from protocols.kernel import (
 from protocols.services import generals
 from protocols.services.generals import ATTACK, COMMANDER, DECISION, RETREAT
 
-from .constants import Chain
-from .narration import _signers
-from .rules import Commander, Lieutenant, Signed
+from .narration import signers_of
+from .rules import Chain, Commander, Lieutenant, Signed
 
 if TYPE_CHECKING:
     from . import SignedGenerals
@@ -32,7 +31,7 @@ if TYPE_CHECKING:
 @display_of(Signed).in_words
 def signed_in_words(message: Signed, name_of: Callable[[str], str]) -> str:
     """Such as “This order to attack is signed by the commander and Lieutenant 2”."""
-    return f"This order to {message.value} is signed by {_signers(message.chain, name_of)}"
+    return f"This order to {message.value} is signed by {signers_of(message.chain, name_of)}"
 
 
 @display_of(Signed).drawn_as
@@ -68,7 +67,7 @@ def lieutenant_player_prompt(me: Lieutenant, message: Signed | None) -> str:
     """In the game, a lieutenant is reminded of the order that he has to relay."""
     if message is None:
         return "The last round is over. What do you do?"
-    signers = _signers(message.chain[:-1], me.name_of)
+    signers = signers_of(message.chain[:-1], me.name_of)
     return f"You hold an order to {message.value}, signed by {signers}. What do you pass on?"
 
 

@@ -7,15 +7,8 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed
 
-from .constants import Chain
-
 if TYPE_CHECKING:
-    from .rules import Commander, Lieutenant, Signed
-
-
-def _signers(chain: Chain, name_of: Callable[[str], str]) -> str:
-    """Such as “the commander, Lieutenant 2 and Lieutenant 3”."""
-    return listed(("the commander", *map(name_of, chain[1:])))
+    from .rules import Chain, Commander, Lieutenant, Signed
 
 
 PAPER = "Lamport, Shostak & Pease 1982, algorithm SM(m)"
@@ -29,9 +22,13 @@ def why_command(me: Commander) -> Explanation:
     return Explanation(f"round 1 begins, and the commander's order is {me.order}", SEND)
 
 
+def why_send_nothing(me: Commander, number: int) -> Explanation:
+    sends = f"{me.title} sends nothing in round {number}"
+    return Explanation(narration=f"{sends}, because only lieutenants relay orders.")
+
+
 def why_obey_own_order(me: Commander) -> Explanation:
-    why = f"a loyal commander obeys his own order, which is {me.order}"
-    return Explanation(why, "", f"{me.title} decides to {me.order}.")
+    return Explanation(f"a loyal commander obeys his own order, which is {me.order}")
 
 
 def why_refuse_order(me: Lieutenant, order: Signed) -> Explanation:
@@ -60,6 +57,10 @@ def why_relay_orders(me: Lieutenant, values: list[str]) -> Explanation:
     return Explanation(narration=f"{me.title} has to sign and relay the order to {orders}.")
 
 
+def why_relay_nothing(me: Lieutenant) -> Explanation:
+    return Explanation(narration=f"{me.title} has no new order to show to the other lieutenants.")
+
+
 def why_relay(me: Lieutenant, value: str) -> Explanation:
     return Explanation(f"{me.title} holds {_an_order(me, value, me.orders[value])}", RELAY)
 
@@ -70,9 +71,14 @@ def why_decide(me: Lieutenant) -> Explanation:
     return Explanation(why, DECIDE, f"{why}, and decides to {me.decision}.")
 
 
+def signers_of(chain: Chain, name_of: Callable[[str], str]) -> str:
+    """Such as “the commander, Lieutenant 2 and Lieutenant 3”."""
+    return listed(("the commander", *map(name_of, chain[1:])))
+
+
 def _receives(me: Lieutenant, order: Signed) -> str:
     return f"{me.title} receives {_an_order(me, order.value, order.chain)}."
 
 
 def _an_order(me: Lieutenant, value: str, chain: Chain) -> str:
-    return f"an order to {value}, signed by {_signers(chain, me.name_of)}"
+    return f"an order to {value}, signed by {signers_of(chain, me.name_of)}"

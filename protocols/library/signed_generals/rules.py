@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, ClassVar
 from protocols.kernel import Message, Node, among, on_round, request, upon
 from protocols.services.generals import ATTACK, COMMANDER, RETREAT
 
-from .constants import Chain
 from .narration import (
     why_accept_order,
     why_command,
@@ -16,11 +15,17 @@ from .narration import (
     why_obey_own_order,
     why_refuse_order,
     why_relay,
+    why_relay_nothing,
     why_relay_orders,
+    why_send_nothing,
 )
 
 if TYPE_CHECKING:
     from . import SignedGenerals
+
+
+Chain = tuple[str, ...]
+"""The generals who signed an order, in the order of their signatures; the commander is first."""
 
 
 class Signed(Message, label="{value}, signed", tint="value"):
@@ -50,10 +55,12 @@ class Commander(Node["SignedGenerals"]):
 
     @on_round()
     def on_round_start(self, number: int, inbox: object) -> None:
-        """{self} sends nothing in round {round}, because only lieutenants relay orders."""
+        """{self} decides to {order}."""
         if number == self.protocol.m + 2:  # the last round is over
             self.decision = self.order
             self.because(why_obey_own_order(self))
+        else:
+            self.because(why_send_nothing(self, number))
 
 
 class Lieutenant(Node["SignedGenerals"]):
@@ -85,7 +92,7 @@ class Lieutenant(Node["SignedGenerals"]):
 
     @on_round()
     def on_round_start(self, number: int, inbox: object) -> None:
-        """{self} has no new order to show to the other lieutenants."""
+        """Signs and relays the new orders of the round before; after the last round, decides."""
         new_values, self.to_show = self.to_show, []
         self.round = number
         if number == 1:
@@ -99,6 +106,8 @@ class Lieutenant(Node["SignedGenerals"]):
             self.because(why_relay_orders(self, new_values))
             for value in new_values:
                 self.sign_and_relay(value)
+        else:
+            self.because(why_relay_nothing(self))
 
     def sign_and_relay(self, value: str) -> None:
         """Sends the order to every general who has not signed it."""

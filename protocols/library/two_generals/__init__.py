@@ -89,7 +89,7 @@ from protocols.kernel import (
 )
 
 from . import display
-from .constants import ATTACK, CHAIN, DECISION, HOLD, RANDOM
+from .constants import ATTACK, CHAIN, HOLD, RANDOM
 from .narration import wants
 from .presets import PRESETS
 from .rules import Ack, Attack, ChainGeneral, General, Level, RandomGeneral
@@ -174,7 +174,7 @@ class TwoGenerals(Protocol):
         if not (bold and timid):
             return None
         shown = display.general_shown_as
-        cells = {(DECISION, one.id): f"{one.title} {shown(one).name}" for one in decided}
+        cells = {(display.DECISION, one.id): f"{one.title} {shown(one).name}" for one in decided}
         return Violation(f"{bold[0]} attacks alone; {timid[0]} does not attack.", cells=cells)
 
     @safety("No general attacks unless both generals want to attack", title="Validity")

@@ -1,7 +1,6 @@
-"""Two generals: constants that several of its files use."""
+"""Two generals: what a general can wish and decide, and the two variants."""
 
 ATTACK = "attack"
 HOLD = "hold"
 CHAIN = "chain"
 RANDOM = "random"
-DECISION = "At dawn"  # the row of the view that shows the decisions

@@ -21,12 +21,15 @@ from protocols.kernel import (
 )
 from protocols.services.shortened_lists import nodes_with_verb
 
-from .constants import ATTACK, CHAIN, DECISION, HOLD, RANDOM
-from .narration import _name
+from .constants import ATTACK, CHAIN, HOLD, RANDOM
+from .narration import named
 from .rules import Ack, Attack, ChainGeneral, General, Level, RandomGeneral
 
 if TYPE_CHECKING:
     from . import TwoGenerals
+
+
+DECISION = "At dawn"  # the row of the view that shows the decisions
 
 
 @display_of(Attack).drawn_as
@@ -36,12 +39,12 @@ def attack_drawn_as(message: Attack, sending: Sending) -> Arrow:
 
 @display_of(Ack).in_words
 def ack_in_words(message: Ack, name_of: Callable[[str], str]) -> str:
-    return f"Ack {message.depth}: I have received {_name(message.depth)}"
+    return f"Ack {message.depth}: I have received {named(message.depth)}"
 
 
 @display_of(Ack).drawn_as
 def ack_drawn_as(message: Ack, sending: Sending) -> Arrow:
-    return Arrow(f"Ack {message.depth}: {_name(message.depth)} arrived", ATTACK, reply=True)
+    return Arrow(f"Ack {message.depth}: {named(message.depth)} arrived", ATTACK, reply=True)
 
 
 @display_of(Level).in_words
@@ -74,7 +77,7 @@ def general_waits_for(me: General) -> Waits | None:
 def chain_general_waits_for(me: ChainGeneral) -> Waits | None:
     number = me.level + 2 if me.level or me.index == 0 else 1
     chain = me.decision is None and number <= me.protocol.r
-    return Waits(_name(number), me.others) if chain else General.waits_for(me)
+    return Waits(named(number), me.others) if chain else General.waits_for(me)
 
 
 def _known(text: str | int | None, colour: str | None = None) -> Cell:
@@ -105,7 +108,7 @@ def result_of(protocol: TwoGenerals, view: View) -> str:
         return f"{done}: their levels are {a.level} and {b.level}, and the key is {a.key}."
     if a.decision == ATTACK:
         return f"{done} at dawn."
-    return f"{done}: {_name(max(a.level, b.level) + 1)} did not arrive in time."
+    return f"{done}: {named(max(a.level, b.level) + 1)} did not arrive in time."
 
 
 @state_view("What does each general know?")
@@ -115,7 +118,7 @@ def knowledge(protocol: TwoGenerals, view: Scene) -> Grid:
     if protocol.variant == CHAIN:
         last = min(protocol.r, max(one.level for one in both) + 1)
         rows = {
-            f"Did {_name(number)} arrive?": {one.id: _arrival_cell(one, number) for one in both}
+            f"Did {named(number)} arrive?": {one.id: _arrival_cell(one, number) for one in both}
             for number in range(1, last + 1)
         }
         caption = ""

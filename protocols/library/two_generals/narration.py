@@ -26,35 +26,48 @@ def why_act_at_dawn(me: General, cause: Explanation) -> Explanation:
 
 
 def why_ignore_copy(me: General, number: int) -> Explanation:
-    why = f"{me.title} has already received {_name(number)}, and a copy says nothing new"
-    return Explanation(why, "", f"{me.title} receives another copy of {_name(number)}.")
+    why = f"{me.title} has already received {named(number)}, and a copy says nothing new"
+    return Explanation(why, "", f"{me.title} receives another copy of {named(number)}.")
 
 
 def why_learn_from_chain(me: General, number: int) -> Explanation:
     if number == 1:
         why = f"the order tells {me.title} that {_other(me)} wants to attack"
         return Explanation(why, ANSWER_RULE, f"{me.title} receives the order to attack.")
-    message, previous = _name(number), _name(number - 1)
+    message, previous = named(number), named(number - 1)
     why = f"{message} is sent only after {previous} has arrived"
     knows = f"now knows that {_other(me)} has received {previous}"
     return Explanation(why, ANSWER_RULE, f"{me.title} receives {message} and {knows}.")
+
+
+def why_wait(me: General) -> Explanation:
+    return Explanation(narration=f"{me.title} waits for a message.")
 
 
 def why_no_order(me: General) -> Explanation:
     return Explanation(f"{me.title} does not want to attack", "", f"{me.title} sends no order.")
 
 
+def why_begin_chain(me: General) -> Explanation:
+    return Explanation(narration=f"{me.title} orders {_other(me)} to attack at dawn.")
+
+
 def why_order(me: General) -> Explanation:
     return Explanation(f"{me.title} wants to attack, and must not attack alone", ORDER_RULE)
 
 
+def why_continue_chain(me: General) -> Explanation:
+    narration = f"{me.title} acknowledges {named(me.level)} with Ack {me.level}."
+    return Explanation(narration=narration)
+
+
 def why_acknowledge(me: General) -> Explanation:
-    why = f"{_other(me)} cannot know that {_name(me.level)} arrived unless {me.title} says so"
+    why = f"{_other(me)} cannot know that {named(me.level)} arrived unless {me.title} says so"
     return Explanation(why, ANSWER_RULE)
 
 
 def why_no_ack(me: General, missing: int) -> Explanation:
-    why = f"{_name(missing)} has not arrived, so {me.title} has nothing to acknowledge"
+    why = f"{named(missing)} has not arrived, so {me.title} has nothing to acknowledge"
     return Explanation(why, "", f"{me.title} does not send Ack {missing}.")
 
 
@@ -66,7 +79,7 @@ def why_follow_wish(me: General) -> Explanation:
 def why_all_arrived(me: General) -> Explanation:
     why = f"{me.title} has received every message addressed to {me.title}"
     if me.level < me.protocol.r:
-        why += f", but cannot know whether {_name(me.protocol.r)} arrived"
+        why += f", but cannot know whether {named(me.protocol.r)} arrived"
     return Explanation(why, ATTACK_RULE)
 
 
@@ -76,7 +89,7 @@ def why_chain_broke(me: General) -> Explanation:
     elif me.level == 0 and me.index == 1:
         why = f"the order was lost, or {_other(me)} does not want to attack"
     else:
-        lost, answer = _name(me.level + 1), _name(me.level + 2)
+        lost, answer = named(me.level + 1), named(me.level + 2)
         why = f"{answer} has not arrived, because either {lost} or {answer} was lost"
     return Explanation(why, ATTACK_RULE)
 
@@ -117,7 +130,7 @@ def _other(me: General) -> str:
     return me.name_of(me.others[0])
 
 
-def _name(number: int) -> str:
+def named(number: int) -> str:
     """Message `number` of the chain, in words."""
     return "the order" if number == 1 else f"Ack {number - 1}"
 

@@ -8,13 +8,13 @@ from protocols.kernel import Explanation, Message, Node, on_round, upon
 
 from .constants import ATTACK, HOLD
 from .narration import (
-    _name,
-    _other,
     why_acknowledge,
     why_act_at_dawn,
     why_all_arrived,
+    why_begin_chain,
     why_chain_broke,
     why_compare_with_key,
+    why_continue_chain,
     why_follow_wish,
     why_ignore_copy,
     why_keep_level,
@@ -26,6 +26,7 @@ from .narration import (
     why_order,
     why_raise_level,
     why_report_level,
+    why_wait,
 )
 
 if TYPE_CHECKING:
@@ -80,7 +81,7 @@ class ChainGeneral(General):
 
     @upon(Attack, Ack)
     def on_message(self, sender: str, message: Attack | Ack) -> None:
-        """{self} receives a message of the chain from {sender}."""
+        """{self} gains one step of knowledge from each new message of the chain."""
         number = message.depth + 1 if isinstance(message, Ack) else 1
         if number <= self.level:
             self.because(why_ignore_copy(self, number))
@@ -90,19 +91,19 @@ class ChainGeneral(General):
 
     @on_round()
     def on_round_start(self, number: int, inbox: object) -> None:
-        """{self} waits for a message."""
+        """Sends the order, or acknowledges the previous message if it arrived; at dawn, decides."""
         if number > self.protocol.r:
             self.decide_at_dawn()
         elif self.is_receiver_of(number):
-            return
+            self.because(why_wait(self))
         elif number == 1 and self.wish == HOLD:
             self.because(why_no_order(self))
         elif number == 1:
             self.dispatch(Attack(), why_order(self))
-            self.narrate(f"{self.title} orders {_other(self)} to attack at dawn.")
+            self.because(why_begin_chain(self))
         elif self.level == number - 1:  # the previous message has arrived
             self.dispatch(Ack(self.level), why_acknowledge(self))
-            self.narrate(f"{self.title} acknowledges {_name(self.level)} with Ack {self.level}.")
+            self.because(why_continue_chain(self))
         else:
             self.because(why_no_ack(self, number - 1))
 
@@ -130,7 +131,7 @@ class RandomGeneral(General):
 
     @upon(Level)
     def on_level(self, sender: str, message: Level) -> None:
-        """{self} hears that {sender} has information level {level}."""
+        """{self} raises its information level above the level that {sender} reports."""
         level = message.level + 1
         if level > self.level:
             self.raise_level(level, self.wish if level % 2 == 0 else message.wish)

@@ -6,7 +6,7 @@ import pickle
 import pytest
 
 from protocols.kernel import Message
-from protocols.library.byzantine_generals.messages import Order
+from protocols.library.byzantine_generals.rules import Order
 
 
 class Ping(Message):
