@@ -8,7 +8,7 @@ import pytest
 
 import protocols
 from protocols.library.swim import mean_first_ping
-from protocols.library.swim.constants import ALIVE, DEAD, SUSPECT, MemberStatus
+from protocols.library.swim.member_status import ALIVE, DEAD, SUSPECT, MemberStatus
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.reading import inside, sends, state, status
 from tests.support.library.shown import cells_at, head_texts, headline

@@ -106,7 +106,7 @@ from protocols.kernel import (
 )
 
 from . import display
-from .constants import _author
+from .lines import author_of
 from .narration import STAMP, named, quoted
 from .presets import PRESETS
 from .rules import Note, Peer, Post
@@ -159,7 +159,7 @@ class CausalBroadcast(Protocol):
         """Compares the order of deliveries at the nodes, not the vector timestamps."""
         for writer, reader in permutations(view.correct(Peer), 2):
             for place, line in enumerate(reader.delivered):
-                if _author(line) == writer.id:
+                if author_of(line) == writer.id:
                     knew = writer.delivered[: writer.delivered.index(line)]
                     missed = [one for one in knew if one not in reader.delivered[:place]]
                     if missed:
@@ -192,7 +192,7 @@ class CausalBroadcast(Protocol):
     def nothing_missed(self, view: View) -> str | None:
         """Judged only when the run is quiet, because a missing broadcast may still arrive."""
         peers = view.correct(Peer) if view.quiet else []
-        written = [line for one in peers for line in one.delivered if _author(line) == one.id]
+        written = [line for one in peers for line in one.delivered if author_of(line) == one.id]
         missed = [(one, line) for one in peers for line in written if line not in one.delivered]
         return f"{missed[0][0].title} has not delivered {named(missed[0][1])}." if missed else None
 

@@ -23,8 +23,8 @@ from protocols.kernel import (
 )
 from protocols.services.shortened_lists import nodes_with_verb
 
-from .constants import _author
-from .narration import _vector, first_missing, named, quoted
+from .lines import author_of, text_of
+from .narration import first_missing, named, quoted, vector_text
 from .rules import Peer, Post
 
 if TYPE_CHECKING:
@@ -35,12 +35,12 @@ QUOTED_BROADCASTS_MAX = 3  # a result only counts more broadcasts than these
 
 @display_of(Post).in_words
 def post_in_words(message: Post, name_of: Callable[[str], str]) -> str:
-    return f"{message.text}, vector timestamp {_vector(message.stamp)}"
+    return f"{message.text}, vector timestamp {vector_text(message.stamp)}"
 
 
 @display_of(Post).drawn_as
 def post_drawn_as(message: Post, sending: Sending) -> Arrow:
-    label = f"“{message.text}”, vector {_vector(message.stamp)}"
+    label = f"“{message.text}”, vector {vector_text(message.stamp)}"
     return Arrow(label, f"from Node {sending.sender}")
 
 
@@ -52,7 +52,7 @@ def peer_shown_as(me: Peer) -> Status:
     early = any(not me.can_deliver(line) for line in me.buffer)
     reason = "needs an earlier broadcast" if early else "has not checked its buffer"
     held = quantity(len(me.buffer), "broadcast")
-    colour = f"from Node {_author(next(iter(me.buffer)))}"
+    colour = f"from Node {author_of(next(iter(me.buffer)))}"
     return Status("holding back", held, Lasting.WAITING, reason, colour)
 
 
@@ -68,7 +68,7 @@ def peer_waits_for(me: Peer) -> Waits | None:
 def _broadcast_cells(peer: Peer) -> dict[int, Cell]:
     count = len(peer.delivered)
     return {
-        at: Cell(line.partition(": ")[2], _author(line), FINAL if at <= count else HELD)
+        at: Cell(text_of(line), author_of(line), FINAL if at <= count else HELD)
         for at, line in enumerate((*peer.delivered, *peer.buffer), 1)
     }
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation
 from protocols.services.verb_agreement import quantity_with_verb
 
-from .constants import _author
+from .lines import author_of, text_of
 
 if TYPE_CHECKING:
     from .rules import Peer
@@ -26,11 +26,13 @@ DELIVER = (
 
 def why_broadcast(me: Peer) -> Explanation:
     counts = f"counts the broadcasts that {me.title} has delivered, including this one"
-    return Explanation(f"the vector timestamp {_vector(me.vector)} {counts}", STAMP)
+    return Explanation(f"the vector timestamp {vector_text(me.vector)} {counts}", STAMP)
 
 
-def why_ignore_copy(me: Peer, sender: str, number: int) -> str:
-    return f"{me.title} has already received broadcast {number} from {me.name_of(sender)}"
+def why_ignore_copy(me: Peer, sender: str, text: str, number: int) -> Explanation:
+    name = me.name_of(sender)
+    why = f"{me.title} has already received broadcast {number} from {name}"
+    return Explanation(why, narration=f"{me.title} ignores a copy of “{text}” from {name}.")
 
 
 def why_hold_back(me: Peer, line: str) -> Explanation:
@@ -43,7 +45,7 @@ def why_deliver(me: Peer, line: str, released: list[str]) -> Explanation:
     buffered = f", and then the buffered {' and '.join(map(named, released))}" if released else ""
     delivers = f"{me.title} delivers {named(line)}{buffered}."
     if me.mutated("fifo-only"):
-        why = f"{me.title} has delivered all earlier broadcasts of {me.name_of(_author(line))}"
+        why = f"{me.title} has delivered all earlier broadcasts of {me.name_of(author_of(line))}"
         bug = f"the deliberate bug makes {me.title} check nothing else"
         return Explanation(f"{why}, and {bug}", narration=delivers)
     why = f"{me.title} has already delivered every broadcast on which {named(line)} depends"
@@ -56,7 +58,7 @@ def why_pass_note(readers_left: int) -> str:
 
 def first_missing(me: Peer, line: str) -> str:
     """What a broadcast that cannot be delivered waits for: “broadcast 2 from Node 0”."""
-    author = me.everyone.index(_author(line))
+    author = me.everyone.index(author_of(line))
     needed = list(me.buffer[line])
     needed[author] -= 1
     checked = [author] if me.mutated("fifo-only") else range(me.protocol.n)
@@ -65,13 +67,13 @@ def first_missing(me: Peer, line: str) -> str:
 
 
 def quoted(line: str) -> str:
-    return f"“{line.partition(': ')[2]}”"
+    return f"“{text_of(line)}”"
 
 
 def named(line: str) -> str:
     """The same broadcast in a sentence: “hooray” from Node 1."""
-    return f"{quoted(line)} from Node {_author(line)}"
+    return f"{quoted(line)} from Node {author_of(line)}"
 
 
-def _vector(counts: Iterable[int]) -> str:
+def vector_text(counts: Iterable[int]) -> str:
     return f"[{', '.join(map(str, counts))}]"

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, Node, request, upon
 
-from .constants import _author
+from .lines import author_of, line_of
 from .narration import why_broadcast, why_deliver, why_hold_back, why_ignore_copy, why_pass_note
 
 if TYPE_CHECKING:
@@ -41,20 +41,20 @@ class Peer(Node["CausalBroadcast"]):
     def write(self, text: str) -> None:
         """{self} broadcasts “{text}”."""
         self.vector[self.index] += 1
-        if _line(self.id, text) in self.delivered:
+        if line_of(self.id, text) in self.delivered:
             text = f"{text} {self.vector[self.index]}"
-        self.delivered.append(_line(self.id, text))
+        self.delivered.append(line_of(self.id, text))
         why = why_broadcast(self)
         self.because(why)
         self.broadcast(Post(text, self.vector), why)
 
     @upon(Post)
     def on_post(self, sender: str, post: Post) -> None:
-        """{self} ignores a copy of “{text}” from {sender}."""
-        line, author = _line(sender, post.text), self.everyone.index(sender)
+        """{self} delivers “{text}”, or holds it back while an earlier broadcast is missing."""
+        line, author = line_of(sender, post.text), self.everyone.index(sender)
         is_copy = post.stamp[author] <= self.vector[author] or line in self.buffer
         if is_copy:
-            self.because(why_ignore_copy(self, sender, post.stamp[author]))
+            self.because(why_ignore_copy(self, sender, post.text, post.stamp[author]))
             return
         self.buffer[line] = list(post.stamp)
         if not self.can_deliver(line):
@@ -66,7 +66,7 @@ class Peer(Node["CausalBroadcast"]):
 
     def can_deliver(self, line: str) -> bool:
         """Whether this node has delivered everything on which a buffered broadcast depends."""
-        stamp, author = self.buffer[line], self.everyone.index(_author(line))
+        stamp, author = self.buffer[line], self.everyone.index(author_of(line))
         is_next_of_author = stamp[author] <= self.vector[author] + 1
         if self.mutated("fifo-only"):
             return is_next_of_author
@@ -74,7 +74,7 @@ class Peer(Node["CausalBroadcast"]):
         return is_next_of_author and all(stamp[k] <= self.vector[k] for k in others)
 
     def deliver(self, line: str) -> None:
-        stamp, author = self.buffer.pop(line), self.everyone.index(_author(line))
+        stamp, author = self.buffer.pop(line), self.everyone.index(author_of(line))
         self.vector[author] = stamp[author]
         self.delivered.append(line)
         if self.mutated("counts-receipts"):
@@ -111,8 +111,3 @@ class Peer(Node["CausalBroadcast"]):
     def work(self) -> None:
         """{self} works alone and sends no message."""
         self.because("a local event also advances the Lamport clock and the vector clock by one")
-
-
-def _line(author: str, text: str) -> str:
-    """A broadcast as the state shows it: “1: hooray”."""
-    return f"{author}: {text}"

@@ -96,11 +96,10 @@ from protocols.kernel import (
 from protocols.services.verb_agreement import with_verb
 
 from . import display
-from .constants import TOTAL
-from .display import added
 from .narration import SEND
 from .presets import PRESETS
 from .rules import ALL, MONEY, RING, Bank, Marker, Transfer
+from .snapshot import complete_snapshot
 
 
 class ChandyLamport(Protocol):
@@ -152,13 +151,14 @@ class ChandyLamport(Protocol):
     )
     def adds_up(self, view: View) -> str | None:
         """Judged once every bank has completed its part of the snapshot."""
-        said, found = added(view)
-        if not said or found == MONEY * self.n:
+        snapshot = complete_snapshot(view)
+        if snapshot is None or snapshot.coins == MONEY * self.n:
             return None
+        found = snapshot.coins
         accounts = (f"{one.id}.recorded" for one in view.each(Bank))
         wrong = f"The snapshot shows {found} coins, but the banks have {MONEY * self.n} coins."
         excess = found - MONEY * self.n
-        cells = {TOTAL: f"{abs(excess)} coins too {'many' if excess > 0 else 'few'}"}
+        cells = {display.TOTAL: f"{abs(excess)} coins too {'many' if excess > 0 else 'few'}"}
         return Violation(wrong, *accounts, cells=cells)
 
     @safety(
@@ -198,8 +198,10 @@ class ChandyLamport(Protocol):
     @witness("A situation to look for: all banks complete the snapshot", title="Complete snapshot")
     def total(self, view: View) -> str | None:
         """The reason tells what the snapshot shows."""
-        said, _ = added(view)
-        return f"{said}. The banks have {MONEY * self.n} coins." if said else None
+        snapshot = complete_snapshot(view)
+        if snapshot is None:
+            return None
+        return f"{display.snapshot_in_words(snapshot)} The banks have {MONEY * self.n} coins."
 
     mutations = {
         "accounts-only": Mutation(

@@ -22,13 +22,14 @@ from protocols.kernel import (
     state_view,
 )
 
-from .constants import TOTAL
 from .rules import MONEY, Bank, Marker, Transfer
+from .snapshot import Snapshot, complete_snapshot
 
 if TYPE_CHECKING:
     from . import ChandyLamport
 
 COINS, SNAPSHOT = "coins", "snapshot"  # what the two colours stand for
+TOTAL = "Total in the snapshot"  # the row of the view that shows the sum
 
 
 @display_of(Transfer).drawn_as
@@ -63,10 +64,16 @@ def bank_waits_for(me: Bank) -> Waits | None:
     return Waits(quantity(count, "Marker"), tuple(me.awaited)) if count else None
 
 
+def snapshot_in_words(snapshot: Snapshot) -> str:
+    accounts = " + ".join(map(str, snapshot.accounts))
+    shown = f"{accounts} coins in the accounts and {snapshot.moving} on the channels"
+    return f"The snapshot shows {snapshot.coins} coins: {shown}."
+
+
 def result_of(protocol: ChandyLamport, view: View) -> str:
     """What the snapshot shows, or how many banks have completed their parts."""
-    if said := added(view)[0]:
-        return f"{said}."
+    if snapshot := complete_snapshot(view):
+        return snapshot_in_words(snapshot)
     begun = [one for one in view.each(Bank) if one.recorded is not None]
     if not begun:
         return "No bank holds a part of a snapshot."
@@ -89,7 +96,7 @@ def snapshot_total(protocol: ChandyLamport, view: Scene) -> Ledger:
             channels = _coins_cell(moving, final=False)
         rows[f"account {bank.id}"] = (f"Account of {bank.title}", account)
         rows[f"channels {bank.id}"] = (f"In transit to {bank.title}", channels)
-    complete = bool(added(view)[0])
+    complete = complete_snapshot(view) is not None
     cell = _coins_cell(total, final=complete)
     progress = "complete" if complete else "not complete yet"
     adds_up = complete and total == MONEY * protocol.n
@@ -103,15 +110,3 @@ def snapshot_total(protocol: ChandyLamport, view: Scene) -> Ledger:
 
 def _coins_cell(amount: int, *, final: bool) -> Cell:
     return Cell(f"{amount} coins", COINS, FINAL if final else HELD)
-
-
-def added(view: View) -> tuple[str, int]:
-    """The complete snapshot in words, and its sum in coins; empty while it is not complete."""
-    banks = list(view.each(Bank))
-    accounts = [one.recorded for one in banks if one.recorded is not None and not one.awaited]
-    if len(accounts) < len(banks):
-        return "", 0
-    moving = sum(sum(content) for one in banks for content in one.channels.values())
-    found = sum(accounts) + moving
-    shown = f"{' + '.join(map(str, accounts))} coins in the accounts and {moving} on the channels"
-    return f"The snapshot shows {found} coins: {shown}", found

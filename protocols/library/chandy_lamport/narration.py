@@ -6,8 +6,6 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation
 
-from .constants import LATE
-
 if TYPE_CHECKING:
     from .rules import Bank, Transfer
 
@@ -29,8 +27,8 @@ def why_start_snapshot(me: Bank) -> Explanation:
     return Explanation(why, ACCOUNT)
 
 
-def why_delay_markers() -> str:
-    return f"the deliberate bug delays the Markers by {LATE} ticks"
+def why_delay_markers(ticks: int) -> str:
+    return f"the deliberate bug delays the Markers by {ticks} ticks"
 
 
 def why_send_markers(me: Bank) -> Explanation:
@@ -50,6 +48,11 @@ def why_stop_recording(me: Bank, sender: str) -> Explanation:
     why = f"the Marker ends the recording of the channel from {name}"
     receives = f"{me.title} receives the Marker from {name}"
     return Explanation(why, CHANNEL, f"{receives} and has recorded {amount} on this channel.")
+
+
+def why_ignore_copy(me: Bank, sender: str) -> Explanation:
+    narration = f"{me.title} ignores a copy of the Marker from {me.name_of(sender)}."
+    return Explanation(narration=narration)
 
 
 def why_record_transfer(me: Bank, sender: str, transfer: Transfer) -> Explanation:

@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, Node, ghost, request, timeout, upon
 
-from .constants import LATE
 from .narration import (
     why_delay_markers,
     why_first_marker,
+    why_ignore_copy,
     why_pay,
     why_record_transfer,
     why_send_markers,
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from . import ChandyLamport
 
 MONEY = 100  # coins in every account at first
+LATE = 4  # ticks by which the deliberate bug delays the Markers
 ALL, RING = "all", "ring"
 
 
@@ -69,13 +70,13 @@ class Bank(Node["ChandyLamport"]):
         self.recorded, self.cut = self.money, self.known
         self.awaited = list(self.incoming)
         if self.mutated("late-markers"):
-            self.set_timer("markers", LATE, why=why_delay_markers())
+            self.set_timer("markers", LATE, why=why_delay_markers(LATE))
         else:
             self.send(self.outgoing, Marker(), why_send_markers(self))
 
     @upon(Marker)
     def on_marker(self, sender: str, marker: Marker) -> None:
-        """{self} ignores a copy of the Marker from {sender}."""
+        """{self} records its account at the first Marker, and each channel until its Marker."""
         if self.recorded is None:
             self.record_state()
             self.awaited.remove(sender)  # this channel is recorded as empty
@@ -83,6 +84,8 @@ class Bank(Node["ChandyLamport"]):
         elif sender in self.awaited:
             self.awaited.remove(sender)
             self.because(why_stop_recording(self, sender))
+        else:
+            self.because(why_ignore_copy(self, sender))
 
     @upon(Transfer)
     def on_transfer(self, sender: str, transfer: Transfer) -> None:

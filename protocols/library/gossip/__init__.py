@@ -109,10 +109,26 @@ from protocols.kernel import (
 )
 
 from . import display
-from .messages import LISTED, Ask, Call, Compare, Connect, Push, Reply, Tell, age
-from .narration import CALL, named
+from .narration import CALL, LISTED, named
 from .presets import PRESETS
-from .rules import ANTI_ENTROPY, PULL, PUSH, PUSH_PULL, TELEPHONE, Operator, Peer, Person
+from .rules import (
+    ANTI_ENTROPY,
+    PULL,
+    PUSH,
+    PUSH_PULL,
+    TELEPHONE,
+    Ask,
+    Call,
+    Compare,
+    Connect,
+    Operator,
+    Peer,
+    Person,
+    Push,
+    Reply,
+    Tell,
+)
+from .versions import age
 
 OPTIMAL, CHAIN, RANDOM, BY_HAND = "optimal", "chain", "random", "by-hand"
 ROUNDS = 60  # 64 nodes need about 21 rounds if the network loses half of all messages

@@ -21,9 +21,9 @@ from protocols.kernel import (
     state_view,
 )
 
-from .messages import Call, Compare, Connect, Push, Reply, Tell, age
 from .narration import named
-from .rules import TELEPHONE, Operator, Peer, Person
+from .rules import TELEPHONE, Call, Compare, Connect, Operator, Peer, Person, Push, Reply, Tell
+from .versions import age
 
 if TYPE_CHECKING:
     from . import Gossip
@@ -68,9 +68,8 @@ def push_drawn_as(message: Push, sending: Sending) -> Arrow:
 
 @display_of(Compare).in_words
 def compare_in_words(message: Compare, name_of: Callable[[str], str]) -> str:
-    return (
-        f"I know {named(message.news) if message.news else 'no version'}; which versions do I lack?"
-    )
+    known = named(message.news) if message.news else "no version"
+    return f"I know {known}; which versions do I lack?"
 
 
 @display_of(Compare).drawn_as
@@ -93,10 +92,8 @@ def person_shown_as(me: Person) -> Status:
     """How many secrets the person knows."""
     if len(me.known) == me.protocol.n:
         return Status("knows all", colour=SECRETS, filled=True)
-    return Status(
-        f"knows {len(me.known)} of {me.protocol.n}",
-        colour=SECRETS if len(me.known) > 1 else "",
-    )
+    colour = SECRETS if len(me.known) > 1 else ""
+    return Status(f"knows {len(me.known)} of {me.protocol.n}", colour=colour)
 
 
 @display_of(Operator).shown_as

@@ -7,10 +7,12 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed
 
-from .messages import LISTED, Ask, Compare, Push, age
+from .versions import age
 
 if TYPE_CHECKING:
-    from .rules import Operator, Peer, Person
+    from .rules import Ask, Compare, Operator, Peer, Person, Push
+
+LISTED = 8  # more secrets, versions or nodes than these are only counted in a sentence
 
 CALL = "Tijdeman 1971: in a call, both people tell each other every secret that they know"
 CONTACT = "Demers et al. 1987: contact one other node, picked uniformly at random"
@@ -48,11 +50,15 @@ def why_wait_for_call(ticks: int) -> str:
 
 def why_contact(me: Peer, peer: str, message: Push | Ask | Compare) -> Explanation:
     name = me.name_of(peer)
-    if isinstance(message, Push):
+    if message.kind == "Push":
         return Explanation(narration=f"{me.title} tells the news to {name}.")
-    if isinstance(message, Ask):
+    if message.kind == "Ask":
         return Explanation(narration=f"{me.title} asks {name} for the news.")
     return Explanation(narration=f"{me.title} compares its versions with {name}.")
+
+
+def why_no_contact(me: Peer) -> Explanation:
+    return Explanation(narration=f"{me.title} contacts no peer in this round.")
 
 
 def why_this_peer(me: Peer, peer: str) -> Explanation:
@@ -63,18 +69,20 @@ def why_this_peer(me: Peer, peer: str) -> Explanation:
 def why_tell(me: Peer, asker: str, lacking: set[str]) -> Explanation:
     name = me.name_of(asker)
     why = f"{name} lacks {named(lacking)}, which {me.title} knew when the round began"
-    return Explanation(why, START, f"{me.title} answers {name} with the news.")
+    return Explanation(why, START)
 
 
 def why_nothing_to_tell(me: Peer, asker: str) -> Explanation:
-    why = f"{me.name_of(asker)} already has all the news that {me.title} had when the round began"
-    return Explanation(why, START)
+    name = me.name_of(asker)
+    why = f"{name} already has all the news that {me.title} had when the round began"
+    return Explanation(why, START, f"{me.title} has no news for {name}.")
 
 
 def why_learn_news(me: Peer, sender: str, new: frozenset[str]) -> Explanation:
     name = me.name_of(sender)
     if not new:
-        return Explanation(f"{me.title} already knew everything that {name} tells")
+        why = f"{me.title} already knew everything that {name} tells"
+        return Explanation(why, narration=f"{me.title} learns nothing new from {name}.")
     news, newest = named(new), named([max(me.known, key=age)])
     why = f"{me.title} did not know {news} yet; its newest version is now {newest}"
     return Explanation(why, MERGE, f"{me.title} learns news from {name}: {news}.")

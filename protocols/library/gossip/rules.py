@@ -1,19 +1,29 @@
-"""Gossip: the fields and handlers of its roles."""
+"""Gossip: its messages, and the fields and handlers of its roles."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Node, durable, on_round, recovered, request, started, timeout, upon
+from protocols.kernel import (
+    Message,
+    Node,
+    durable,
+    on_round,
+    recovered,
+    request,
+    started,
+    timeout,
+    upon,
+)
 
-from .messages import Ask, Call, Compare, Connect, Push, Reply, Tell, age
 from .narration import (
     CALL,
     why_connect,
     why_contact,
     why_learn_news,
     why_learn_secrets,
+    why_no_contact,
     why_nothing_to_tell,
     why_random_call,
     why_reply,
@@ -23,12 +33,57 @@ from .narration import (
     why_wait_for_call,
     why_write,
 )
+from .versions import age
 
 if TYPE_CHECKING:
     from . import Gossip
 
 TELEPHONE, ANTI_ENTROPY = "telephone", "anti-entropy"
 PUSH, PULL, PUSH_PULL = "push", "pull", "push-pull"
+
+
+class Call(Message, label="Call, knows {amount}"):
+    """A person calls another person and tells every secret that the caller knows."""
+
+    secrets: frozenset[str]
+    amount: int
+
+
+class Reply(Message, label="Reply, knows {amount}"):
+    """The called person answers with every secret that the called person knows."""
+
+    secrets: frozenset[str]
+    amount: int
+
+
+class Connect(Message, label="Connect to Person {to}"):
+    """The operator tells a person whom to call."""
+
+    to: str
+
+
+class Push(Message):
+    """A peer that knows the news tells the news to a random peer."""
+
+    news: frozenset[str]
+
+
+class Ask(Message, says="Do you know any news?"):
+    """A peer that does not know the news asks a random peer for the news."""
+
+    news: frozenset[str]
+
+
+class Compare(Message):
+    """A peer tells a random peer which versions it knows, and asks for the missing versions."""
+
+    news: frozenset[str]
+
+
+class Tell(Message):
+    """A peer answers with the news that the asking peer lacks."""
+
+    news: frozenset[str]
 
 
 class Person(Node["Gossip"]):
@@ -61,7 +116,8 @@ class Person(Node["Gossip"]):
     def follow_schedule(self, now: int) -> None:
         """Makes the call of time slot `now`, if there is one, and sets the timer for the next.
 
-        `turns` holds (time slot, callee); `fewest_calls_schedule` makes the one with 2n − 4 calls.
+        `turns` holds (time slot, callee). `fewest_calls_schedule` in __init__.py makes the
+        schedule with 2n − 4 calls.
         """
         turns = self.protocol.turns.get(self.id, [])
         if self.turn < len(turns) and turns[self.turn][0] == now:
@@ -130,7 +186,7 @@ class Peer(Node["Gossip"]):
 
     @on_round()
     def on_round_start(self, number: int, inbox: object) -> None:
-        """{self} contacts no peer in this round."""
+        """{self} contacts a random peer to push the news, to pull it, or to compare versions."""
         self.at_start = set(self.known)
         mode = self.protocol.mode
         # In push-pull, an informed peer pushes and an uninformed peer pulls.
@@ -140,6 +196,8 @@ class Peer(Node["Gossip"]):
             self.contact_random_peer(Push(frozenset(self.known)))
         elif not self.known and mode in (PULL, PUSH_PULL):
             self.contact_random_peer(Ask(frozenset()))
+        else:
+            self.because(why_no_contact(self))
 
     def contact_random_peer(self, message: Push | Ask | Compare) -> None:
         peer = self.choose("peer", self.others)
@@ -148,7 +206,7 @@ class Peer(Node["Gossip"]):
 
     @upon(Ask, Compare)
     def on_ask_or_compare(self, sender: str, message: Ask | Compare) -> None:
-        """{self} has no news for {sender}."""
+        """{self} answers {sender} with the news."""
         # Pull and anti-entropy: the answer contains what the sender lacks.
         lacking = self.at_start - message.news
         if lacking:
@@ -163,7 +221,7 @@ class Peer(Node["Gossip"]):
 
     @upon(Push, Tell)
     def on_news(self, sender: str, message: Push | Tell) -> None:
-        """{self} learns nothing new from {sender}."""
+        """{self} learns the news from {sender}, and uses the newest version."""
         self.learn(sender, message.news)
 
     def learn(self, sender: str, news: frozenset[str]) -> None:

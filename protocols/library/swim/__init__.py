@@ -63,6 +63,8 @@ of all pings to live members cause a suspicion.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from protocols.kernel import (
     Budget,
     Fault,
@@ -85,9 +87,8 @@ from protocols.kernel import (
 from protocols.services.shortened_lists import named_or_counted
 
 from . import display
-from .constants import DEAD, VERBS
-from .display import words
-from .narration import PAPER
+from .member_status import DEAD, MemberStatus
+from .narration import PAPER, VERBS
 from .presets import PRESETS
 from .rules import RANDOM, ROUND_ROBIN, Ack, Member, Ping, PingReq
 
@@ -179,10 +180,16 @@ class Swim(Protocol):
         """The mean tick of the first suspicion: the first ping, then one unanswered period."""
         return mean_first_ping(self.starts[1:], self.period) + self.period
 
+    def statuses(self, view: View) -> Iterator[tuple[Member, Member, MemberStatus]]:
+        """What each member knows about each other member, as (member, other member, status)."""
+        for one in view.each(Member):
+            for who, standing in one.view.items():
+                yield one, view.get(who, Member), standing
+
     @safety("A member that has never crashed is never declared dead", title="Accuracy")
     def accuracy(self, view: View) -> str | None:
         """No failure detector can guarantee this if messages are lost or late."""
-        for one, other, standing in words(view):
+        for one, other, standing in self.statuses(view):
             if standing.status == DEAD and other.id not in view.faulty:
                 said = f"{one.title} declares {other.title} dead, but {other.title} never crashed."
                 cells = {(one.id, other.id): f"{other.title} never crashed"}
@@ -192,7 +199,7 @@ class Swim(Protocol):
     @safety("Only a member itself increments its incarnation number", title="Own incarnation")
     def own_incarnation(self, view: View) -> str | None:
         """No member may know a higher incarnation than the member itself has reached."""
-        for one, other, standing in words(view):
+        for one, other, standing in self.statuses(view):
             if standing.incarnation > other.incarnation:
                 known = f"{one.title} knows incarnation {standing.incarnation} of {other.title}"
                 reached = f"{other.title} has only reached incarnation {other.incarnation}"
@@ -207,7 +214,7 @@ class Swim(Protocol):
     )
     def stays_dead(self, view: View) -> str | None:
         """Other parts of a system may already have acted on the declared death."""
-        for one, other, standing in words(view):
+        for one, other, standing in self.statuses(view):
             if other.id in one.buried and standing.status != DEAD and one.id not in view.down:
                 now = VERBS[standing.status].format(other.title)
                 said = f"{one.title} had declared {other.title} dead, but now {now}."

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Mapping
+from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import (
+    FINAL,
+    HELD,
     Arrow,
     Cell,
     Grid,
@@ -21,13 +23,15 @@ from protocols.kernel import (
 )
 from protocols.services.shortened_lists import named_or_counted
 
-from .constants import ALIVE, DEAD, SUSPECT, MemberStatus
+from .member_status import ALIVE, DEAD, SUSPECT, MemberStatus
+from .narration import status_text
 from .rules import Ack, Member, Ping, PingReq, Updates
 
 if TYPE_CHECKING:
     from . import Swim
 
 WORDED_MEMBERS_MAX = 4  # the view of a larger group has room only for signs
+SIGNS: Final = {ALIVE: "✓", SUSPECT: "?", DEAD: "×"}
 LISTED = 4  # a sentence only counts the updates of a message if there are more
 
 
@@ -87,15 +91,10 @@ def member_waits_for(me: Member) -> Waits | None:
     return Waits(f"an Ack to ping number {me.number}", (me.target,))
 
 
-def words(view: View) -> Iterator[tuple[Member, Member, MemberStatus]]:
-    """What each member knows about each other member, as (member, other member, status)."""
-    for one in view.each(Member):
-        yield from ((one, view.get(who, Member), standing) for who, standing in one.view.items())
-
-
-def _with_status(view: View, status: str, participle: str) -> str:
+def _with_status(protocol: Swim, view: View, status: str, participle: str) -> str:
     """Which members have this status at live members, as a sentence; empty if none has."""
-    pairs = [(one, other) for one, other, standing in words(view) if standing.status == status]
+    statuses = protocol.statuses(view)
+    pairs = [(one, other) for one, other, standing in statuses if standing.status == status]
     if not pairs:
         return ""
     members = [one for one in view.each(Member) if any(one is other for _, other in pairs)]
@@ -109,7 +108,7 @@ def _updates(news: Mapping[str, MemberStatus], name_of: Callable[[str], str]) ->
     """The membership updates that a message carries, as sentences; many are only counted."""
     if len(news) > LISTED:
         return f"I send you {len(news)} membership updates. "
-    return "".join(f"{name_of(one)} is {word.in_words()}. " for one, word in dict(news).items())
+    return "".join(f"{name_of(one)} is {status_text(word)}. " for one, word in dict(news).items())
 
 
 def _with_updates(arrow: Arrow, news: Updates) -> Arrow:
@@ -125,17 +124,26 @@ def _with_updates(arrow: Arrow, news: Updates) -> Arrow:
     return arrow._replace(label=label, colour=worst.status)
 
 
+def _status_cell(known: MemberStatus, *, short: bool) -> Cell:
+    """“alive”, or “alive (1)” from incarnation 1 on; if `short`, “✓” or “✓1”."""
+    text = SIGNS[known.status] if short else known.status
+    if known.incarnation:
+        text += str(known.incarnation) if short else f" ({known.incarnation})"
+    return Cell(text, known.status, HELD if known.status == ALIVE else FINAL)
+
+
 def _member_cells(member: Member) -> dict[str, Cell]:
     short = member.protocol.n > WORDED_MEMBERS_MAX
-    return {other: member.status_of(other).cell(short=short) for other in member.others}
+    return {other: _status_cell(member.status_of(other), short=short) for other in member.others}
 
 
 def result_of(protocol: Swim, view: View) -> str:
     """Whom the live members have declared dead; otherwise whom they suspect."""
     if not view.up(Member):
         return "All members are down."
-    said = _with_status(view, DEAD, "declared dead") or _with_status(view, SUSPECT, "suspected")
-    if said:
+    if said := _with_status(protocol, view, DEAD, "declared dead"):
+        return said
+    if said := _with_status(protocol, view, SUSPECT, "suspected"):
         return said
     if refuting := [one for one in view.correct(Member) if one.incarnation]:
         who = named_or_counted(refuting, "members")

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Explanation, quantity
 
-from .constants import SUSPECT, VERBS, MemberStatus
+from .member_status import ALIVE, DEAD, SUSPECT, MemberStatus
 
 if TYPE_CHECKING:
     from .rules import Ack, Member, Ping, PingReq
@@ -21,6 +21,13 @@ LATER = (
     "suspected wins over alive; dead always wins"
 )
 OWN = f"{PAPER}, §4.2: only a member itself increments its incarnation number"
+
+
+VERBS: Final = {
+    ALIVE: "considers {} alive",
+    SUSPECT: "suspects {}",
+    DEAD: "declares {} dead",
+}
 
 
 def why_first_period() -> str:
@@ -53,6 +60,10 @@ def why_ack(me: Member, ping: Ping) -> Explanation:
 def why_ask_for_help(me: Member, target: str) -> Explanation:
     asks = f"{me.title} receives no Ack from {me.name_of(target)} and asks for help."
     return Explanation(narration=asks)
+
+
+def why_no_helper(me: Member) -> Explanation:
+    return Explanation(narration=f"{me.title} receives no Ack and knows no member that could help.")
 
 
 def why_ping_req(me: Member, helper: str, ask: PingReq) -> Explanation:
@@ -124,12 +135,20 @@ def why_refute(me: Member, suspicion: MemberStatus) -> Explanation:
     return Explanation(why, OWN, refutes)
 
 
+def status_text(known: MemberStatus) -> str:
+    """For a sentence: “suspected (incarnation 0)”."""
+    if known.status == DEAD:
+        return "dead"
+    word = "suspected" if known.status == SUSPECT else "alive"
+    return f"{word} (incarnation {known.incarnation})"
+
+
 def _status_change(
     me: Member, member: str, update: MemberStatus, why: str, rule: str
 ) -> Explanation:
     """Call it before the change, because it names the old status."""
     name = me.name_of(member)
-    change = f"changes from {me.status_of(member).in_words()} to {update.in_words()}"
+    change = f"changes from {status_text(me.status_of(member))} to {status_text(update)}"
     narration = f"{me.title} {VERBS[update.status].format(name)}."
     return Explanation(f"{why}; the status of {name} {change}", rule, narration)
 

@@ -1,4 +1,7 @@
-"""SWIM: its messages, and the fields and handlers of its roles."""
+"""SWIM: its messages, and the fields and handlers of its roles.
+
+member_status.py says which of two membership updates overrides the other.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ from protocols.kernel import (
     upon,
 )
 
-from .constants import ALIVE, DEAD, SUSPECT, MemberStatus
+from .member_status import ALIVE, DEAD, SUSPECT, MemberStatus
 from .narration import (
     OWN,
     why_ack,
@@ -32,6 +35,7 @@ from .narration import (
     why_help,
     why_indirect_ping,
     why_no_answer,
+    why_no_helper,
     why_ping,
     why_ping_req,
     why_refute,
@@ -137,12 +141,12 @@ class Member(Node["Swim"]):
 
     @timeout("wait", title="Ack timeout", countdown=True)
     def on_ack_timeout(self) -> None:
-        """{self} receives no Ack and knows no member that could help."""
+        """{self} receives no Ack and asks up to k other members to ping the target."""
         if self.target is None:  # the period ended early, and all others are declared dead
+            self.because(why_no_helper(self))
             return
         pool = [one for one in self.others if one not in {self.target, *self.dead()}]
-        if pool:
-            self.because(why_ask_for_help(self, self.target))
+        self.because(why_ask_for_help(self, self.target) if pool else why_no_helper(self))
         for _ in range(min(self.protocol.k, len(pool))):
             helper = self.choose("helper", pool) if len(pool) > 1 else pool[0]
             pool.remove(helper)
