@@ -4,8 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Grid, Scene, Status, Waits, display_of, quantity, state_view
+from protocols.kernel import (
+    FINAL,
+    HELD,
+    Cell,
+    Grid,
+    Scene,
+    Status,
+    Waits,
+    display_of,
+    quantity,
+    state_view,
+)
 from protocols.services.critical_section import (
+    INSIDE,
     WAITING,
     WORDS_MAX_NODES,
     request_colour,
@@ -39,10 +51,20 @@ def peer_waits_for(me: Peer) -> Waits | None:
     return Waits("a release", (me.queue[0][1],))
 
 
+def _queue_cells(me: Peer) -> dict[int, Cell]:
+    """Its queue by place, from 1."""
+    text = "Node {}, time {}" if me.protocol.n <= WORDS_MAX_NODES else "N{} t{}"
+    cells = {}
+    for place, (stamp, node) in enumerate(me.queue, 1):
+        state = FINAL if node == me.id and me.section == INSIDE else HELD
+        cells[place] = Cell(text.format(node, stamp), request_colour(me.name_of(node)), state)
+    return cells
+
+
 @state_view("Who is first in each queue?", columns="place", held="request", final="has entered")
 def queues(protocol: LamportMutex, view: Scene) -> Grid:
     """The columns are fixed, because the first places must not fold away."""
-    rows = view.by_node(Peer, Peer.queue_cells)
+    rows = view.by_node(Peer, _queue_cells)
     longest = max(map(len, rows.values()))
     places = {place: str(place) for place in range(1, max(longest, protocol.n) + 1)}
     caption = "" if longest else "All queues are empty."

@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from protocols.kernel import FINAL, HELD, Cell, Explanation, upon
+from protocols.kernel import Explanation, upon
 from protocols.services.critical_section import (
-    INSIDE,
     WAITING,
-    WORDS_MAX_NODES,
     FromRequester,
     Requester,
     ToRequester,
-    request_colour,
 )
 
 from .narration import (
@@ -181,15 +178,6 @@ class Peer(Requester["LamportMutex"]):
         """The timestamp of its own request in the queue, and its index."""
         stamps = [stamp for stamp, node in self.queue if node == self.id]
         return (min(stamps), self.index) if stamps else None
-
-    def queue_cells(self) -> dict[int, Cell]:
-        """Its queue by place, from 1."""
-        text = "Node {}, time {}" if self.protocol.n <= WORDS_MAX_NODES else "N{} t{}"
-        cells = {}
-        for place, (stamp, node) in enumerate(self.queue, 1):
-            state = FINAL if node == self.id and self.section == INSIDE else HELD
-            cells[place] = Cell(text.format(node, stamp), request_colour(self.name_of(node)), state)
-        return cells
 
     def conflict_cell(self, other: Requester[Any]) -> tuple[str, int]:
         """Its own request."""

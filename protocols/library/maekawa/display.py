@@ -23,7 +23,7 @@ from protocols.services.critical_section import (
     section_status,
 )
 
-from .narration import _locks
+from .narration import needed_locks
 from .rules import Peer
 
 if TYPE_CHECKING:
@@ -35,7 +35,7 @@ def peer_shown_as(me: Peer) -> Status:
     """How many locks a requesting node has, or which node has the lock of an idle node."""
     status = section_status(me.section, "all locks of its quorum", request_colour(me.title))
     if status.lasts:
-        return status._replace(detail=f"{len(me.locks)} of {_locks(me)}")
+        return status._replace(detail=f"{len(me.locks)} of {needed_locks(me)}")
     if me.lent is None:
         return status
     holder = me.name_of(me.lent[1])

@@ -7,10 +7,8 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation, listed, quantity
 from protocols.services.critical_section import INSIDE, precedence
 
-from .constants import Wish
-
 if TYPE_CHECKING:
-    from .rules import Peer
+    from .rules import Peer, Wish
 
 PAPER = "Maekawa 1985"
 ASK = f"{PAPER}: to enter, request the lock of every node in the quorum"
@@ -26,8 +24,12 @@ GIVE_BACK = f"{PAPER}: give a lock back only after a Fail, and never in the crit
 def why_request(me: Peer) -> Explanation:
     names = listed([me.name_of(one) for one in me.quorum])
     why = f"{me.title} wants to enter and needs the locks of {names}"
-    narration = f"{me.title} requests the critical section and needs {_locks(me)}."
+    narration = f"{me.title} requests the critical section and needs {needed_locks(me)}."
     return Explanation(why, ASK, narration)
+
+
+def why_receive_lock(me: Peer, owner: str) -> Explanation:
+    return _receipt(me, owner, f"receives the lock of {me.name_of(owner)}")
 
 
 def why_ignore_answer(me: Peer) -> str:
@@ -35,7 +37,7 @@ def why_ignore_answer(me: Peer) -> str:
 
 
 def why_count_locks(me: Peer) -> str:
-    return f"{me.title} has {len(me.locks)} of {_locks(me)}"
+    return f"{me.title} has {len(me.locks)} of {needed_locks(me)}"
 
 
 def why_need_more_locks(me: Peer, owner: str) -> Explanation:
@@ -53,8 +55,9 @@ def why_keep_lock_inside(me: Peer, owner: str) -> Explanation:
     return Explanation(f"{me.title} is in the critical section", GIVE_BACK, narration)
 
 
-def why_nothing_to_yield(me: Peer, owner: str) -> str:
-    return f"{me.title} does not have {_lock_of(me, owner)}, so it cannot give the lock back"
+def why_nothing_to_yield(me: Peer, owner: str) -> Explanation:
+    why = f"{me.title} does not have {_lock_of(me, owner)}, so it cannot give the lock back"
+    return _receipt(me, owner, f"is asked to give the lock of {me.name_of(owner)} back", why)
 
 
 def why_keep_lock_for_now(me: Peer, owner: str) -> Explanation:
@@ -75,7 +78,9 @@ def why_yield(me: Peer, owner: str) -> Explanation:
 
 def why_release(me: Peer) -> Explanation:
     narration = f"{me.title} leaves the critical section and gives all locks back."
-    return Explanation(f"{me.title} does not need its {_locks(me)} any more", LEAVE, narration)
+    return Explanation(
+        f"{me.title} does not need its {needed_locks(me)} any more", LEAVE, narration
+    )
 
 
 def why_fail(me: Peer, earlier: Wish, refused: Wish) -> Explanation:
@@ -93,6 +98,17 @@ def why_inquire(me: Peer, earlier: Wish, granted: Wish) -> Explanation:
     return Explanation(_goes_before(me, earlier, granted), ASK_BACK, narration)
 
 
+def why_ignore_yield(me: Peer, sender: str) -> Explanation:
+    name = me.name_of(sender)
+    why = f"{name} does not have the lock of {me.title}"
+    action = f"receives its lock back from {name}, whose request keeps waiting"
+    return _receipt(me, sender, action, why)
+
+
+def why_receive_release(me: Peer, sender: str) -> Explanation:
+    return _receipt(me, sender, f"receives its lock back from {me.name_of(sender)}")
+
+
 def why_grant(me: Peer, request: Wish) -> Explanation:
     stamp, node = request
     which = f"the request of {me.name_of(node)} (timestamp {stamp})"
@@ -100,11 +116,16 @@ def why_grant(me: Peer, request: Wish) -> Explanation:
     return Explanation(why, LOCK, f"{me.title} grants its lock to {_name_or_itself(me, node)}.")
 
 
+def _receipt(me: Peer, sender: str, action: str, why: str = "") -> Explanation:
+    """A node handles its own messages within another step, which keeps its narration."""
+    return Explanation(why, narration="" if sender == me.id else f"{me.title} {action}.")
+
+
 def _goes_before(me: Peer, first: Wish, second: Wish) -> str:
     return precedence((first[0], me.name_of(first[1])), (second[0], me.name_of(second[1])))
 
 
-def _locks(me: Peer) -> str:
+def needed_locks(me: Peer) -> str:
     return quantity(len(me.quorum), "lock")
 
 

@@ -13,7 +13,6 @@ from protocols.services.critical_section import (
     ToRequester,
 )
 
-from .constants import Wish
 from .narration import (
     ENTER,
     LOCK,
@@ -22,11 +21,14 @@ from .narration import (
     why_fail_overtaken,
     why_grant,
     why_ignore_answer,
+    why_ignore_yield,
     why_inquire,
     why_keep_lock_for_now,
     why_keep_lock_inside,
     why_need_more_locks,
     why_nothing_to_yield,
+    why_receive_lock,
+    why_receive_release,
     why_release,
     why_request,
     why_wait_for_lock,
@@ -38,6 +40,8 @@ if TYPE_CHECKING:
 
 # Perfect difference sets: every distance on the ring of nodes is that of exactly one pair in them.
 QUORUMS = {2: (0, 1), 3: (0, 1, 3), 4: (0, 1, 3, 9)}
+
+Wish = tuple[int, str]  # a request: its timestamp and the id of the requesting node
 
 
 class Request(
@@ -105,7 +109,8 @@ class Peer(Requester["Maekawa"]):
 
     @upon(Locked)
     def on_locked(self, sender: str, _: Locked) -> None:
-        """{self} receives the lock of {sender}."""
+        """{self} collects the lock of {sender}, and enters with the locks of its whole quorum."""
+        self.because(why_receive_lock(self, sender))
         if not self.awaits_lock_of(sender):
             self.because(why_ignore_answer(self))
             return
@@ -134,7 +139,7 @@ class Peer(Requester["Maekawa"]):
 
     @upon(Inquire)
     def on_inquire(self, sender: str, _: Inquire) -> None:
-        """{self} is asked to give the lock of {sender} back."""
+        """{self} gives the lock of {sender} back after a Fail, but never while it is inside."""
         must_keep, must_yield = self.section == INSIDE, bool(self.refused)
         if self.mutated("yields-inside") and self.section == INSIDE:
             must_keep, must_yield = False, True
@@ -186,16 +191,17 @@ class Peer(Requester["Maekawa"]):
 
     @upon(Yield)
     def on_yield(self, sender: str, _: Yield) -> None:
-        """{self} receives its lock back from {sender}, whose request keeps waiting."""
+        """{self} queues the request of {sender} again and grants its lock to the earliest one."""
         if self.lent is None or self.lent[1] != sender:
-            self.because(f"{self.name_of(sender)} does not have the lock of {self.title}")
+            self.because(why_ignore_yield(self, sender))
             return
         self.enqueue(self.lent)
         self.grant_lock_to_first()
 
     @upon(Release)
     def on_release(self, sender: str, _: Release) -> None:
-        """{self} receives its lock back from {sender}."""
+        """{self} takes its lock back from {sender} and grants it to the earliest request."""
+        self.because(why_receive_release(self, sender))
         self.queue = [one for one in self.queue if one[1] != sender]
         if self.lent is not None and self.lent[1] == sender:
             self.grant_lock_to_first()

@@ -37,6 +37,10 @@ def why_reply(me: Peer, requester: str, request: Request) -> Explanation:
     return Explanation(_comparison(me, requester, request), REPLY, narration)
 
 
+def why_receive_permission(me: Peer, sender: str) -> Explanation:
+    return Explanation(narration=f"{me.title} receives the permission of {me.name_of(sender)}.")
+
+
 def why_count_permissions(me: Peer) -> str:
     return f"{me.title} has {len(me.permissions)} of {quantity(len(me.others), 'permission')}"
 

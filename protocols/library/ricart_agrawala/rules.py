@@ -17,6 +17,7 @@ from .narration import (
     ENTER,
     why_count_permissions,
     why_defer,
+    why_receive_permission,
     why_release,
     why_reply,
     why_reply_on_exit,
@@ -69,7 +70,7 @@ class Peer(Requester["RicartAgrawala"]):
 
     @upon(Request)
     def on_request(self, sender: str, request: Request) -> None:
-        """{self} receives the request of {sender}."""
+        """{self} replies to {sender}, unless it is inside or waits with an earlier request."""
         if not self.mutated("deaf-clock"):
             self.clock = max(self.clock, request.stamp)
         has_priority = self.section == WAITING and self.goes_before(sender, request)
@@ -92,7 +93,8 @@ class Peer(Requester["RicartAgrawala"]):
 
     @upon(Reply)
     def on_reply(self, sender: str, reply: Reply) -> None:
-        """{self} receives the permission of {sender}."""
+        """{self} counts the permission of {sender}, and enters when it has every permission."""
+        self.because(why_receive_permission(self, sender))
         if self.section != WAITING or reply.stamp != self.stamp:
             self.because(f"{self.title} does not wait for this permission any more")
             return

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import (
     FINAL,
     HELD,
+    MISSING,
     Arrow,
     Cell,
     Grid,
@@ -72,6 +73,19 @@ def peer_waits_for(me: Peer) -> Waits | None:
     return Waits("the token", me.others) if me.section == WAITING else None
 
 
+def _number_cells(me: Peer, numbers: list[int]) -> dict[str, Cell]:
+    """A request number for each node; 0 means no request."""
+    return {
+        node: Cell(number, request_colour(me.name_of(node))) if number else Cell(0, None, MISSING)
+        for node, number in zip(me.everyone, numbers, strict=True)
+    }
+
+
+def _request_cells(me: Peer) -> dict[str, Cell]:
+    """The paper's RN."""
+    return _number_cells(me, me.requested)
+
+
 def _token_state(view: Scene) -> tuple[list[int], dict[str, str], str]:
     """The served numbers, a word for each node that has the token or will get it, and a caption."""
     if holders := [one for one in view.up(Peer) if one.token]:
@@ -95,9 +109,9 @@ def _token_state(view: Scene) -> tuple[list[int], dict[str, str], str]:
 @state_view("Who gets the token next?", columns="request no. of", final="has the token")
 def token_and_requests(protocol: SuzukiKasami, view: Scene) -> Grid:
     """Each node's RN, then the token's LN, its place and its queue."""
-    rows = view.by_node(Peer, Peer.request_cells)
+    rows = view.by_node(Peer, _request_cells)
     served, places, caption = _token_state(view)
-    rows["Served"] = view.get("0", Peer).number_cells(served)
+    rows["Served"] = _number_cells(view.get("0", Peer), served)
     rows["Token"] = {
         node: Cell(text, request_colour(view.nodes[node].title), FINAL if text == HAS else HELD)
         for node, text in places.items()

@@ -22,6 +22,11 @@ def why_request(me: Peer) -> Explanation:
     return Explanation(f"{me.title} does not know which node has the token", ASK)
 
 
+def why_receive_request(me: Peer, requester: str, number: int) -> Explanation:
+    narration = f"{me.title} receives request number {number} from {me.name_of(requester)}."
+    return Explanation(narration=narration)
+
+
 def why_ignore_old_request(me: Peer, requester: str) -> Explanation:
     name, last = me.name_of(requester), me.served[me.everyone.index(requester)]
     why = f"request number {last} of {name} has already been served"
@@ -31,6 +36,10 @@ def why_ignore_old_request(me: Peer, requester: str) -> Explanation:
 def why_send_idle_token(me: Peer, requester: str) -> Explanation:
     why = f"{me.title} does not need the token, and {me.name_of(requester)} requests it"
     return Explanation(why, SEND)
+
+
+def why_receive_unrequested_token(me: Peer) -> Explanation:
+    return Explanation(narration=f"{me.title} receives the token.")
 
 
 def why_serve_queue(me: Peer, head: str) -> Explanation:

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from protocols.kernel import MISSING, Cell, Explanation, recovered, upon
+from protocols.kernel import Explanation, recovered, upon
 from protocols.services.critical_section import (
     OUTSIDE,
     WAITING,
     FromRequester,
     Requester,
     ToRequester,
-    request_colour,
 )
 
 from .narration import (
@@ -19,6 +18,8 @@ from .narration import (
     SERVE,
     why_ignore_old_request,
     why_keep_token,
+    why_receive_request,
+    why_receive_unrequested_token,
     why_request,
     why_send_idle_token,
     why_serve_queue,
@@ -71,7 +72,8 @@ class Peer(Requester["SuzukiKasami"]):
 
     @upon(Request)
     def on_request(self, sender: str, request: Request) -> None:
-        """{self} receives request number {number} from {sender}."""
+        """{self} remembers the request; an idle node with the token sends it to {sender}."""
+        self.because(why_receive_request(self, sender, request.number))
         place = self.everyone.index(sender)
         self.requested[place] = max(self.requested[place], request.number)
         if not self.token:
@@ -90,12 +92,14 @@ class Peer(Requester["SuzukiKasami"]):
 
     @upon(Token)
     def on_token(self, sender: str, token: Token) -> None:
-        """{self} receives the token."""
+        """{self} receives the token and enters the critical section."""
         self.token, self.served = True, list(token.served)
         # A duplicated token may still queue this node.
         self.queue = [one for one in token.queue if one != self.id]
         if self.section == WAITING:
             self.enter("receives the token", f"{self.title} now has the token", ENTER)
+        else:
+            self.because(why_receive_unrequested_token(self))
 
     def release(self) -> None:
         """Marks its request as served, queues open requests and sends the token to the first."""
@@ -126,20 +130,7 @@ class Peer(Requester["SuzukiKasami"]):
         """{self} restarts without its state; if it had the token, the token is lost."""
         self.token = False
 
-    # What the page shows of a node
-
-    def number_cells(self, numbers: list[int]) -> dict[str, Cell]:
-        """A request number for each node; 0 means no request."""
-        return {
-            node: Cell(number, request_colour(self.name_of(node)))
-            if number
-            else Cell(0, None, MISSING)
-            for node, number in zip(self.everyone, numbers, strict=True)
-        }
-
-    def request_cells(self) -> dict[str, Cell]:
-        """The paper's RN."""
-        return self.number_cells(self.requested)
+    # What the properties read of a node
 
     def conflict_cell(self, other: Requester[Any]) -> tuple[str, str]:
         """Its token."""

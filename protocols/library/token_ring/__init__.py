@@ -93,9 +93,19 @@ from protocols.services.critical_section import (
 from protocols.services.shared_accidents import accidents_of
 
 from . import display
-from .constants import ACCEPTED
 from .presets import PRESETS
-from .rules import Ack, Member, Resource, Station, Token, Write, Written, number_after, number_parts
+from .rules import (
+    ACCEPTED,
+    Ack,
+    Member,
+    Resource,
+    Station,
+    Token,
+    Write,
+    Written,
+    number_after,
+    number_parts,
+)
 
 
 class TokenRing(Protocol):

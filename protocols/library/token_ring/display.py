@@ -31,10 +31,15 @@ from protocols.services.critical_section import (
 )
 from protocols.services.shortened_lists import NAMED_NODES_MAX
 
-from .rules import Ack, Resource, Station, Token, Write, Written, _colour, number_parts
+from .rules import ACCEPTED, Ack, Resource, Station, Token, Write, Written, number_parts
 
 if TYPE_CHECKING:
     from . import TokenRing
+
+
+def _colour(number: str) -> str:
+    """A token keeps its colour at every step: “token 1.0”."""
+    return f"token {number.rpartition('.')[0]}"
 
 
 def _explained(number: str) -> str:
@@ -89,8 +94,21 @@ def station_waits_for(me: Station) -> Waits | None:
 @display_of(Resource).shown_as
 def resource_shown_as(me: Resource) -> Status:
     """Which node has written last."""
-    writers = me.writers()
+    writers = _writers(me)
     return Status("written", f"by {writers[-1]}") if writers else Status("empty")
+
+
+def _writers(me: Resource) -> list[str]:
+    """The title of the writer of each accepted write, in the order of arrival."""
+    return [me.name_of(writer) for _, writer, verdict in me.ledger if verdict == ACCEPTED]
+
+
+def _latest_write(me: Resource) -> tuple[str, Cell] | None:
+    """The token number and the cell of the latest accepted write."""
+    for number, writer, verdict in reversed(me.ledger):
+        if verdict == ACCEPTED:
+            return number, Cell(me.name_of(writer), _colour(number))
+    return None
 
 
 def _token_interval(view: Scene, station: Station) -> tuple[str, Cell] | None:
@@ -109,7 +127,7 @@ def result_of(protocol: TokenRing, view: View) -> str:
     if unfinished := unfinished_requests(view.up(Station)):
         return unfinished
     resource = view.get("resource", Resource)
-    writers = resource.writers()
+    writers = _writers(resource)
     if not writers:
         return "No node waits, and the resource has received no write."
     many = len(writers) > NAMED_NODES_MAX
@@ -123,7 +141,7 @@ def result_of(protocol: TokenRing, view: View) -> str:
 def tokens(protocol: TokenRing, view: Scene) -> Intervals:
     """Under the nodes stands the latest write that the resource has accepted."""
     rows = {one.id: _token_interval(view, one) for one in view.each(Station)}
-    rows |= view.by_node(Resource, Resource.latest_write)
+    rows |= view.by_node(Resource, _latest_write)
     caption = "“→” names the node to which a token was sent, until the token arrives."
     notes = section_notes(view, Station) | {"resource": "written by"}
     created = {

@@ -7,8 +7,6 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation, quantity
 from protocols.services.critical_section import INSIDE, OUTSIDE
 
-from .constants import REJECTED
-
 if TYPE_CHECKING:
     from .rules import Resource, Station
 
@@ -25,6 +23,10 @@ UNFENCED = "without fencing, the resource accepts every write"
 
 def why_start_with_token(me: Station) -> Explanation:
     return Explanation(narration=f"{me.title} starts with the token and {_uses_token(me)}.")
+
+
+def why_start_without_token(me: Station) -> Explanation:
+    return Explanation(narration=f"{me.title} starts.")
 
 
 def why_destroy_outdated(me: Station, number: str) -> Explanation:
@@ -76,8 +78,10 @@ def why_regenerate(me: Station, number: str) -> Explanation:
     return Explanation(f"{silence}, so the old token is probably lost", ANEW, narration)
 
 
-def why_accept_or_reject(me: Resource, writer: str, number: str, verdict: str) -> Explanation:
-    verb, order = ("rejects", "lower") if verdict == REJECTED else ("accepts", "not lower")
+def why_accept_or_reject(
+    me: Resource, writer: str, number: str, *, is_rejected: bool
+) -> Explanation:
+    verb, order = ("rejects", "lower") if is_rejected else ("accepts", "not lower")
     narration = f"{me.title} {verb} the write of {me.name_of(writer)} with token number {number}."
     if not me.protocol.fencing:
         why = "the resource does not compare token numbers, so it accepts every write"

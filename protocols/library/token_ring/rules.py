@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
-    Cell,
     Explanation,
     Message,
     Node,
@@ -18,7 +17,6 @@ from protocols.kernel import (
 )
 from protocols.services.critical_section import INSIDE, OUTSIDE, WAITING
 
-from .constants import ACCEPTED, REJECTED
 from .narration import (
     ACK,
     RING,
@@ -31,6 +29,7 @@ from .narration import (
     why_rejoin,
     why_skip,
     why_start_with_token,
+    why_start_without_token,
     why_wait_for_ack,
     why_wait_for_token,
     why_write,
@@ -40,16 +39,10 @@ if TYPE_CHECKING:
     from . import TokenRing
 
 
-def _colour(number: str) -> str:
-    """A token keeps its colour at every step: “token 1.0”."""
-    return f"token {number.rpartition('.')[0]}"
+ACCEPTED, REJECTED = "accepted", "rejected"  # what the resource does with a write
 
 
-class Token(
-    Message,
-    label="Token {generation}.{seq}",
-    tint="generation",
-):
+class Token(Message, label="Token {generation}.{seq}", tint="generation"):
     """A node passes the token on to the next node in the ring."""
 
     generation: str
@@ -120,12 +113,13 @@ class Station(Node["TokenRing"]):
 
     @started
     def on_start(self) -> None:
-        """{self} starts."""
+        """The first node starts with the token, and all other nodes wait for it."""
         if self.index == self.protocol.first % self.protocol.n:
             self.because(why_start_with_token(self))
             self.hand = [self.seen]
             self.use_token()
         else:
+            self.because(why_start_without_token(self))
             self.reset_token_timer()
 
     @request("Request the critical section")
@@ -139,7 +133,7 @@ class Station(Node["TokenRing"]):
 
     @upon(Token)
     def on_token(self, sender: str, token: Token) -> None:
-        """{self} receives the token."""
+        """{self} enters with the token or passes it on, but destroys an outdated or copied one."""
         number = f"{token.generation}.{token.seq}"
         if self.protocol.ack:
             self.send(sender, Ack(number), f"{self.title} has received the token", ACK)
@@ -286,22 +280,11 @@ class Resource(Node["TokenRing"]):
 
     @upon(Write)
     def on_write(self, sender: str, write: Write) -> None:
-        """{self} receives the write of {sender} with token {number}."""
+        """{self} accepts the write of {sender}; with fencing, it rejects a late write."""
         is_late = number_parts(write.number) < number_parts(self.highest)
         verdict = REJECTED if self.protocol.fencing and is_late else ACCEPTED
-        why = why_accept_or_reject(self, sender, write.number, verdict)
+        why = why_accept_or_reject(self, sender, write.number, is_rejected=verdict == REJECTED)
         self.because(why)
         self.ledger.append((write.number, sender, verdict))
         self.highest = max(self.highest, write.number, key=number_parts)
         self.send(sender, Written(write.number, verdict), why)
-
-    def writers(self) -> list[str]:
-        """The title of the writer of each accepted write, in the order of arrival."""
-        return [self.name_of(writer) for _, writer, verdict in self.ledger if verdict == ACCEPTED]
-
-    def latest_write(self) -> tuple[str, Cell] | None:
-        """The token number and the cell of the latest accepted write."""
-        for number, writer, verdict in reversed(self.ledger):
-            if verdict == ACCEPTED:
-                return number, Cell(self.name_of(writer), _colour(number))
-        return None

@@ -1,3 +1,0 @@
-"""Token ring: constants that several of its files use."""
-
-ACCEPTED, REJECTED = "accepted", "rejected"
