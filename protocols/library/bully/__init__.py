@@ -105,7 +105,6 @@ from protocols.kernel import (
 from protocols.services.shortened_lists import nodes_with_verb
 
 from . import display
-from .display import _leaders
 from .narration import SOURCE
 from .presets import PRESETS
 from .rules import NOTHING, Coordinator, Election, Ok, Peer
@@ -189,10 +188,14 @@ class Bully(Protocol):
         """The most expensive case: every live node asks all nodes with higher ids."""
         return None if self.tell_all else self.n**2 - self.n - 1
 
+    def live_leaders(self, view: View) -> list[Peer]:
+        """The live nodes that lead, in the order of their ids."""
+        return [peer for peer in view.up(Peer) if peer.leader == peer.id]
+
     @safety("Once all elections have ended, at most one live node leads", title="Unique leader")
     def one_leader(self, view: View) -> str | None:
         """Two leaders are allowed while the Coordinator message to one of them is on its way."""
-        leaders = _leaders(view)
+        leaders = self.live_leaders(view)
         if not view.idle or len(leaders) < 2:
             return None
         return Violation(_both(leaders), cells={one.id: "leads" for one in leaders})
@@ -203,7 +206,7 @@ class Bully(Protocol):
     )
     def highest_leads(self, view: View) -> str | None:
         """Compares the lowest leader with the highest live node."""
-        leaders, up = _leaders(view), view.up(Peer)
+        leaders, up = self.live_leaders(view), view.up(Peer)
         if not view.idle or not leaders or leaders[0].id == up[-1].id:
             return None
         said = f"{leaders[0].title} leads, although {up[-1].title} is alive."
@@ -232,7 +235,7 @@ class Bully(Protocol):
     @witness("A situation to look for: two live nodes lead at the same time", title="Two leaders")
     def two_leaders(self, view: View) -> str | None:
         """Ends when a Coordinator message arrives, and may last if the timing assumption fails."""
-        leaders = _leaders(view)
+        leaders = self.live_leaders(view)
         return _both(leaders) if len(leaders) > 1 else None
 
     free_play = FreePlay("do=request:2:elect@0")

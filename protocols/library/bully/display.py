@@ -19,8 +19,8 @@ from protocols.kernel import (
 )
 from protocols.services.election_result import LEADING, election_result, role_intervals
 
-from .constants import A_COORDINATOR, AN_OK, AWAITED
-from .rules import NOTHING, Coordinator, Election, Ok, Peer
+from .narration import awaited
+from .rules import A_COORDINATOR, AN_OK, NOTHING, Coordinator, Election, Ok, Peer
 
 if TYPE_CHECKING:
     from . import Bully
@@ -59,20 +59,15 @@ def peer_shown_as(me: Peer) -> Status:
 @display_of(Peer).waits_for
 def peer_waits_for(me: Peer) -> Waits | None:
     """For a node with a higher id, during an election."""
-    return None if me.electing == NOTHING else Waits(AWAITED[me.electing], me.above)
+    return None if me.electing == NOTHING else Waits(awaited(me), me.above)
 
 
 def result_of(protocol: Bully, view: View) -> str:
     """Which node leads, and whether the others follow it."""
-    return election_result(view, _leaders(view))
+    return election_result(view, protocol.live_leaders(view))
 
 
 @state_view("Who follows whom?", final="considers itself the leader", missing="knows no leader")
 def leaders(protocol: Bully, view: Scene) -> Intervals:
     """A colour stands for the node that leads or tries to."""
     return role_intervals(view)
-
-
-def _leaders(view: View) -> list[Peer]:
-    """The live nodes that lead, in the order of their ids."""
-    return [peer for peer in view.up(Peer) if peer.leader == peer.id]

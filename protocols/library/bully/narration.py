@@ -6,8 +6,6 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed
 
-from .constants import A_COORDINATOR, AWAITED
-
 if TYPE_CHECKING:
     from .rules import Peer
 
@@ -57,7 +55,7 @@ def why_lead_without_ok(me: Peer) -> Explanation:
 
 def why_ignore_ok(me: Peer, sender: str) -> Explanation:
     why = f"{me.title} does not hold an election any more"
-    if me.electing == A_COORDINATOR:
+    if me.is_electing():
         why = f"{me.title} has already received an Ok"
     narration = f"{me.title} receives Ok from {me.name_of(sender)} and ignores it."
     return Explanation(why, narration=narration)
@@ -110,6 +108,11 @@ def why_replace_lower_leader(me: Peer, lower: str) -> Explanation:
     return Explanation(why, narration=f"{me.title} does not follow {name} and holds an election.")
 
 
+def awaited(me: Peer) -> str:
+    """The message that a node waits for while it holds an election."""
+    return "an Ok" if me.awaits_ok() else "a Coordinator message"
+
+
 def _holds_election(me: Peer, why: str, action: str) -> Explanation:
     """The highest node wins in the same step, so its narration adds the result to `action`."""
     if me.above:
@@ -119,5 +122,5 @@ def _holds_election(me: Peer, why: str, action: str) -> Explanation:
 
 
 def _continues_election(me: Peer, action: str) -> Explanation:
-    why = f"{me.title} already waits for {AWAITED[me.electing]}"
+    why = f"{me.title} already waits for {awaited(me)}"
     return Explanation(why, narration=f"{me.title} {action} and continues its own election.")

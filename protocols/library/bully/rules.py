@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message, Node, recovered, request, started, timeout, upon
 
-from .constants import A_COORDINATOR, AN_OK
 from .narration import (
     ANSWER,
     ASK,
@@ -35,6 +34,8 @@ if TYPE_CHECKING:
 
 # What a node waits for while it holds an election.
 NOTHING = "no"
+AN_OK = "waits-for-ok"
+A_COORDINATOR = "waits-for-coordinator"
 
 
 class Election(Message, says="I am holding an election; are you alive?"):
@@ -59,7 +60,7 @@ class Peer(Node["Bully"]):
 
     @started
     def on_start(self) -> None:
-        """{self} starts."""
+        """{self} starts and assumes that the node with the highest id leads."""
         self.leader = self.everyone[-1]
         self.because(why_first_leader(self, self.leader))
 
@@ -79,6 +80,9 @@ class Peer(Node["Bully"]):
     def is_electing(self) -> bool:
         """A node holds one election at a time; otherwise their number would grow exponentially."""
         return self.electing != NOTHING
+
+    def awaits_ok(self) -> bool:
+        return self.electing == AN_OK
 
     def hold_election(self, why: Explanation) -> None:
         """Asks all nodes with higher ids; the node with the highest id wins immediately."""
@@ -104,7 +108,7 @@ class Peer(Node["Bully"]):
     @upon(Ok)
     def on_ok(self, sender: str, ok: Ok) -> None:
         """{self} receives Ok from {sender} and waits for a new leader."""
-        if self.electing != AN_OK:
+        if not self.awaits_ok():
             self.because(why_ignore_ok(self, sender))
             return
         self.because(why_give_way(self, sender))

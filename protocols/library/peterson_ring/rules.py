@@ -72,7 +72,7 @@ class Member(Node["PetersonRing"]):
 
     @upon(Number)
     def on_number(self, sender: str, message: Number) -> None:
-        """{self} receives number {number}."""
+        """An active node compares the two numbers of each phase, and a relay forwards them."""
         number = message.number
         if self.mode == LEADER:
             self.because(why_ignore_number(self, number))

@@ -111,10 +111,9 @@ from protocols.services.shared_accidents import accidents_of
 from protocols.services.shortened_lists import named_or_counted
 
 from . import display
-from .constants import CR, HS
 from .narration import PAPER
 from .presets import PRESETS
-from .rules import Elected, Election, Member, Probe, Reply
+from .rules import CR, HS, Elected, Election, Member, Probe, Reply
 
 RISING, FALLING, SHUFFLED, TEXTBOOK = "rising", "falling", "shuffled", "textbook"
 FIGURE = (3, 17, 24, 1, 28, 15, 9, 4)  # Coulouris et al., figure 15.7

@@ -8,8 +8,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Intervals, Lasting, Scene, Status, View, Waits, display_of, state_view
 from protocols.services.election_result import LEADING, election_result, role_intervals
 
-from .constants import HS
-from .rules import Member, Reply
+from .rules import HS, Member, Reply
 
 if TYPE_CHECKING:
     from . import RingElection

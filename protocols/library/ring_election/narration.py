@@ -6,8 +6,6 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation
 
-from .constants import HS
-
 if TYPE_CHECKING:
     from .rules import Member, Probe, Reply
 
@@ -21,8 +19,11 @@ REPLIES = "Hirschberg, Sinclair 1980: a candidate needs replies from both sides 
 
 
 def why_start_with_all(me: Member) -> Explanation:
-    why = "all nodes start an election at the same time"
-    return Explanation(why, _start_rule(me), f"{me.title} starts an election.")
+    return Explanation("all nodes start an election at the same time", _start_rule(me))
+
+
+def why_start_idle(me: Member) -> Explanation:
+    return Explanation(narration=f"{me.title} starts.")
 
 
 def why_start_on_request(me: Member) -> Explanation:
@@ -77,6 +78,11 @@ def why_reply(me: Member, number: str) -> Explanation:
     return Explanation(why, REPLIES, narration)
 
 
+def why_receive_reply_for_other(me: Member, reply: Reply) -> Explanation:
+    narration = f"{me.title} forwards the reply to the candidate with number {reply.number}."
+    return Explanation(narration=narration)
+
+
 def why_forward_reply(reply: Reply) -> Explanation:
     return Explanation(f"the reply is for the candidate with number {reply.number}", REPLIES)
 
@@ -110,7 +116,7 @@ def why_end_announcement(me: Member) -> Explanation:
 
 
 def _start_rule(me: Member) -> str:
-    return PHASES if me.protocol.algorithm == HS else START
+    return PHASES if me.uses_probes() else START
 
 
 def _is_higher(one: str, other: str) -> str:

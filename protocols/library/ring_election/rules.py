@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message, Node, request, started, upon
 
-from .constants import HS
 from .narration import (
     NEWS,
     why_already_leader,
@@ -18,9 +17,11 @@ from .narration import (
     why_forward_probe,
     why_forward_reply,
     why_next_phase,
+    why_receive_reply_for_other,
     why_replace_number,
     why_replace_probe,
     why_reply,
+    why_start_idle,
     why_start_on_request,
     why_start_with_all,
     why_stay_out,
@@ -30,6 +31,9 @@ from .narration import (
 
 if TYPE_CHECKING:
     from . import RingElection
+
+
+CR, HS = "chang-roberts", "hirschberg-sinclair"
 
 
 class Election(
@@ -103,6 +107,10 @@ class Member(Node["RingElection"]):
         """Whether this node has sent its own number or has seen a higher one."""
         return self.candidate or self.beaten
 
+    def uses_probes(self) -> bool:
+        """Whether the algorithm is that of Hirschberg and Sinclair."""
+        return self.protocol.algorithm == HS
+
     def pass_to(self, neighbour: str, message: Message, why: Explanation) -> None:
         self.because(why)
         self.send(neighbour, message, why)
@@ -111,9 +119,11 @@ class Member(Node["RingElection"]):
 
     @started
     def on_start(self) -> None:
-        """{self} starts."""
+        """{self} starts an election."""
         if self.protocol.everybody:
             self.become_candidate(why_start_with_all(self))
+        else:
+            self.because(why_start_idle(self))
 
     @request("Start an election")
     def elect(self) -> None:
@@ -126,7 +136,7 @@ class Member(Node["RingElection"]):
     def become_candidate(self, why: Explanation) -> None:
         self.because(why)
         self.candidate = True
-        if self.protocol.algorithm == HS:
+        if self.uses_probes():
             self.send_probes(why)
         else:
             self.send(self.after, Election(self.number), why)
@@ -135,7 +145,7 @@ class Member(Node["RingElection"]):
 
     @upon(Election)
     def on_election(self, sender: str, election: Election) -> None:
-        """{self} compares number {number} with its own number."""
+        """{self} forwards a higher number, discards a lower one, and leads if its own returns."""
         number = election.number
         if number == self.number:
             self.become_leader()
@@ -159,7 +169,7 @@ class Member(Node["RingElection"]):
 
     @upon(Probe)
     def on_probe(self, sender: str, probe: Probe) -> None:
-        """{self} compares number {number} with its own number."""
+        """{self} discards a lower number, and forwards a higher one or replies to it."""
         number = probe.number
         if number == self.number:
             self.become_leader()
@@ -180,8 +190,9 @@ class Member(Node["RingElection"]):
 
     @upon(Reply)
     def on_reply(self, sender: str, reply: Reply) -> None:
-        """{self} forwards the reply to the candidate with number {number}."""
+        """A candidate starts its next phase after both replies; other nodes forward a reply."""
         if reply.number != self.number:
+            self.because(why_receive_reply_for_other(self, reply))
             self.send(self.other_neighbour(sender), reply, why_forward_reply(reply))
             return
         if reply.phase == self.phase and sender not in self.replies:
