@@ -7,6 +7,7 @@ cannot interrupt a single call into C, such as `input()`.
 from __future__ import annotations
 
 import ctypes
+import gc
 import sys
 from functools import cache
 from threading import Thread
@@ -42,14 +43,28 @@ def _watch() -> None:
     samples: dict[FrameType, int] = {}
     while True:
         sleep(SAMPLE_SECONDS)
-        stacks = sys._current_frames().items()
-        calls = {call: thread for thread, frame in stacks if (call := _outermost_own_call(frame))}
+        calls = _own_calls()
         samples = {call: samples.get(call, 0) + 1 for call in calls}
         for call, thread in calls.items():
             if samples[call] * SAMPLE_SECONDS > CALL_MAX_SECONDS:
                 ctypes.pythonapi.PyThreadState_SetAsyncExc(
                     ctypes.c_ulong(thread), ctypes.py_object(EndlessLoop)
                 )
+
+
+def _own_calls() -> dict[FrameType, int]:
+    """The outermost call of a person's own code in each thread, with the thread's id."""
+    # Python 3.11 may collect garbage while it creates the object for a frame. The frame's thread
+    # can then go on and end the call, and `f_back` reads freed memory.
+    was_collecting = gc.isenabled()
+    if was_collecting:  # a search that has turned it off turns it on again
+        gc.disable()
+    try:
+        stacks = sys._current_frames().items()
+        return {call: thread for thread, frame in stacks if (call := _outermost_own_call(frame))}
+    finally:
+        if was_collecting:
+            gc.enable()
 
 
 def _outermost_own_call(frame: FrameType | None) -> FrameType | None:
