@@ -8,6 +8,7 @@ import { isSolved, savedAnswer } from "../../static/js/exercises/progress.js";
 import { linksIn, textOfFile } from "../../static/js/import/find-links.js";
 import { markdownIn } from "../../static/js/lesson/link.js";
 import { savedDraft } from "../../static/js/lesson-editor/draft.js";
+import { readSource } from "../../static/js/own-protocol/editor-link.js";
 import { createSavedSource } from "../../static/js/own-protocol/saved-source.js";
 
 const sample = (path) => new URL(`../released/${path}`, import.meta.url);
@@ -46,3 +47,24 @@ for (const name of readdirSync(sample("browser"))) {
     assert.ok(isSolved("raft-vote"));
   });
 }
+
+const EDITED = "edited_code/34e0d545";
+
+test("each link with edited code opens the files that its name lists", async () => {
+  for (const [name, { link }] of Object.entries(JSON.parse(read(`${EDITED}/links.json`)))) {
+    const { pathname, hash } = address(link);
+    const main = `library/${pathname.split("/")[1].replaceAll("-", "_")}.py`;
+    const { files } = await readSource(encodedSourceIn(hash), main);
+    assert.equal(Object.keys(files).join(" and "), name);
+  }
+});
+
+test("the draft of a library protocol is found, with the text of its download", async () => {
+  const stored = JSON.parse(read(`${EDITED}/local_storage.json`));
+  const main = "library/two_generals.py";
+  globalThis.localStorage = { getItem: (key) => stored[key] };
+  globalThis.location = address("/two-generals/edit/");
+  globalThis.window = new EventTarget();
+  const encoded = encodedSourceIn(address(createSavedSource().draftAddress).hash);
+  assert.deepEqual(await readSource(encoded, main), { main, files: { [main]: read(`${EDITED}/two_generals.py.txt`) } });
+});
