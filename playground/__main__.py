@@ -16,7 +16,7 @@ import protocols
 from playground.infrastructure.transport.listening import FIRST
 from protocols.__main__ import COMMANDS, usage
 from protocols.__main__ import main as run_command
-from protocols.own_file.loading import existing_file, names_file
+from protocols.own_file.loading import existing_file, names_file, names_folder
 
 PROGRAM: Final = "parley"
 SERVE: Final = "serve"
@@ -30,7 +30,8 @@ def main(argv: Sequence[str] | None = None) -> int:
         return run_command(words, PROGRAM)
     if words and words[0] == DELETE_SHORT_LINK:
         return _delete_short_link(words[1:])
-    if words and words[0] != SERVE and any(map(names_file, words)):
+    has_file = any(names_file(word) or names_folder(word) for word in words)
+    if has_file and words[0] not in (SERVE, "help"):
         words.insert(0, SERVE)
     options = parser().parse_intermixed_args(["--help"] if words == ["help"] else words)
     if sys.platform == "win32":
@@ -59,7 +60,7 @@ def parser() -> ArgumentParser:
     others = "\n".join(f"  {line}" for line in lines)
     made = ArgumentParser(
         prog=PROGRAM,
-        usage=f"{PROGRAM} [{SERVE}] [--port PORT] [--listen ADDRESS] [--no-browser] [FILE.py]",
+        usage=f"{PROGRAM} [{SERVE}] [--port PORT] [--listen ADDRESS] [--no-browser] [FILE]",
         description="Serves the playground on this machine and opens it in the browser.",
         epilog=f"other commands:\n{others}",
         formatter_class=RawDescriptionHelpFormatter,
@@ -70,9 +71,9 @@ def parser() -> ArgumentParser:
         "file",
         nargs="?",
         type=_file,
-        metavar="FILE.py",
-        help="your own protocol; the page follows when you save it. "
-        "The other commands take it in place of SLUG",
+        metavar="FILE",
+        help="your own protocol: a .py file, a package's folder or a .zip of it; the page follows "
+        "when you save it. The other commands take it in place of SLUG",
     )
     made.add_argument("--port", type=_port, default=FIRST, help=f"the first port to try ({FIRST})")
     made.add_argument(
@@ -108,8 +109,9 @@ def _serve(text: str) -> str:
 
 
 def _file(text: str) -> Path:
-    if not names_file(text):
-        raise ArgumentTypeError(f"the name of a protocol's file ends with .py; got {text[:40]!r}")
+    if not (names_file(text) or names_folder(text)):
+        allowed = "the name of a protocol's file ends with .py or .zip, or is that of a folder"
+        raise ArgumentTypeError(f"{allowed}; got {text[:40]!r}")
     try:
         return existing_file(text)
     except protocols.Refused as refused:

@@ -26,7 +26,7 @@ from protocols.kernel.common.errors import (
     ProtocolWarning,
     Refused,
 )
-from protocols.kernel.common.source_modules import SourceModules
+from protocols.kernel.common.source_modules import SourceModules, folder_of
 from protocols.kernel.declaration_checks import check, check_links, protocol_in
 from protocols.kernel.hidden_views import hidden_views
 from protocols.kernel.own_protocols import own_protocols_in
@@ -64,13 +64,18 @@ _own = _Own(None, {})
 def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) -> str:
     """Runs a person's own files in this process, and offers the protocols that `main` defines.
 
-    `files` has the text of each new or edited file by its path, such as `library/raft.py` or
-    `services/quorums.py`. Returns the slug of the first protocol. A later call replaces them all.
+    `files` has the text of each new or edited file by its path, such as `library/lock.py` or
+    `services/quorums.py`. If it lacks `main`, `library/raft.py` stands for the package
+    `library/raft/`: the one in `files`, which must then be complete, or else the library's.
+    Returns the slug of the first protocol. A later call replaces them all.
     Raises ProtocolMistake with such a path and a line; the protocols from before then stay.
     With `trial_run`, a mistake in the run of each protocol's first scenario counts too.
     """
-    text = files[main] if main in files else _library_text(main)
-    modules, before = SourceModules(main, {**files, main: text}), _own
+    texts = _with_main(main, files)
+    main_file = main if main in texts else f"{folder_of(main)}__init__.py"
+    if main_file not in texts:
+        raise ProtocolMistake("This file is missing. A package needs it.", main_file, 1)
+    modules, before = SourceModules(main, texts), _own
     _activate(before._replace(modules=modules))
     try:
         found = own_protocols_in(import_module(modules.main))
@@ -80,7 +85,7 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
         for one in found if trial_run else ():
             Run(first_scenario(one)).finish().report()
     except (Exception, SystemExit) as error:
-        mistake = _mistake(error, main)  # reads the new text, so it comes before the next line
+        mistake = _mistake(error, main_file)  # reads the new text, so it precedes the next line
         _activate(before)
         raise mistake from error
     _activate(_Own(modules, loaded))
@@ -115,13 +120,23 @@ def _activate(own: _Own) -> None:
     _own = own
 
 
-def _library_text(path: str) -> str:
-    name = path.removeprefix("library/").removesuffix(".py")
-    if name not in _files().values():
+def _with_main(main: str, files: Mapping[str, str]) -> Mapping[str, str]:
+    """The files, with the library's protocol of the name `main` if they have none of its files."""
+    folder = folder_of(main)
+    if main in files or any(path.startswith(folder) for path in files):
+        return files
+    name = folder.removeprefix("library/").removesuffix("/")
+    module = f"{library.__name__}.{name}"
+    spec = find_spec(module) if name in _files().values() else None
+    if spec is None:
         raise ProtocolMistake(
-            "This file is missing, and the library has none of its name.", path, 1
+            "This file is missing, and the library has none of its name.", main, 1
         )
-    return source(f"{library.__name__}.{name}")
+    if not spec.submodule_search_locations:
+        return {**files, main: source(module)}
+    inner = (one.name for one in iter_modules(spec.submodule_search_locations))
+    texts = {f"{folder}{one}.py": source(f"{module}.{one}") for one in inner}
+    return {**files, **texts, f"{folder}__init__.py": source(module)}
 
 
 @contextmanager

@@ -1,14 +1,14 @@
-"""Finds the mistakes of an author that show without a run, when a protocol's file is loaded.
+"""Finds the mistakes of an author that show without a run, when a protocol is loaded.
 
 Each check yields what is wrong and what to write, with the place: a class, then names inside it.
-The first one found is reported. A check may rely on all checks before it.
+The first one found is reported. A check may rely on all checks before it. What is said
+of a protocol's file holds for all files of its package.
 """
 
 from __future__ import annotations
 
 import ast
 import re
-import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dis import get_instructions
 from inspect import isfunction, unwrap
@@ -30,6 +30,7 @@ from protocols.kernel.authoring.seat import Seat
 from protocols.kernel.authoring.strategy import Strategy
 from protocols.kernel.common.author_lines import place_of, source
 from protocols.kernel.common.errors import Misdeclared, ProtocolMistake, Refused
+from protocols.kernel.common.source_modules import modules_with
 from protocols.kernel.scenario.intervention_grammar import NODE
 from protocols.kernel.scenario.link_parser import parse_scenario
 
@@ -252,7 +253,7 @@ def _known(names: Iterable[str]) -> str:
 
 
 def _messages(protocol: Kind) -> Wrong:
-    own = [one for one in _classes(protocol, Message) if one.__module__ == protocol.__module__]
+    own = _own_classes(protocol, Message)
     listed = {kind for one in _in_same_file(protocol) for kind in one.messages}
     for kind in own:
         if kind not in listed and not any(kind in one.__bases__ for one in own):
@@ -432,10 +433,14 @@ CALLS: Final = re.compile(
 
 def _calls(protocol: Kind) -> Wrong:
     """Timers without a handler, and mutations that are not declared."""
-    module = sys.modules[protocol.__module__]
     timers = {name for role in _classes(protocol, Node) for name in role.handlers.timers}
     mutations = {name for one in _in_same_file(protocol) for name in one.mutations}
-    for call, name, other in set(CALLS.findall(source(module.__name__))):
+    calls = (
+        (module, *found)
+        for module in modules_with(protocol.__module__)
+        for found in dict.fromkeys(CALLS.findall(source(module.__name__)))
+    )
+    for module, call, name, other in calls:
         asked = name or other
         known = mutations if call == "mutated" else timers
         if asked not in known and (line := _line_of_call(module, call, asked)):
@@ -555,13 +560,13 @@ def _seat(protocol: Kind, seat: Seat) -> Wrong:
 
 def _roles(protocol: Kind) -> Iterator[type[Node[Any]]]:
     """The roles, and those of their base classes that the protocol's file defines."""
-    own = (one for one in _classes(protocol, Node) if one.__module__ == protocol.__module__)
+    own = _own_classes(protocol, Node)
     yield from dict.fromkeys([*protocol.roles, *own])
 
 
 def _in_same_file(protocol: Kind) -> list[Kind]:
     """This protocol, and the others of its file whose messages and mutations can be read."""
-    known = (one for one in _classes(protocol, Protocol) if one.__module__ == protocol.__module__)
+    known = _own_classes(protocol, Protocol)
     are_messages = _all_classes(Message)
     return [
         protocol,
@@ -569,8 +574,14 @@ def _in_same_file(protocol: Kind) -> list[Kind]:
     ]
 
 
+def _own_classes(protocol: Kind, kind: type[Any]) -> list[type[Any]]:
+    """The classes of this kind that the protocol's file defines."""
+    prefix = f"{protocol.__module__}."
+    return [one for one in _classes(protocol, kind) if f"{one.__module__}.".startswith(prefix)]
+
+
 def _classes(protocol: Kind, kind: type[Any]) -> list[type[Any]]:
     """All classes of this kind that the protocol's file knows."""
-    known = vars(sys.modules[protocol.__module__]).values()
-    found = [one for one in known if isinstance(one, type) and issubclass(one, kind)]
+    known = (one for module in modules_with(protocol.__module__) for one in vars(module).values())
+    found = dict.fromkeys(one for one in known if isinstance(one, type) and issubclass(one, kind))
     return [one for one in found if one is not kind]

@@ -8,7 +8,9 @@ from pathlib import Path
 from shlex import quote
 
 import protocols
-from protocols.own_file.loading import NOT_HELPERS, names_file, use_file
+from protocols.kernel.common.source_modules import slug_of
+from protocols.own_file.loading import NOT_HELPERS, names_file, names_folder, use_file
+from protocols.own_file.packages import has_package
 from protocols.own_file.template import new_files
 
 
@@ -18,8 +20,12 @@ def with_file_loaded(plain: list[str], *, needs_protocol: bool) -> list[str]:
     If the command needs a protocol and they name none, the file's first slug is added.
     Raises Refused for a missing file or several files, and ProtocolMistake.
     """
-    files = [word for word in plain if names_file(word)]
+    files = _files_among(plain)
     if not files:
+        for word in plain:
+            if names_folder(word) and has_package(Path(word)):
+                said = f"“{word}” is the library's protocol. For the folder, write ./{word}"
+                sys.stderr.write(f"Warning: {said}\n")
         return plain
     if len(files) > 1:
         raise protocols.Refused(f"“{files[1]}” is a second file.", "Give only the protocol's file.")
@@ -28,6 +34,21 @@ def with_file_loaded(plain: list[str], *, needs_protocol: bool) -> list[str]:
     rest = [word for word in plain if word not in files]
     only_values = all(re.match(r"[^\W\d]\w*=", word) for word in rest)
     return [slug, *rest] if needs_protocol and only_values else rest
+
+
+def _files_among(plain: list[str]) -> list[str]:
+    """A folder counts only without a file, because a slug may stand beside that."""
+    return [*filter(names_file, plain)] or [*filter(_means_folder, plain)]
+
+
+def _means_folder(word: str) -> bool:
+    """`raft` is the library's protocol, `./raft` the folder, and `raft/` the folder if it can."""
+    if not names_folder(word):
+        return False
+    if not re.fullmatch(r"[\w-]+/?", word):
+        return True
+    is_slug = not word.endswith("/") and slug_of(word) in protocols.catalogue()
+    return not is_slug and has_package(Path(word))
 
 
 def create_files(name: str) -> list[Path]:
@@ -59,4 +80,4 @@ def create_files(name: str) -> list[Path]:
 
 def run_command(program: str, plain: list[str]) -> str:
     """The beginning of a command that runs a scenario again: `parley run my_lock.py`."""
-    return " ".join([program, "run", *(quote(word) for word in plain if names_file(word))])
+    return " ".join([program, "run", *map(quote, _files_among(plain))])

@@ -1,18 +1,20 @@
-"""Reads a protocol's file and the modules beside it that it imports."""
+"""Reads a protocol's file and the modules beside it that it imports, or a protocol's package."""
 
 from __future__ import annotations
 
 import ast
+import os
 import sys
 from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from functools import lru_cache
 from importlib.util import decode_source
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
 from protocols.kernel.common.errors import ProtocolMistake, Refused
 from protocols.kernel.common.source_modules import slug_of
 from protocols.loader import use_source
+from protocols.own_file.packages import INIT, package_at, plain_name
 from protocols.own_file.watchdog import start_watchdog
 
 NOT_HELPERS: Final = sys.stdlib_module_names | {"protocols", "playground"}
@@ -20,16 +22,28 @@ NOT_HELPERS: Final = sys.stdlib_module_names | {"protocols", "playground"}
 PARSED_FILES_MAX: Final = 128
 
 
+class Source(NamedTuple):
+    """The arguments of `protocols.use_source`."""
+
+    main: str
+    files: dict[str, str]
+
+
 def names_file(argument: str) -> bool:
     """Whether an argument of the command line is a file, and neither a slug nor a link."""
-    return argument.lower().endswith(".py") and "?" not in argument
+    return argument.lower().endswith((".py", ".zip")) and "?" not in argument
+
+
+def names_folder(argument: str) -> bool:
+    """Whether there is a folder of that name. The argument may be a slug too."""
+    return os.path.isdir(argument)  # noqa: PTH112 (`Path.is_dir` raises for a long link)
 
 
 def existing_file(name: str | Path) -> Path:
-    """The absolute path. Raises Refused if there is no such file."""
+    """The absolute path. Raises Refused if there is no such file or folder."""
     path = Path(name).absolute()
     try:
-        if path.is_file():
+        if path.is_file() or path.is_dir():
             return path
     except OSError as error:
         raise Refused(f"The file “{name}” cannot be read: {error.strerror}.") from error
@@ -38,24 +52,39 @@ def existing_file(name: str | Path) -> Path:
 
 def first_slug(path: Path) -> str:
     """The slug that the file's first protocol has, or will have once the file is correct."""
-    return slug_of(path.name)
+    try:
+        package = package_at(path)
+    except Refused:
+        return slug_of(plain_name(path))
+    return slug_of(package.name if package else path.name)
 
 
 def use_file(name: str | Path) -> str:
     """`protocols.use_source` for a file; endless loops in it are stopped. Returns the first slug.
 
-    Raises Refused if there is no such file, and ProtocolMistake for a mistake in it.
+    The file may also be a package: its folder, one of its files, or a .zip of it.
+    Raises Refused if there is no such file or package, and ProtocolMistake for a mistake in it.
     """
     path = existing_file(name)
     start_watchdog()
-    return use_source(path.name, read_files(path))
+    return use_source(*read_source(path))
 
 
-def read_files(main: Path) -> dict[str, str]:
-    """The texts of the file and its helpers, by their paths from its folder. Runs none of them.
+def read_source(path: Path) -> Source:
+    """Runs nothing. Raises Refused or ProtocolMistake for what cannot be read."""
+    package = package_at(path)
+    if package is None:
+        return Source(path.name, _with_helpers(path))
+    contents = {
+        name if name.startswith("services/") else f"{package.name}/{name}": content
+        for name, content in package.contents.items()
+    }
+    files = {name: _decoded(content, name) for name, content in contents.items()}
+    return Source(f"{package.name}/{INIT}", files)
 
-    Raises ProtocolMistake for a file that cannot be read.
-    """
+
+def _with_helpers(main: Path) -> dict[str, str]:
+    """The texts of the file and its helpers, by their paths from its folder."""
     files: dict[str, str] = {}
     waiting = [main.name]
     while waiting:
@@ -68,9 +97,12 @@ def read_files(main: Path) -> dict[str, str]:
 
 def _read(folder: Path, path: str) -> str:
     try:
-        content = (folder / path).read_bytes()
+        return _decoded((folder / path).read_bytes(), path)
     except OSError as error:
         raise ProtocolMistake(f"The file cannot be read: {error.strerror}.", path, 1) from error
+
+
+def _decoded(content: bytes, path: str) -> str:
     try:
         if content.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):  # from `>` in Windows PowerShell
             return content.decode("utf-16")

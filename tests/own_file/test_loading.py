@@ -1,5 +1,6 @@
 """A person's own protocols, from texts and from files."""
 
+import shutil
 import sys
 from pathlib import Path
 
@@ -100,9 +101,8 @@ def test_an_edited_service_changes_only_the_own_protocol():
 
 def test_a_copy_hides_the_protocol_of_the_library_until_it_is_forgotten(tmp_path):
     original, before = protocols.get("raft"), digest("raft/?")
-    text = (Path(protocols.__file__).parent / "library/raft.py").read_bytes()
-    (tmp_path / "raft.py").write_bytes(text)
-    assert protocols.get(use_file(tmp_path / "raft.py")) is not original
+    shutil.copytree(Path(protocols.__file__).parent / "library/raft", tmp_path / "raft")
+    assert protocols.get(use_file(tmp_path / "raft")) is not original
     assert protocols.catalogue().count("raft") == 1
     assert digest("raft/?") == before
     protocols.forget_source()

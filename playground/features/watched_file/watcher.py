@@ -18,13 +18,13 @@ from playground.features.watched_file.caches import clear_caches
 from playground.infrastructure.child_processes import own_source
 from playground.infrastructure.monitoring.bug_log import logger
 from playground.infrastructure.simulator.simulation_thread import perform
-from protocols import errors, own_slugs, own_warnings, use_source
-from protocols.own_file.loading import first_slug, read_files
+from protocols import Refused, errors, own_slugs, own_warnings, use_source
+from protocols.own_file.loading import Source, first_slug, read_source
 from protocols.own_file.watchdog import start_watchdog
 
 READ_EVERY_SECONDS: Final = 0.05
-Reading = dict[str, str] | str
-"""the texts by their paths, or a sentence that says why they cannot be read"""
+Reading = Source | str
+"""the texts, or a sentence that says why they cannot be read"""
 
 
 class FileState(NamedTuple):
@@ -73,7 +73,9 @@ class Watcher:
 
     def _read(self) -> Reading:
         try:
-            return read_files(self.path)
+            return read_source(self.path)
+        except Refused as refused:
+            return str(refused)
         except errors.ProtocolMistake as mistake:
             return mistake.sentence
 
@@ -85,13 +87,13 @@ class Watcher:
         sys.stderr.writelines(f"Warning: {one}\n" for one in warnings)
         return FileState(own_source.version(), own_slugs(), mistake, warnings)
 
-    def _use(self, files: dict[str, str]) -> str:
+    def _use(self, source: Source) -> str:
         """The mistake's sentence; empty if there is none."""
         try:
-            use_source(self.path.name, files, trial_run=True)
+            use_source(*source, trial_run=True)
         except errors.ProtocolMistake as mistake:
             return mistake.sentence
-        own_source.publish(self.path.name, files)
+        own_source.publish(*source)
         return ""
 
 

@@ -5,7 +5,6 @@ It compares the loaded classes with what Parley has collected from them.
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Iterator, Sequence
 from difflib import get_close_matches
 from types import ModuleType
@@ -26,6 +25,7 @@ from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.state_view import StateView
 from protocols.kernel.common.author_lines import place_of
 from protocols.kernel.common.errors import ProtocolWarning
+from protocols.kernel.common.source_modules import modules_with
 
 Unused = Iterator[tuple[Any, str, str]]
 """a class or a module, a name in it, and the sentence about that name"""
@@ -40,12 +40,16 @@ SIMILARITY_MIN: Final = 0.85
 
 
 def unused_declarations(protocols: Sequence[type[Protocol]]) -> Iterator[ProtocolWarning]:
-    """`protocols` are those of one file."""
-    module = sys.modules[protocols[0].__module__]
-    known = (one for one in vars(module).values() if isinstance(one, type))
-    classes = [one for one in known if one.__module__ == module.__name__]
+    """`protocols` are those of one file or package."""
+    modules = modules_with(protocols[0].__module__)
+    classes = [
+        one
+        for module in modules
+        for one in vars(module).values()
+        if isinstance(one, type) and one.__module__ == module.__name__
+    ]
     checks = (
-        _misplaced(module, classes, protocols), *map(_mistyped, classes),
+        _misplaced(modules, classes, protocols), *map(_mistyped, classes),
         *map(_free_play, protocols), *map(_buttons, protocols),
     )  # fmt: skip
     for check in checks:
@@ -54,18 +58,21 @@ def unused_declarations(protocols: Sequence[type[Protocol]]) -> Iterator[Protoco
 
 
 def _misplaced(
-    module: ModuleType, classes: list[type], protocols: Sequence[type[Protocol]]
+    modules: list[ModuleType], classes: list[type], protocols: Sequence[type[Protocol]]
 ) -> Unused:
     kinds = [one for one in classes if issubclass(one, Protocol)]
     roles = [base for one in classes if issubclass(one, Node) for base in one.__mro__]
     in_protocols = [value for one in kinds for value in vars(one).values()]
     in_protocols += [usual for one in protocols for usual in usual_requests_of(one)]
     in_roles = [value for one in roles for value in vars(one).values()]
-    for owner in (module, *classes):
+    for owner in (*modules, *classes):
         defaults = {one.name: one.default for one in owner.fields} if _is_role(owner) else {}
         for name, value in {**vars(owner), **defaults}.items():
             said = f"`{name}` has no effect here. Move it into the class"
             if isinstance(value, OF_PROTOCOL) and not any(value is one for one in in_protocols):
+                if owner in modules[1:]:
+                    line = f"{name} = {owner.__name__.rpartition('.')[2]}.{name}"
+                    said = f"`{name}` has no effect yet. Write `{line}` in the class"
                 yield owner, name, f"{said} {protocols[0].__name__}."
             elif hasattr(value, MARK) and not any(value is one for one in in_roles):
                 yield owner, name, f"{said} of a role."

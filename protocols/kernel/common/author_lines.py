@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from difflib import get_close_matches
 from dis import get_instructions
 from importlib.machinery import ModuleSpec
-from importlib.util import find_spec
 from inspect import isfunction, unwrap
 from types import CodeType, FrameType, ModuleType
 from typing import Any, Final
@@ -24,13 +23,14 @@ STANDARD: Final = ast.__file__.rpartition("ast")[0]
 NOT_IMPORTED: Final = re.compile(r"cannot import name '(\w+)' from '([\w.]+)'")
 WHERE_IMPORTED: Final = re.compile(r" \([^()]*\.py\)$")
 """the path of the machine that Python adds to a failed import"""
+OWN_MODULE: Final = re.compile(rf"'{OWN_PACKAGE}\.")
 
 
 def mistake_in(error: BaseException, file: str, context: str = "") -> ProtocolMistake | None:
     """What an exception says about the author's file. None if no author's line led to it.
 
-    `file` is the protocol's file: its line is named even where the exception comes from a service
-    that it calls. `context` says when it happened: “in seats()”.
+    `file` is the protocol's file: a line of it or of its package is named even where the exception
+    comes from a service that it calls. `context` says when it happened: “in seats()”.
     """
     if isinstance(error, ProtocolMistake):
         more = f" It happened {context}." if context else ""
@@ -43,7 +43,7 @@ def mistake_in(error: BaseException, file: str, context: str = "") -> ProtocolMi
     frames = [(frame, line) for frame, line in _frames(error) if _is_authors(frame.f_code)]
     if not frames:
         return None
-    own = [one for one in frames if one[0].f_code.co_filename == file or is_own(one[0])]
+    own = [one for one in frames if _is_part(one[0].f_code.co_filename, file) or is_own(one[0])]
     frame, line = (own or frames)[-1]
     innermost, there = frames[-1]
     said = str(error) if isinstance(error, Misdeclared) else _in_words(error, innermost, context)
@@ -51,6 +51,11 @@ def mistake_in(error: BaseException, file: str, context: str = "") -> ProtocolMi
     if deeper != frame.f_code.co_filename and deeper.startswith(f"{ROOT}protocols"):
         said += f" It was raised in {shown(deeper)}, line {there}."
     return ProtocolMistake(said, shown(frame.f_code.co_filename), line)
+
+
+def _is_part(path: str, main: str) -> bool:
+    folder = main.removesuffix("__init__.py")
+    return path == main or (folder not in ("", main) and path.startswith(folder))
 
 
 def is_own(frame: FrameType) -> bool:
@@ -73,7 +78,8 @@ def place_of(owner: Any, *names: object) -> tuple[str, int]:
     with the first name, inside that the first with the second name, and so on.
 
     A name is that of a class, a function or a variable, or it is a constant. One that is not found
-    is left out.
+    is left out. The search follows a variable whose value comes from another file of the package,
+    as in `presets = PRESETS`.
     """
     is_module = isinstance(owner, ModuleType)
     module = owner.__name__ if is_module else owner.__module__
@@ -81,11 +87,28 @@ def place_of(owner: Any, *names: object) -> tuple[str, int]:
     here: ast.AST = ast.parse(source(module))
     line = 1
     for name in path:
-        found = next((one for one in ast.walk(here) if one is not here and _is(one, name)), None)
-        if found is not None:
-            here, line = found, getattr(found, "lineno", line)
+        for inside, node in _searched(module, here):
+            found = next((n for n in ast.walk(node) if n is not node and _is(n, name)), None)
+            if found is not None:
+                module, here, line = inside, found, getattr(found, "lineno", line)
+                break
     spec = _spec(module)
     return shown((spec and spec.origin) or module), line
+
+
+def _searched(module: str, node: ast.AST) -> Iterator[tuple[str, ast.AST]]:
+    """The node, and then the files of its package from which an assignment takes its value."""
+    yield module, node
+    spec = _spec(module)
+    if spec is None or not isinstance(node, ast.Assign | ast.AnnAssign):
+        return
+    used = {one.id for one in ast.walk(node) if isinstance(one, ast.Name)}
+    for one in ast.parse(source(module)).body:
+        if isinstance(one, ast.ImportFrom) and one.level == 1:
+            for alias in one.names:
+                if (alias.asname or alias.name) in used:
+                    other = f"{spec.parent}.{one.module or alias.name}"
+                    yield other, ast.parse(source(other))
 
 
 def source(module: str) -> str:
@@ -95,11 +118,17 @@ def source(module: str) -> str:
 
 
 def _spec(module: str) -> ModuleSpec | None:
-    """Where a module comes from, even if its import has failed; None for a script."""
-    try:
-        return find_spec(module)
-    except ValueError:
+    """Where a module comes from, even if its import has failed; None for a script.
+
+    `importlib.util.find_spec` would import the module's package, which may fail again.
+    """
+    if module in sys.modules:
+        return getattr(sys.modules[module], "__spec__", None)
+    package = _spec(module.rpartition(".")[0]) if "." in module else None
+    folders = package.submodule_search_locations if package else None
+    if "." in module and folders is None:
         return None
+    return next(filter(None, (one.find_spec(module, folders) for one in sys.meta_path)), None)
 
 
 def line_of_change(field: str, handler: Any, role: type) -> tuple[str, int]:
@@ -152,13 +181,29 @@ def _is_authors(code: CodeType) -> bool:
 
 
 def _in_words(error: BaseException, frame: FrameType, context: str) -> str:
-    if isinstance(error, ImportError) and re.search(f"'{OWN_PACKAGE}|relative import", str(error)):
-        return "Import a file beside this one without the dot: `from helper import name`."
+    if isinstance(error, ImportError) and (advice := _import_advice(error, frame)):
+        return advice
     function = frame.f_code.co_name
     where = f" {context}" if context else "" if function.startswith("<") else f" in `{function}`"
     said = WHERE_IMPORTED.sub("", " ".join(str(error).split())).rstrip(".")
+    said = OWN_MODULE.sub("'", said)
     near = _meant(error, frame)
     return f"{type(error).__name__}{where}: {said}." + (f" Did you mean “{near}”?" if near else "")
+
+
+def _import_advice(error: ImportError, frame: FrameType) -> str:
+    """A package imports its files with a dot, and a single file imports its helpers without."""
+    package, missing = frame.f_globals.get("__package__") or "", error.name or ""
+    if not package.startswith(f"{OWN_PACKAGE}."):
+        has_dot = re.search(f"'{OWN_PACKAGE}|relative import", str(error))
+        advice = "Import a file beside this one without the dot: `from helper import name`."
+        return advice if has_dot else ""
+    if not isinstance(error, ModuleNotFoundError):
+        return ""
+    if missing.startswith(f"{package}."):
+        return f"This package has no file {missing.removeprefix(f'{package}.')}.py."
+    advice = f"Import a file of this package with a dot: `from .{missing} import name`."
+    return advice if _spec(f"{package}.{missing}") else ""
 
 
 def _meant(error: BaseException, frame: FrameType) -> str:

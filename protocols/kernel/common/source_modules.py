@@ -5,9 +5,10 @@ from __future__ import annotations
 import ast
 import re
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from importlib.machinery import ModuleSpec
+from functools import cache, lru_cache
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from types import CodeType, ModuleType
 from typing import Final
 from unicodedata import normalize
@@ -19,13 +20,30 @@ OWN_PACKAGE: Final = "parley_own"
 SERVICES: Final = "protocols.services"
 INTERRUPTED: Final = "__interrupted__"
 """The name of `Interrupted` in each of these modules."""
+INIT: Final = "/__init__.py"
+COMPILED_FILES_MAX: Final = 64
 
 
 def slug_of(name: str) -> str:
-    """The name in links for a file's path: `course/My Lock.py` becomes `my-lock`."""
-    stem = name.rpartition("/")[2].lower().removesuffix(".py")
+    """The name in links for a file's path: `course/My Lock.py` becomes `my-lock`.
+
+    An `__init__.py` has the name of its folder.
+    """
+    stem = name.removesuffix(INIT).rpartition("/")[2].lower().removesuffix(".py")
     letters = normalize("NFKD", stem.casefold()).encode("ascii", "ignore").decode()
     return "-".join(re.findall("[a-z0-9]+", letters)) or "protocol"
+
+
+def folder_of(main: str) -> str:
+    """The package that `main` may stand for: `a/b/` for `a/b.py` and for `a/b/__init__.py`."""
+    return f"{main.removesuffix(INIT).removesuffix('.py')}/"
+
+
+def modules_with(module: str) -> list[ModuleType]:
+    """The loaded module of that name and, if it is a package, its loaded modules."""
+    first, prefix = sys.modules[module], f"{module}."
+    names = tuple(sys.modules) if hasattr(first, "__path__") else ()
+    return [first, *(sys.modules[name] for name in names if name.startswith(prefix))]
 
 
 class SourceModules:
@@ -33,14 +51,14 @@ class SourceModules:
 
     `a/b.py` is imported as `a.b`. If the main file is in a folder, such as `library/`, the paths
     are those below protocols/, and `services/x.py` replaces `protocols.services.x`.
+    If `main` is an `__init__.py` or is not in `files`, the main module is the package in
+    `folder_of(main)`. It then has only the modules that `files` has.
     """
 
     def __init__(self, main: str, files: Mapping[str, str]) -> None:
         self.main = f"{OWN_PACKAGE}.{slug_of(main).replace('-', '_')}"
         self._files = dict(files)
-        self._paths = {
-            self.main if path == main else _module_name(path, main): path for path in files
-        }
+        self._paths = {self._module_name(path, main): path for path in files}
         self._packages = {
             name[: dot.start()]
             for name in self._paths
@@ -49,7 +67,15 @@ class SourceModules:
         }
         self.edits_services = any(name.startswith(SERVICES) for name in self._paths)
         self._set_aside: dict[str, ModuleType] = {}
-        self._compiled: dict[str, CodeType] = {}
+
+    def _module_name(self, path: str, main: str) -> str:
+        is_package = main.endswith(INIT) or main not in self._files
+        if is_package and path.startswith(folder := folder_of(main)):
+            return _dotted(f"{self.main}/{path.removeprefix(folder)}")
+        if path == main:
+            return self.main
+        name = _dotted(path)
+        return f"protocols.{name}" if "/" in main and name.startswith("services.") else name
 
     def install(self) -> None:
         """From now on, imports find these files."""
@@ -96,13 +122,14 @@ class SourceModules:
             attributes["services"] = sys.modules[SERVICES]
 
     def find_spec(
-        self, name: str, _path: object = None, _target: object = None
+        self, name: str, folders: Sequence[str] | None = None, _target: object = None
     ) -> ModuleSpec | None:
-        """None for a module that is not among the files."""
-        is_package = name in self._packages
-        if name not in self._paths and not is_package:
-            return None
+        """None for a module that is neither among the files nor imported again with them."""
+        if name not in self._paths and name not in self._packages:
+            is_service = self.edits_services and name.startswith(SERVICES)
+            return _unedited_service(name, folders) if is_service else None
         path = self._paths.get(name)
+        is_package = name in self._packages or str(path).endswith(INIT)
         spec = ModuleSpec(name, self, origin=path, is_package=is_package)  # type: ignore[arg-type]
         spec.has_location = path is not None
         return spec
@@ -113,16 +140,35 @@ class SourceModules:
     def exec_module(self, module: ModuleType) -> None:
         """Runs the file's text in the module."""
         if path := self._paths.get(module.__name__):
-            if path not in self._compiled:
-                self._compiled[path] = _compiled(self.get_source(module.__name__), path)
+            code = _compiled(self.get_source(module.__name__), path)
             vars(module)[INTERRUPTED] = Interrupted
-            exec(self._compiled[path], vars(module))  # noqa: S102 (this is the import)
+            exec(code, vars(module))  # noqa: S102 (this is the import)
 
     def get_source(self, name: str) -> str:
         """The module's text; empty for a folder without `__init__.py`."""
         return self._files.get(self._paths.get(name, ""), "").removeprefix("\ufeff")
 
 
+class _CompilingOnce(SourceFileLoader):
+    """The browser stores no compiled files, and imports all services after each edit of one."""
+
+    def get_code(self, fullname: str) -> CodeType | None:
+        return _code_of_file(fullname, self.path)
+
+
+@cache
+def _code_of_file(name: str, path: str) -> CodeType | None:
+    return SourceFileLoader(name, path).get_code(name)
+
+
+def _unedited_service(name: str, folders: Sequence[str] | None) -> ModuleSpec | None:
+    spec = PathFinder.find_spec(name, folders)
+    if spec and isinstance(spec.loader, SourceFileLoader):
+        spec.loader = _CompilingOnce(name, spec.loader.path)
+    return spec
+
+
+@lru_cache(COMPILED_FILES_MAX)  # an edit changes one file of many
 def _compiled(text: str, path: str) -> CodeType:
     """Each `try` first passes `Interrupted` on, or a loop around it could never be stopped."""
     if not re.search(r"^\s*except\b", text, re.MULTILINE):
@@ -135,6 +181,5 @@ def _compiled(text: str, path: str) -> CodeType:
     return compile(ast.fix_missing_locations(tree), path, "exec", dont_inherit=True)
 
 
-def _module_name(path: str, main: str) -> str:
-    name = path.removesuffix(".py").removesuffix("/__init__").replace("/", ".")
-    return f"protocols.{name}" if "/" in main and name.startswith("services.") else name
+def _dotted(path: str) -> str:
+    return path.removesuffix(".py").removesuffix("/__init__").replace("/", ".")
