@@ -11,7 +11,7 @@ from playground.features.pages.errors import unknown
 from playground.features.pages.page_cache import cached_page
 from playground.features.pages.parameter_form import ScenarioForm
 from playground.features.pages.protocol_list import description, families
-from playground.features.pages.source_files import original_sources
+from playground.features.pages.source_files import FirstSource, library_source
 from playground.features.sandbox import allows_sandbox
 from protocols import catalogue, own_slugs
 from protocols.own_file.template import protocol_text
@@ -44,10 +44,9 @@ def edit(request: HttpRequest, slug: str) -> HttpResponse:
     """The editor with a protocol of the library."""
     if slug not in catalogue() or slug in own_slugs():
         return unknown(slug)
-    path = f"library/{slug.replace('-', '_')}.py"
     page = {
         "page_title": f"{description(slug)['title']}, edited · Parley",
-        "first_file": {"path": path, "text": original_sources()[path]},
+        "first_source": library_source(slug),
     }
     return cached_page(request, "editor.html", lambda: sandbox_stage(slug) | page, variant=slug)
 
@@ -56,8 +55,7 @@ def edit(request: HttpRequest, slug: str) -> HttpResponse:
 @allows_sandbox
 def new(request: HttpRequest) -> HttpResponse:
     """The editor with the protocol that `parley new` writes."""
-    page = {
-        "page_title": "Write a protocol · Parley",
-        "first_file": {"path": f"library/{NEW_NAME}.py", "text": protocol_text(NEW_NAME)},
-    }
+    main = f"library/{NEW_NAME}.py"
+    template = FirstSource(main=main, files={main: protocol_text(NEW_NAME)}, rule_services=[])
+    page = {"page_title": "Write a protocol · Parley", "first_source": template}
     return cached_page(request, "editor.html", lambda: sandbox_stage(None) | page)

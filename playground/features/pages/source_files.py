@@ -2,37 +2,96 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import cache
 from importlib.resources import files
+from importlib.resources.abc import Traversable
+from typing import Any, TypedDict
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.views.decorators.http import require_safe
 
 from playground.features.pages.page_cache import KNOWN_GZIP_LEVEL, conditional_response
 from playground.infrastructure.body_store import Body, compressed
+from protocols import Protocol, get
+
+
+class FirstSource(TypedDict):
+    """What the editor starts from. `files` has the protocol's files and the `rule_services`."""
+
+    main: str
+    files: dict[str, str]
+    rule_services: list[str]
 
 
 @cache
 def original_sources() -> dict[str, str]:
-    """The text of each file by its path below protocols/, such as "library/raft.py"."""
+    """The text of each file by its path below protocols/, such as "library/raft/rules.py"."""
+    library, services = files("protocols") / "library", files("protocols") / "services"
+    texts = _texts_in(library, "library") | _texts_in(services, "services")
+    del texts["library/__init__.py"], texts["services/__init__.py"]
+    for folder in library.iterdir():
+        if folder.is_dir():
+            texts |= _texts_in(folder, f"library/{folder.name}")
+    return texts
+
+
+def _texts_in(folder: Traversable, path: str) -> dict[str, str]:
     return {
-        f"{folder}/{file.name}": file.read_text("utf-8")
-        for folder in ("library", "services")
-        for file in (files("protocols") / folder).iterdir()
-        if file.name.endswith(".py") and not file.name.startswith("_")
+        f"{path}/{file.name}": file.read_text("utf-8")
+        for file in sorted(folder.iterdir(), key=lambda one: one.name)
+        if file.name.endswith(".py") and not file.name.startswith(".")
     }
+
+
+def library_source(slug: str) -> FirstSource:
+    """A protocol of the library. Its `main` is library/NAME.py, also if it is a package."""
+    main, services = f"library/{slug.replace('-', '_')}.py", _rule_services(get(slug))
+    texts = _protocol_files(main) | {path: original_sources()[path] for path in services}
+    return {"main": main, "files": texts, "rule_services": services}
+
+
+def _protocol_files(main: str) -> dict[str, str]:
+    folder = f"{main.removesuffix('.py')}/"
+    every = original_sources().items()
+    return {path: text for path, text in every if path == main or path.startswith(folder)}
+
+
+def _rule_services(protocol: type[Protocol]) -> list[str]:
+    """The paths of the services that define a handler of one of the protocol's roles."""
+    modules = (method.__module__ for role in protocol.roles for method in _handlers_of(role))
+    services = (name for name in modules if name.startswith("protocols.services."))
+    return list(dict.fromkeys(f"services/{name.rpartition('.')[2]}.py" for name in services))
+
+
+def _handlers_of(role: Any) -> list[Callable[..., None]]:
+    found = role.handlers
+    tables = (found.messages, found.timers, found.rounds)
+    methods = [found.started, found.recovered, *(one for t in tables for one in t.values())]
+    return [*filter(None, methods), *(one.method for one in found.requests.values())]
 
 
 @cache
 def _body(path: str) -> Body:
-    return compressed(original_sources()[path].encode(), KNOWN_GZIP_LEVEL)
+    text = original_sources()[path] if path in original_sources() else _whole_package(path)
+    return compressed(text.encode(), KNOWN_GZIP_LEVEL)
+
+
+def _whole_package(main: str) -> str:
+    """For reading: each file below its path, the rules first. Raises Http404 if there are none."""
+    texts = _protocol_files(main)
+    if not texts or not main.endswith(".py") or main.count("/") != 1:
+        raise Http404
+    paths = sorted(texts, key=lambda path: not path.endswith("/rules.py"))
+    return "\n\n".join(f"# ===== {path} =====\n\n{texts[path]}" for path in paths)
 
 
 @require_safe
 def source_file(request: HttpRequest, path: str) -> HttpResponse:
-    """One of `original_sources` as plain text; 404 for any other path."""
-    if path not in original_sources():
-        raise Http404
+    """One of `original_sources` as plain text, or all files of a package for library/NAME.py.
+
+    404 for any other path.
+    """
     response = conditional_response(request, _body(path), "text/plain; charset=utf-8")
     response["Cache-Control"] = "no-cache"
     return response

@@ -22,6 +22,16 @@ function definitions() {
   return download;
 }
 
+/** Lets a file's completions know the classes in the other files of its package. @param {() => string} text */
+export const relatedCode = (text) => pythonLanguage.data.of({ relatedCode: text });
+
+/** @param {import("../../vendor/codemirror/codemirror.js").EditorState} state
+ * @param {Definition[]} all @param {number} at */
+function namesIn(state, all, at) {
+  const [related] = state.languageDataAt("relatedCode", at);
+  return namesAt(all, state.doc.toString(), at, related?.());
+}
+
 /** @param {Definition} definition @param {Definition[]} all */
 function helpFor({ name, module, owner, kind, signature, doc }, all) {
   // The fields of a named tuple are the arguments that create it.
@@ -40,7 +50,7 @@ async function complete(context) {
   if (!explicit && !context.matchBefore(/[\w.@]/)) return null;
   const from = context.matchBefore(/\w+/)?.from ?? pos;
   const all = await definitions();
-  const options = namesAt(all, state.doc.toString(), from)
+  const options = namesIn(state, all, from)
     .map((one) => ({ label: one.name, info: () => helpFor(one, all) }));
   return { from, options, validFor: /^\w*$/ };
 }
@@ -51,7 +61,7 @@ async function helpAt({ state }, at) {
   if (!word || PROSE.includes(syntaxTree(state).resolveInner(word.from, 1).name)) return null;
   const all = await definitions();
   const name = state.sliceDoc(word.from, word.to);
-  const definition = namesAt(all, state.doc.toString(), word.from).find((one) => one.name === name);
+  const definition = namesIn(state, all, word.from).find((one) => one.name === name);
   return definition ? { word, dom: helpFor(definition, all) } : null;
 }
 

@@ -15,10 +15,10 @@ export function importedServices(text) {
   return [...new Set(names)].map((name) => `services/${name}.py`);
 }
 
-/** `main` and all services that it imports, directly or through others.
- * @param {string} main @param {(path: string) => string | undefined} textOf */
-export function reachableFiles(main, textOf) {
-  const paths = new Set([main]);
+/** The protocol's files, and then all services that they import, directly or through others.
+ * @param {string[]} own @param {(path: string) => string | undefined} textOf */
+export function reachableFiles(own, textOf) {
+  const paths = new Set(own);
   for (const path of paths) importedServices(textOf(path) ?? "").forEach((other) => paths.add(other));
   return [...paths];
 }

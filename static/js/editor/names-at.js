@@ -52,8 +52,9 @@ function classOf(known, before, owner) {
 }
 
 /** @param {Definition[]} definitions of the authoring interface @param {string} text the file
- * @param {number} at where the name begins @returns {Definition[]} each name once */
-export function namesAt(definitions, text, at) {
+ * @param {number} at where the name begins @param {string} [related] the other files of its package
+ * @returns {Definition[]} each name once */
+export function namesAt(definitions, text, at, related = "") {
   const before = text.slice(0, at);
   const namesIn = (/** @type {string} */ module) => definitions.filter((one) =>
     one.kind === "module" ? one.module === `${module}.${one.name}` : one.module === module && !one.owner);
@@ -62,10 +63,10 @@ export function namesAt(definitions, text, at) {
   const owner = /([\w.]*)\.$/.exec(before.slice(-OWNER_CHARS_MAX))?.[1];
   if (owner === SERVICES) return namesIn(SERVICES);
 
-  const services = importedServices(text).map((path) => `protocols.${path.replace("/", ".").replace(/\.py$/, "")}`);
+  const services = importedServices(`${text}\n${related}`).map((path) => `protocols.${path.replace("/", ".").replace(/\.py$/, "")}`);
   if (services.includes(`${SERVICES}.${owner}`)) return namesIn(`${SERVICES}.${owner}`);
   const imported = definitions.filter(({ module }) => module === KERNEL || services.includes(module));
-  const known = [...ownDefinitions(text), ...imported];
+  const known = [...ownDefinitions(text), ...ownDefinitions(related), ...imported];
   if (owner === undefined) {
     // CodeMirror completes the file's own names. A service's name counts if the file imports it.
     const importedNames = text.match(/^from [\w.]+ import (?:\([\w\s,]*|.*)/gm)?.join().split(/\W+/) ?? [];

@@ -1,14 +1,23 @@
-// The row above the source: a tab for each file, the search button and the list of changes.
+// The row above the source: a tab for each file, the list of all files, the list of changes and the
+// search button.
 import { button, el, fill, icon, setText, show } from "../ui/dom.js";
 import { changesLabel } from "./changes.js";
+import { fileName } from "./package-files.js";
 
 /** @typedef {import("./changes.js").Change & {path: string}} FileChange */
 /** @typedef {{path: string, selected: boolean, edited: boolean, hasMistake: boolean}} Tab */
 
 const STEPS = new Map([["ArrowRight", 1], ["ArrowLeft", -1]]);
-const fileName = (/** @type {string} */ path) => path.slice(path.lastIndexOf("/") + 1);
+const HEADINGS = { rules: "Rules", other: "Other files of the protocol", services: "Services that it uses" };
+/** More tabs do not fit into the row, so a list shows them all. */
+const TABS_WITHOUT_LIST_MAX = 3;
 
-/** The page's `createDropDowns` opens the list of changes.
+/** @param {Tab} tab */
+const markOf = ({ edited, hasMistake }) => (hasMistake
+  ? el("span", { class: "source-mistake", role: "img", "aria-label": "has an error" }, "✕")
+  : edited && el("span", { class: "source-edited", role: "img", "aria-label": "edited" }, "●"));
+
+/** The page's `createDropDowns` opens the lists.
  * @param {{select: (path: string) => void, search: () => void, goTo: (path: string, line: number) => void,
  *   restore: (change: FileChange) => void}} actions */
 export function createSourceBar({ select, search, goTo, restore }) {
@@ -19,6 +28,11 @@ export function createSourceBar({ select, search, goTo, restore }) {
     el("button", { type: "button", class: "source-tool", "data-menu": list.id, "aria-expanded": "false" },
       label, icon("down")),
     list);
+  const fileList = el("div", { id: "source-files", class: "drop-menu", hidden: true });
+  const fileMenu = el("div", { class: "drop drop-end" },
+    el("button", { type: "button", class: "source-tool", "data-menu": fileList.id, "aria-expanded": "false" },
+      "Files", icon("down")),
+    fileList);
 
   tabList.addEventListener("keydown", (event) => {
     const step = STEPS.get(event.key);
@@ -31,12 +45,15 @@ export function createSourceBar({ select, search, goTo, restore }) {
   });
 
   /** @param {Tab} tab */
-  const tabButton = ({ path, selected, edited, hasMistake }) => button(
-    { role: "tab", "aria-selected": String(selected), tabindex: selected ? 0 : -1, "data-key": path },
-    () => select(path),
-    fileName(path),
-    hasMistake ? el("span", { class: "source-mistake", role: "img", "aria-label": "has an error" }, "✕")
-      : edited && el("span", { class: "source-edited", role: "img", "aria-label": "edited" }, "●"));
+  const tabButton = (tab) => button(
+    { role: "tab", "aria-selected": String(tab.selected), tabindex: tab.selected ? 0 : -1, "data-key": tab.path },
+    () => select(tab.path), fileName(tab.path), markOf(tab));
+
+  /** @param {string} heading @param {Tab[]} tabs */
+  const fileSection = (heading, tabs) => tabs.length > 0 && el("section", {},
+    el("div", { class: "over" }, heading),
+    ...tabs.map((tab) => button({ class: "drop-item", "aria-current": tab.selected && "true", "data-key": `listed ${tab.path}` },
+      () => select(tab.path), fileName(tab.path), markOf(tab))));
 
   /** @param {FileChange} change */
   function changeRow(change) {
@@ -47,10 +64,13 @@ export function createSourceBar({ select, search, goTo, restore }) {
   }
 
   return {
-    element: el("div", { class: "source-bar" }, tabList, menu, button({ class: "source-tool" }, search, "Search")),
-    /** @param {Tab[]} tabs @param {FileChange[]} changes */
-    draw(tabs, changes) {
+    element: el("div", { class: "source-bar" }, tabList, fileMenu, menu, button({ class: "source-tool" }, search, "Search")),
+    /** @param {Record<keyof typeof HEADINGS, Tab[]>} groups @param {FileChange[]} changes */
+    draw({ rules, other, services }, changes) {
+      const tabs = [...rules, ...other, ...services];
       fill(tabList, ...tabs.map(tabButton));
+      fill(fileList, fileSection(HEADINGS.rules, rules), fileSection(HEADINGS.other, other), fileSection(HEADINGS.services, services));
+      show(fileMenu, tabs.length > TABS_WITHOUT_LIST_MAX);
       fill(list, ...changes.map(changeRow));
       setText(label, changesLabel(changes));
       show(menu, changes.length > 0);

@@ -1,21 +1,22 @@
-// The editor for a protocol's file and the services that it imports. It runs nothing: it reports
+// The editor for a protocol's files and the services that they import. It runs nothing: it reports
 // each edit, and shows the error that it is given.
 import { EditorView, isolateHistory, openSearchPanel } from "../../vendor/codemirror/codemirror.js";
 import { fetchOriginal } from "../connection/source-files.js";
 import { el } from "../ui/dom.js";
 import { changesOf, comparedWith } from "./changes.js";
-import { essayFolding, openAtFirstHandler } from "./first-handler.js";
+import { relatedCode } from "./completion-and-help.js";
+import { fileGroups } from "./file-groups.js";
+import { essayFolding, openFile } from "./first-handler.js";
 import { reachableFiles } from "./imported-services.js";
 import { setMistake } from "./mistake-line.js";
+import { editedSource, protocolFiles, withProtocolFiles } from "./package-files.js";
 import { createPythonView, goToLine, pythonState } from "./python-view.js";
 import { createSourceBar } from "./source-bar.js";
 
-/** Paths are below protocols/. `files` has only the edited and the new files.
- * @typedef {{main: string, files: Record<string, string>}} Source */
+/** @typedef {import("./package-files.js").Source} Source */
 /** @typedef {import("./mistake-line.js").Mistake} Mistake */
-/** A new file has no original.
- * @typedef {{state: EditorView["state"], original?: string,
- *   scroll?: ReturnType<EditorView["scrollSnapshot"]>}} OpenFile */
+/** A file has `scroll` once it has been shown.
+ * @typedef {{state: EditorView["state"], scroll?: ReturnType<EditorView["scrollSnapshot"]>}} OpenFile */
 
 /** The pause in typing after which newly imported files are downloaded. */
 const DOWNLOAD_DELAY_MS = 400;
@@ -23,28 +24,34 @@ const DOWNLOAD_DELAY_MS = 400;
 const DOWNLOADS_AT_ONCE_MAX = 30;
 
 /**
- * Appends the editor to `root`. `originals` must have the main file and every file of `source`,
- * unless they are new; the editor downloads the other imported services. `onChange` is called after
- * every keystroke that changes a file.
+ * Appends the editor to `root`. `originals` must have the library's files of the protocol, the
+ * `ruleServices` (those with its handlers) and every service of `source`, unless it is new; the editor
+ * downloads the other imported services. `onChange` is called after every keystroke that changes a file.
  * @param {HTMLElement} root
- * @param {{source: Source, originals: Record<string, string>, onChange: (source: Source) => void}} options
+ * @param {{source: Source, originals: Record<string, string>, ruleServices: string[],
+ *   onChange: (source: Source) => void}} options
  */
-export function createSourceEditor(root, { source, originals, onChange }) {
+export function createSourceEditor(root, { source, originals, ruleServices, onChange }) {
   const { main } = source;
+  const opened = withProtocolFiles(source, originals);
+  const own = Object.keys(protocolFiles(main, opened));
+  /** A new file has no original. */
+  const known = { ...originals };
   /** @type {Map<string, OpenFile>} */
   const files = new Map();
   const requested = new Set();
   /** @type {Mistake | null} */
   let mistake = null;
-  let selected = main;
+  let selected = "";
   let downloadTimer = 0;
 
   const fileAt = (/** @type {string} */ path) => /** @type {OpenFile} */ (files.get(path));
   const textOf = (/** @type {string} */ path) => files.get(path)?.state.doc.toString() ?? "";
-  const editedPaths = () => [...files.keys()].filter((path) => textOf(path) !== fileAt(path).original);
-  const currentSource = () => ({ main, files: Object.fromEntries(editedPaths().map((path) => [path, textOf(path)])) });
-  const changes = () => [...files].flatMap(([path, { state, original = "" }]) =>
-    changesOf(state, original).map((change) => ({ ...change, path })));
+  const editedPaths = () => [...files.keys()].filter((path) => textOf(path) !== known[path]);
+  const currentSource = () => editedSource(main, Object.fromEntries([...files.keys()].map((path) => [path, textOf(path)])), known);
+  const groups = () => fileGroups(own, ruleServices, textOf);
+  const changes = () => [...files].flatMap(([path, { state }]) =>
+    changesOf(state, known[path] ?? "").map((change) => ({ ...change, path })));
 
   const followEdits = EditorView.updateListener.of(({ state, docChanged }) => {
     fileAt(selected).state = state;
@@ -55,20 +62,22 @@ export function createSourceEditor(root, { source, originals, onChange }) {
     onChange(currentSource());
   });
 
-  /** @param {string} path @param {string} text @param {string} [original] */
-  function addFile(path, text, original) {
-    const comparison = original === undefined ? [] : comparedWith(original);
-    files.set(path, { original, state: pythonState(text, `Source of ${path}`, [comparison, essayFolding, followEdits]) });
+  /** @param {string} path @param {string} text */
+  function addFile(path, text) {
+    const comparison = path in known ? comparedWith(known[path]) : [];
+    const related = own.includes(path) ? relatedCode(() => own.filter((other) => other !== path).map(textOf).join("\n")) : [];
+    files.set(path, { state: pythonState(text, `Source of ${path}`, [comparison, related, essayFolding, followEdits]) });
   }
 
   function downloadImports() {
-    const missing = reachableFiles(main, textOf).slice(0, DOWNLOADS_AT_ONCE_MAX)
+    const missing = reachableFiles(own, textOf).slice(0, DOWNLOADS_AT_ONCE_MAX)
       .filter((path) => !files.has(path) && !requested.has(path));
     for (const path of missing) {
       requested.add(path);
       fetchOriginal(path).then((original) => {
         if (original === null) return; // Python reports the import when the code runs
-        addFile(path, original, original);
+        known[path] = original;
+        addFile(path, original);
         drawBar();
         downloadImports();
       }, () => requested.delete(path)); // the next edit tries again
@@ -77,11 +86,13 @@ export function createSourceEditor(root, { source, originals, onChange }) {
 
   function drawBar() {
     const edited = editedPaths();
-    // An edited file keeps its tab without an import, because the link still carries it.
-    const paths = [...new Set([...reachableFiles(main, textOf), ...edited, selected])];
-    bar.draw(paths.filter((path) => files.has(path)).map((path) => ({
+    const { rules, other, services } = groups();
+    // An edited service keeps its tab without an import, because the link still carries it.
+    const unused = [...edited, selected].filter((path) => !rules.includes(path) && !other.includes(path));
+    const tabs = (/** @type {string[]} */ paths) => [...new Set(paths)].filter((path) => files.has(path)).map((path) => ({
       path, selected: path === selected, edited: edited.includes(path), hasMistake: mistake?.file === path,
-    })), changes());
+    }));
+    bar.draw({ rules: tabs(rules), other: tabs(other), services: tabs([...services, ...unused]) }, changes());
   }
 
   /** Marks the line and the tab, and leaves the cursor where it is. @param {Mistake | null} next */
@@ -97,8 +108,16 @@ export function createSourceEditor(root, { source, originals, onChange }) {
     fileAt(selected).scroll = view.scrollSnapshot();
     selected = path;
     view.setState(fileAt(path).state);
-    view.dispatch({ effects: fileAt(path).scroll ?? EditorView.scrollIntoView(0) });
+    const { scroll } = fileAt(path);
+    if (scroll) view.dispatch({ effects: scroll });
+    else openFile(view, opensAtRules(path));
     showMistake(mistake);
+  }
+
+  /** A person's own protocol opens at its top. @param {string} path */
+  function opensAtRules(path) {
+    const isOwnProtocol = path === main && Object.keys(protocolFiles(main, originals)).length === 0;
+    return !isOwnProtocol && groups().rules.includes(path);
   }
 
   /** Puts the cursor on a line, if the editor has that file. @param {string} path @param {number} line */
@@ -114,23 +133,18 @@ export function createSourceEditor(root, { source, originals, onChange }) {
     view.dispatch({ changes: change.restore, annotations: isolateHistory.of("full") });
   }
 
-  for (const [path, text] of Object.entries({ [main]: "", ...originals, ...source.files })) {
-    addFile(path, text, originals[path]);
-  }
+  const services = Object.entries(originals).filter(([path]) => path.startsWith("services/"));
+  for (const [path, text] of Object.entries({ ...Object.fromEntries(services), ...opened })) addFile(path, text);
+  const [firstChange] = changes();
+  selected = firstChange?.path ?? Object.values(groups()).flat()[0];
   const bar = createSourceBar({ select, goTo, restore, search: () => openSearchPanel(view) });
   const host = el("div", { class: "code-field", role: "tabpanel", "aria-label": "Source" });
   root.append(el("div", { class: "source-editor" }, bar.element, host));
-  const view = createPythonView(host, fileAt(main).state);
-
-  const [firstChange] = changes();
-  if (firstChange) {
-    select(firstChange.path);
-    view.dispatch({ effects: EditorView.scrollIntoView(firstChange.restore.from, { y: "center" }) });
-  } else if (main in originals) {
-    openAtFirstHandler(view);
-  }
+  const view = createPythonView(host, fileAt(selected).state);
+  if (firstChange) view.dispatch({ effects: EditorView.scrollIntoView(firstChange.restore.from, { y: "center" }) });
+  else openFile(view, opensAtRules(selected));
   drawBar();
   downloadImports();
 
-  return { bar: bar.element, source: currentSource, changes, showMistake, goTo, focus: () => view.focus() };
+  return { bar: bar.element, source: currentSource, editedPaths, changes, showMistake, goTo, focus: () => view.focus() };
 }

@@ -12,10 +12,11 @@ import { asSlug, protocolNames } from "./protocol-names.js";
 const FILE_MAX_MB = 50;
 const NAME_MAX_CHARS = 60;
 const LINKS_TRIED_MAX = 8;
-const ALLOWED = "Parley opens the PNG, GIF, SVG and JSON files that it wrote, a protocol in a .py file, a lesson in Markdown, and any text that contains a link to a run.";
+const ALLOWED = "Parley opens the PNG, GIF, SVG and JSON files that it wrote, a protocol in a .py or .zip file, a lesson in Markdown, and any text that contains a link to a run.";
 const LOST_LINK = "A screenshot has no link inside, and clipboards, chat programs and image editors remove it. Drop the original file.";
 const ONE_PYTHON_FILE = "The editor cannot import your other files. Copy their code into the protocol’s file, "
   + "or run “parley FILE.py” in their folder.";
+const WHOLE_PACKAGE = "Open the .zip that you downloaded, or compress the protocol’s folder to a .zip and open that.";
 const NAMES_SHOWN_MAX = 3;
 
 /** @param {File[]} files @param {string[]} texts the same text in several formats
@@ -24,8 +25,9 @@ export async function openImported(files, texts, location) {
   if (files.length > 1) return refuseSeveral(files);
   const file = files.at(0);
   try {
-    if (file && isPython(file)) return await openAddress(await editorPath(file), location);
-    const contents = [...(file ? [await read(file)] : []), ...texts];
+    if (file && isPython(file)) return await openAddress(await pathOfPython(file), location);
+    if (file && /\.zip$/i.test(file.name)) return await openAddress(await pathOfZip(file), location);
+    const contents = [...(file ? [textOfFile(await read(file))] : []), ...texts];
     const [text = ""] = contents;
     const path = (writtenLink(text) === undefined ? await lessonPath(text, file) : null) ?? await linkedPath(contents, location.host);
     if (path) return await openAddress(path, location);
@@ -42,9 +44,10 @@ const isPython = ({ name }) => /\.py$/i.test(name);
 /** @param {File[]} files */
 function refuseSeveral(files) {
   const names = files.slice(0, NAMES_SHOWN_MAX).map(({ name }) => `“${name}”`).join(", ");
+  const advice = files.some(({ name }) => name === "__init__.py") ? WHOLE_PACKAGE : ONE_PYTHON_FILE;
   showProblem("Parley opens one file at a time",
     `These are ${files.length} files: ${names}${files.length > NAMES_SHOWN_MAX ? " and more" : ""}. Drop only one of them.`,
-    ...(files.filter(isPython).length > 1 ? [ONE_PYTHON_FILE] : []));
+    ...(files.filter(isPython).length > 1 ? [advice] : []));
 }
 
 /** The page that the texts link to, or null. Rejects if a link is Parley's but cannot open on this server.
@@ -79,19 +82,47 @@ async function toRuns(links) {
 async function read(file) {
   const megabytes = Math.ceil(file.size / 1e6);
   if (megabytes > FILE_MAX_MB) throw new Error(`The file has ${megabytes} MB. Parley reads up to ${FILE_MAX_MB} MB.`);
-  return textOfFile(new Uint8Array(await file.arrayBuffer()));
+  return new Uint8Array(await file.arrayBuffer().catch((cause) => {
+    throw new Error("The browser cannot read it. If it is a protocol’s folder, compress it to a .zip and open that.", { cause });
+  }));
 }
 
-/** The editor with this file. A file with the name of a library protocol is compared with that one.
- * @param {File} file */
-async function editorPath(file) {
+/** The name of a module for that of a file or a folder. @param {string} name */
+function moduleName(name) {
   // Browsers add " (1)" to the name of a second download.
-  const words = file.name.toLowerCase().replace(/(?: ?\(\d+\))?\.py$/, "").normalize("NFKD").replace(/\p{M}/gu, "").match(/[a-z0-9]+/g);
-  const name = words?.join("_").slice(0, NAME_MAX_CHARS) ?? "protocol";
+  const stem = name.toLowerCase().replace(/(?: ?\(\d+\))?(?:\.py|\.zip)?$/, "");
+  return stem.normalize("NFKD").replace(/\p{M}/gu, "").match(/[a-z0-9]+/g)?.join("_").slice(0, NAME_MAX_CHARS) ?? "protocol";
+}
+
+/** @param {Uint8Array} bytes */
+const pythonText = (bytes) => textOfFile(bytes).replace(/\r\n?/g, "\n");
+
+/** @param {File} file */
+async function pathOfPython(file) {
+  const name = moduleName(file.name);
+  const text = pythonText(await read(file));
+  if (/^from \./m.test(text)) throw new Error(`This file imports other files of its folder. ${WHOLE_PACKAGE}`);
   const main = `library/${name}.py`;
-  const text = (await read(file)).replace(/\r\n?/g, "\n");
-  const encoded = await encodeSource({ main, files: { [main]: text } });
-  if (/^EXERCISE\b/m.test(text)) return `/exercises/own/#src=${encoded}`;
+  const files = { [main]: text };
+  return /^EXERCISE\b/m.test(text) ? `/exercises/own/#src=${await encodeSource({ main, files })}` : editorPath(name, files);
+}
+
+/** A package that has only its __init__.py opens as one file. @param {File} file */
+async function pathOfZip(file) {
+  const { packageIn } = await import("../editor/source-zip.js");
+  const { folder, files } = packageIn(await read(file));
+  const name = moduleName(folder || file.name);
+  const isService = (/** @type {string} */ path) => path.startsWith("services/");
+  const isOneFile = Object.keys(files).filter((path) => !isService(path)).length === 1;
+  const ownPath = (/** @type {string} */ path) => (isOneFile ? `library/${name}.py` : `library/${name}/${path}`);
+  return editorPath(name, Object.fromEntries(
+    Object.entries(files).map(([path, bytes]) => [isService(path) ? path : ownPath(path), pythonText(bytes)])));
+}
+
+/** The editor with these files. With the name of a library protocol, they are compared with that one.
+ * @param {string} name of the module @param {Record<string, string>} files */
+async function editorPath(name, files) {
+  const encoded = await encodeSource({ main: `library/${name}.py`, files });
   const page = await firstPage([{ host: "", path: `/${name.replaceAll("_", "-")}/edit/` }], "") ?? "/new/";
   rememberInTab(`parley.draft:${page}`, encoded); // so that the editor does not call it somebody else's link
   return `${page}#src=${encoded}`;

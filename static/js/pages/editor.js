@@ -1,6 +1,7 @@
 // The editor: a protocol's source beside the stage, which runs it in this browser after each edit.
 import { loadRun } from "../branches/load-run.js";
 import { fetchOriginal } from "../connection/source-files.js";
+import { fileName, withProtocolFiles } from "../editor/package-files.js";
 import { createSourceEditor } from "../editor/source-editor.js";
 import { readSource } from "../own-protocol/editor-link.js";
 import { sandboxFiles } from "../own-protocol/sandbox-files.js";
@@ -13,7 +14,7 @@ import { createStatusRow } from "../own-protocol/status-row.js";
 import { addressOf } from "../player/undo-history.js";
 import { rerun } from "../stage/rerun.js";
 import { copyText } from "../ui/clipboard.js";
-import { byId, el, focused, inputById, set, setText, show } from "../ui/dom.js";
+import { byId, el, inputById, set, setText, show } from "../ui/dom.js";
 import { saveAs } from "../ui/save-file.js";
 
 /** @typedef {import("../sandbox/sandbox.js").Source} Source */
@@ -24,8 +25,9 @@ const RUN_DELAY_MS = 500;
 
 /** At /new/ its slug is empty. @type {import("../store.js").Description} */
 const original = JSON.parse(byId("description").textContent ?? "");
-/** The library's file, or the template. @type {{path: string, text: string}} */
-const firstFile = JSON.parse(byId("first-file").textContent ?? "");
+/** The library's protocol with the services that have its handlers, or the template.
+ * @type {Source & {rule_services: string[]}} */
+const firstSource = JSON.parse(byId("first-source").textContent ?? "");
 const inLibrary = original.slug !== "";
 const saved = createSavedSource();
 
@@ -33,12 +35,12 @@ void openedSource().then(startEditor);
 
 /** The link's source, or else the page's own, with the library's version of each file. */
 async function openedSource() {
-  const own = { [firstFile.path]: firstFile.text };
-  const originals = inLibrary ? { ...own } : {};
+  const originals = inLibrary ? { ...firstSource.files } : {};
   try {
     if (saved.opened) {
-      const source = await readSource(saved.opened, inLibrary ? firstFile.path : null);
-      await Promise.all(Object.keys(source.files).filter((path) => path !== source.main).map(async (path) => {
+      const source = await readSource(saved.opened, inLibrary ? firstSource.main : null);
+      const services = Object.keys(source.files).filter((path) => path.startsWith("services/") && !(path in originals));
+      await Promise.all(services.map(async (path) => {
         const text = await fetchOriginal(path).catch(() => null); // the file then opens without a comparison
         if (text !== null) originals[path] = text;
       }));
@@ -47,7 +49,7 @@ async function openedSource() {
   } catch (error) {
     addNote(el("strong", {}, /** @type {Error} */ (error).message), ` You see ${inLibrary ? "the original code" : "the template"}.`);
   }
-  const source = { main: firstFile.path, files: inLibrary ? {} : own };
+  const source = { main: firstSource.main, files: inLibrary ? {} : firstSource.files };
   await saved.startWith(source);
   return { source, originals, isForeign: false };
 }
@@ -68,7 +70,7 @@ function startEditor({ source, originals, isForeign }) {
     onMistake: showMistake, onViewMistake: showMistake,
   });
   let loaded = runAndWarn(source);
-  const editor = createSourceEditor(byId("source"), { source, originals, onChange });
+  const editor = createSourceEditor(byId("source"), { source, originals, ruleServices: firstSource.rule_services, onChange });
 
   /** @param {Source} next */
   function runAndWarn(next) {
@@ -89,7 +91,7 @@ function startEditor({ source, originals, isForeign }) {
   /** @param {Source} edited */
   function onChange(edited) {
     saved.save(edited).catch((error) => stage.toast(error.message, { hint: "Download the code to keep it.", bad: true }));
-    markEdited(edited);
+    markEdited(edited, originals);
     clearTimeout(runTimer);
     runTimer = setTimeout(loadEdits, RUN_DELAY_MS);
   }
@@ -116,9 +118,8 @@ function startEditor({ source, originals, isForeign }) {
     await openShareDialog(stage.store.get(), link, copied, files);
   }
 
-  markEdited(source);
+  markEdited(editor.source(), originals);
   editor.bar.append(byId("editor-close"));
-  if (inLibrary && !saved.opened) showFirstHandler(editor);
   if (isForeign) noteForeignCode(original, editor);
   if (saved.draftAddress) addNote(el("a", { href: saved.draftAddress }, "Open your earlier edits"), ". A new edit here replaces them.");
   createSearchRow(stage, loadEdits);
@@ -126,22 +127,16 @@ function startEditor({ source, originals, isForeign }) {
   stage.store.watch(["scenario"], (state) => set(byId("editor-close"), { href: inLibrary ? `/${originalScenario(state)}` : "/" }));
   byId("share").addEventListener("click", share);
   byId("compare-original").addEventListener("click", () => compareWithOriginal(stage, sandbox));
-  byId("download").addEventListener("click", () => download(editor.source()));
+  byId("download").addEventListener("click", () => download(editor.source(), originals).catch(() =>
+    stage.toast("The page could not make the .zip.", { hint: "Check the connection and reload. The address keeps your code.", bad: true })));
   byId("code-or-run").addEventListener("click", () => showCode(byId("source-pane").dataset.shows !== "code"));
   listenForFiles();
 }
 
-/** A library file begins with its essay, which fills several screens.
- * @param {ReturnType<typeof createSourceEditor>} editor */
-function showFirstHandler(editor) {
-  const index = firstFile.text.split("\n").findIndex((line) => /^ +@(?:started|upon|timeout)\b/.test(line));
-  editor.goTo(firstFile.path, Math.max(index, 0) + 1);
-  focused()?.blur(); // a phone would open its keyboard
-}
-
-/** @param {Source} source */
-function markEdited({ files }) {
-  const edited = inLibrary && Object.keys(files).length > 0;
+/** @param {Source} source @param {Source["files"]} originals */
+function markEdited(source, originals) {
+  const edited = inLibrary && Object.keys(source.files).length > 0;
+  setText(byId("download"), isOneFile(source.main, withProtocolFiles(source, originals)) ? "Download .py" : "Download .zip");
   show(byId("edited"), edited);
   show(byId("compare-original"), edited);
 }
@@ -170,11 +165,18 @@ async function compareWithOriginal(stage, sandbox) {
   }
 }
 
-/** Saves the protocol's file and each edited service. @param {Source} source */
-function download({ main, files }) {
-  for (const [path, text] of Object.entries({ [main]: firstFile.text, ...files })) {
-    saveAs(path.split("/")[1], text, "text/x-python");
-  }
+/** @param {string} main @param {Source["files"]} files */
+function isOneFile(main, files) {
+  return main in files && Object.keys(files).length === 1;
+}
+
+/** Saves the protocol and the edited services as one file. @param {Source} source @param {Source["files"]} originals */
+async function download(source, originals) {
+  const { main } = source;
+  const files = withProtocolFiles(source, originals);
+  if (isOneFile(main, files)) return saveAs(fileName(main), files[main], "text/x-python");
+  const { zipOf } = await import("../editor/source-zip.js");
+  return saveAs(fileName(main).replace(/py$/, "zip"), new Blob([zipOf({ main, files })]), "application/zip");
 }
 
 /** A narrow window has room for only one of the code and the run. @param {boolean} code */

@@ -17,7 +17,7 @@ from protocols.services.e import name
 
 test("imports are followed through services, also in a cycle", () => {
   const imports = { main: "a", "services/a.py": "b", "services/b.py": "a" };
-  assert.deepEqual(reachableFiles("main", (path) => `import protocols.services.${imports[path]}`), Object.keys(imports));
+  assert.deepEqual(reachableFiles(["main"], (path) => `import protocols.services.${imports[path]}`), Object.keys(imports));
 });
 
 const DEFINITIONS = [

@@ -25,7 +25,7 @@ def test_only_pages_with_a_sandbox_may_contain_a_frame():
 def test_the_archive_is_served_only_under_its_digest():
     response = Client().get(f"/sandbox/protocols.{archive().digest}.json")
     files = json.loads(gzip.decompress(response.content))
-    assert {"library/raft.py", "kernel/graphics/fonts/widths.json"} <= files.keys()
+    assert {"library/raft/rules.py", "kernel/graphics/fonts/widths.json"} <= files.keys()
     assert not [name for name in files if "answers" in name]
     assert Client().get("/sandbox/protocols.0123.json").status_code == 404
 

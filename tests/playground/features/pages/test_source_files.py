@@ -1,0 +1,43 @@
+"""The library's source, as the editor gets it."""
+
+import json
+import re
+
+import pytest
+from django.test import Client
+
+from tests.support.serving import ROOT
+
+
+def first_source(slug):
+    page = Client().get(f"/{slug}/edit/").text
+    return json.loads(re.search(r'<script id="first-source"[^>]*>(.*?)</script>', page)[1])
+
+
+def package(name):
+    paths = (ROOT / "protocols/library" / name).glob("*.py")
+    return {f"library/{name}/{path.name}": path.read_text("utf-8") for path in paths}
+
+
+def test_the_editor_gets_the_whole_package_and_the_services_with_its_handlers():
+    source, acceptors = first_source("paxos"), "services/paxos_acceptors.py"
+    assert (source["main"], source["rule_services"]) == ("library/paxos.py", [acceptors])
+    text = (ROOT / "protocols" / acceptors).read_text("utf-8")
+    assert source["files"] == package("paxos") | {acceptors: text}
+
+
+def test_a_service_is_among_the_rules_only_if_the_protocol_runs_its_handlers():
+    assert "services/workflow_server.py" in first_source("coffee-shop")["rule_services"]
+    assert first_source("raft")["rule_services"] == []
+
+
+def test_the_address_of_a_protocol_has_all_its_files_and_the_rules_first():
+    response = Client().get("/source/library/raft.py")
+    assert response["Content-Type"] == "text/plain; charset=utf-8"
+    assert response.text.startswith("# ===== library/raft/rules.py =====")
+    assert all(text in response.text for text in package("raft").values())
+
+
+@pytest.mark.parametrize("path", ["library/raft", "library/raft/", "library.py", "services.py"])
+def test_a_folder_is_not_served(path):
+    assert Client().get(f"/source/{path}").status_code == 404
