@@ -4,6 +4,8 @@ import { fileName } from "./package-files.js";
 
 export const HANDLER = /^ *@(?:upon|timeout|request|started|recovered|on_round)\b/m;
 const RULES_FILE = "rules.py";
+/** It comes last, because edited code offers no challenges. */
+const CHALLENGES_FILE = "challenges.py";
 
 /**
  * Each path once. `rules` are the files with handlers, and `other` the rest of the protocol's files.
@@ -13,7 +15,8 @@ const RULES_FILE = "rules.py";
  * @returns {{rules: string[], other: string[], services: string[]}}
  */
 export function fileGroups(own, ruleServices, textOf) {
-  const sorted = own.toSorted();
+  const rank = (/** @type {string} */ path) => Number(fileName(path) === CHALLENGES_FILE);
+  const sorted = [...own].sort().sort((one, other) => rank(one) - rank(other));
   const imported = reachableFiles(sorted, textOf).slice(own.length);
   const rules = [
     ...new Set([

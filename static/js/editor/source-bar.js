@@ -30,8 +30,8 @@ export function createSourceBar({ select, search, goTo, restore }) {
     list);
   const fileList = el("div", { id: "source-files", class: "drop-menu", hidden: true });
   const fileMenu = el("div", { class: "drop drop-end" },
-    el("button", { type: "button", class: "source-tool", "data-menu": fileList.id, "aria-expanded": "false" },
-      "Files", icon("down")),
+    el("button", { type: "button", class: "source-tool", "data-menu": fileList.id, "aria-expanded": "false", "aria-label": "Files" },
+      el("span", { class: "wide-only" }, "Files"), icon("down")),
     fileList);
 
   tabList.addEventListener("keydown", (event) => {

@@ -40,6 +40,7 @@ test("a link with a package opens at its protocol and at /new/", async () => {
 test("the tabs begin with the rules, also those in a service", () => {
   const texts = {
     "p/display.py": "from protocols.services import words, voter",
+    "p/challenges.py": "",
     "p/election.py": "    @upon(Vote)",
     "p/rules.py": "",
     "p/__init__.py": "",
@@ -49,7 +50,7 @@ test("the tabs begin with the rules, also those in a service", () => {
     fileGroups(Object.keys(texts), ruleServices, (path) => texts[path] ?? ""),
     {
       rules: ["p/rules.py", "p/election.py", "services/voter.py"],
-      other: ["p/__init__.py", "p/display.py"],
+      other: ["p/__init__.py", "p/display.py", "p/challenges.py"],
       services: ["services/words.py"],
     },
   );
