@@ -7,11 +7,13 @@ and a follower that rejects entries says where its log ends. A protocol override
 An entry is a text: the term, the command, and after a space any details that the page leaves out.
 `2a c1 3` is shown as `2a`. A command does not begin with a digit. Indexes count from 1.
 
-`raft_properties` has the safety properties and the view of the logs.
+`raft_properties` has the safety properties and the view of the logs. The protocol “Raft” has its
+own rules, and uses only the texts and the properties of these two modules.
 """
 
 from __future__ import annotations
 
+import typing
 from collections.abc import Callable, Collection, Sequence
 from functools import lru_cache
 from itertools import takewhile
@@ -558,6 +560,19 @@ class RaftServer(Node[P]):
 
 AnyServer = RaftServer[Any]
 
+
+class _Voter(typing.Protocol):
+    """What the sentences about terms, votes and timers read. Plain Raft's server has it too."""
+
+    id: str
+    title: str
+    role: str
+    term: int
+    voted_for: str | None
+
+    def name_of(self, node: str) -> str: ...
+
+
 PAPER: Final = "Ongaro & Ousterhout 2014"
 THESIS: Final = "Ongaro 2014 (dissertation)"
 TIMED_OUT: Final = f"{PAPER}, §5.2: a server without a leader starts an election after its timeout"
@@ -576,43 +591,43 @@ HEARTBEAT = f"{PAPER}, §5.2: a leader sends heartbeats to prevent new elections
 OWN_TERM = f"{PAPER}, §5.4.2: a leader counts copies only for entries of its own term"
 
 
-def why_wait_for_any_leader(me: AnyServer) -> str:
+def why_wait_for_any_leader(me: _Voter) -> str:
     return f"{me.title} starts an election if it hears from no leader in time"
 
 
-def why_wait_for_votes(me: AnyServer) -> str:
+def why_wait_for_votes(me: _Voter) -> str:
     return f"{me.title} starts another election if no candidate wins term {me.term}"
 
 
-def why_wait_for_candidate(me: AnyServer, candidate: str) -> str:
+def why_wait_for_candidate(me: _Voter, candidate: str) -> str:
     return f"{me.title} gives {me.name_of(candidate)} time to win the election"
 
 
-def why_wait_for_heartbeat(me: AnyServer, leader: str) -> str:
+def why_wait_for_heartbeat(me: _Voter, leader: str) -> str:
     return f"{me.title} has just heard from the leader, {me.name_of(leader)}"
 
 
-def why_wait_for_successor(me: AnyServer) -> str:
+def why_wait_for_successor(me: _Voter) -> str:
     return f"{me.title} is no longer the leader and waits for a new one"
 
 
-def why_stop_election_timer(me: AnyServer) -> str:
+def why_stop_election_timer(me: _Voter) -> str:
     return f"{me.title} is now the leader and needs no election timeout"
 
 
-def why_set_heartbeat_timer(me: AnyServer) -> str:
+def why_set_heartbeat_timer(me: _Voter) -> str:
     return f"{me.title} must contact its followers before they start an election"
 
 
-def why_stop_heartbeats(me: AnyServer) -> str:
+def why_stop_heartbeats(me: _Voter) -> str:
     return f"{me.title} is no longer the leader"
 
 
-def why_adopt_term(me: AnyServer) -> Explanation:
+def why_adopt_term(me: _Voter) -> Explanation:
     return Explanation(f"{me.title} learns that term {me.term} has started", NEWER_TERM)
 
 
-def why_start_election(me: AnyServer) -> Explanation:
+def why_start_election(me: _Voter) -> Explanation:
     why = f"{me.title} heard from no leader before its election timeout fired"
     if me.role == CANDIDATE:
         why = f"{me.title} did not win the election for term {me.term} in time"
@@ -628,13 +643,13 @@ def why_ask(me: AnyServer) -> Explanation:
     return Explanation(f"{me.title} needs the votes of a majority to lead term {me.term}", ELECTION)
 
 
-def why_refuse_old_term(me: AnyServer, candidate: str, ask: RequestVote) -> Explanation:
+def why_refuse_old_term(me: _Voter, candidate: str, ask: RequestVote) -> Explanation:
     asks = f"{me.name_of(candidate)} asks for a vote in term {ask.term}"
     why = Reason(f"{asks}, but {me.title} is in term {me.term}", "term")
     return Explanation(why, STALE, _refuses(me, candidate, ask.term))
 
 
-def why_refuse_second_vote(me: AnyServer, candidate: str) -> Explanation:
+def why_refuse_second_vote(me: _Voter, candidate: str) -> Explanation:
     voted = name_or_itself(me, me.voted_for or "")
     why = Reason(f"{me.title} has already voted for {voted} in term {me.term}", "voted_for")
     return Explanation(why, ONE_VOTE, _refuses(me, candidate, me.term))
@@ -646,7 +661,7 @@ def why_refuse_older_log(me: AnyServer, candidate: str, ask: RequestVote) -> Exp
     return Explanation(why, UP_TO_DATE, _refuses(me, candidate, me.term))
 
 
-def why_grant_vote(me: AnyServer, candidate: str) -> Explanation:
+def why_grant_vote(me: _Voter, candidate: str) -> Explanation:
     name = me.name_of(candidate)
     log = f"the log of {name} is at least as up to date as the log of {me.title}"
     why = f"{me.title} has not voted in term {me.term} yet, and {log}"
@@ -655,11 +670,11 @@ def why_grant_vote(me: AnyServer, candidate: str) -> Explanation:
     return Explanation(why, GRANTED, f"{me.title} votes for {name} in term {me.term}.")
 
 
-def why_refused_in_newer_term(me: AnyServer, voter: str) -> Explanation:
+def why_refused_in_newer_term(me: _Voter, voter: str) -> Explanation:
     return Explanation(narration=_learns_of_refusal(me, voter))
 
 
-def why_ignore_late_vote(me: AnyServer, voter: str, reply: VoteReply) -> Explanation:
+def why_ignore_late_vote(me: _Voter, voter: str, reply: VoteReply) -> Explanation:
     why = f"{me.title} is no longer a candidate in term {reply.term}"
     return Explanation(why, narration=f"{me.title} ignores a late answer from {me.name_of(voter)}.")
 
@@ -674,7 +689,7 @@ def why_win(me: AnyServer) -> Explanation:
     return Explanation(f"{_has_votes(me)}, which is enough to win", ELECTION, wins)
 
 
-def why_heartbeat(me: AnyServer) -> Explanation:
+def why_heartbeat(me: _Voter) -> Explanation:
     why = f"without heartbeats from {me.title}, the other servers would start an election"
     return Explanation(why, HEARTBEAT)
 
@@ -687,7 +702,7 @@ def why_send_new_entry(me: AnyServer, entry: str) -> Explanation:
     return Explanation(why, NEW_ENTRY)
 
 
-def why_reject_old_leader(me: AnyServer, leader: str, term: int) -> Explanation:
+def why_reject_old_leader(me: _Voter, leader: str, term: int) -> Explanation:
     name = me.name_of(leader)
     why = f"{name} leads term {term}, but {me.title} is already in term {me.term}"
     rejects = f"{me.title} rejects {name} as a leader, because term {term} is over."
@@ -731,7 +746,7 @@ def why_confirm(
     return Explanation(why, MATCHING, narration)
 
 
-def why_deposed(me: AnyServer, follower: str) -> Explanation:
+def why_deposed(me: _Voter, follower: str) -> Explanation:
     learns = f"{me.title} learns from {me.name_of(follower)} that term {me.term} has started."
     return Explanation(narration=learns)
 
@@ -789,16 +804,16 @@ def logs_compared(me: AnyServer, other: str, last_index: int, last_term: int) ->
     return f"{mine}, but {_ends(me.name_of(other), last_index, last_term)}"
 
 
-def name_or_itself(me: AnyServer, server: str) -> str:
+def name_or_itself(me: _Voter, server: str) -> str:
     """The title of a server, in a sentence whose subject is `me`."""
     return "itself" if server == me.id else me.name_of(server)
 
 
-def _refuses(me: AnyServer, candidate: str, term: int) -> str:
+def _refuses(me: _Voter, candidate: str, term: int) -> str:
     return f"{me.title} refuses to vote for {me.name_of(candidate)} in term {term}."
 
 
-def _learns_of_refusal(me: AnyServer, voter: str) -> str:
+def _learns_of_refusal(me: _Voter, voter: str) -> str:
     return f"{me.title} learns that {me.name_of(voter)} refuses to vote for {me.title}."
 
 

@@ -7,6 +7,7 @@ it crashed. They skip entries that a snapshot has replaced.
 
 from __future__ import annotations
 
+import typing
 from collections.abc import Iterable
 from functools import lru_cache
 from itertools import combinations
@@ -23,7 +24,13 @@ from protocols.services.raft_core import (
     term_of,
 )
 
-S = TypeVar("S", bound=AnyServer)
+
+class _InTerm(typing.Protocol):
+    role: str
+    term: int
+
+
+S = TypeVar("S", bound=_InTerm)
 
 
 @safety("At most one leader is elected in a term", title="Election safety")

@@ -113,8 +113,7 @@ with its pre-vote and its quorum check turned off, found seven differences:
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
-from itertools import combinations
+from collections.abc import Sequence
 
 from protocols.kernel import (
     Budget,
@@ -125,28 +124,31 @@ from protocols.kernel import (
     Seat,
     Timing,
     View,
-    Violation,
     choice,
     faults,
     formula,
     listed,
     liveness,
     param,
-    safety,
     usual_request,
     witness,
 )
-from protocols.services import quorums
-from protocols.services.replicated_log import disagreement, first_mismatch, last_term
+from protocols.services import quorums, raft_properties
+from protocols.services.raft_core import LEADER, PAPER
+from protocols.services.raft_properties import newest_leader
+from protocols.services.replicated_log import last_term
 from protocols.services.shared_accidents import accidents_of
 from protocols.services.verb_agreement import with_verb
 
-from . import display
-from .constants import FIGURE_7, LEADER, LOGS
-from .display import newest_leader
-from .narration import PAPER
+from . import display, safety
 from .presets import PRESETS
 from .rules import AppendEntries, AppendReply, RequestVote, Server, VoteReply
+
+# Figure 7: the terms of the log entries, of the leader of term 8 and of its followers.
+FIGURE_7 = ("1114455666", "111445566", "1114", "11144556666", "111445566677", "1114444",
+            "11122233333")  # fmt: skip
+# The initial logs: the current term, and the terms of the entries of s1, s2 and so on.
+LOGS = {"empty": (0, ()), "figure-7": (7, FIGURE_7), "left-over": (1, ("1",))}
 
 
 class Raft(Protocol):
@@ -238,6 +240,11 @@ class Raft(Protocol):
         half = (self.n + 1) // 2
         return half if self.mutated("half-is-enough") else quorums.majority(self.n)
 
+    @property
+    def initial_term(self) -> int:
+        """The term in which all servers start."""
+        return LOGS[self.logs][0]
+
     def due_within(self) -> int:
         """Split votes are rare, and several in a row are very unlikely."""
         return 8 * self.t
@@ -276,40 +283,17 @@ class Raft(Protocol):
         """Votes, first heartbeat, new entry, and the heartbeat that says it is committed."""
         return 8 * (self.n - 1)
 
-    @safety("At most one leader is elected in a term", title="Election safety")
-    def election_safety(self, view: View) -> str | None:
-        """Covers all terms so far, and crashed servers too."""
-        return _elected_twice(view.each(Server))
-
-    @safety("A leader never overwrites or deletes entries of its log", title="Leader append-only")
-    def leader_append_only(self, view: View) -> str | None:
-        """A leader's log is the log that it was elected with, and what it has appended since."""
-        return _changed_as_leader(s for s in view.each(Server) if s.role == LEADER)
-
-    @safety(
-        "If two logs have an entry with the same index and term, both logs are equal up to there",
-        title="Log matching",
+    election_safety = raft_properties.election_safety._replace(judge=safety.election_safety)
+    leader_append_only = raft_properties.leader_append_only._replace(
+        judge=safety.leader_append_only
     )
-    def log_matching(self, view: View) -> str | None:
-        """Compares every two logs, those of crashed servers too."""
-        return _logs_that_differ(view.each(Server))
-
-    @safety(
-        "If an entry is committed in a term, the leaders of all higher terms have the entry",
-        title="Leader completeness",
+    log_matching = raft_properties.log_matching._replace(judge=safety.log_matching)
+    leader_completeness = raft_properties.leader_completeness._replace(
+        judge=safety.leader_completeness
     )
-    def leader_completeness(self, view: View) -> str | None:
-        """Compares the logs of the live and the crashed leaders with every entry ever applied."""
-        leaders = {s.id: s.term for s in view.each(Server) if s.role == LEADER}
-        return _leader_without_entry(list(view.each(Server)), leaders)
-
-    @safety(
-        "No two servers apply different entries at the same log index",
-        title="State machine safety",
+    state_machine_safety = raft_properties.state_machine_safety._replace(
+        judge=safety.state_machine_safety
     )
-    def state_machine_safety(self, view: View) -> str | None:
-        """Covers every entry ever applied, also before a crash."""
-        return _different_entries_applied(list(view.each(Server)))
 
     @liveness(
         "Eventually all live servers follow one leader, store its log and have applied the entries "
@@ -369,100 +353,6 @@ class Raft(Protocol):
     log_entries = display.log_entries
     majorities = display.majorities
     presets = PRESETS
-
-
-# The safety properties are those of Figure 3. They also read the disks of crashed servers, and the
-# entries that a server applied before it crashed.
-Applied = tuple[str, int, str, int]
-
-
-def _elected_twice(replicas: Iterable[Server]) -> str | None:
-    """Election safety: at most one leader is elected in a term."""
-    for one, other in combinations(replicas, 2):
-        if both := sorted({*one.led} & {*other.led}):
-            said = f"{one.title} and {other.title} were both elected leader of term {both[0]}."
-            still = (s for s in (one, other) if s.term == both[0])
-            cells = {(s.id, "Votes"): f"elected for term {both[0]}" for s in still}
-            return Violation(said, f"{one.id}.led", f"{other.id}.led", cells=cells)
-    return None
-
-
-def _changed_as_leader(leaders: Iterable[Server]) -> str | None:
-    """Leader append-only: a leader never overwrites or deletes entries of its log."""
-    found = next((one for one in leaders if one.log != one.written), None)
-    return (
-        Violation(
-            f"{found.title} is the leader and has changed or deleted an entry of its own log.",
-            found.id,
-        )
-        if found
-        else None
-    )
-
-
-def _logs_that_differ(replicas: Iterable[Server]) -> str | None:
-    """Log matching: two logs with an entry of the same index and term are equal up to there."""
-    for one, other in combinations(replicas, 2):
-        if at := first_mismatch(one.log, other.log):
-            theirs = f"{one.log[at - 1]} on {one.title}, but {other.log[at - 1]} on {other.title}"
-            said = f"The entry at log index {at} is {theirs}."
-            cells = {(s.id, at): f"has {s.log[at - 1]} at index {at}" for s in (one, other)}
-            return Violation(said, f"{one.id}.log", f"{other.id}.log", cells=cells)
-    return None
-
-
-def _leader_without_entry(replicas: list[Server], leaders: dict[str, int]) -> str | None:
-    """Leader completeness: the leader of every term after an entry's commit has that entry.
-
-    `leaders` gives the term of each leader. What counts is the term in which the entry was
-    committed, not the term of the entry itself.
-    """
-    applied = list(_applied(replicas))
-    for one in (one for one in replicas if one.id in leaders):
-        for who, at, entry, since in applied:
-            if since < leaders[one.id] and one.log[at - 1 : at] != [entry]:
-                said = f"Entry {entry} at log index {at} was committed in term {since}, but "
-                said += f"{one.title}, the leader of term {leaders[one.id]}, does not have it."
-                cells = {
-                    (who, at): f"committed {entry} in term {since}",
-                    (one.id, at): f"leads term {leaders[one.id]} without {entry}",
-                }
-                return Violation(said, f"{who}.applied", f"{one.id}.led", cells=cells)
-    return None
-
-
-def _different_entries_applied(replicas: list[Server]) -> str | None:
-    """State machine safety: no two replicas apply different entries at one index."""
-    past = [(who, at, entry) for who, at, entry, _ in _applied(replicas)]
-    now = [(one.id, i, e) for one in replicas for i, e in enumerate(one.log[: one.commit], 1)]
-    found = disagreement([*past, *now])
-    if found is None:
-        return None
-    at, one, other = found
-    titles = {replica.id: replica.title for replica in replicas}
-    said = f"{titles[one]} and {titles[other]} have applied different entries at log index {at}."
-    if one == other:
-        said = f"{titles[one]} has applied two different entries at log index {at}."
-    cells = {
-        (who, at): f"applied {entry} at index {at}"
-        for who, index, entry in (*past, *now)
-        if index == at and who in (one, other)
-    }
-    return Violation(said, f"{one}.applied", f"{other}.applied", cells=cells)
-
-
-def _applied(replicas: Iterable[Server]) -> Iterable[Applied]:
-    """Every entry ever applied: the replica, the index, the entry, and the replica's term then.
-
-    Of several replicas that applied the same entry in the same term, only the first is named.
-    """
-    seen: set[tuple[int, str]] = set()
-    for one in replicas:
-        new = sorted(one.applied.items() - seen)
-        seen.update(new)
-        for at, said in new:
-            entry, _, since = said.partition("@")
-            yield one.id, at, entry, int(since)
 
 
 def _split_vote(voters: Sequence[Server], up: Sequence[Server], majority: int) -> str | None:

@@ -25,13 +25,15 @@ from protocols.kernel import (
     quantity,
     state_view,
 )
+from protocols.services.raft_core import CANDIDATE, FOLLOWER, LEADER
+from protocols.services.raft_properties import ever_applied, newest_leader
 from protocols.services.replicated_log import last_term, term_of
 from protocols.services.shortened_lists import all_or_named, listed_or_counted
 from protocols.services.verb_agreement import with_verb
 
-from .constants import CANDIDATE, FOLLOWER, LEADER, LOGS
-from .narration import _entries
-from .rules import AppendEntries, AppendReply, Server, VoteReply
+from .adapter import as_raft_server
+from .narration import all_entries_in_words
+from .rules import AppendEntries, AppendReply, Server
 
 if TYPE_CHECKING:
     from . import Raft
@@ -40,24 +42,10 @@ if TYPE_CHECKING:
 USUAL_ELECTIONS_MAX: Final = 6
 
 
-@display_of(VoteReply).in_words
-def vote_reply_in_words(message: VoteReply, name_of: Callable[[str], str]) -> str:
-    """The term of a refusal is the voter's own, which may be higher than the candidate's."""
-    if message.granted:
-        return f"I vote for you in term {message.term}"
-    return f"I do not vote for you; my current term is {message.term}"
-
-
-@display_of(VoteReply).drawn_as
-def vote_reply_drawn_as(message: VoteReply, sending: Sending) -> Arrow:
-    label = "vote granted" if message.granted else "vote refused"
-    return Arrow(label, f"term {message.term}", reply=True)
-
-
 @display_of(AppendEntries).in_words
 def append_entries_in_words(message: AppendEntries, name_of: Callable[[str], str]) -> str:
-    """The previous entry is mentioned where there is one."""
-    at, entries = message.prev_index, _entries(message.entries)
+    """Unlike in `raft_core`, a leader's log may be empty, and all entries are named."""
+    at, entries = message.prev_index, all_entries_in_words(message.entries)
     if not entries:
         lead = f"I am the leader of term {message.term}"
         last = f"my entry at index {at} is from term {message.prev_term}"
@@ -68,15 +56,6 @@ def append_entries_in_words(message: AppendEntries, name_of: Callable[[str], str
     return (
         f"If your entry at index {at} is from term {message.prev_term}, append {entries} after it"
     )
-
-
-@display_of(AppendEntries).drawn_as
-def append_entries_drawn_as(message: AppendEntries, sending: Sending) -> Arrow:
-    count, first, term = len(message.entries), message.prev_index + 1, f"term {message.term}"
-    if not count:
-        return Arrow("heartbeat", term, quiet=True)
-    entries = ", ".join(message.entries) if count <= 2 else f"{count} entries"
-    return Arrow(f"AppendEntries: {entries} {'from' if count > 1 else 'at'} index {first}", term)
 
 
 @display_of(AppendReply).in_words
@@ -136,11 +115,6 @@ def _commands(entries: Sequence[str]) -> str:
     return listed_or_counted([entry[-1] for entry in entries], "command")
 
 
-def newest_leader(servers: Sequence[Server]) -> Server | None:
-    """The leader with the highest term; an older one may not know yet that it is replaced."""
-    return max((s for s in servers if s.role == LEADER), key=lambda s: s.term, default=None)
-
-
 def _log_cells(server: Server) -> dict[int, Cell]:
     """Reads `applied` instead of `commit`, which a crash resets."""
     applied = server.applied
@@ -172,7 +146,7 @@ def outage_of(protocol: Raft, view: View, periods: Iterator[Period]) -> str:
     for period in periods:
         can_commit = _can_commit(protocol, period)
         ticks += 0 if can_commit else period.ticks
-    elections = max(s.term for s in view.each(Server)) - LOGS[protocol.logs][0]
+    elections = max(s.term for s in view.each(Server)) - protocol.initial_term
     if (
         can_commit
         and elections <= USUAL_ELECTIONS_MAX
@@ -207,7 +181,7 @@ def _can_commit(protocol: Raft, period: Period) -> bool:
 
 def _applied_in_words(protocol: Raft, up: list[Server]) -> str:
     """Which live servers have applied the most commands."""
-    applied = {s.id: s.ever_applied() for s in up}
+    applied = {s.id: [*ever_applied(as_raft_server(s)).values()] for s in up}
     most = max(applied.values(), key=len, default=[])
     if not most:
         return "No live server has applied a command."
@@ -218,7 +192,7 @@ def _applied_in_words(protocol: Raft, up: list[Server]) -> str:
 def _failed_terms(protocol: Raft, view: View, term: int) -> str:
     """The terms without a leader directly before `term`; empty if there is none."""
     earlier = (led for s in view.each(Server) for led in s.led if led < term)
-    first = max(earlier, default=LOGS[protocol.logs][0]) + 1
+    first = max(earlier, default=protocol.initial_term) + 1
     if first == term:
         return ""
     terms = listed_or_counted([str(one) for one in range(first, term)], "term")

@@ -1,4 +1,8 @@
-"""Raft: its messages, and the fields and handlers of its roles."""
+"""Raft: its messages, and the fields and handlers of a server, as in Figure 2 of the paper.
+
+All rules are in this file. From `raft_core` come only names and texts: the `why_` functions explain
+a step, and the base class of a message words and draws it.
+"""
 
 from __future__ import annotations
 
@@ -16,34 +20,18 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services.replicated_log import has_entry, last_term, term_at, with_entries
-
-from .constants import CANDIDATE, FOLLOWER, LEADER
-from .narration import (
+from protocols.services import raft_core
+from protocols.services.raft_core import (
+    CANDIDATE,
+    FOLLOWER,
+    LEADER,
     why_adopt_term,
-    why_ask,
-    why_commit,
-    why_confirm,
     why_deposed,
-    why_first_heartbeat,
-    why_grant_vote,
     why_heartbeat,
-    why_ignore_late_reply,
     why_ignore_late_vote,
-    why_ignore_old_rejection,
-    why_need_more_votes,
-    why_not_commit_old_term,
-    why_note_match,
-    why_nothing_to_commit,
     why_refuse_old_term,
-    why_refuse_older_log,
     why_refuse_second_vote,
-    why_refused_in_newer_term,
-    why_reject_command,
-    why_reject_gap,
     why_reject_old_leader,
-    why_retry_earlier,
-    why_send_new_entry,
     why_set_heartbeat_timer,
     why_start_election,
     why_stop_election_timer,
@@ -53,6 +41,27 @@ from .narration import (
     why_wait_for_heartbeat,
     why_wait_for_successor,
     why_wait_for_votes,
+)
+from protocols.services.replicated_log import has_entry, last_term, term_at, with_entries
+
+from .narration import (
+    why_ask,
+    why_commit,
+    why_confirm,
+    why_first_heartbeat,
+    why_grant_vote,
+    why_ignore_late_reply,
+    why_ignore_old_rejection,
+    why_need_more_votes,
+    why_not_commit_old_term,
+    why_note_match,
+    why_note_refusal,
+    why_nothing_to_commit,
+    why_refuse_older_log,
+    why_reject_command,
+    why_reject_gap,
+    why_retry_earlier,
+    why_send_new_entry,
     why_win,
 )
 
@@ -61,7 +70,7 @@ if TYPE_CHECKING:
 
 
 class RequestVote(
-    Message,
+    raft_core.RequestVote,
     label="RequestVote for term {term}",
     tint="term",
     says="Will you vote for me in term {term}?",
@@ -73,14 +82,14 @@ class RequestVote(
     last_term: int
 
 
-class VoteReply(Message, tint="term"):
+class VoteReply(raft_core.VoteReply, tint="term"):
     """A server tells a candidate whether it votes for the candidate."""
 
     term: int
     granted: bool
 
 
-class AppendEntries(Message, tint="term"):
+class AppendEntries(raft_core.AppendEntries, tint="term"):
     """The leader sends log entries to a follower; without entries, the message is a heartbeat."""
 
     term: int
@@ -144,7 +153,7 @@ class Server(Node["Raft"]):
 
     @upon(RequestVote)
     def on_request_vote(self, sender: str, ask: RequestVote) -> None:
-        """{self} answers the vote request of {sender}."""
+        """{self} votes for {sender} in term {term}."""
         self.update_term(ask.term)
         granted = False
         if ask.term < self.term:
@@ -171,7 +180,7 @@ class Server(Node["Raft"]):
         """{self} receives the vote of {sender}."""
         if reply.term > self.term:
             self.update_term(reply.term)
-            self.because(why_refused_in_newer_term(self, sender, reply))
+            self.because(why_note_refusal(self, sender, reply))
             return
         is_current = reply.term == self.term
         if self.mutated("counts-old-votes"):
@@ -249,11 +258,11 @@ class Server(Node["Raft"]):
 
     @upon(AppendEntries)
     def on_append_entries(self, sender: str, append: AppendEntries) -> None:
-        """{self} receives a heartbeat from the leader, {sender}."""
+        """{self} appends the entries of the leader, {sender}, to its log."""
         self.update_term(append.term)
         rejection = AppendReply(self.term, success=False, at=append.prev_index)
         if append.term < self.term:
-            self.answer(sender, rejection, why_reject_old_leader(self, sender, append))
+            self.answer(sender, rejection, why_reject_old_leader(self, sender, append.term))
             return
         self.become_follower(sender)
         self.reset_election_timer(why_wait_for_heartbeat(self, sender))
@@ -277,7 +286,7 @@ class Server(Node["Raft"]):
 
     @upon(AppendReply)
     def on_append_reply(self, sender: str, reply: AppendReply) -> None:
-        """{self} receives the answer of {sender}."""
+        """{self} learns that {sender} stores the log up to index {at}."""
         if reply.term > self.term:
             self.update_term(reply.term)
             self.because(why_deposed(self, sender))
@@ -322,7 +331,3 @@ class Server(Node["Raft"]):
         for at in range(self.commit + 1, index + 1):
             self.applied.setdefault(at, f"{self.log[at - 1]}@{self.term}")
         self.commit = max(self.commit, index)
-
-    def ever_applied(self) -> list[str]:
-        """The entries that this server has applied, also before a crash, in order."""
-        return [said.partition("@")[0] for _, said in sorted(self.applied.items())]
