@@ -336,7 +336,7 @@ class RaftServer(Node[P]):
 
     @upon(RequestVote)
     def on_request_vote(self, sender: str, ask: RequestVote) -> None:
-        """{self} answers the vote request of {sender}."""
+        """{self} votes for {sender} in term {term}."""
         self.update_term(ask.term)
         granted = False
         if ask.term < self.term:
@@ -441,12 +441,13 @@ class RaftServer(Node[P]):
 
     @upon(AppendEntries)
     def on_append_entries(self, sender: str, append: AppendEntries) -> None:
-        """{self} receives a heartbeat from the leader, {sender}."""
+        """{self} appends the entries of the leader, {sender}, to its log."""
         self.update_term(append.term)
         success, at = False, append.prev_index
         if append.term < self.term:
             why = why_reject_old_leader(self, sender, append.term)
         else:
+            self.because(_why_hear_leader(self, sender))
             self.follow(sender)
             if at < self.log_start()[0]:
                 success, at = True, self.commit
@@ -479,7 +480,7 @@ class RaftServer(Node[P]):
 
     @upon(AppendReply)
     def on_append_reply(self, sender: str, reply: AppendReply) -> None:
-        """{self} receives the answer of {sender}."""
+        """{self} learns that {sender} stores the log up to index {at}."""
         if reply.term > self.term:
             self.update_term(reply.term)
             self.because(why_deposed(self, sender))
@@ -707,6 +708,12 @@ def why_reject_old_leader(me: _Voter, leader: str, term: int) -> Explanation:
     why = f"{name} leads term {term}, but {me.title} is already in term {me.term}"
     rejects = f"{me.title} rejects {name} as a leader, because term {term} is over."
     return Explanation(why, STALE, rejects)
+
+
+def _why_hear_leader(me: AnyServer, leader: str) -> Explanation:
+    """Stays the narration only if the server does nothing that has a sentence of its own."""
+    hears = f"{me.title} receives a heartbeat from the leader, {me.name_of(leader)}."
+    return Explanation(narration=hears)
 
 
 def why_reject_gap(me: AnyServer, leader: str, append: AppendEntries) -> Explanation:

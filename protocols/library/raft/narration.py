@@ -85,9 +85,8 @@ def why_confirm(
     me: Server, leader: str, append: AppendEntries, old_log: list[str], matched: int
 ) -> Explanation:
     name = me.name_of(leader)
-    gone, new = (
-        all_entries_in_words(log[common_prefix(old_log, me.log) :]) for log in (old_log, me.log)
-    )
+    kept = common_prefix(old_log, me.log)
+    gone, new = all_entries_in_words(old_log[kept:]), all_entries_in_words(me.log[kept:])
     if gone:
         added = f" and appends {new}" if new else ""
         narration = f"{me.title} deletes {gone} from its log{added}."

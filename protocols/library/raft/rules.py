@@ -1,7 +1,7 @@
 """Raft: its messages, and the fields and handlers of a server, as in Figure 2 of the paper.
 
-All rules are in this file. From `raft_core` come only names and texts: the `why_` functions explain
-a step, and the base class of a message words and draws it.
+No rule comes from `raft_core`, only names and texts: the `why_` functions explain a step, and the
+base class of a message words and draws it.
 """
 
 from __future__ import annotations
