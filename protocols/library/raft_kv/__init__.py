@@ -136,7 +136,8 @@ from protocols.services.raft_properties import newest_leader
 from protocols.services.verb_agreement import with_verb
 
 from . import display
-from .display import disruptions
+from .client import Client
+from .disruptions import disruptions
 from .messages import (
     AppendEntries,
     AppendReply,
@@ -154,7 +155,7 @@ from .messages import (
     parts,
 )
 from .presets import PRESETS
-from .rules import Client, Server
+from .rules import Server
 
 
 class RaftKv(RaftProtocol):

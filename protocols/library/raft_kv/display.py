@@ -23,8 +23,10 @@ from protocols.services.linearizability import history_of
 from protocols.services.raft_core import RaftServer
 from protocols.services.raft_properties import newest_leader
 
+from .client import Client
+from .disruptions import count_disruptions
 from .messages import AppendEntries, AppendReply, PreVoteReply, Redirect, Value
-from .rules import PRE_CANDIDATE, Client, Server
+from .rules import PRE_CANDIDATE, Server
 
 if TYPE_CHECKING:
     from . import RaftKv
@@ -135,7 +137,7 @@ def outage_of(protocol: RaftKv, view: View, periods: Iterator[Period]) -> str:
     """Counts how often a working leader was deposed."""
     if not any(one.disrupted for one in view.each(Server)):
         return ""
-    count = _count_disruptions(periods, protocol.t)
+    count = count_disruptions(periods, protocol.t)
     if not count:
         return ""
     term = max(one.term for one in view.each(Server))
@@ -150,45 +152,3 @@ def outage_of(protocol: RaftKv, view: View, periods: Iterator[Period]) -> str:
 def log_entries(protocol: RaftKv, view: Scene) -> Grid:
     """The diagram marks a write where it is first committed."""
     return raft_properties.log_grid(view, "1a is a write of a from term 1; ∅ is a no-op entry.")
-
-
-def disruptions(servers: list[Server]) -> list[tuple[int, str]]:
-    """The term and the title of each working leader that was deposed and is not replaced yet.
-
-    A leader cannot tell by itself that it was paused or that its answers were late. Such a leader
-    learns of the new term only from its successor's entries, or after the followers have applied
-    them. A working leader learns of it within one heartbeat, which is earlier.
-    """
-    return [
-        (term, one.title)
-        for one in servers
-        for term in one.disrupted
-        if one.last_term() <= term
-        and not one.is_quorum([other.id for other in servers if _applied_term(other) > term])
-    ]
-
-
-def _count_disruptions(periods: Iterator[Period], timeout: int) -> int:
-    """Those whose leader had run and reached a majority for the last `timeout` ticks.
-
-    A leader that returns just as its followers time out looks like a working one to a property,
-    which sees one state. Only the course of the run tells the two apart.
-    """
-    had_worked: dict[tuple[int, str], bool] = {}
-    in_reach: dict[str, int] = {}  # by title: for how many ticks, up to `timeout`
-    for number, period in enumerate(periods):
-        servers = [one for one in period.running if isinstance(one, Server)]
-        if number == 0:
-            in_reach = {one.title: timeout for one in servers}
-        for term, title in disruptions(servers):
-            had_worked.setdefault((term, title), in_reach.get(title, 0) >= timeout)
-        in_reach = {
-            one.title: min(in_reach.get(one.title, 0) + period.ticks, timeout)
-            for one in servers
-            if one.is_quorum([other.id for other in servers if period.connected(one.id, other.id)])
-        }
-    return sum(had_worked.values())
-
-
-def _applied_term(server: Server) -> int:
-    return server.term_at(server.last_applied)

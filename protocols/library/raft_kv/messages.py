@@ -1,4 +1,4 @@
-"""Key-value store on Raft: its messages and constants."""
+"""Key-value store on Raft: its messages, and the parts of a write in the log."""
 
 from __future__ import annotations
 

@@ -10,7 +10,8 @@ from protocols.services.raft_core import LEADER, THESIS, command_of, logs_compar
 from .messages import PreVote, Value, Written, parts
 
 if TYPE_CHECKING:
-    from .rules import Client, Server
+    from .client import Client
+    from .rules import Server
 
 FIND_LEADER = f"{THESIS}, §6.2: a server that is not the leader tells the client whom to ask"
 SESSIONS = f"{THESIS}, §6.3: numbers let the servers recognise a repeated request"
@@ -36,6 +37,11 @@ def why_follow_redirect(me: Client, sender: str) -> Explanation:
     leader = me.name_of(me.server)
     repeats = f"{me.title} repeats its request at {leader}."
     return Explanation(f"{me.name_of(sender)} has named {leader}", FIND_LEADER, repeats)
+
+
+def why_wait_for_leader(me: Client, sender: str) -> Explanation:
+    learns = f"{me.title} learns that {me.name_of(sender)} knows no leader"
+    return Explanation(narration=f"{learns}, and waits before it asks the next server.")
 
 
 def why_ignore_late_answer(me: Client, sender: str) -> Explanation:
@@ -73,10 +79,15 @@ def why_refuse_pre_vote_log(me: Server, asker: str, ask: PreVote) -> Explanation
     return Explanation(why, PRE_VOTE, _refuses_pre_vote(me, asker))
 
 
-def why_grant_pre_vote(me: Server, asker: str, ask: PreVote) -> Explanation:
+def why_grant_pre_vote(me: Server, asker: str) -> Explanation:
     name = me.name_of(asker)
     why = f"{me.title} hears no leader, and the log of {name} is at least as up to date as its own"
-    return Explanation(why, PRE_VOTE, f"{me.title} would vote for {name} in term {ask.term}.")
+    return Explanation(why, PRE_VOTE)
+
+
+def why_note_refused_pre_vote(me: Server, sender: str) -> Explanation:
+    learns = f"{me.title} learns that {me.name_of(sender)} would not vote for {me.title}."
+    return Explanation(narration=learns)
 
 
 def why_ignore_late_pre_vote(me: Server, sender: str) -> Explanation:
@@ -84,11 +95,11 @@ def why_ignore_late_pre_vote(me: Server, sender: str) -> Explanation:
     return Explanation(f"{me.title} no longer asks for pre-votes for that term", narration=ignores)
 
 
-def why_count_pre_vote(me: Server, sender: str) -> Explanation:
+def why_count_pre_vote(me: Server) -> Explanation:
     why = f"{me.title} has the pre-votes of {me.quorum_in_words(me.votes)}"
     if me.is_quorum(me.votes):
         return Explanation(why, PRE_VOTE, f"{me.title} becomes a candidate in term {me.term + 1}.")
-    return Explanation(why, PRE_VOTE, f"{me.title} receives the pre-vote of {me.name_of(sender)}.")
+    return Explanation(why, PRE_VOTE)
 
 
 def why_ignore_vote_request(me: Server, candidate: str) -> Explanation:
@@ -103,8 +114,8 @@ def why_protect_leader(me: Server, leader: str) -> str:
 def why_check_quorum(me: Server) -> Explanation:
     heard = [me.id, *me.heard]
     why = f"in the last {me.protocol.t} ticks, {me.title} has reached {me.quorum_in_words(heard)}"
-    steps_down = f"{me.title} has heard from no majority and steps down."
-    narration = "" if me.is_quorum(heard) else steps_down
+    remains = f"{me.title} has heard from a majority and remains the leader."
+    narration = remains if me.is_quorum(heard) else ""
     return Explanation(f"{why}, itself included", CHECK_QUORUM, narration)
 
 
@@ -156,6 +167,11 @@ def why_read_with_lease(me: Server) -> Explanation:
 def why_ask_for_read_index(me: Server, leader: str) -> Explanation:
     why = f"only the leader, {me.name_of(leader)}, knows which entries are committed"
     return Explanation(why, READ_INDEX)
+
+
+def why_ignore_read_index(me: Server, follower: str) -> Explanation:
+    ignores = f"ignores the question of {me.name_of(follower)}"
+    return Explanation(narration=f"{me.title} is not the leader and {ignores}.")
 
 
 def why_delay_read(me: Server) -> Explanation:

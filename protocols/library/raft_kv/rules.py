@@ -1,4 +1,7 @@
-"""Key-value store on Raft: the fields and handlers of its roles."""
+"""Key-value store on Raft: what a server adds to the Raft of `services/raft_core.py`.
+
+The client is in `client.py`, and the messages are in `messages.py`.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +9,6 @@ from typing import TYPE_CHECKING, ClassVar, Final
 
 from protocols.kernel import Explanation, Message, buffered, durable, ghost, request, timeout, upon
 from protocols.services import raft_core
-from protocols.services.linearizability import RecordingClient
 from protocols.services.raft_core import LEADER, NO_OP, RaftServer, command_of
 
 from .messages import (
@@ -33,14 +35,13 @@ from .narration import (
     why_confirm_write,
     why_count_pre_vote,
     why_delay_read,
-    why_finish_operation,
-    why_follow_redirect,
     why_grant_pre_vote,
     why_hand_over,
-    why_ignore_late_answer,
     why_ignore_late_pre_vote,
+    why_ignore_read_index,
     why_ignore_vote_request,
     why_not_campaign,
+    why_note_refused_pre_vote,
     why_protect_leader,
     why_read_at_index,
     why_read_locally,
@@ -50,9 +51,7 @@ from .narration import (
     why_refuse_pre_vote_leader,
     why_refuse_pre_vote_log,
     why_refuse_pre_vote_term,
-    why_retry,
     why_skip_retry,
-    why_start_operation,
     why_start_read_round,
     why_still_leader,
 )
@@ -61,85 +60,10 @@ if TYPE_CHECKING:
     from . import RaftKv
 
 PRE_CANDIDATE: Final = "pre-candidate"
-VALUES: Final = tuple("abcdefghijklmnopqrstuvwxyz")
 # A node cannot read its clock, so the lease and its renewal each need a timer. The two alternate.
 LEASE_TIMERS: Final = ("lease_a", "lease_b")
 LAZY_FLUSH_TICKS: Final = 30
 SILENT_HEARTBEATS: Final = 2  # a follower that has not answered so many counts as out of reach
-
-
-class Client(RecordingClient["RaftKv"]):
-    """Performs one operation at a time, and repeats its request until a server answers."""
-
-    chips: ClassVar[tuple[str, ...]] = ()
-
-    server: str = durable("s1")
-    number: int = durable(0)
-    operations: list[str | None] = []  # values to write, None for a read; the first is running
-
-    @request("Write", value=VALUES)
-    def write(self, value: str) -> None:
-        """{self} wants to write {value}."""
-        self.enqueue(value)
-
-    @request("Read")
-    def read(self) -> None:
-        """{self} wants to read the value."""
-        self.enqueue(None)
-
-    def enqueue(self, value: str | None) -> None:
-        self.operations.append(value)
-        if len(self.operations) == 1:
-            self.start_operation()
-        else:
-            self.because(f"{self.title} finishes its earlier operations first")
-
-    def start_operation(self) -> None:
-        self.number += 1
-        value = self.operations[0]
-        self.invoked("write" if value else "read", value)
-        self.ask(why_start_operation(self))
-
-    def ask(self, why: Explanation) -> None:
-        value = self.operations[0]
-        self.because(why)
-        self.send(self.server, Write(self.number, value) if value else Read(self.number), why)
-        self.set_timer("retry", self.protocol.wait, why="the request or its answer may get lost")
-
-    def is_running(self, number: int) -> bool:
-        return bool(self.operations) and number == self.number
-
-    @upon(Written, Value)
-    def on_answer(self, sender: str, answer: Written | Value) -> None:
-        """{self} receives the answer of {sender}."""
-        if not self.is_running(answer.number):
-            self.because(why_ignore_late_answer(self, sender))
-            return
-        self.server = sender
-        self.returned(answer.value if isinstance(answer, Value) else None)
-        self.operations.pop(0)
-        self.cancel_timer("retry", why="the answer has arrived")
-        self.because(why_finish_operation(self, sender, answer))
-        if self.operations:
-            self.start_operation()
-
-    @upon(Redirect)
-    def on_redirect(self, sender: str, redirect: Redirect) -> None:
-        """{self} learns that {sender} knows no leader, and waits before it asks the next server."""
-        if not self.is_running(redirect.number) or sender != self.server:
-            self.because(why_ignore_late_answer(self, sender))
-        elif redirect.leader:
-            self.server = redirect.leader
-            self.ask(why_follow_redirect(self, sender))
-        else:
-            self.set_timer("retry", self.protocol.h, why="an election may be in progress")
-
-    @timeout("retry", title="client timeout", countdown=True)
-    def on_retry_timeout(self) -> None:
-        """{self} has no result and repeats its request at the next server."""
-        servers, silent = self.protocol.servers, self.server
-        self.server = servers[(servers.index(silent) + 1) % len(servers)]
-        self.ask(why_retry(self, silent))
 
 
 class Server(RaftServer["RaftKv"]):
@@ -208,7 +132,7 @@ class Server(RaftServer["RaftKv"]):
 
     @upon(PreVote)
     def on_pre_vote(self, sender: str, ask: PreVote) -> None:
-        """{self} answers the PreVote of {sender}."""
+        """{self} would vote for {sender} in term {term}."""
         reply = PreVoteReply(self.term, granted=False)
         if ask.term <= self.term:
             why = why_refuse_pre_vote_term(self, sender, ask)
@@ -217,22 +141,23 @@ class Server(RaftServer["RaftKv"]):
         elif not self.log_is_up_to_date(ask.last_index, ask.last_term):
             why = why_refuse_pre_vote_log(self, sender, ask)
         else:
-            why = why_grant_pre_vote(self, sender, ask)
+            why = why_grant_pre_vote(self, sender)
             reply = PreVoteReply(ask.term, granted=True)
         self.because(why)
         self.send(sender, reply, why)
 
     @upon(PreVoteReply)
     def on_pre_vote_reply(self, sender: str, reply: PreVoteReply) -> None:
-        """{self} learns that {sender} would not vote for {self}."""
+        """{self} receives the pre-vote of {sender}."""
         if not reply.granted:
+            self.because(why_note_refused_pre_vote(self, sender))
             self.update_term(reply.term)
         elif self.role != PRE_CANDIDATE or reply.term != self.term + 1:
             self.because(why_ignore_late_pre_vote(self, sender))
         else:
             if sender not in self.votes:
                 self.votes.append(sender)
-            self.because(why_count_pre_vote(self, sender))
+            self.because(why_count_pre_vote(self))
             if self.is_quorum(self.votes):
                 self.start_election()
 
@@ -243,7 +168,7 @@ class Server(RaftServer["RaftKv"]):
 
     @upon(RequestVote)
     def on_request_vote_if_not_sticky(self, sender: str, ask: RequestVote) -> None:
-        """{self} answers the vote request of {sender}."""
+        """{self} answers the vote request of {sender}, unless it has just heard from a leader."""
         if self.protocol.is_sticky and self.has_recent_leader() and not ask.transfer:
             self.because(why_ignore_vote_request(self, sender))
         else:
@@ -282,7 +207,7 @@ class Server(RaftServer["RaftKv"]):
 
     @timeout("quorum", title="quorum check")
     def on_quorum_timeout(self) -> None:
-        """{self} has heard from a majority and remains the leader."""
+        """{self} has heard from no majority and steps down."""
         self.because(why_check_quorum(self))
         if self.is_quorum([self.id, *self.heard]):
             self.start_quorum_check()
@@ -325,7 +250,7 @@ class Server(RaftServer["RaftKv"]):
 
     @upon(AppendReply)
     def on_append_reply_with_round(self, sender: str, reply: AppendReply) -> None:
-        """{self} receives the answer of {sender}."""
+        """{self} learns what {sender} stores, and which round {sender} has answered."""
         self.on_append_reply(sender, reply)
         if self.role != LEADER or reply.term != self.term:
             return
@@ -482,9 +407,11 @@ class Server(RaftServer["RaftKv"]):
 
     @upon(ReadIndex)
     def on_read_index(self, sender: str, ask: ReadIndex) -> None:
-        """{self} is not the leader and ignores the question of {sender}."""
+        """{self} notes its commit index, {commit}, for the read at {sender}."""
         if self.role == LEADER:
             self.add_read(sender, ask.client, ask.number)
+        else:
+            self.because(why_ignore_read_index(self, sender))
 
     def knows_commit_index(self) -> bool:
         if self.mutated("reads-before-no-op"):

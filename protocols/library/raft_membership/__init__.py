@@ -128,9 +128,10 @@ from protocols.services.raft_properties import newest_leader
 from protocols.services.verb_agreement import with_verb
 
 from . import display
+from .configuration import as_text
 from .narration import names
 from .presets import PRESETS
-from .rules import InstallSnapshot, Server, as_text
+from .rules import InstallSnapshot, Server
 
 
 class RaftMembership(RaftProtocol):

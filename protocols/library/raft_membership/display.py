@@ -1,4 +1,4 @@
-"""Raft: membership and snapshots: what the page shows of messages and nodes, and of a whole run."""
+"""Raft with membership changes: what the page shows of messages and nodes, and of a whole run."""
 
 from __future__ import annotations
 
@@ -24,9 +24,9 @@ from protocols.services import raft_properties
 from protocols.services.raft_core import FOLLOWER, RaftServer, shown, term_of
 from protocols.services.raft_properties import commit_moments, log_cells, newest_leader
 
-from .constants import _configuration
+from .configuration import configuration_from, configuration_in
 from .narration import names
-from .rules import InstallSnapshot, Server, configuration_in
+from .rules import InstallSnapshot, Server
 
 if TYPE_CHECKING:
     from . import RaftMembership
@@ -117,7 +117,7 @@ def _log_caption(view: Scene) -> str:
 
 def _voter_cells(server: Server) -> dict[str, Cell]:
     """In a joint configuration, a voter is in the old set, the new set or both."""
-    configuration, at = _configuration(server.configuration), server.configuration_index
+    configuration, at = configuration_from(server.configuration), server.configuration_index
     entry = raft_properties.ever_applied(server).get(at)
     state = FINAL if at <= server.snapshot_index or entry == server.entry_at(at) else HELD
     old, new = configuration.sets[0], configuration.sets[-1]

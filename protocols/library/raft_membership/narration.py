@@ -1,15 +1,15 @@
-"""Raft: membership and snapshots: the sentences for its steps. None of them decides anything."""
+"""Raft with membership changes: the sentences for its steps. None of them decides anything."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Explanation, listed, quantity
 from protocols.services.raft_core import LEADER, THESIS
 from protocols.services.verb_agreement import with_verb
 
-from .constants import CATCH_UP_TIMEOUTS, _configuration
+from .configuration import configuration_from, count_among
 
 if TYPE_CHECKING:
     from .rules import InstallSnapshot, Server
@@ -60,10 +60,10 @@ def why_catch_up(me: Server) -> Explanation:
     return Explanation(why, CATCH_UP, sends)
 
 
-def why_give_up_change(me: Server) -> Explanation:
-    ticks = quantity(CATCH_UP_TIMEOUTS * me.protocol.t, "tick")
+def why_give_up_change(me: Server, ticks: int) -> Explanation:
+    why = f"the catch-up did not finish within {quantity(ticks, 'tick')}"
     gives_up = f"{me.title} gives up adding {names(me, me.learners())}."
-    return Explanation(f"the catch-up did not finish within {ticks}", GIVE_UP, gives_up)
+    return Explanation(why, GIVE_UP, gives_up)
 
 
 def why_append_change(me: Server) -> Explanation:
@@ -85,7 +85,7 @@ def why_append_change(me: Server) -> Explanation:
 
 
 def why_leave_joint(me: Server) -> Explanation:
-    new = names(me, _configuration(me.configuration).sets[-1])
+    new = names(me, configuration_from(me.configuration).sets[-1])
     appends = f"{me.title} commits the joint configuration and appends the new one, with {new}."
     why = f"the joint configuration is stored on {_copies(me)}"
     return Explanation(why, JOINT, appends)
@@ -145,7 +145,7 @@ def why_install(me: Server, leader: str, snapshot: InstallSnapshot) -> Explanati
         return Explanation(why, narration=f"{loads} and discards its log.")
     if not own:
         why = f"the snapshot ends at index {at}, and {me.title} has no entry there"
-        return Explanation(why, INSTALL, f"{loads}.")
+        return Explanation(why, INSTALL)
     ends = f"the snapshot ends at index {at}, term {snapshot.last_term}"
     why = f"{ends}, but the entry of {me.title} there is from term {own}"
     if me.mutated("keeps-conflict"):
@@ -159,6 +159,15 @@ def _refusal(me: Server, why: str, rule: str = "") -> Explanation:
 
 def names(me: Server, servers: Sequence[str]) -> str:
     return listed(map(me.name_of, servers))
+
+
+def voters_in_words(me: Server, servers: Collection[str]) -> str:
+    """“2 of 3 voters”, or “2 of 3 old and 1 of 3 new voters”."""
+    sets = configuration_from(me.configuration).sets
+    if len(sets) == 1:
+        return f"{count_among(servers, sets[0])} of {quantity(len(sets[0]), 'voter')}"
+    old, new = (f"{count_among(servers, one)} of {len(one)}" for one in sets)
+    return f"{old} old and {new} new voters"
 
 
 def _copies(me: Server) -> str:

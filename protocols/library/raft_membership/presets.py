@@ -1,4 +1,4 @@
-"""Raft: membership and snapshots: the prepared scenarios."""
+"""Raft with membership changes: the prepared scenarios."""
 
 from protocols.kernel import Action, Preset
 

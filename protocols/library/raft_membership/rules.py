@@ -1,9 +1,9 @@
-"""Raft: membership and snapshots: its messages, and the fields and handlers of its roles."""
+"""Raft with membership changes and snapshots: what a server adds to `services/raft_core.py`."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Final
 
 from protocols.kernel import (
     Explanation,
@@ -11,7 +11,6 @@ from protocols.kernel import (
     Node,
     durable,
     ghost,
-    quantity,
     request,
     timeout,
     upon,
@@ -27,8 +26,9 @@ from protocols.services.raft_core import (
     why_reject_old_leader,
 )
 
-from .constants import CATCH_UP_TIMEOUTS, _configuration, _count
+from .configuration import as_text, configuration_from, configuration_in
 from .narration import (
+    voters_in_words,
     why_append_change,
     why_catch_up,
     why_give_up_change,
@@ -53,14 +53,7 @@ from .narration import (
 if TYPE_CHECKING:
     from . import RaftMembership
 
-
-def as_text(*sets: Sequence[str]) -> str:
-    return ">".join(",".join(one) for one in sets)
-
-
-def configuration_in(entry: str) -> str:
-    """Empty if the entry is a command or a no-op entry."""
-    return entry.partition(" ")[2]
+CATCH_UP_TIMEOUTS: Final = 2  # election timeouts, after which a leader gives up on its learners
 
 
 def _all_servers(me: Node[Any]) -> tuple[str, ...]:
@@ -100,7 +93,7 @@ class Server(RaftServer["RaftMembership"]):
 
     def voters(self) -> Sequence[str]:
         """Those of the last configuration in the log, committed or not."""
-        return _configuration(self.configuration).voters
+        return configuration_from(self.configuration).voters
 
     def learners(self) -> list[str]:
         """The servers that this leader lets catch up before it makes them voters."""
@@ -112,7 +105,10 @@ class Server(RaftServer["RaftMembership"]):
 
     def is_quorum(self, servers: Collection[str]) -> bool:
         """A server outside its own configuration does not count itself."""
-        return _configuration(self.configuration).is_quorum(servers)
+        return configuration_from(self.configuration).is_quorum(servers)
+
+    def quorum_in_words(self, servers: Collection[str]) -> str:
+        return voters_in_words(self, servers)
 
     def configuration_at(self, index: int) -> tuple[int, str]:
         """The last configuration up to this index, with the index of its entry or snapshot."""
@@ -139,7 +135,7 @@ class Server(RaftServer["RaftMembership"]):
         if self.configuration_index <= self.commit:
             return False
         _, previous = self.configuration_at(self.configuration_index - 1)
-        return self.id in _configuration(previous).voters
+        return self.id in configuration_from(previous).voters
 
     def reset_election_timer(self, why: str) -> None:
         """Spares and learners have no election timeout."""
@@ -193,7 +189,7 @@ class Server(RaftServer["RaftMembership"]):
 
     def is_changing(self) -> bool:
         """Whether a change waits for learners, for its commit or for its second step."""
-        is_joint = _configuration(self.configuration).is_joint
+        is_joint = configuration_from(self.configuration).is_joint
         return bool(self.wanted_voters) or self.configuration_index > self.commit or is_joint
 
     def may_change_at_once(self, servers: int) -> bool:
@@ -226,7 +222,7 @@ class Server(RaftServer["RaftMembership"]):
 
     @upon(AppendReply)
     def on_append_reply(self, sender: str, reply: AppendReply) -> None:
-        """{self} receives the answer of {sender}."""
+        """{self} learns what {sender} stores, and appends a change once the learners catch up."""
         super().on_append_reply(sender, reply)
         if self.wanted_voters and self.learners_have_caught_up():
             self.cancel_timer("catch_up", why="every learner has caught up")
@@ -235,7 +231,7 @@ class Server(RaftServer["RaftMembership"]):
     @timeout("catch_up", title="catch-up timeout")
     def on_catch_up_timeout(self) -> None:
         """{self} gives up the change of the members."""
-        self.because(why_give_up_change(self))
+        self.because(why_give_up_change(self, CATCH_UP_TIMEOUTS * self.protocol.t))
         for learner in self.learners():
             del self.next_index[learner], self.match_index[learner]
         self.wanted_voters = []
@@ -253,7 +249,7 @@ class Server(RaftServer["RaftMembership"]):
 
     def continue_change(self) -> None:
         """Runs at a leader whose last configuration is committed."""
-        configuration = _configuration(self.configuration)
+        configuration = configuration_from(self.configuration)
         if configuration.is_joint:
             self.because(why_leave_joint(self))
             self.append_command(f"new {as_text(configuration.sets[-1])}")
@@ -284,7 +280,7 @@ class Server(RaftServer["RaftMembership"]):
 
     @upon(RequestVote)
     def on_request_vote(self, sender: str, ask: RequestVote) -> None:
-        """{self} answers the vote request of {sender}."""
+        """{self} answers the vote request of {sender}, unless it has just heard from a leader."""
         if self.protocol.sticky and (self.hears_leader or self.role == LEADER):
             self.because(why_ignore_candidate(self, sender))
         else:
@@ -356,7 +352,7 @@ class Server(RaftServer["RaftMembership"]):
 
     @upon(InstallSnapshot)
     def on_install_snapshot(self, sender: str, snapshot: InstallSnapshot) -> None:
-        """{self} receives a snapshot from the leader, {sender}."""
+        """{self} loads the snapshot of {sender}."""
         self.update_term(snapshot.term)
         if snapshot.term < self.term:
             rejection = AppendReply(self.term, False, snapshot.last_index, self.last_index())
@@ -402,13 +398,3 @@ class Server(RaftServer["RaftMembership"]):
         """The entries after the snapshot are applied again when a leader commits them."""
         self.load_snapshot()
         self.highest_commit = self.commit
-
-    # What the page shows of a server
-
-    def quorum_in_words(self, servers: Collection[str]) -> str:
-        """“2 of 3 voters”, or “2 of 3 old and 1 of 3 new voters”."""
-        sets = _configuration(self.configuration).sets
-        if len(sets) == 1:
-            return f"{_count(servers, sets[0])} of {quantity(len(sets[0]), 'voter')}"
-        old, new = (f"{_count(servers, one)} of {len(one)}" for one in sets)
-        return f"{old} old and {new} new voters"

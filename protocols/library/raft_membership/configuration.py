@@ -1,14 +1,12 @@
-"""Raft: membership and snapshots: constants that several of its files use."""
+"""Raft with membership changes: a configuration, its quorums, and its text in a log entry."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from functools import lru_cache
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from protocols.services import quorums
-
-CATCH_UP_TIMEOUTS: Final = 2  # election timeouts, after which a leader gives up on its learners
 
 
 class Configuration(NamedTuple):
@@ -28,14 +26,23 @@ class Configuration(NamedTuple):
 
     def is_quorum(self, servers: Collection[str]) -> bool:
         """Whether the servers include a majority of each set."""
-        return all(_count(servers, one) >= quorums.majority(len(one)) for one in self.sets)
+        return all(count_among(servers, one) >= quorums.majority(len(one)) for one in self.sets)
 
 
 @lru_cache(1024)
-def _configuration(text: str) -> Configuration:
+def configuration_from(text: str) -> Configuration:
     sets = tuple(tuple(one.split(",")) for one in text.split(">"))
     return Configuration(sets, tuple(sorted({server for one in sets for server in one})))
 
 
-def _count(servers: Collection[str], among: Sequence[str]) -> int:
+def as_text(*sets: Sequence[str]) -> str:
+    return ">".join(",".join(one) for one in sets)
+
+
+def configuration_in(entry: str) -> str:
+    """Empty if the entry is a command or a no-op entry."""
+    return entry.partition(" ")[2]
+
+
+def count_among(servers: Collection[str], among: Sequence[str]) -> int:
     return sum(one in servers for one in among)
