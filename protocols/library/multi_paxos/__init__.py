@@ -100,11 +100,10 @@ from protocols.services.paxos_acceptors import Nack
 from protocols.services.paxos_ballots import Vote
 
 from . import display
-from .constants import CHOSEN_ROW
-from .display import newest_leader
+from .display import CHOSEN_ROW
 from .narration import commands_in_words
 from .presets import PRESETS
-from .rules import IDLE, Accept, Accepted, Commit, Prepare, Promise, Replica
+from .rules import IDLE, LEADING, Accept, Accepted, Commit, Prepare, Promise, Replica
 
 
 class MultiPaxos(Protocol):
@@ -212,7 +211,7 @@ class MultiPaxos(Protocol):
         """The other replicas learn about chosen commands from a Commit or the next Accept."""
         if view.quiet and not any(one.ballot for one in view.each(Replica)):
             return None
-        leader = newest_leader(view.up(Replica))
+        leader = self.newest_leader(view)
         if leader is None:
             return "No live replica is the leader."
         missing = [slot for slot in leader.asking_for if slot > len(leader.executed)]
@@ -220,6 +219,11 @@ class MultiPaxos(Protocol):
             return None
         command = f"command {leader.asking_for[missing[0]]} in slot {missing[0]}"
         return f"{leader.title}, the leader, has proposed {command} but has not executed it yet."
+
+    def newest_leader(self, view: View) -> Replica | None:
+        """The live leader with the highest ballot; an older one may not know it is replaced."""
+        leading = (one for one in view.up(Replica) if one.phase == LEADING)
+        return max(leading, key=lambda one: one.ballot, default=None)
 
     free_play = FreePlay("do=request:r1:submit:command=a@0")
 

@@ -27,11 +27,12 @@ from protocols.kernel import (
 from protocols.services.paxos_ballots import Vote
 from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
-from .constants import CHOSEN_ROW
 from .rules import ASKING, LEADING, Accepted, Promise, Replica
 
 if TYPE_CHECKING:
     from . import MultiPaxos
+
+CHOSEN_ROW = "Chosen"  # in the view, under the rows of the replicas
 
 
 @display_of(Promise).in_words
@@ -94,12 +95,6 @@ def replica_waits_for(me: Replica) -> Waits | None:
     return Waits(missing) if len(me.chosen) > me.known() else None
 
 
-def newest_leader(replicas: list[Replica]) -> Replica | None:
-    """The leader with the highest ballot; an older one may not know yet that it is replaced."""
-    leading = (one for one in replicas if one.phase == LEADING)
-    return max(leading, key=lambda one: one.ballot, default=None)
-
-
 def _slot_cells(one: Replica) -> dict[int, Cell]:
     """A command that the replica has learned without accepting it has no ballot."""
     last = max((*one.accepted, *one.chosen), default=0)
@@ -118,7 +113,7 @@ def _all_votes(one: Replica) -> list[tuple[int, Vote]]:
 def result_of(protocol: MultiPaxos, view: View) -> str:
     """Who leads, and which live replicas have executed the most commands."""
     up = view.up(Replica)
-    leader = newest_leader(up)
+    leader = protocol.newest_leader(view)
     leads = f"{leader.title if leader else 'No live replica'} leads."
     most = max((one.executed for one in up), key=len, default=[])
     if not most:

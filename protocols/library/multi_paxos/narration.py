@@ -45,6 +45,10 @@ def why_reject_command(me: Replica, command: str) -> Explanation:
     return Explanation(narration=f"{rejects}, because the leader is {leader}.")
 
 
+def why_keep_command(me: Replica, command: str) -> Explanation:
+    return Explanation(narration=f"{me.title} keeps command {command} until it is the leader.")
+
+
 def why_no_leader(me: Replica, command: str) -> str:
     return f"{me.title} has received command {command} and knows no leader"
 

@@ -1,4 +1,4 @@
-"""Multi-Paxos: its messages, and the fields and handlers of its roles."""
+"""Multi-Paxos: its messages, and the fields and handlers of a replica."""
 
 from __future__ import annotations
 
@@ -31,6 +31,7 @@ from .narration import (
     why_forget_promise,
     why_give_up,
     why_ignore_nack,
+    why_keep_command,
     why_no_leader,
     why_prepare,
     why_propose_again,
@@ -130,7 +131,7 @@ class Replica(Node["MultiPaxos"]):
 
     @request("Submit a command", command=tuple("abcdefghijklmnopqrstuvwxyz"))
     def submit(self, command: str) -> None:
-        """{self} keeps command {command} until it is the leader."""
+        """{self}, the leader, proposes command {command} in the first free slot."""
         if self.phase == LEADING:
             slot = max(self.asking_for, default=self.known()) + 1
             self.narrate(f"{self.title}, the leader, proposes command {command} in slot {slot}.")
@@ -139,6 +140,7 @@ class Replica(Node["MultiPaxos"]):
             self.because(why_reject_command(self, command))
         else:
             self.waiting.append(command)
+            self.because(why_keep_command(self, command))
             if self.phase == IDLE:
                 self.start_ballot(why_no_leader(self, command))
 

@@ -106,15 +106,6 @@ from .presets import PRESETS
 from .rules import Proposer
 
 
-def _asked(view: View) -> list[tuple[str, Vote]]:
-    return [(one.id, vote) for one in view.each(Proposer) for vote in one.proposed]
-
-
-def _cells_of(view: View, votes: list[Vote]) -> dict[tuple[int, str], str]:
-    acceptors = view.each(Acceptor)
-    return {(vote[0], one.id): "" for one in acceptors for vote in votes if vote in one.votes}
-
-
 class Paxos(AcceptorProtocol):
     """Single-decree Paxos, with separate nodes for proposers, acceptors and learners."""
 
@@ -228,7 +219,7 @@ class Paxos(AcceptorProtocol):
     @safety("At most one value is chosen, and no node learns another value", title="Agreement")
     def agreement(self, view: View) -> str | None:
         """Chosen means: a majority has accepted the value in one ballot."""
-        found = {value: f"was chosen in ballot {ballot}" for ballot, value in self._chosen(view)}
+        found = {value: f"was chosen in ballot {ballot}" for ballot, value in self.chosen(view)}
         for one in (*view.each(Proposer), *view.each(Learner)):
             found.update((v, f"was learned by {one.title}") for v in one.learnt if v not in found)
         said = " and ".join(f"value {value} {how}" for value, how in sorted(found.items()))
@@ -243,7 +234,7 @@ class Paxos(AcceptorProtocol):
     )
     def chosen_stays(self, view: View) -> str | None:
         """Agreement follows from this invariant."""
-        if found := paxos_ballots.replaced_choice(self._chosen(view), _asked(view)):
+        if found := paxos_ballots.replaced_choice(self.chosen(view), _asked(view)):
             (ballot, value), who, (later, other) = found
             rival = f"{view.nodes[who].title} proposes value {other} in ballot {later}"
             said = f"Value {value} was chosen in ballot {ballot}, but {rival}."
@@ -262,7 +253,7 @@ class Paxos(AcceptorProtocol):
     def validity(self, view: View) -> str | None:
         """No node invents a value."""
         wished = {value for one in view.each(Proposer) for value in one.wished}
-        odd = [value for _, value in self._chosen(view) if value not in wished]
+        odd = [value for _, value in self.chosen(view) if value not in wished]
         return f"Value {odd[0]} is chosen, but no proposer has proposed it." if odd else None
 
     @liveness(
@@ -283,7 +274,7 @@ class Paxos(AcceptorProtocol):
             return f"{with_verb(waiting)} not learned the chosen value yet."
         return f"{with_verb(waiting)} proposed a value and {verb} for the result."
 
-    def _chosen(self, view: View) -> list[Vote]:
+    def chosen(self, view: View) -> list[Vote]:
         """Every value that a majority has accepted in one ballot, at any time."""
         return paxos_ballots.chosen_votes((one.votes for one in view.each(Acceptor)), self.majority)
 
@@ -292,3 +283,12 @@ class Paxos(AcceptorProtocol):
     result_of = display.result_of
     ballots = display.ballots
     presets = PRESETS
+
+
+def _asked(view: View) -> list[tuple[str, Vote]]:
+    return [(one.id, vote) for one in view.each(Proposer) for vote in one.proposed]
+
+
+def _cells_of(view: View, votes: list[Vote]) -> dict[tuple[int, str], str]:
+    acceptors = view.each(Acceptor)
+    return {(vote[0], one.id): "" for one in acceptors for vote in votes if vote in one.votes}

@@ -24,8 +24,7 @@ from protocols.services.paxos_acceptors import Acceptor, Learner
 from protocols.services.paxos_ballots import Vote
 from protocols.services.verb_agreement import with_verb
 
-from .constants import DONE, REFUSED
-from .rules import ASKED, ASKING, IDLE, PROPOSING, Proposer
+from .rules import ASKED, ASKING, DONE, IDLE, PROPOSING, REFUSED, Proposer
 
 if TYPE_CHECKING:
     from . import Paxos
@@ -70,7 +69,7 @@ def _values_in(ballot: int, votes: list[Vote]) -> str:
 
 def result_of(protocol: Paxos, view: View) -> str:
     """The first ballot that has chosen a value, and which live nodes know the value."""
-    chosen = protocol._chosen(view)
+    chosen = protocol.chosen(view)
     if not chosen:
         latest = max(one.ballot for one in view.each(Proposer))
         return f"No value is chosen up to ballot {latest}." if latest else "No value is chosen."

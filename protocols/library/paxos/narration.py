@@ -19,8 +19,6 @@ from protocols.services.paxos_acceptors import (
     why_abandon,
 )
 
-from .constants import REFUSED
-
 if TYPE_CHECKING:
     from .rules import Proposer
 
@@ -100,22 +98,30 @@ def why_stop_retrying(me: Proposer, accepted: Accepted) -> str:
     return f"{me.title} knows that value {accepted.value} is chosen"
 
 
-def why_ignore_nack(me: Proposer, nack: Nack) -> str:
-    return f"{me.title} has already finished ballot {nack.ballot}"
+def why_ignore_nack(me: Proposer, acceptor: str, nack: Nack) -> Explanation:
+    why = f"{me.title} has already finished ballot {nack.ballot}"
+    return Explanation(why, narration=_learns_of_promise(me, acceptor, nack))
 
 
 def why_give_up(me: Proposer, acceptor: str, nack: Nack) -> Explanation:
     why = why_abandon(me.name_of(acceptor), nack.promised, me.title, me.ballot)
-    if me.phase == REFUSED:
-        return Explanation(why, ABANDON)
-    return Explanation(why, ABANDON, f"{me.title} gives up ballot {me.ballot}.")
+    return Explanation(why, ABANDON)
+
+
+def why_already_given_up(me: Proposer, acceptor: str, nack: Nack) -> Explanation:
+    narration = _learns_of_promise(me, acceptor, nack)
+    return why_give_up(me, acceptor, nack)._replace(narration=narration)
 
 
 def why_back_off(me: Proposer) -> str:
     return f"{me.title} waits for a random time before it starts its next ballot"
 
 
-def why_retry(me: Proposer) -> str:
-    if me.phase == REFUSED:
+def why_retry(me: Proposer, *, was_refused: bool) -> str:
+    if was_refused:
         return f"an acceptor refused ballot {me.ballot} of {me.title}"
     return f"no majority answered {me.title} in ballot {me.ballot}"
+
+
+def _learns_of_promise(me: Proposer, acceptor: str, nack: Nack) -> str:
+    return f"{me.title} learns that {me.name_of(acceptor)} has promised ballot {nack.promised}."

@@ -1,4 +1,8 @@
-"""Paxos: its messages, and the fields and handlers of its roles."""
+"""Paxos: the fields and handlers of a proposer (phases 1a and 2a).
+
+The messages, the acceptors (phases 1b and 2b) and the learners are in
+`services/paxos_acceptors.py`.
+"""
 
 from __future__ import annotations
 
@@ -9,8 +13,8 @@ from protocols.services import paxos_ballots
 from protocols.services.paxos_acceptors import Accept, Accepted, Nack, Prepare, Promise
 from protocols.services.paxos_ballots import Vote
 
-from .constants import DONE, REFUSED
 from .narration import (
+    why_already_given_up,
     why_back_off,
     why_count_promise,
     why_count_vote,
@@ -34,8 +38,7 @@ if TYPE_CHECKING:
 
 # A proposer is ASKING in phase 1, has ASKED when a majority has promised, and is then PROPOSING.
 IDLE, ASKING, ASKED, PROPOSING = "idle", "asking", "asked", "proposing"
-
-# The acceptors (phases 1b and 2b) and the learners are in protocols/services/paxos_acceptors.py.
+REFUSED, DONE = "refused", "done"  # how a ballot ends
 
 
 class Proposer(Node["Paxos"]):
@@ -141,14 +144,16 @@ class Proposer(Node["Paxos"]):
 
     @upon(Nack)
     def on_nack(self, sender: str, nack: Nack) -> None:
-        """{self} learns that {sender} has promised ballot {promised}."""
+        """{self} gives up ballot {ballot}."""
         is_current = nack.ballot == self.ballot and self.phase not in (IDLE, DONE)
         if not is_current or nack.promised <= self.ballot:
-            self.because(why_ignore_nack(self, nack))
+            self.because(why_ignore_nack(self, sender, nack))
             return
         self.seen = max(self.seen, nack.promised)
-        self.because(why_give_up(self, sender, nack))
-        if self.phase != REFUSED:
+        if self.phase == REFUSED:
+            self.because(why_already_given_up(self, sender, nack))
+        else:
+            self.because(why_give_up(self, sender, nack))
             self.phase = REFUSED
             self.cancel_timer("think", why=f"{self.title} has given up ballot {self.ballot}")
             self.set_timer("retry", 1, self.protocol.backoff, why_back_off(self))
@@ -156,7 +161,7 @@ class Proposer(Node["Paxos"]):
     @timeout("retry", title="retry timer", countdown=True)
     def on_retry_timeout(self) -> None:
         """{self} tries again with ballot {ballot}."""
-        self.start_ballot(why_retry(self))
+        self.start_ballot(why_retry(self, was_refused=self.phase == REFUSED))
 
     @recovered
     def on_restart(self) -> None:

@@ -1,4 +1,4 @@
-"""Three-phase commit: what the page shows of messages and nodes, and of a whole run."""
+"""Three-phase commit: what the page shows of messages and nodes, and its state view."""
 
 from __future__ import annotations
 
@@ -30,8 +30,8 @@ from protocols.services.atomic_commitment import (
     vote_and_outcome,
 )
 
-from .constants import LOST, PRE, SITUATION
 from .rules import Abort, Coordinator, Leader, Participant, State
+from .states import LOST, PRE, SITUATION
 
 if TYPE_CHECKING:
     from . import ThreePhaseCommit

@@ -8,7 +8,7 @@ from protocols.kernel import Explanation, Message
 from protocols.services.atomic_commitment import VERB, WORKING
 from protocols.services.verb_agreement import with_verb
 
-from .constants import PRE, SITUATION
+from .states import PRE, SITUATION
 
 if TYPE_CHECKING:
     from .rules import Coordinator, Leader, Participant, State
@@ -124,7 +124,7 @@ def why_ignore(me: Participant, message: Message) -> Explanation:
 
 def why_vote_yes(me: Participant) -> Explanation:
     why = f"{me.title} can commit and has logged that it is prepared"
-    return Explanation(why, VOTING, f"{me.title} writes “prepared” to its log and votes yes.")
+    return Explanation(why, VOTING)
 
 
 def why_vote_no(me: Participant) -> Explanation:

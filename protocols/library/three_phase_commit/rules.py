@@ -1,4 +1,7 @@
-"""Three-phase commit: its messages, and the fields and handlers of its roles."""
+"""Three-phase commit: its messages, and the rules of the coordinator and the participants.
+
+The message Vote, and `Site` with a node's log and state, are in `services/atomic_commitment.py`.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,6 @@ from protocols.services.atomic_commitment import (
     Vote,
 )
 
-from .constants import LOST, PRE
 from .narration import (
     ALONE,
     FINAL,
@@ -62,6 +64,7 @@ from .narration import (
     why_wait_for_states,
     why_wait_for_votes,
 )
+from .states import LOST, PRE
 
 if TYPE_CHECKING:
     from . import ThreePhaseCommit
@@ -153,7 +156,7 @@ class Leader(Site["ThreePhaseCommit"]):
 
     @upon(DoCommit, Abort)
     def on_outcome(self, sender: str, message: DoCommit | Abort) -> None:
-        """{self} receives the outcome from {sender}."""
+        """{self} follows the decision of {sender}."""
         outcome = COMMITTED if isinstance(message, DoCommit) else ABORTED
         self.because(why_follow_outcome(self, sender, message, outcome))
         self.decide(outcome)
@@ -255,7 +258,7 @@ class Participant(Leader):
 
     @upon(CanCommit)
     def on_can_commit(self, sender: str, question: CanCommit) -> None:
-        """{self} receives CanCommit and votes."""
+        """{self} writes “prepared” to its log and votes yes."""
         if self.state not in (WORKING, ABORTED):
             self.because(why_ignore(self, question))
         elif self.state == WORKING and self.willing:
@@ -328,7 +331,7 @@ class Participant(Leader):
 
     @upon(State)
     def on_state(self, sender: str, state: State) -> None:
-        """{self} receives the state of {sender}."""
+        """{self} applies the termination rule if the state of {sender} is the last one missing."""
         self.because(why_note_state(self, sender, state))
         if sender not in self.awaited or self.decided:
             return

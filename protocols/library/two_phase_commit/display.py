@@ -1,4 +1,4 @@
-"""Two-phase commit: what the page shows of messages and nodes, and of a whole run."""
+"""Two-phase commit: what the page shows of messages and nodes, and its state view."""
 
 from __future__ import annotations
 

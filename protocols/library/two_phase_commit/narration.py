@@ -151,7 +151,7 @@ def why_ignore_second_prepare(me: Participant) -> Explanation:
 
 def why_vote_yes(me: Participant) -> Explanation:
     why = f"{me.title} can commit and has logged that it is prepared"
-    return Explanation(why, VOTING, f"{me.title} writes “prepared” to its log and votes yes.")
+    return Explanation(why, VOTING)
 
 
 def why_wait_for_decision(me: Participant) -> str:

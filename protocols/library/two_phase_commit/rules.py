@@ -1,4 +1,7 @@
-"""Two-phase commit: its messages, and the fields and handlers of its roles."""
+"""Two-phase commit: its messages, and the rules of the coordinator and the participants.
+
+The message Vote, and `Site` with a node's log and state, are in `services/atomic_commitment.py`.
+"""
 
 from __future__ import annotations
 
@@ -222,7 +225,7 @@ class Participant(Site["TwoPhaseCommit"]):
 
     @upon(Prepare)
     def on_prepare(self, sender: str, prepare: Prepare) -> None:
-        """{self} receives Prepare and votes."""
+        """{self} writes “prepared” to its log and votes yes."""
         if self.state in (PREPARED, COMMITTED):
             self.because(why_ignore_second_prepare(self))
         elif self.state == WORKING and self.willing:

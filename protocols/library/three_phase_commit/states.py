@@ -1,4 +1,4 @@
-"""Three-phase commit: constants that several of its files use."""
+"""Three-phase commit: the two states that two-phase commit lacks, and all states in words."""
 
 from __future__ import annotations
 

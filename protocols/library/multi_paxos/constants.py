@@ -1,3 +1,0 @@
-"""Multi-Paxos: constants that several of its files use."""
-
-CHOSEN_ROW = "Chosen"  # in the view, under the rows of the replicas

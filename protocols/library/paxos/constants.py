@@ -1,3 +1,0 @@
-"""Paxos: constants that several of its files use."""
-
-REFUSED, DONE = "refused", "done"
