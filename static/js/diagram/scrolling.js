@@ -5,7 +5,7 @@
  * @typedef {import("./draw/layers.js").Frame} Frame
  */
 
-import { prefersLessMotion } from "./draw/playhead-animation.js";
+import { prefersLessMotion } from "../ui/reduced-motion.js";
 import { FAST, frameAfter } from "../player/playback.js";
 
 /** The paper is drawn in strips, so many to what is in sight; and some of the next ones is drawn

@@ -7,6 +7,7 @@
  */
 
 import { fractionAtTick } from "../run/ticks.js";
+import { prefersLessMotion } from "../ui/reduced-motion.js";
 
 export { tickAt } from "../run/ticks.js";
 
@@ -89,16 +90,13 @@ export function frameAfter(callback, ms) {
   };
 }
 
-export const reduced = () =>
-  globalThis.matchMedia?.("(prefers-reduced-motion: reduce)").matches ?? false;
-
 /** @param {PlaybackOptions} options */
 export function createPlayback({
   onMove,
   onState = () => {},
   frame = frameAfter,
   clock = () => performance.now(),
-  still = reduced,
+  still = prefersLessMotion,
 }) {
   /** @type {ArrayLike<number>} */
   let times = [];

@@ -6,7 +6,6 @@ import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import {
   AHEAD_TICKS, goesOn, isLive, playbackOptions, sameSettings, untilNeeded, untilOf, withoutUntil, withUntil,
 } from "./live.js";
-import { reduced } from "./playback.js";
 import { scenariosBetween, takeArrived, withSent } from "./sent-changes.js";
 import { withChanges } from "./undo-history.js";
 import {
@@ -16,6 +15,7 @@ import {
 import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 import { fractionAtTick, tickNow } from "../run/ticks.js";
+import { prefersLessMotion } from "../ui/reduced-motion.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
 /** @typedef {import("../types.js").Trace} Trace */
@@ -163,7 +163,7 @@ function showEverywhere(session, trace) {
   else if (count !== playback.count) playheadMoved(session, playback.count);
   if (session.plays && session.wanted === null) {
     session.plays = false;
-    if (!reduced() && (isLive(trace) || !isAtEnd(store.get()))) playback.play();
+    if (!prefersLessMotion() && (isLive(trace) || !isAtEnd(store.get()))) playback.play();
   }
   if (trace.done) compareDigest(session, trace);
   writeAddressSoon(session);

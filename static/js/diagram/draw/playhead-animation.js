@@ -9,12 +9,10 @@
  *   a head follows its way, the others the playhead
  */
 
+import { prefersLessMotion } from "../../ui/reduced-motion.js";
+
 const LONG = 600_000;
 const DRIFT = 2.5;
-
-/** Whether the viewer asked for less motion. */
-export const prefersLessMotion = () =>
-  globalThis.matchMedia?.("(prefers-reduced-motion: reduce)").matches ?? false;
 
 /** Where a mover is when the playhead is at a height. @param {Way|null} way @param {number} now */
 export function positionAt(way, now) {

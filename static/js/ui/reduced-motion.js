@@ -1,0 +1,2 @@
+/** Whether the viewer asked for less motion. Node has no `matchMedia`. */
+export const prefersLessMotion = () => globalThis.matchMedia?.("(prefers-reduced-motion: reduce)").matches ?? false;
