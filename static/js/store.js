@@ -13,7 +13,8 @@
 /**
  * @typedef {object} State
  * @property {Description} description
- * @property {string} scenario the canonical text of the run that is wanted
+ * @property {string} scenario the canonical text of the run that is wanted; that of a live run has no `until`
+ * @property {number} until the last tick of a live run; 0 for any other run. A link needs `joinUntil(state)`
  * @property {Trace} trace
  * @property {Story} story
  * @property {number} count how many events lie before the playhead

@@ -12,7 +12,7 @@
  *
  * @typedef {object} Trace
  * @property {number} revision
- * @property {Header|null} header
+ * @property {Header|null} header its text is split as the store's `scenario` is
  * @property {WireEvent[]} events grows in place while appended to; a changed past is a new list
  * @property {WireEvent[]} former the list at the end of the revision before
  * @property {string} digest

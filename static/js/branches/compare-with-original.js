@@ -20,7 +20,8 @@
  */
 
 import { compareRuns } from "./diff/diff.js";
-import { isLive, sameSettings, untilOf, withoutUntil, withUntil } from "../player/live.js";
+import { isLive, sameSettings } from "../player/live.js";
+import { joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
 
 /** @type {Comparison} */
 export const NO_COMPARISON = { other: null, past: null, result: null, ghosts: true, node: null };
@@ -51,14 +52,11 @@ export function createComparison(parts) {
     if (differs) store.set({ whatif: { ...whatif, ...patch } });
   }
 
-  /** A live run stays the same run as it grows. @param {string} text */
-  const identity = (text) => (isLive(store.get().trace) ? withoutUntil(text) : text);
-
   /** @param {State} state */
   function heard({ trace, story }) {
     const text = trace.header?.text;
     if (text === undefined) return;
-    if (identity(text) !== shown) turned(identity(text));
+    if (text !== shown) turned(text);
     if (trace.done && !isLive(trace)) memory.keep(text, { trace, story });
     if (pending) return;
     pending = true;
@@ -68,15 +66,15 @@ export function createComparison(parts) {
   /** The stage shows another run. @param {string} text */
   function turned(text) {
     const related = store.get().branches.texts.includes(text) || sameSettings(text, shown);
-    // Only a link names a live original with its length.
-    const linked = announced && untilOf(announced) > 0 ? announced : null;
-    if (announced !== undefined || !related) original = identity(announced ?? text);
+    const named = splitUntil(announced ?? text);
+    if (announced !== undefined || !related) original = named.scenario;
     announced = undefined;
     shown = text;
     if (beforeEdit?.text !== text) beforeEdit = null;
     originals.set(text, original);
     const usual = text === original ? parts.sibling(text) : original;
-    const other = beforeEdit ? null : isLive(store.get().trace) ? linked : usual;
+    // Only a link names a live original with its length.
+    const other = beforeEdit ? null : named.until > 0 ? joinUntil(named) : isLive(store.get().trace) ? null : usual;
     put({ ...NO_COMPARISON, ghosts: store.get().whatif.ghosts, other });
     parts.turned(text, original, other);
   }
@@ -84,7 +82,7 @@ export function createComparison(parts) {
   /** @param {string} text the run that comes @param {string | null} its original */
   function announce(text, its) {
     announced = its;
-    if (identity(text) !== shown) return;
+    if (!sameRun(text, shown)) return;
     turned(shown);
     settle();
   }
@@ -114,7 +112,7 @@ export function createComparison(parts) {
       return null;
     });
     sought = "";
-    const real = past?.trace.header?.text ?? null;
+    const real = past && joinUntil(runOf(past.trace));
     if (past && real !== null) memory.keep(real, past);
     if (store.get().whatif.other !== text) return;
     if (real === text) settle();
@@ -136,9 +134,9 @@ export function createComparison(parts) {
   }
 
   function toggle() {
-    const { trace, scenario, whatif } = store.get();
+    const { trace, until, whatif } = store.get();
     if (!isLive(trace)) return change({ ghosts: !whatif.ghosts });
-    put({ ...NO_COMPARISON, other: whatif.other || shown === original ? null : withUntil(original, untilOf(scenario)) });
+    put({ ...NO_COMPARISON, other: whatif.other || shown === original ? null : joinUntil({ scenario: original, until }) });
     return settle();
   }
 
@@ -152,7 +150,7 @@ export function createComparison(parts) {
     /** @param {string} text the run that comes @param {Past | null} past the run before the edit */
     edited: (text, past) => {
       beforeEdit = past && !isLive(past.trace) ? { text, past } : null;
-      if (identity(text) !== shown) announced = null;
+      if (!sameRun(text, shown)) announced = null;
       if (past || !store.get().whatif.other) change({ other: null, past: null, result: null });
     },
     dismiss: () => change({ ...NO_COMPARISON, ghosts: store.get().whatif.ghosts }),

@@ -5,6 +5,7 @@ import { loadRun } from "./load-run.js";
 import { createRunList, NO_BRANCHES } from "./compare-menu.js";
 import { createWhatChangedPanel } from "./what-changed-panel.js";
 import { readOther } from "../player/opening-position.js";
+import { joinUntil } from "../text/live-text.js";
 
 /**
  * @typedef {object} Parts
@@ -27,7 +28,7 @@ export function presetToCompare(presets, text) {
 /** @param {Parts} parts @param {() => import("../connection/stage-socket.js").Wire} connect
  * @param {string} fragment */
 export function createBranches({ store, memory, toast, session, showGhosts }, connect, fragment) {
-  const { scenario } = store.get();
+  const scenario = joinUntil(store.get());
   const sibling = (/** @type {string} */ text) => presetToCompare(store.get().description.presets, text);
   const comparing = createComparison({
     store, memory, showGhosts, sibling,

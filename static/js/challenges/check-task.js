@@ -1,7 +1,7 @@
 // Decides whether a run solves a task of a lesson, as `solves` in protocols/lessons/tasks.py does.
 import { challengeResult } from "./check-solution.js";
 import { isRequest } from "./link.js";
-import { liveUntil } from "../text/live-text.js";
+import { splitUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 
 /** @param {string} text */
@@ -23,8 +23,8 @@ export function taskResult({ start: { scenario: start }, goal, allowed, paramete
   if (text.split("?")[0] !== start.split("?")[0]) return { solved: false, wrong: [] };
   const [before, now] = [queryOf(start), queryOf(text)];
   // The page makes a live run longer while it plays, which is no change by the reader.
-  const isLonger = liveUntil(start) > 0 && liveUntil(text) > liveUntil(start);
-  if (isLonger && !("until" in parameters)) now.set("until", String(liveUntil(start)));
+  const { until } = splitUntil(start);
+  if (until > 0 && splitUntil(text).until > until && !("until" in parameters)) now.set("until", String(until));
   const added = extraInterventions(text, start).map(withoutTick);
   if (!goal) {
     const hasValues = Object.entries(parameters).every(([key, value]) => (now.get(key) ?? "") === value);

@@ -3,6 +3,7 @@
 import { MOST_FAULTS, withoutFaults, writeChallenge } from "./link.js";
 import { taskText } from "./task-and-result-texts.js";
 import { faultsWord } from "../text/format.js";
+import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, fill, set } from "../ui/dom.js";
 import { copyText } from "../ui/clipboard.js";
 
@@ -16,6 +17,7 @@ const NOTHING = "This run breaks no property. Break one first: the challenge the
 /** @param {Stage} stage */
 export function openCreateDialog({ store, origin, toast }) {
   const { header, report } = store.get().trace;
+  const start = withoutFaults(joinUntil(store.get()));
   const goals = (report?.properties ?? []).filter(({ status }) => status === "violated" || status === "witnessed");
   if (!header || !report || goals.length === 0) return toast(NOTHING);
   const { used, at_will: free } = report.budget;
@@ -38,7 +40,7 @@ export function openCreateDialog({ store, origin, toast }) {
     const values = new FormData(/** @type {HTMLFormElement} */ (form));
     const allowed = Object.fromEntries(kinds.map((kind) => [kind, Number(values.get(kind))]));
     const aim = writeChallenge({ goal: String(values.get("goal")), allowed, locked: values.has("locked") });
-    return origin + `/${withoutFaults(header?.text ?? "")}#${aim}`;
+    return origin + `/${start}#${aim}`;
   }
 
   const write = () => set(link, { value: written() });

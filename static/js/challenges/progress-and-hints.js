@@ -8,7 +8,7 @@ import { createChallengePanel } from "./panel.js";
 import { isSolved, markCurrent, markSolved, rememberSolved } from "./remember-solved.js";
 import { createLabSocket } from "../connection/lab-socket.js";
 import { SEARCHED } from "../text/format.js";
-import { sameRun } from "../text/live-text.js";
+import { joinUntil, sameRun } from "../text/live-text.js";
 import { comparableStart } from "../text/run-names.js";
 import { byId, set } from "../ui/dom.js";
 
@@ -53,7 +53,9 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
   });
 
   /** @param {import("../store.js").State} state */
-  function read({ aim, scenario }) {
+  function read(state) {
+    const { aim } = state;
+    const scenario = joinUntil(state);
     if (held?.aim === aim) return draw();
     if (!aim && held && away()) return undefined;
     lab.stop();

@@ -10,6 +10,7 @@ import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 import { emptyTrace } from "../run/trace.js";
 import { createStateViews } from "../state-view/state-views.js";
+import { joinUntil, runOf } from "../text/live-text.js";
 import { byId, set, setText } from "../ui/dom.js";
 
 /** @typedef {import("./link.js").Side} Side */
@@ -144,7 +145,7 @@ export function createPane(side, scenario, hands) {
     scroller: /** @type {HTMLElement} */ (picture.querySelector(".dg-scroll")),
     get: () => pane,
     /** Whether all of the run that is wanted is here. */
-    ready: () => pane.trace.done && pane.trace.header?.text === pane.scenario,
+    ready: () => pane.trace.done && joinUntil(runOf(pane.trace)) === pane.scenario,
   };
 }
 

@@ -2,6 +2,7 @@
 // is a scenario like any other. The server searches in another process, so the stage keeps working.
 import { createLabSocket } from "../connection/lab-socket.js";
 import { createAttackForm, faultChoices, progressText, readForm, shrunkText } from "./counterexample-form.js";
+import { joinUntil } from "../text/live-text.js";
 import { button, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("../connection/lab-socket.js").Attack} Attack */
@@ -124,7 +125,7 @@ export function createAttack(stage) {
     created.form.addEventListener("submit", (event) => {
       event.preventDefault();
       cards = [];
-      asked = { scenario: store.get().scenario, ...readForm(parts) };
+      asked = { scenario: joinUntil(store.get()), ...readForm(parts) };
       draw();
       again({});
     });
@@ -133,7 +134,7 @@ export function createAttack(stage) {
       keep(best, false);
       rest(cards.length ? "Stopped. What was found stays." : "Stopped.");
     });
-    created.shrink.addEventListener("click", () => begin({ shrink: { scenario: store.get().scenario } }));
+    created.shrink.addEventListener("click", () => begin({ shrink: { scenario: joinUntil(store.get()) } }));
     return created;
   }
 

@@ -1,6 +1,7 @@
 // The tab for statistics: many runs of this scenario while one parameter changes, beside what
 // theory says. The server simulates them in another process, so the stage keeps working.
 import { createLabSocket } from "../connection/lab-socket.js";
+import { joinUntil } from "../text/live-text.js";
 import { forSpreadsheet } from "../text/spreadsheet.js";
 import { COLUMNS, csvOf, keysOf, rowsOf, subjects, walks } from "./statistics-choices-and-rows.js";
 import { button, byId, el, fill, inputById, set, setText, show } from "../ui/dom.js";
@@ -49,7 +50,7 @@ export function createMeasure({ store, connect }) {
     fill(parts.key);
     draw();
     lab.start({ measure: {
-      scenario: store.get().scenario, seeds: Number(parts.seeds.value) || 1,
+      scenario: joinUntil(store.get()), seeds: Number(parts.seeds.value) || 1,
       sweep: `${parts.walk.value}=${parts.values.value.trim()}`,
       ...(subject().number === null ? {} : { formula: subject().number }),
     } });

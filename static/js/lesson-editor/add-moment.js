@@ -3,6 +3,7 @@ import { withMoment } from "../lesson/markdown.js";
 import { narratedEvent } from "../panels/narration.js";
 import { isAtEnd } from "../player/session.js";
 import { addressOf } from "../player/undo-history.js";
+import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, icon } from "../ui/dom.js";
 import { openModal } from "../ui/modal.js";
 import { loadSheet } from "../ui/style-sheet.js";
@@ -11,12 +12,12 @@ import { createLessonEditor } from "./editor.js";
 
 /** @param {import("../store.js").State} state @param {string} origin */
 export async function addMoment(state, origin) {
-  const { scenario, count, trace, whatif, description, aim } = state;
+  const { count, trace, whatif, description, aim } = state;
   const result = isAtEnd(state) && trace.report?.result?.text;
   const markdown = withMoment(savedDraft(), {
     title: `${description.title}, tick ${trace.events[count - 1]?.at ?? 0}`,
     sentence: result || narratedEvent(trace.events, count)?.text || "The run starts.",
-    link: origin + addressOf(scenario, count, "", whatif.other, aim),
+    link: origin + addressOf(joinUntil(state), count, "", whatif.other, aim),
   });
   saveDraft(markdown);
   await loadSheet(byId("add-moment").dataset.sheet ?? "");

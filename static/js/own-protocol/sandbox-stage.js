@@ -1,7 +1,7 @@
 // A stage whose protocol runs in this browser. Its page extends templates/sandbox-stage.html.
 import { openConnection } from "../connection/transport.js";
 import { readOther } from "../player/opening-position.js";
-import { sameRun } from "../text/live-text.js";
+import { joinUntil, sameRun } from "../text/live-text.js";
 import { RUN_SECONDS } from "../sandbox/limits.js";
 import { createSandbox } from "../sandbox/sandbox.js";
 import { createStage } from "../stage/create-stage.js";
@@ -69,7 +69,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
   /** The sandbox has already reported the error. @param {{scenario: string}} fault */
   function keepLastGoodRun(fault) {
     if (lastGood && !store.get().trace.done) {
-      stage.session.follow(lastGood.trace, { header: lastGood.trace.header ?? undefined, keep: 0 });
+      stage.session.follow(lastGood.trace, { keep: 0 });
       stage.session.own();
     }
     postponed = { wanted: fault.scenario, shown: store.get().scenario };
@@ -85,7 +85,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
     }
     const description = /** @type {import("../store.js").Description} */ (result.description);
     const state = store.get();
-    const current = sameRun(state.scenario, postponed.shown) ? postponed.wanted : state.scenario;
+    const current = sameRun(state.scenario, postponed.shown) ? postponed.wanted : joinUntil(state);
     // A link names its run exactly, even if the library has that run as a preset.
     const wanted = text ?? scenarioAfterEdit(current, loaded ? state.description : null, description);
     const { scenario: possible, problems } = await nearest(wanted);

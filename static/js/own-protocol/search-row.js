@@ -1,6 +1,7 @@
 // The row that searches the edited code for a counterexample, with the faults that it should tolerate.
 import { createLabSocket } from "../connection/lab-socket.js";
 import { bestCount } from "../player/opening-position.js";
+import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, fill, set } from "../ui/dom.js";
 
 /** For all safety properties together, and then for each liveness property. */
@@ -43,7 +44,7 @@ export function createSearchRow({ store, connect, open, seek, openTab }, loadEdi
 
   /** @param {string} property empty for all safety properties @param {number} limit in seconds */
   function search(property, limit) {
-    lab.start({ find: { scenario: store.get().scenario, property, seconds: limit } });
+    lab.start({ find: { scenario: joinUntil(store.get()), property, seconds: limit } });
   }
 
   async function start() {

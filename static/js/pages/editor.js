@@ -13,6 +13,7 @@ import { addNote, noteForeignCode } from "../own-protocol/source-notes.js";
 import { createStatusRow } from "../own-protocol/status-row.js";
 import { addressOf } from "../player/undo-history.js";
 import { rerun } from "../stage/rerun.js";
+import { joinUntil } from "../text/live-text.js";
 import { copyText } from "../ui/clipboard.js";
 import { byId, el, inputById, set, setText, show } from "../ui/dom.js";
 import { saveAs } from "../ui/save-file.js";
@@ -112,7 +113,7 @@ function startEditor({ source, originals, isForeign }) {
     const copied = copyText(link); // before any `await`, for Safari
     const { openShareDialog } = await import("../share/dialog.js");
     const files = sandboxFiles(sandbox, link, async () => {
-      if (await loadEdits()) return stage.store.get().scenario;
+      if (await loadEdits()) return joinUntil(stage.store.get());
       throw new Error("The code has an error, so there is no picture. You can still share the link.");
     });
     await openShareDialog(stage.store.get(), link, copied, files);
@@ -124,7 +125,7 @@ function startEditor({ source, originals, isForeign }) {
   if (saved.draftAddress) addNote(el("a", { href: saved.draftAddress }, "Open your earlier edits"), ". A new edit here replaces them.");
   createSearchRow(stage, loadEdits);
   stage.store.watch(["whatif"], (state) => works && status.noErrors(state));
-  stage.store.watch(["scenario"], (state) => set(byId("editor-close"), { href: inLibrary ? `/${originalScenario(state)}` : "/" }));
+  stage.store.watch(["scenario", "until"], (state) => set(byId("editor-close"), { href: inLibrary ? `/${joinUntil({ ...state, scenario: originalScenario(state) })}` : "/" }));
   byId("share").addEventListener("click", share);
   byId("compare-original").addEventListener("click", () => compareWithOriginal(stage, sandbox));
   byId("download").addEventListener("click", () => download(editor.source(), originals).catch(() =>
@@ -156,7 +157,7 @@ async function compareWithOriginal(stage, sandbox) {
     const state = stage.store.get();
     // Only runs with an end are compared.
     const { scenario } = state.trace.header?.live
-      ? await sandbox.call("nearest", { scenario: state.scenario.replace("&live=1", "") }) : state;
+      ? await sandbox.call("nearest", { scenario: joinUntil(state).replace("&live=1", "") }) : state;
     const past = await loadRun(location.origin, originalScenario({ ...state, scenario }));
     rerun(stage, stage.store.get().description, scenario, past);
     stage.openTab("tab-why");

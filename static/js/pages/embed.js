@@ -13,7 +13,7 @@ import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createRequestButton } from "../panels/request-button.js";
 import { listenToKeys, playbackShortcuts } from "../panels/shortcuts.js";
 import { createFoldOption } from "../panels/view-options.js";
-import { goesOn, isLive, withoutUntil } from "../player/live.js";
+import { goesOn, isLive } from "../player/live.js";
 import { readFragment } from "../player/opening-position.js";
 import { createPlayback } from "../player/playback.js";
 import { createRunCache } from "../player/run-cache.js";
@@ -21,6 +21,7 @@ import { createSession, viewOf } from "../player/session.js";
 import { addressOf, createHistory, memoryHistory } from "../player/undo-history.js";
 import { createStore } from "../store.js";
 import { fragmentOf } from "../text/link-text.js";
+import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, set, show } from "../ui/dom.js";
 import { pageHidden } from "../ui/page-visibility.js";
 import { createToasts } from "../ui/toast.js";
@@ -130,9 +131,9 @@ store.watch(["playing"], ({ playing }) => {
 store.watch(["trace"], ({ trace }) => store.set({ spoilers: !isLive(trace) }));
 status.follow(store);
 store.watch(["selection", "spoilers"], ({ selection, spoilers }) => diagram.update({ selection, spoilers }));
-store.watch(["scenario"], ({ scenario }) => byId("reset").toggleAttribute("disabled", withoutUntil(scenario) === withoutUntil(original)));
-store.watch(["scenario", "trace", "count"], ({ scenario, trace, count }) => {
-  if (trace.header) set(byId("open-stage"), { href: addressOf(scenario, count, trace.done ? trace.digest : "") });
+store.watch(["scenario"], ({ scenario }) => byId("reset").toggleAttribute("disabled", sameRun(scenario, original)));
+store.watch(["scenario", "trace", "count"], ({ scenario, until, trace, count }) => {
+  if (trace.header) set(byId("open-stage"), { href: addressOf(joinUntil({ scenario, until }), count, trace.done ? trace.digest : "") });
 });
 byId("reset").addEventListener("click", reset);
 // The browser does not load a frame again when only the fragment of its `src` changes.

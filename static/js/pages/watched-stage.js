@@ -8,6 +8,7 @@ import { drawWarnings, withCode } from "../own-protocol/warning-list.js";
 import { createStage } from "../stage/create-stage.js";
 import { rerun } from "../stage/rerun.js";
 import { addServerFeatures } from "../stage/server-features.js";
+import { joinUntil } from "../text/live-text.js";
 import { byId, el, fill, show } from "../ui/dom.js";
 import { followFile, renderedState } from "../watched-file/file-state.js";
 
@@ -56,9 +57,9 @@ void followFile(ASK_EVERY_MS, async ({ mistake, warnings }) => {
 
 /** @returns {Promise<string>} the mistake that prevents it, if any */
 async function runAgain() {
-  const shown = stage.store.get().scenario;
+  const shown = joinUntil(stage.store.get());
   const { mistake, description, scenario, problems } = await ask("trial", failed || shown);
-  if (shown !== stage.store.get().scenario) return runAgain(); // the user has changed it meanwhile
+  if (shown !== joinUntil(stage.store.get())) return runAgain(); // the user has changed it meanwhile
   if (mistake) return mistake;
   rerun(stage, description, scenario);
   if (problems.length > 0) stage.toast("Parts of the scenario no longer fit and were left out.", { hint: problems[0] });

@@ -1,6 +1,6 @@
 // The notice that names the faults and requests which other parameters have left out or left without
 // effect. Without it, such a run would look repaired. Python decides both: see the run's header and report.
-import { goesOn, withoutUntil } from "../player/live.js";
+import { goesOn, sameSettings } from "../player/live.js";
 import { interventionsOf } from "../text/run-names.js";
 import { button, byId, el, fill, icon, show } from "../ui/dom.js";
 
@@ -70,9 +70,9 @@ export function createLostChangesNotice(store) {
 
   /** @param {import("../store.js").State} state */
   function draw({ trace }) {
-    const run = withoutUntil(trace.header?.text ?? "");
-    if (awaited && run === withoutUntil(awaited.text)) [shown, awaited] = [awaited, null];
-    if (shown && run !== withoutUntil(shown.text)) shown = null;
+    const run = trace.header?.text ?? "";
+    if (awaited && sameSettings(run, awaited.text)) [shown, awaited] = [{ ...awaited, text: run }, null];
+    if (shown && run !== shown.text) shown = null;
     // The next report tells what has an effect; until then the notice stays as it is.
     if (shown && !trace.report) return;
     const text = shown ? lostChangesText(shown, trace) : "";

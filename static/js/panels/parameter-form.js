@@ -1,5 +1,5 @@
 // The parameter form in the drawer.
-import { withoutUntil } from "../player/live.js";
+import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, el, set } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").Store} Store */
@@ -18,7 +18,7 @@ export function createParameterForm(store, change) {
  * @param {Store} store @param {Open} open */
 function answered(store, open) {
   const text = byId("parameters").dataset.scenario ?? "";
-  if (text && text !== store.get().scenario) open(text);
+  if (text && text !== joinUntil(store.get())) open(text);
 }
 
 /** Only this form needs htmx, and the form is disabled until htmx has loaded. */
@@ -34,9 +34,8 @@ function loadHtmxWithDrawer() {
 export function drawForm({ trace }) {
   const form = /** @type {HTMLFormElement} */ (byId("parameters"));
   const { header } = trace;
-  if (!header || form.dataset.scenario === header.text) return;
   // A live run that only grows must not overwrite what the user is typing.
-  if (header.live && withoutUntil(form.dataset.scenario ?? "") === withoutUntil(header.text)) return;
+  if (!header || sameRun(form.dataset.scenario, header.text)) return;
   form.dataset.scenario = header.text;
   const missing = new Set(header.do.map((/** @type {{text: string}} */ one) => one.text));
   for (const old of form.querySelectorAll('input[name="do"]')) {

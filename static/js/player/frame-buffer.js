@@ -14,7 +14,7 @@ import { applyTrace } from "../run/trace.js";
 /**
  * @typedef {object} Hands
  * @property {() => void} gap frames are missing
- * @property {(old: Trace) => void} began a frame of another run
+ * @property {(next: Trace) => void} began a frame of another run; the intake still has the old one
  * @property {() => void} draw
  */
 
@@ -31,14 +31,14 @@ export function takeFrame(intake, frame, { gap, began, draw }) {
 
 /** Whether a connection that is new brings nothing but what is here: then nothing is drawn again.
  * @param {Trace} old @param {Trace} next */
-const known = (old, next) => old.header?.text === next.header?.text
+const known = (old, next) => old.header?.text === next.header?.text && old.header?.until === next.header?.until
   && old.done === next.done && old.digest === next.digest;
 
 /** What has come of a run, by frames or all at once.
  * @param {Intake} intake @param {Trace} trace @param {Hands["began"] | null} began where it is the
  *   beginning of another list @param {() => void} draw */
 export function takeTrace(intake, trace, began, draw) {
-  began?.(intake.trace);
+  began?.(trace);
   intake.trace = trace;
   if (began || trace.done) return drawNow(intake, draw);
   intake.soon ??= setTimeout(() => drawNow(intake, draw), SHARE * intake.cost);

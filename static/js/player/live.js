@@ -1,7 +1,7 @@
 // Live runs (`live=1`): they do not end when they have settled, and the page raises their `until` as
 // it plays. A shorter live run is a prefix of the longer one.
 import { withChanges } from "./undo-history.js";
-import { comparableStart, interventionsOf } from "../text/run-names.js";
+import { interventionsOf } from "../text/run-names.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
 
@@ -18,17 +18,11 @@ export const goesOn = (trace) => isLive(trace) && trace.report?.end?.reason === 
 export const limitOf = (trace) => /^limit:(.+)$/.exec(trace.report?.end?.reason ?? "")?.[1];
 
 /** @param {string} text */
-export const withoutUntil = (text) => text.replace(/&until=\d+/, "");
-
-/** @param {string} text @param {number} tick */
-export const withUntil = (text, tick) => withoutUntil(text).replace(/(?=&do=)|$/, `&until=${tick}`);
-
-/** @param {string} text @returns {number} 0 if the text does not say */
-export const untilOf = (text) => Number(/&until=(\d+)/.exec(text)?.[1] ?? 0);
+const settingsOf = (text) => text.split(/[?&]/).filter((part) => part && !/^(do|until)=/.test(part));
 
 /** Whether two runs differ only in their interventions and their length.
  * @param {string} one @param {string} other */
-export const sameSettings = (one, other) => comparableStart(withoutUntil(one)) === comparableStart(withoutUntil(other));
+export const sameSettings = (one, other) => settingsOf(one).join("&") === settingsOf(other).join("&");
 
 /** The options of `playback.setTimes` for a run. @param {Trace} trace */
 export const playbackOptions = (trace) => ({
@@ -48,9 +42,9 @@ export function untilNeeded(trace, count, speed) {
 }
 
 /** A live run from its start: with its parameters, and without the user's changes.
- * @param {string} text @param {string} freePlay the protocol's, whose requests start the normal case */
+ * @param {string} text without `until` @param {string} freePlay the protocol's, whose requests start the normal case */
 export function restarted(text, freePlay) {
   if (sameSettings(text, freePlay)) return freePlay;
   const changes = interventionsOf(text).filter((one) => !interventionsOf(freePlay).includes(one));
-  return withoutUntil(withChanges(text, changes, null));
+  return withChanges(text, changes, null);
 }

@@ -3,9 +3,7 @@
 import { nextTick } from "../interventions/intervention.js";
 import { hasEffectArrived, tickOf } from "./after-change.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
-import {
-  AHEAD_TICKS, goesOn, isLive, playbackOptions, sameSettings, untilNeeded, untilOf, withoutUntil, withUntil,
-} from "./live.js";
+import { AHEAD_TICKS, goesOn, isLive, playbackOptions, sameSettings, untilNeeded } from "./live.js";
 import { scenariosBetween, takeArrived, withSent } from "./sent-changes.js";
 import { withChanges } from "./undo-history.js";
 import {
@@ -15,6 +13,7 @@ import {
 import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 import { fractionAtTick, tickNow } from "../run/ticks.js";
+import { joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
@@ -55,7 +54,7 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {number} extendsAfter the time in milliseconds before which no extension is asked for
  * @property {() => void} draw
  */
-/** @typedef {Pick<FrameTrace, "header" | "keep">} Beginning of another list of events */
+/** @typedef {Pick<FrameTrace, "keep">} Beginning of another list of events */
 /** @typedef {Stand & import("./frame-buffer.js").Intake} Session the store's trace may lag behind */
 
 /** @param {Parts} parts @param {string} fragment */
@@ -94,7 +93,7 @@ export function createSession(parts, fragment) {
     understood: (/** @type {{id: string, revision: number}} */ ack) => acknowledged(session, ack),
     /** @param {Refusal} [refusal] @param {{id: string}} [command] */
     refused: (refusal, command) => refused(session, refusal, command),
-    opening: () => opening(session, withSent(parts.store.get().scenario, session.sent.filter((one) => "revision" in one))),
+    opening: () => opening(session, withSent(joinUntil(parts.store.get()), session.sent.filter((one) => "revision" in one))),
     connected: () => connected(session),
   };
 }
@@ -117,8 +116,8 @@ function takeFrames(session, frame) {
   const changes = frame.header ? takeArrived(session.sent, frame.revision) : [];
   if (frame.done) session.extendsAfter = 0;
   takeFrame(session, frame, {
-    gap: () => request(session, withSent(session.parts.store.get().scenario, [...changes, ...session.sent])),
-    began: (old) => startRun(session, old, frame, changes),
+    gap: () => request(session, withSent(joinUntil(session.parts.store.get()), [...changes, ...session.sent])),
+    began: (next) => startRun(session, next, frame, changes),
     draw: () => showEverywhere(session, session.trace),
   });
   // “Start again” may bring the run that is here already, which `takeFrame` does not draw.
@@ -130,7 +129,7 @@ function takeFrames(session, frame) {
 function showRoomsRun(session, trace, beginning) {
   Object.assign(session, { follows: true, ignoresUntil: "", sent: [] });
   session.wanted ??= session.parts.store.get().count;
-  const begin = beginning && ((/** @type {Trace} */ old) => startRun(session, old, beginning));
+  const begin = beginning && (() => startRun(session, trace, beginning));
   takeTrace(session, trace, begin, () => showEverywhere(session, session.trace));
 }
 
@@ -169,13 +168,10 @@ function showEverywhere(session, trace) {
   writeAddressSoon(session);
 }
 
-/** A live run's link follows its `until`. Without a position, the run plays from its start.
+/** A live run grows without a new revision. Without a position, it plays from its start.
  * @param {Session} session @param {Trace} trace */
 function prepareLive(session, trace) {
-  const { store, history } = session.parts;
-  const text = trace.header?.text ?? "";
-  if (withoutUntil(text) === withoutUntil(history.current())) history.settle(text);
-  store.set({ scenario: text });
+  session.parts.store.set(runOf(trace));
   if (session.wanted !== "best" || session.follows || isReplaced(session)) return;
   Object.assign(session, { wanted: 0, untouched: false, plays: true });
 }
@@ -187,20 +183,19 @@ const isReplaced = ({ sent }) => sent.some(({ added, removed }) => added.length 
 const isAction = (changes) => changes.some(({ added, removed }) => added.length + removed.length > 0);
 
 /** A new revision: where to stand in it, and the address it has.
- * @param {Session} session @param {Trace} old @param {Beginning} frame @param {SentChange[]} [changes] */
-function startRun(session, old, { header, keep }, changes = []) {
-  const { store, history } = session.parts;
-  const text = header?.text ?? store.get().scenario;
+ * @param {Session} session @param {Trace} next @param {Beginning} frame @param {SentChange[]} [changes] */
+function startRun(session, next, { keep }, changes = []) {
+  const { trace: old, parts: { store, history } } = session;
+  const text = joinUntil(runOf(next));
   session.wanted ??= positionAfterAction(session, old, changes) ?? positionInOtherRun(session, old, keep);
-  const same = header?.live ? withoutUntil(text) === withoutUntil(history.current()) : text === history.current();
-  if (old.header && !same) {
+  if (old.header && !sameRun(text, history.current())) {
     if (!isLive(old) || !isAction(changes)) writeAddress(session);
     // Free play has so many changes that they would push earlier pages out of the browser's history.
-    const entry = { sameEntry: isLive(old) && header?.live, aim: store.get().aim };
+    const entry = { sameEntry: isLive(old) && isLive(next), aim: store.get().aim };
     const count = session.untouched ? null : store.get().count;
     for (const one of [...scenariosBetween(text, changes), text]) history.push(one, count, entry);
   } else history.settle(text);
-  store.set({ scenario: text, canUndo: history.canUndo(), canRedo: history.canRedo(), full: false });
+  store.set({ ...runOf(next), canUndo: history.canUndo(), canRedo: history.canRedo(), full: false });
 }
 
 /** Null if there was no action, or if its result is to be shown: in a task, and when the past of a
@@ -320,11 +315,11 @@ function act(session, { add, remove, also = [] }) {
   const added = add === null ? also : [add, ...also];
   const until = untilForAction(session, Math.max(...added.map(tickOf)));
   const change = { added, removed: remove, tick: store.get().tick };
-  if (until === null && added.length + remove.length === 1) {
+  if (until === 0 && added.length + remove.length === 1) {
     session.sent.push({ ...change, id: added.length ? socket.add(added[0]) : socket.remove(remove[0]) });
   } else {
-    const changed = withChanges(withSent(store.get().scenario, session.sent), remove, added);
-    const text = until === null ? changed : withUntil(changed, until);
+    const changed = withChanges(withSent(joinUntil(store.get()), session.sent), remove, added);
+    const text = joinUntil({ scenario: changed, until });
     session.sent.push({ ...change, text, id: socket.open(opening(session, text)) });
   }
 }
@@ -332,14 +327,14 @@ function act(session, { add, remove, also = [] }) {
 /** An action at the end of a run that is not live gets so many ticks, if it has less than half of them. */
 const AFTER_ACTION_TICKS = 100;
 
-/** The `until` that an action needs; null if the run is long enough.
+/** The `until` that an action needs; 0 if the run is long enough.
  * @param {Session} session @param {number} tick of the action; negative if it has none */
 function untilForAction({ trace, parts: { store, hasTask } }, tick) {
   const left = (trace.header?.until ?? Infinity) - tick;
-  if (tick < 0) return null;
-  if (isLive(trace)) return left < 1 ? tick + 2 * AHEAD_TICKS : null;
+  if (tick < 0) return 0;
+  if (isLive(trace)) return left < 1 ? tick + 2 * AHEAD_TICKS : 0;
   const atEnd = isAtEnd(store.get()) && tick >= store.get().tick;
-  return !hasTask?.() && left < (atEnd ? AFTER_ACTION_TICKS / 2 : 1) ? tick + AFTER_ACTION_TICKS : null;
+  return !hasTask?.() && left < (atEnd ? AFTER_ACTION_TICKS / 2 : 1) ? tick + AFTER_ACTION_TICKS : 0;
 }
 
 /** Asks for a run in place of all that was asked for. @param {Session} session @param {string} text */
@@ -395,16 +390,18 @@ function back(session, state, hash) {
   const aim = readAim(hash);
   store.set({ canUndo: history.canUndo(), canRedo: history.canRedo() });
   if (aim || text !== null) store.set({ aim }); // else a link within the page was followed
-  if (text === null || (text === store.get().scenario && !isReplaced(session))) {
-    if (wanted !== "best") seek(session, countToShow(wanted, store.get().trace.events));
+  const { trace, scenario, until } = store.get();
+  const target = splitUntil(text ?? "");
+  const isLonger = target.until > until;
+  if (text === null || (target.scenario === scenario && !isLonger && !isReplaced(session))) {
+    if (wanted !== "best") seek(session, countToShow(wanted, trace.events));
     return;
   }
   // In a live run only the change is taken back, not the time. A longer run is from before “Start again”.
-  const { trace, scenario } = store.get();
-  const keepsTime = isLive(trace) && sameSettings(text, scenario) && untilOf(text) <= untilOf(scenario);
+  const keepsTime = isLive(trace) && sameSettings(text, scenario) && !isLonger;
   Object.assign(session, keepsTime ? { wanted: null } : { wanted, untouched: wanted === "best" });
-  session.parts.returning?.(text);
-  showRun(session, keepsTime ? withUntil(text, untilOf(scenario)) : text, isLive(trace));
+  session.parts.returning?.(target.scenario);
+  showRun(session, keepsTime ? joinUntil({ ...target, until }) : text, isLive(trace));
 }
 
 const AGAIN_MS = 1_000;
@@ -423,7 +420,7 @@ function showRun(session, text, only = false) {
   const past = isLive(session.trace) ? undefined : memory.get(text);
   if (past) {
     session.trace = past.trace;
-    store.set({ scenario: text, canUndo: history.canUndo(), canRedo: history.canRedo() });
+    store.set({ ...runOf(past.trace), canUndo: history.canUndo(), canRedo: history.canRedo() });
     session.draw();
   }
   const id = request(session, text);
@@ -434,7 +431,7 @@ function showRun(session, text, only = false) {
  * @param {string} text */
 export function flip(session, text) {
   const { store, history, memory, playback } = session.parts;
-  const { trace, count } = store.get();
+  const { trace, count, until } = store.get();
   playback.pause();
   const stand = { events: trace.events, count };
   const past = memory.get(text);
@@ -444,7 +441,7 @@ export function flip(session, text) {
     writeAddress(session);
     history.push(text, count);
   }
-  showRun(session, isLive(trace) ? withUntil(text, untilOf(store.get().scenario)) : text);
+  showRun(session, joinUntil({ scenario: text, until }));
 }
 
 /** The server has understood a command. @param {Session} session
@@ -489,7 +486,8 @@ function writeAddress(session) {
   const { history, store } = session.parts;
   const { trace, count, whatif, aim } = store.get();
   clearTimeout(session.timer);
-  if (trace.header?.text !== history.current()) return;
+  if (!trace.header || !sameRun(trace.header.text, history.current())) return;
+  history.settle(joinUntil(runOf(trace)));
   const written = history.write(session.untouched ? null : count, trace.done ? trace.digest : "", whatif.other, aim);
   if (!written) writeAddressSoon(session);
 }

@@ -94,7 +94,8 @@ export function createHistory(browser, text, stepped, address = addressOf) {
     last = index;
   }
 
-  /** The canonical spelling of what was pushed. @param {string} text */
+  /** The canonical spelling of what was pushed, or a live run's text with its latest `until`.
+   * @param {string} text */
   function settle(text) {
     if (text !== shown().text) here.steps[here.at] = { ...shown(), text, digest: "" };
   }

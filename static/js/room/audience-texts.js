@@ -6,6 +6,7 @@
  * @typedef {{text: string, count: number, words: string}} Offered
  */
 
+import { sameRun, splitUntil } from "../text/live-text.js";
 import { differences } from "../text/run-names.js";
 
 /** @type {RoomCrowd} */
@@ -15,7 +16,7 @@ export const NOBODY = { here: 0, exploring: 0, branches: [], seats: [], lost: 0 
  * @param {RoomCrowd} crowd @param {string} shown what the host shows
  * @param {Set<string>} known what the host has shown @returns {Offered[]} */
 export const exploredRuns = ({ branches }, shown, known) => branches
-  .filter(({ scenario }) => scenario !== shown && !known.has(scenario))
+  .filter(({ scenario }) => !sameRun(scenario, shown) && !known.has(splitUntil(scenario).scenario))
   .map(({ scenario, count }) => ({ text: scenario, count, words: wordsFor(scenario, shown) }));
 
 /** @param {string} text @param {string} shown */

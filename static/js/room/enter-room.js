@@ -20,10 +20,10 @@ import { isPlayed } from "./state.js";
 import { createRunSwitch } from "./switch-run.js";
 import { createStudent } from "./viewer.js";
 import { createTokens, readSecrets } from "./tokens.js";
-import { continues, liveUntil } from "../text/live-text.js";
+import { continues, joinUntil, splitUntil } from "../text/live-text.js";
 import { byId, set } from "../ui/dom.js";
 
-/** @typedef {import("../wire.js").RoomState} RoomState */
+/** @typedef {import("./types.js").RoomState} RoomState */
 /** @typedef {import("../wire.js").RoomChange} RoomChange */
 /** @typedef {import("./socket.js").Me} Me */
 /** @typedef {import("./stage-in-room.js").InRoom} InRoom */
@@ -50,6 +50,9 @@ function yieldTo({ own, session }, played) {
   own.retry();
 }
 
+/** @param {import("../wire.js").RoomState} state @returns {RoomState} */
+const split = (state) => ({ ...state, ...splitUntil(state.scenario) });
+
 /** @param {string} code @param {string} mode @param {string} shown @returns {Place} */
 const outside = (code, mode, shown) => ({
   code, mode, shown, me: null, state: null, crowd: NOBODY, people: [], told: {}, game: null,
@@ -73,7 +76,8 @@ export function enterRoom(stage, inRoom) {
       const screen = mode === "screen";
       return { code, token: keys.token(), secret: screen ? screenSecret : secret, screen, run: run.claim() };
     },
-    onWelcome: welcomed, onState: changed, onRole: becomes,
+    onWelcome: (me, state) => welcomed(me, split(state)),
+    onState: (state, changes) => changed(split(state), changes), onRole: becomes,
     onTrace: (frame) => run.hear(frame), onFault: stage.broke,
     onCrowd: counted, onPeople: (people) => put({ people }),
     onTold: (told) => put({ told: { ...place.told, ...told } }), onGame: (game) => put({ game }),
@@ -142,15 +146,16 @@ export function enterRoom(stage, inRoom) {
   }
 
   function showAsFound() {
-    const { scenario, count, playing, speed } = stage.store.get();
-    leader?.known({ scenario, count, playing, speed });
-    socket.command({ show: { scenario, playhead: { count, playing, speed }, found: true } });
+    const shown = stage.store.get();
+    const { count, playing, speed } = shown;
+    leader?.known(shown);
+    socket.command({ show: { scenario: joinUntil(shown), playhead: { count, playing, speed }, found: true } });
   }
 
   /** Who leads opens it; to the others it comes. @param {RoomState} state */
-  function bring({ scenario, playhead: { count } }, onlyRest = false) {
-    if (onlyRest) return void stage.own.extend(liveUntil(scenario));
-    if (leads()) return stage.session.led(scenario, count);
+  function bring({ scenario, until, playhead: { count } }, onlyRest = false) {
+    if (onlyRest) return void stage.own.extend(until);
+    if (leads()) return stage.session.led(joinUntil({ scenario, until }), count);
     stage.session.expect(count);
     run.again(scenario);
   }
@@ -205,7 +210,7 @@ export function enterRoom(stage, inRoom) {
    * @param {RoomState} state */
   function keepUp(state) {
     const shown = stage.store.get();
-    if (!playsAlong(shown, state) || !continues(state.scenario, shown.scenario)) return;
+    if (!playsAlong(shown, state) || !continues(state, shown)) return;
     if (page.hidden) bring(state, true);
     else if (hasReached(shown.trace, state)) follower.follow(state);
     else follower.catchUp(state);

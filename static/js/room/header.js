@@ -113,7 +113,7 @@ function viewerHands({ exploring, state, shown, offered, mine: copy }, hands) {
     ];
   }
   const mine = sameRun(offered, shown);
-  const same = sameRun(shown, state?.scenario);
+  const same = shown === state?.scenario;
   const offer = same ? "So far it is the host’s own run: change something first"
     : "Offers your run to the host, who may put it on the projector";
   return [

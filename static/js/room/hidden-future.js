@@ -1,11 +1,10 @@
 // "Hide the future" in a room: the host's choice applies to all who follow, and an open question
 // always hides the future. Questions and games also hide the timeouts.
-import { liveUntil } from "../text/live-text.js";
 import { isOpen, isPlayed } from "./state.js";
 
 /** @param {Pick<import("./types.js").Place, "state" | "exploring" | "over" | "mode">} place */
 export function showsFuture({ state, exploring, over, mode }) {
-  const live = liveUntil(state?.scenario) > 0;
+  const live = Boolean(state?.until);
   if (over) return mode !== "screen" && !live;
   return state !== null && !isOpen(state) && ((exploring && !live) || state.future !== false);
 }

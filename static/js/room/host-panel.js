@@ -2,6 +2,7 @@
 import { crowdWords, exploredRuns, peoplePresent, peopleText } from "./audience-texts.js";
 import { countAtDifference } from "./class-positions.js";
 import { isPlayed } from "./state.js";
+import { sameRun } from "../text/live-text.js";
 import { confirmThen } from "../ui/confirm-dialog.js";
 import { button, byId, dialogById, el, fill, inputById, set, setText, show } from "../ui/dom.js";
 import { copyText } from "../ui/clipboard.js";
@@ -123,7 +124,7 @@ export function createHostPanel(parts) {
   }
 
   stage.store.watch(["trace"], async ({ trace }) => {
-    if (!projecting || !trace.done || trace.header?.text !== projecting.text) return;
+    if (!projecting || !trace.done || !sameRun(trace.header?.text, projecting.text)) return;
     const count = countAtDifference(trace.events, projecting.before);
     projecting = null;
     await Promise.resolve(); // the session first places its own playhead in the new run

@@ -1,10 +1,10 @@
 // Keeps the stages of a room together: the host's stage tells the room what it shows, and the others
 // show the same. Between two messages each stage plays by itself.
-import { continues, liveUntil, sameRun } from "../text/live-text.js";
+import { continues, joinUntil, runOf } from "../text/live-text.js";
 import { caughtUp } from "./state.js";
 import { tickAt } from "../player/playback.js";
 
-/** @typedef {import("../wire.js").RoomState} RoomState */
+/** @typedef {import("./types.js").RoomState} RoomState */
 /** @typedef {import("../store.js").State} State */
 
 /**
@@ -23,18 +23,22 @@ const DRIFT_MAX_TICKS = 1;
 /** An older playhead does not say where the class is now. */
 const RECENT_MS = 1_000;
 
+/** @param {import("../types.js").Trace} trace @param {RoomState} state */
+const isWhole = (trace, state) => trace.done && !continues(state, runOf(trace));
+
 /** Whether so much of the run is here as the room shows, and no more than it may show. Pure.
  * @param {import("../types.js").Trace} trace @param {RoomState} state */
-export function hasReached({ done, header, events: { length } }, { scenario, playhead: { count }, curtain }) {
-  if (curtain === null) return (done && !continues(scenario, header?.text)) || length > count;
+export function hasReached(trace, state) {
+  const { length } = trace.events;
+  const { playhead: { count }, curtain } = state;
+  if (curtain === null) return isWhole(trace, state) || length > count;
   return length <= curtain && length >= Math.min(count, curtain);
 }
 
 /** Whether the room and this stage both play the same live run. Pure.
  * @param {Told} stage @param {RoomState} state */
-export const playsAlong = (stage, { scenario, playhead }) =>
-  stage.playing && playhead.playing && stage.speed === playhead.speed
-  && liveUntil(scenario) > 0 && sameRun(scenario, stage.scenario);
+export const playsAlong = (stage, { scenario, until, playhead }) =>
+  stage.playing && playhead.playing && stage.speed === playhead.speed && until > 0 && scenario === stage.scenario;
 
 /** @param {Stage} stage @param {() => number} now the server's milliseconds
  * @param {(state: RoomState, onlyRest?: boolean) => void} bring the room's run is wanted on the stage;
@@ -43,7 +47,8 @@ export const playsAlong = (stage, { scenario, playhead }) =>
 export function createFollower({ store, session, playback, diagram, setSpeed }, now, bring, settled) {
   /** @type {RoomState | null} */
   let target = null;
-  let asked = "";
+  /** @type {RoomState | null} */
+  let asked = null;
   let needsWholeRun = false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
@@ -64,13 +69,13 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
   /** After exploring. The copy of a live run must give way to the room's, even if they are equal
    * so far. @param {RoomState} state */
   function rejoin(state) {
-    if (liveUntil(state.scenario)) bring(state);
+    if (state.until > 0) bring(state);
     follow(state);
   }
 
   function stop() {
     target = null;
-    asked = "";
+    asked = null;
     needsWholeRun = false;
     clearTimeout(timer);
   }
@@ -81,30 +86,29 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
     const { trace, scenario } = store.get();
     // The list of events grows in place. The playhead can reach new ones once they are drawn.
     if (trace.header?.live && playback.length < trace.events.length) return;
-    const here = sameRun(trace.header?.text, target.scenario) && sameRun(scenario, target.scenario);
-    const whole = trace.done && !continues(target.scenario, trace.header?.text);
-    const enough = needsWholeRun ? whole : hasReached(trace, target);
-    if (here && asked !== "" && !sameRun(asked, target.scenario)) return ask(target);
+    const here = trace.header?.text === target.scenario && scenario === target.scenario;
+    const enough = needsWholeRun ? isWhole(trace, target) : hasReached(trace, target);
+    if (here && asked && asked.scenario !== target.scenario) return ask(target);
     if (here && enough) arrive(target);
-    else if (asked !== target.scenario) ask(target, here && needsWholeRun);
+    else if (asked?.scenario !== target.scenario || asked.until !== target.until) ask(target, here && needsWholeRun);
   }
 
   /** @param {RoomState} state */
   function ask(state, onlyRest = false) {
-    asked = state.scenario;
+    asked = state;
     bring(state, onlyRest);
     clearTimeout(timer);
     timer = setTimeout(() => {
-      asked = "";
+      asked = null;
       settle();
     }, AGAIN_MS);
   }
 
   /** @param {RoomState} state */
-  function arrive({ playhead, scenario }) {
+  function arrive({ playhead, until }) {
     stop();
     setSpeed(playhead.speed);
-    if (liveUntil(scenario)) moveInLiveRun(playhead);
+    if (until > 0) moveInLiveRun(playhead);
     else move(playhead);
     settled();
   }
@@ -135,23 +139,24 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
 
 /** @typedef {ReturnType<typeof createFollower>} Follower */
 
-/** @typedef {{scenario: string, count: number, playing: boolean, speed: number}} Told */
+/** @typedef {Pick<State, "scenario" | "until" | "count" | "playing" | "speed">} Told */
 
 /** No more often: a drag along the axis is many places a second, and each is kept in the room. */
 const LEAST_MS = 140;
 
 /** @param {RoomState} state @returns {Told} */
-export const shownIn = ({ scenario, playhead: { count, playing, speed } }) =>
-  ({ scenario, count, playing, speed });
+export const shownIn = ({ scenario, until, playhead: { count, playing, speed } }) =>
+  ({ scenario, until, count, playing, speed });
 
 /** What the room must be told, after it was told something else. While it plays, everybody works
  * out by themselves how far it has come. Pure.
  * @param {Told} told @param {Told} now @returns {import("../connection/reconnecting-socket.js").What | null} */
-export function updateFor(told, { scenario, count, playing, speed }, fraction = 0) {
-  const playhead = { count, playing, speed, ...(fraction > 0 && liveUntil(scenario) > 0 && { fraction }) };
+export function updateFor(told, now, fraction = 0) {
+  const { scenario, until, count, playing, speed } = now;
+  const playhead = { count, playing, speed, ...(fraction > 0 && until > 0 && { fraction }) };
   const moved = (!playing && count !== told.count) || playing !== told.playing || speed !== told.speed;
-  if (!moved && continues(scenario, told.scenario)) return { show: { scenario, playhead, longer: true } };
-  if (scenario !== told.scenario) return { show: { scenario, playhead } };
+  if (!moved && continues(now, told)) return { show: { scenario: joinUntil(now), playhead, longer: true } };
+  if (scenario !== told.scenario || until !== told.until) return { show: { scenario: joinUntil(now), playhead } };
   return moved ? { playhead } : null;
 }
 
@@ -180,9 +185,8 @@ export function createLeader(store, say, may, fraction = () => 0) {
 
   function tell() {
     timer = undefined;
-    const { scenario, count, playing, speed, trace } = store.get();
-    if (liveUntil(scenario) && !trace.done) return; // the playhead may still move to an action's effect
-    const now = { scenario, count, playing, speed };
+    const now = store.get();
+    if (now.until > 0 && !now.trace.done) return; // the playhead may still move to an action's effect
     const news = told && may() && updateFor(told, now, fraction());
     if (!news) return;
     told = now;

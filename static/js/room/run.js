@@ -1,5 +1,5 @@
 // The room's run as it comes over the room's socket, even while this stage shows another run.
-import { sameRun } from "../text/live-text.js";
+import { joinUntil, runOf } from "../text/live-text.js";
 import { applyTrace, emptyTrace } from "../run/trace.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
@@ -23,14 +23,13 @@ export function createRoomRun(show) {
 
   /** All that is here of it, where it is this run. @param {string} text */
   function again(text) {
-    const { header } = trace;
-    if (header && sameRun(header.text, text)) show(trace, { header, keep: 0 });
+    if (trace.header?.text === text) show(trace, { keep: 0 });
   }
 
   /** What the server is told that we have. */
   function claim() {
     const { header, events, digest } = trace;
-    return header ? { scenario: header.text, have: events.length, digest } : undefined;
+    return header ? { scenario: joinUntil(runOf(trace)), have: events.length, digest } : undefined;
   }
 
   return { hear, again, claim };

@@ -3,14 +3,15 @@ import { countAtStart } from "./class-positions.js";
 import { hostedRoomAddress, keepRunForHostedRoom } from "./hosted-room.js";
 import { openRoom } from "./open-room.js";
 import { presetTick } from "../player/opening-position.js";
+import { joinUntil } from "../text/live-text.js";
 import { button, el } from "../ui/dom.js";
 import { openModal } from "../ui/modal.js";
 
 /** @param {import("../store.js").State} state @param {string} origin
  * @param {import("../ui/toast.js").Toast} toast */
-export async function startClass({ scenario, trace, count, description }, origin, toast) {
+export async function startClass({ scenario, until, trace, count, description }, origin, toast) {
   const start = trace.header?.live ? count : countAtStart(trace.events, count, presetTick(description, scenario));
-  await startClassAt({ scenario, count: start }, origin, toast);
+  await startClassAt({ scenario: joinUntil({ scenario, until }), count: start }, origin, toast);
 }
 
 /** @param {{scenario: string, count: number}} run @param {string} origin

@@ -1,6 +1,6 @@
 // Types that the scripts of a room share. There is no code here.
 
-/** @typedef {import("../wire.js").RoomState} RoomState */
+/** @typedef {import("../wire.js").RoomState & import("../text/live-text.js").SplitText} RoomState its text is split */
 /** @typedef {import("./socket.js").Me} Me */
 /**
  * @typedef {object} Place what is known of the room and of who is here
@@ -10,12 +10,12 @@
  * @property {RoomState | null} state
  * @property {import("../wire.js").RoomCrowd} crowd for hosts alone
  * @property {import("../wire.js").RoomPerson[]} people for hosts alone, once they were asked for
- * @property {Set<string>} known every run that the room has shown
+ * @property {Set<string>} known every run that the room has shown, as in its state
  * @property {import("../wire.js").RoomGame | null} game the class plays the run
  * @property {boolean} exploring
- * @property {string} mine the run that was explored last; empty where it was only the room's
- * @property {string} offered the run that was offered to the host
- * @property {string} shown the run on this stage
+ * @property {string} mine the joined text of the run that was explored last; empty where it was only the room's
+ * @property {string} offered the joined text of the run that was offered to the host
+ * @property {string} shown the `scenario` of this stage
  * @property {import("./socket.js").Told} told what was said about questions last
  * @property {string} over why it is over; empty while it is not
  * @property {boolean} stalled the live run should play, but nobody extends it

@@ -1,8 +1,9 @@
 // A viewer in a room: follows the host, or explores a copy of the run until the host calls
 // everybody back.
 import { isOpen, isPlayed } from "./state.js";
+import { joinUntil } from "../text/live-text.js";
 
-/** @typedef {import("../wire.js").RoomState} RoomState */
+/** @typedef {import("./types.js").RoomState} RoomState */
 /**
  * @typedef {object} Parts
  * @property {import("./types.js").Stage} stage
@@ -65,7 +66,7 @@ export function createStudent({ stage, place, put, socket, follower, reins }) {
   function back() {
     reins.held = held;
     stage.own.rest();
-    const mine = place.known.has(place.shown) ? place.mine : place.shown;
+    const mine = place.known.has(place.shown) ? place.mine : joinUntil(stage.store.get());
     put({ exploring: false, offered: "", mine });
     if (place.state) follower.rejoin(place.state);
   }
@@ -83,7 +84,7 @@ export function createStudent({ stage, place, put, socket, follower, reins }) {
   /** What is explored is one's own affair until it is offered: till then the host is told of a run
    * that everybody knows. */
   function stand() {
-    if (place.exploring) socket.command({ explore: place.offered || place.state?.scenario });
+    if (place.exploring && place.state) socket.command({ explore: place.offered || joinUntil(place.state) });
   }
 
   /** @param {RoomState} state @param {boolean} moved */
@@ -110,7 +111,7 @@ export function createStudent({ stage, place, put, socket, follower, reins }) {
       gathered = place.state?.gathered ?? 0;
       stand();
     },
-    offer: () => offer(place.shown),
+    offer: () => offer(joinUntil(stage.store.get())),
     withdraw: () => offer(""),
   };
 }

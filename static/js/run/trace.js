@@ -7,6 +7,8 @@
  * @typedef {import("../types.js").WireEvent} WireEvent
  */
 
+import { splitUntil } from "../text/live-text.js";
+
 /** @returns {Trace} */
 export function emptyTrace() {
   return {
@@ -63,10 +65,10 @@ export function applyTrace(trace, frame) {
   return { trace: next(trace, frame, events, former), gap: false };
 }
 
-/** A live run grows without a new header. @param {Trace["header"]} header @param {number} [until] */
-function extendedHeader(header, until) {
-  if (!header || until === undefined || until === header.until) return header;
-  return { ...header, until, text: header.text.replace(/&until=\d+/, `&until=${until}`) };
+/** A live run grows without a new header. @param {Trace["header"]} old @param {FrameTrace} frame */
+function nextHeader(old, { header, until }) {
+  if (header) return { ...header, text: splitUntil(header.text).scenario };
+  return old && until && until !== old.until ? { ...old, until } : old;
 }
 
 /** @param {Trace} trace @param {FrameTrace} frame @param {WireEvent[]} events
@@ -74,7 +76,7 @@ function extendedHeader(header, until) {
 function next(trace, frame, events, former) {
   return {
     revision: frame.revision,
-    header: frame.header ?? extendedHeader(trace.header, frame.until),
+    header: nextHeader(trace.header, frame),
     events,
     former: frame.done ? [] : former,
     digest: frame.digest,

@@ -12,6 +12,7 @@ import { addressOf, createHistory } from "../player/undo-history.js";
 import { createStageInRoom } from "../room/stage-in-room.js";
 import { createStore } from "../store.js";
 import { fragmentOf } from "../text/link-text.js";
+import { joinUntil } from "../text/live-text.js";
 import { byId } from "../ui/dom.js";
 import { pageHidden } from "../ui/page-visibility.js";
 import { createToasts } from "../ui/toast.js";
@@ -133,7 +134,8 @@ export function createStage(options = {}) {
 
   /** The canonical link to this run at this event. */
   function link() {
-    const { scenario: text, count, trace, whatif } = store.get();
+    const { count, trace, whatif } = store.get();
+    const text = joinUntil(store.get());
     return location.origin + (options.address ?? addressOf)(text, count, trace.done ? trace.digest : "", whatif.other);
   }
 }

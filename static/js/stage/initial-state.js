@@ -4,13 +4,14 @@ import { NO_COMPARISON } from "../branches/compare-with-original.js";
 import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 import { emptyTrace } from "../run/trace.js";
+import { splitUntil } from "../text/live-text.js";
 
 /** @param {import("../store.js").Description} description @param {string} scenario
  * @param {string} [aim] the challenge @returns {import("../store.js").State} */
 export function initialState(description, scenario, aim = "") {
   const trace = emptyTrace();
   return {
-    description, scenario, trace, story: readStory(trace), count: 0, now: stateAt(trace, 0),
+    description, ...splitUntil(scenario), trace, story: readStory(trace), count: 0, now: stateAt(trace, 0),
     playing: false, speed: 1, selection: null, spoilers: true, causality: false, clocks: "none", axis: "ticks",
     link: "connecting", fresh: true, hovered: null, tick: 0, full: false,
     canUndo: false, canRedo: false,

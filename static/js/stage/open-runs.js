@@ -1,6 +1,7 @@
 // The ways to put another run on the stage. They differ in what becomes of the original run.
 import { createLostChangesNotice } from "../panels/lost-changes.js";
-import { isLive, restarted, untilOf, withUntil } from "../player/live.js";
+import { restarted } from "../player/live.js";
+import { joinUntil, splitUntil } from "../text/live-text.js";
 
 /** @param {import("./parts.js").Parts} parts @param {() => void} closeDrawer */
 export function createRunOpeners({ store, session, branches, inRoom }, closeDrawer) {
@@ -24,12 +25,12 @@ export function createRunOpeners({ store, session, branches, inRoom }, closeDraw
    * long as it was, so that the report covers all of them.
    * @param {string} text @param {boolean} [atResult] outside free play */
   function openWithParameters(text, atResult = false) {
-    const { trace, scenario, description } = store.get();
-    const live = /&live=1(&|$)/.test(text) && !description.parameters.some(({ name }) => name === "live");
-    const next = isLive(trace) ? withUntil(text, Math.max(untilOf(text), untilOf(scenario))) : text;
-    if (next === scenario) return;
+    const wanted = splitUntil(text);
+    const until = Math.max(wanted.until, store.get().until);
+    const next = joinUntil({ ...wanted, until });
+    if (next === joinUntil(store.get())) return;
     if (!inRoom.reins.held) noteLostChanges(next);
-    if (!live && !isLive(trace)) return openChanged(next, atResult);
+    if (until === 0) return openChanged(next, atResult);
     if (!inRoom.reins.held) branches.opening(next);
     return session.open(next, true);
   }

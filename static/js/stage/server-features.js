@@ -2,6 +2,7 @@
 // challenges. They are loaded when they are first used.
 import { markSolved } from "../challenges/remember-solved.js";
 import { addressOf } from "../player/undo-history.js";
+import { joinUntil } from "../text/live-text.js";
 import { copyText } from "../ui/clipboard.js";
 import { byId, set } from "../ui/dom.js";
 
@@ -36,8 +37,8 @@ function alone(stage) {
   byId("add-moment").addEventListener("click", async () =>
     (await import("../lesson-editor/add-moment.js")).addMoment(stage.store.get(), origin));
   const editLinks = document.querySelectorAll("[data-edit]");
-  store.watch(["scenario", "count", "playing"], ({ scenario, count, playing, trace }) => {
-    const href = addressOf(scenario.replace("/", "/edit/"), trace.header && !playing ? count : null, "");
+  store.watch(["scenario", "until", "count", "playing"], ({ scenario, until, count, playing, trace }) => {
+    const href = addressOf(joinUntil({ scenario, until }).replace("/", "/edit/"), trace.header && !playing ? count : null, "");
     for (const link of editLinks) set(link, { href });
   });
   markSolved(byId("challenges"));

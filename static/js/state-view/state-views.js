@@ -6,6 +6,7 @@ import { drawGroups } from "./draw-groups.js";
 import { viewsAt } from "./views-at.js";
 import { fetchView } from "../connection/view-file.js";
 import { plural } from "../text/format.js";
+import { joinUntil, runOf } from "../text/live-text.js";
 import { el, set, show } from "../ui/dom.js";
 import { elementByKey, reconcile, svg, write } from "../ui/svg.js";
 
@@ -145,7 +146,7 @@ export function createStateViews(container, store, options = {}) {
     const { loadWhole = fetchView } = options;
     const { openWholeView } = await import("./whole-view.js");
     openWholeView(question, (theme) =>
-      loadWhole(trace.header?.text ?? "", { event: shownCount(count) - 1, view: id, theme }),
+      loadWhole(joinUntil(runOf(trace)), { event: shownCount(count) - 1, view: id, theme }),
     );
   }
 

@@ -1,12 +1,31 @@
-// Compares the texts of runs, as playground/features/rooms/model/live_text.py does.
+// A live run stays the same run while it grows, so the page keeps its `until` apart from its text.
+// Links, and the texts that the server sends and gets, contain both.
 
-const UNTIL = /(&live=1)&until=(\d+)/;
+/**
+ * @typedef {object} SplitText
+ * @property {string} scenario the text; that of a live run has no `until`
+ * @property {number} until the last tick of a live run; 0 for any other run
+ */
 
-/** The tick up to which a live run goes; 0 for any other run. */
-export const liveUntil = (text = "") => Number(UNTIL.exec(text)?.[2] ?? 0);
+/** A protocol's own parameter `live` does not match, because the seed follows the parameters.
+ * @returns {SplitText} */
+export function splitUntil(text = "") {
+  const found = /&live=1&until=(\d+)/.exec(text);
+  return found
+    ? { scenario: text.replace(found[0], "&live=1"), until: Number(found[1]) }
+    : { scenario: text, until: 0 };
+}
 
-/** Whether the texts are equal, apart from how far a live run goes. */
-export const sameRun = (one = "", other = "") => one.replace(UNTIL, "$1") === other.replace(UNTIL, "$1");
+/** The text for a link or for the server. An `until` above 0 replaces the one that the text has.
+ * @param {SplitText} run */
+export const joinUntil = ({ scenario, until }) =>
+  until > 0 ? scenario.replace(/(&until=\d+)?(?=&do=|$)/, `&until=${until}`) : scenario;
 
-/** Whether `text` is the same live run with a higher `until`. */
-export const continues = (text = "", shorter = "") => sameRun(text, shorter) && liveUntil(text) > liveUntil(shorter);
+/** @param {import("../types.js").Trace} trace @returns {SplitText} */
+export const runOf = ({ header }) => ({ scenario: header?.text ?? "", until: header?.live ? header.until : 0 });
+
+/** Whether the texts are equal, apart from how far a live run goes. Each may be split or joined. */
+export const sameRun = (one = "", other = "") => splitUntil(one).scenario === splitUntil(other).scenario;
+
+/** Whether `run` is the same live run with a higher `until`. @param {SplitText} run @param {SplitText} shorter */
+export const continues = (run, shorter) => run.scenario === shorter.scenario && run.until > shorter.until;

@@ -1,6 +1,7 @@
 // Brings the moments of a lesson onto the stage.
 import { bestCount, presetTick } from "../player/opening-position.js";
 import { PACE } from "../player/playback.js";
+import { joinUntil, runOf, splitUntil } from "../text/live-text.js";
 
 /** @typedef {import("../wire.js").LessonMoment} Moment */
 
@@ -16,9 +17,9 @@ export function createMoments({ store, session, playback, diagram, branches, his
 
   /** @param {Moment} moment @param {number | null} [playFrom] the count from which to play up to it */
   function show(moment, playFrom = null) {
-    const isOther = awaited !== null || moment.scenario !== store.get().scenario;
+    const isOther = awaited !== null || moment.scenario !== joinUntil(store.get());
     awaited = { moment, playFrom };
-    store.set({ selection: null, scenario: moment.scenario }); // a reconnect asks for this scenario
+    store.set({ selection: null, ...splitUntil(moment.scenario) }); // a reconnect asks for this scenario
     session.expect(playFrom ?? moment.count ?? 0);
     if (isOther) session.showOnly(moment.scenario);
     arrive();
@@ -26,7 +27,7 @@ export function createMoments({ store, session, playback, diagram, branches, his
 
   function arrive() {
     const { trace } = store.get();
-    if (!awaited || !trace.done || trace.header?.text !== awaited.moment.scenario) return;
+    if (!awaited || !trace.done || joinUntil(runOf(trace)) !== awaited.moment.scenario) return;
     const { moment: { scenario, versus, count }, playFrom } = awaited;
     awaited = null;
     history.restart(scenario);
@@ -40,8 +41,8 @@ export function createMoments({ store, session, playback, diagram, branches, his
 
   /** @param {number | null} count null: to the run's result @param {number | null} playFrom null: jump */
   function playTo(count, playFrom) {
-    const { trace, scenario, description, speed } = store.get();
-    const target = count ?? bestCount(trace.events, presetTick(description, scenario));
+    const { trace, description, speed } = store.get();
+    const target = count ?? bestCount(trace.events, presetTick(description, joinUntil(store.get())));
     const from = reducedMotion() ? target : Math.min(playFrom ?? target, target);
     session.seek(from);
     if (from < target) {

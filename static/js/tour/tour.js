@@ -8,7 +8,7 @@ import { createMarks } from "../lesson/marks.js";
 import { countAfterAction } from "../player/after-change.js";
 import { isLive } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
-import { sameRun } from "../text/live-text.js";
+import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, recallInTab, rememberInTab, set } from "../ui/dom.js";
 import { answeredByHand, isOpen, momentOf, ownMoment, UNTRIED } from "./attempt.js";
 import { createMoments } from "./moments.js";
@@ -156,8 +156,9 @@ export function createTour(stage, tour, tab) {
 
   /** Reacts to what the reader does with the stage's own controls. */
   function observe() {
-    const { trace, scenario, count, tick, playing } = store.get();
-    if (moments.isLoading() || !trace.done || trace.header?.text !== scenario) return;
+    const { trace, count, tick, playing } = store.get();
+    if (moments.isLoading() || !trace.done || trace.header?.text !== store.get().scenario) return;
+    const scenario = joinUntil(store.get());
     const answer = !attempt().done && answeredByHand(step(), { scenario, count, atEnd: isAtEnd({ trace, count }) });
     if (answer) respond(answer);
     if (scenario === knownRun) return;

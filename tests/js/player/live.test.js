@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { nextRequest } from "../../../static/js/panels/request-button.js";
 import { countAfterAction, hasEffectArrived, tickOf } from "../../../static/js/player/after-change.js";
-import { restarted, untilNeeded, withUntil } from "../../../static/js/player/live.js";
+import { restarted, sameSettings, untilNeeded } from "../../../static/js/player/live.js";
 import { scenariosBetween, takeArrived, withSent } from "../../../static/js/player/sent-changes.js";
 import { delivered, sent } from "../runs.js";
 
@@ -20,16 +20,17 @@ test("a live run is extended only near its horizon", () => {
   assert.equal(untilNeeded(trace, 2, 4), 120);
   assert.equal(untilNeeded(trace, 4, 1), 60);
   assert.equal(untilNeeded({ ...trace, report: { end: { reason: "quiescence" } } }, 4, 1), null);
-  assert.equal(withUntil("a/?seed=1&until=4&do=heal@1", 9), "a/?seed=1&until=9&do=heal@1");
+});
+
+test("runs of different lengths have the same settings", () => {
+  assert.ok(sameSettings("a/?seed=1&until=90&do=heal@80", "a/?seed=1"));
+  assert.ok(!sameSettings("a/?seed=1&live=1&until=40", "a/?seed=1&until=40"));
 });
 
 test("starting again keeps the parameters and the requests of the normal case", () => {
   const freePlay = "a/?n=3&live=1&until=40&do=request:1:go@0";
-  assert.equal(restarted("a/?n=3&live=1&until=80&do=heal@1", freePlay), freePlay);
-  assert.equal(
-    restarted("a/?n=4&live=1&until=80&do=request:1:go@0&do=heal@1", freePlay),
-    "a/?n=4&live=1&do=request:1:go@0",
-  );
+  assert.equal(restarted("a/?n=3&live=1&do=heal@1", freePlay), freePlay);
+  assert.equal(restarted("a/?n=4&live=1&do=request:1:go@0&do=heal@1", freePlay), "a/?n=4&live=1&do=request:1:go@0");
 });
 
 test("the playhead goes past an action's own step, or back to the first difference", () => {

@@ -4,21 +4,21 @@ import { test } from "node:test";
 import { untilNeeded } from "../../../static/js/player/live.js";
 import { extensionNeeded } from "../../../static/js/room/projector/extend-run.js";
 
-const text = (/** @type {number} */ until) => `x/?seed=1&live=1&until=${until}&do=crash:1@3`;
+const scenario = "x/?seed=1&live=1&do=crash:1@3";
 /** One event in each tick, so a count is a tick. @type {any} */
 const trace = {
-  header: { text: text(40), live: true, until: 40 },
+  header: { text: scenario, live: true, until: 40 },
   events: Array.from({ length: 40 }, (_, seq) => ({ at: seq + 1 })),
   done: true,
   report: { end: { reason: "horizon" } },
 };
 /** @returns {any} */
-const room = (until = 40, playing = true) => ({ scenario: text(until), playhead: { playing } });
+const room = (until = 40, playing = true) => ({ scenario, until, playhead: { playing } });
 
 test("a projector asks for the same extension as a host, but later", () => {
   assert.equal(untilNeeded(trace, 31, 1), 60);
   assert.equal(extensionNeeded({ trace, count: 35, speed: 1 }, room()), null);
-  assert.equal(extensionNeeded({ trace, count: 36, speed: 1 }, room()), text(60));
+  assert.equal(extensionNeeded({ trace, count: 36, speed: 1 }, room()), "x/?seed=1&live=1&until=60&do=crash:1@3");
 });
 
 test("a projector does not extend a room that is paused or has been extended", () => {

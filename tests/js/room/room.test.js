@@ -89,6 +89,19 @@ test("the room is told what changed, and nothing while it plays", () => {
   assert.ok(updateFor(told, { ...told, scenario: "b" })?.show);
 });
 
+test("the room gets a live run's text with its until", () => {
+  const told = { scenario: "a/?seed=1&live=1", until: 40, count: 3, playing: true, speed: 1 };
+  const playhead = { count: 3, playing: true, speed: 1 };
+  assert.deepEqual(updateFor(told, { ...told, until: 60 }),
+    { show: { scenario: "a/?seed=1&live=1&until=60", playhead, longer: true } });
+  assert.deepEqual(updateFor({ ...told, until: 60 }, told), { show: { scenario: "a/?seed=1&live=1&until=40", playhead } });
+});
+
+test("a student who explores the host's live run at any length offers nothing", () => {
+  const branches = [{ scenario: "a/?seed=1&live=1&until=60", count: 1 }];
+  assert.deepEqual(exploredRuns({ branches }, "a/?seed=1&live=1&do=heal@1", new Set(["a/?seed=1&live=1"])), []);
+});
+
 test("one's own changes are not news to oneself", () => {
   assert.equal(changedByOthers([change(1, "show", {}, 7)], 7), false);
   assert.equal(changedByOthers([change(1, "show", {}, 7)], 8), true);

@@ -10,6 +10,7 @@ import { showOnProjector } from "../projector/slide.js";
 import { isPlayed } from "../state.js";
 import { createMarks } from "../../lesson/marks.js";
 import { namesIn } from "../../lesson/spans.js";
+import { joinUntil } from "../../text/live-text.js";
 import { byId, el, fill, set, setText } from "../../ui/dom.js";
 
 /** @typedef {import("../../wire.js").RoomPage} Page */
@@ -71,9 +72,10 @@ export function createLesson(parts, fragment) {
 
   /** Not on phones: each would load the other run over a socket of its own. @param {Page} page */
   function compare({ versus, position: { since } }) {
-    if (place.mode === "viewer" || compared === since || !versus[place.shown]) return;
+    const other = versus[joinUntil(stage.store.get())];
+    if (place.mode === "viewer" || compared === since || !other) return;
     compared = since;
-    stage.branches.linked(place.shown, versus[place.shown]);
+    stage.branches.linked(place.shown, other);
   }
 
   /** @param {Page} page @param {HTMLElement | null} clock */

@@ -1,7 +1,7 @@
 // A student's work on a task: each changed run goes to the server, which says whether it is a solution.
 import { isTaskOpen } from "./step-content.js";
 import { isSolved } from "../../exercises/progress.js";
-import { sameRun } from "../../text/live-text.js";
+import { joinUntil, sameRun } from "../../text/live-text.js";
 import { button, el, fill, setText } from "../../ui/dom.js";
 
 /** @typedef {import("../../wire.js").RoomPage} Page */
@@ -30,7 +30,8 @@ export function createStudentTask({ stage, place, socket, explore }, currentPage
     }
     // A run that the host shows is not the student's work.
     const own = place.exploring && ![page.task.scenario, place.state?.scenario].some((one) => sameRun(one, header.text));
-    if (own) send(header.text, header.text);
+    const text = joinUntil(stage.store.get()); // a live run may reach the goal when it is longer
+    if (own) send(text, text);
   }
 
   const mayExplore = () => place.state?.mode === "explore" && place.state.curtain === null;

@@ -3,6 +3,7 @@
 import { createOwnQuestion } from "./own-question-form.js";
 import { createSaveResults } from "./save-results.js";
 import { letter } from "./status-texts.js";
+import { joinUntil } from "../../text/live-text.js";
 import { button, byId, el, fill, icon } from "../../ui/dom.js";
 
 /** @typedef {import("../../wire.js").RoomIdea} Idea */
@@ -16,7 +17,7 @@ export function createPollDialog({ stage, place, socket, put }) {
   const list = el("ul", { class: "ideas" });
   const answers = /** @type {HTMLInputElement} */ (el("input", { type: "checkbox", id: "ask-answers" }));
   const own = createOwnQuestion((question) =>
-    ask({ ...question, scenario: place.state?.scenario, count: at, made: "hand" }));
+    ask({ ...question, scenario: place.state && joinUntil(place.state), count: at, made: "hand" }));
   const results = createSaveResults({ place, socket });
   const root = /** @type {HTMLDialogElement} */ (el("dialog",
     { id: "ask-desk", class: "dialog ask-desk", "aria-labelledby": "ask-title" },

@@ -1,5 +1,6 @@
 // Keeps a live run going while no host's page extends it, for example because its tab is hidden.
-import { AHEAD_TICKS, untilNeeded, withUntil } from "../../player/live.js";
+import { AHEAD_TICKS, untilNeeded } from "../../player/live.js";
+import { joinUntil } from "../../text/live-text.js";
 import { byId } from "../../ui/dom.js";
 
 const LOOK_MS = 250;
@@ -9,12 +10,12 @@ const AGAIN_MS = 1_000;
 /** The run that the projector must ask for now; null if none. It waits until half of the reserve is
  * left at which a host's page extends the run, so that a visible host comes first.
  * @param {Pick<import("../../store.js").State, "trace" | "count" | "speed">} stage
- * @param {import("../../wire.js").RoomState} room */
-export function extensionNeeded({ trace, count, speed }, { scenario, playhead }) {
-  if (!playhead.playing || trace.header?.text !== scenario) return null;
+ * @param {import("../types.js").RoomState} room */
+export function extensionNeeded({ trace, count, speed }, room) {
+  if (!room.playhead.playing || trace.header?.text !== room.scenario || trace.header.until !== room.until) return null;
   const until = untilNeeded(trace, count, speed);
   const left = (trace.events.at(-1)?.at ?? 0) - (trace.events[count - 1]?.at ?? 0);
-  return until !== null && left < (AHEAD_TICKS * Math.max(speed, 1)) / 2 ? withUntil(scenario, until) : null;
+  return until !== null && left < (AHEAD_TICKS * Math.max(speed, 1)) / 2 ? joinUntil({ ...room, until }) : null;
 }
 
 /** @param {Omit<import("../types.js").Parts, "reins">} parts */
