@@ -5,7 +5,7 @@ const TICK_MS = 250;
 const CHOICES_S = [30, 60, 120, 300, 600];
 
 /** Such as “1:05”. @param {number} ms */
-export function clockText(ms) {
+function clockText(ms) {
   const seconds = Math.max(0, Math.ceil(ms / 1000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }
