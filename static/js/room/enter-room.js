@@ -23,7 +23,7 @@ import { createTokens, readSecrets } from "./tokens.js";
 import { continues, joinUntil, splitUntil } from "../text/live-text.js";
 import { byId, set } from "../ui/dom.js";
 
-/** @typedef {import("./types.js").RoomState} RoomState */
+/** @typedef {import("./state.js").SplitState} RoomState */
 /** @typedef {import("../wire.js").RoomChange} RoomChange */
 /** @typedef {import("./socket.js").Me} Me */
 /** @typedef {import("./stage-in-room.js").InRoom} InRoom */

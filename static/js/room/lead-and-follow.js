@@ -4,7 +4,7 @@ import { continues, joinUntil, runOf } from "../text/live-text.js";
 import { caughtUp } from "./state.js";
 import { tickAt } from "../player/playback.js";
 
-/** @typedef {import("./types.js").RoomState} RoomState */
+/** @typedef {import("./state.js").SplitState} RoomState */
 /** @typedef {import("../store.js").State} State */
 
 /**

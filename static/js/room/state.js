@@ -2,6 +2,7 @@
  * The state of a room, computed from its changes in the same way as on the server.
  *
  * @typedef {import("../wire.js").RoomState} RoomState
+ * @typedef {RoomState & import("../text/live-text.js").SplitText} SplitState as the page uses it
  * @typedef {import("../wire.js").RoomChange} RoomChange
  * @typedef {import("../wire.js").Playhead} RoomPlayhead
  * @typedef {"host" | "cohost" | "viewer" | "screen"} Role

@@ -31,7 +31,7 @@ function interrupted(state) {
 }
 
 /** @param {Omit<import("./types.js").Parts, "reins">} parts
- * @param {(state: import("./types.js").RoomState) => void} follow puts the room's run on the host's stage */
+ * @param {(state: import("./state.js").SplitState) => void} follow puts the room's run on the host's stage */
 export function createRunSwitch({ stage, place, socket }, follow) {
   const links = [...byId("protocol-menu").querySelectorAll("a")];
   let switching = false;
@@ -92,7 +92,7 @@ export function createRunSwitch({ stage, place, socket }, follow) {
       switching = false;
     },
     /** `gather` is the last command. For another protocol, the page has been loaded again before it.
-     * @param {import("./types.js").RoomState} state @param {number} [gatheredBefore] */
+     * @param {import("./state.js").SplitState} state @param {number} [gatheredBefore] */
     hear: (state, gatheredBefore) => {
       if (!switching || state.gathered === gatheredBefore) return;
       switching = false;

@@ -1,6 +1,6 @@
 // Types that the scripts of a room share. There is no code here.
 
-/** @typedef {import("../wire.js").RoomState & import("../text/live-text.js").SplitText} RoomState its text is split */
+/** @typedef {import("./state.js").SplitState} RoomState */
 /** @typedef {import("./socket.js").Me} Me */
 /**
  * @typedef {object} Place what is known of the room and of who is here

@@ -3,7 +3,7 @@
 import { isOpen, isPlayed } from "./state.js";
 import { joinUntil } from "../text/live-text.js";
 
-/** @typedef {import("./types.js").RoomState} RoomState */
+/** @typedef {import("./state.js").SplitState} RoomState */
 /**
  * @typedef {object} Parts
  * @property {import("./types.js").Stage} stage

@@ -10,7 +10,7 @@ const AGAIN_MS = 1_000;
 /** The run that the projector must ask for now; null if none. It waits until half of the reserve is
  * left at which a host's page extends the run, so that a visible host comes first.
  * @param {Pick<import("../../store.js").State, "trace" | "count" | "speed">} stage
- * @param {import("../types.js").RoomState} room */
+ * @param {import("../state.js").SplitState} room */
 export function extensionNeeded({ trace, count, speed }, room) {
   if (!room.playhead.playing || trace.header?.text !== room.scenario || trace.header.until !== room.until) return null;
   const until = untilNeeded(trace, count, speed);
