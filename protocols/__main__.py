@@ -22,9 +22,10 @@ import protocols
 from protocols import pictures
 from protocols.cli import run_output, search_output
 from protocols.cli.arguments import FILE_HELP, USAGE, read, scenario_text
+from protocols.cli.job_arguments import job_of_options
 from protocols.cli.measure_output import chart_of, comma_separated, semicolon_separated, table
 from protocols.cli.text_pages import catalogue_page, protocol_page, summary
-from protocols.jobs import job_of_options, run_job
+from protocols.jobs import Job, run_job
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.kernel.scenario.link_text import escape_markup, split_link
 from protocols.own_file.commands import create_files, run_command, with_file_loaded
@@ -64,6 +65,11 @@ def main(argv: Sequence[str] | None = None, program: str = PROGRAM) -> int:
 def usage(program: str) -> list[str]:
     """How each command is written, one line for each."""
     return [f"{program} {line}" for line in USAGE.values()]
+
+
+def job_of_words(words: list[str]) -> Job:
+    """The job of a command line that begins with `measure`, `find` or `shrink`. Raises Refused."""
+    return job_of_options(*read(words[0], words[1:], "parley"))
 
 
 def _printable(sentence: str) -> str:

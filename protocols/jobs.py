@@ -5,31 +5,22 @@ A job holds only JSON values, so that it can be sent to another process.
 
 from __future__ import annotations
 
-import argparse
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from functools import reduce
 from typing import Any, Final
 
 from protocols import Refused, parse
+from protocols.analysis import measurement, search
 from protocols.analysis.goals import short_form, with_goal
+from protocols.analysis.search_setting import fault_bounds, setting_for
 from protocols.analysis.shortest_violation import shrunk
-from protocols.cli import measure_output, search_output
-from protocols.cli.arguments import read, scenario_text
-from protocols.cli.search_arguments import (
-    DEFAULT_SECONDS,
-    Search,
-    count_of,
-    fault_bounds,
-    faults_of,
-    seconds_of,
-    setting_for,
-)
 from protocols.kernel.search.mutation_setting import without_faults
 
 __all__ = ["DEFAULT_SECONDS", "DEFAULT_SEEDS", "Find", "Job", "Measure", "Shrink", "run_job"]
 
-DEFAULT_SEEDS: Final = measure_output.SEEDS
+DEFAULT_SECONDS: Final = 10
+DEFAULT_SEEDS: Final = measurement.SEEDS
 
 
 @dataclass(frozen=True)
@@ -75,31 +66,31 @@ class Shrink:
 Job = Measure | Find | Shrink
 
 
-def run_job(job: Job, clock: search_output.Clock) -> Iterator[dict[str, Any]]:
+def run_job(job: Job, clock: search.Clock) -> Iterator[dict[str, Any]]:
     """Yields the job's progress and then its result, as JSON objects. `clock` gives seconds.
 
-    The `lines_of` of cli/search_output.py and cli/measure_output.py describe the objects. Shrinking
+    The `lines_of` of analysis/search.py and analysis/measurement.py describe the objects. Shrinking
     yields only `{"shrunk": …}`, a measurement without a sweep only `{"measured": …}`.
     Raises Refused for an impossible job, and ProtocolMistake for a mistake in an author's file.
     """
     match job:
         case Find():
-            yield from search_output.lines_of(_search(job), clock)
+            yield from search.lines_of(_search(job), clock)
         case Measure():
             scenario = parse(job.scenario).with_ending()
-            seeds = measure_output.allowed_seeds(job.seeds)
-            formula = measure_output.formula_of(scenario, job.formula)
+            seeds = measurement.allowed_seeds(job.seeds)
+            formula = measurement.formula_of(scenario, job.formula)
             if job.sweep is None:
-                yield {"measured": measure_output.measured(scenario, seeds, formula)}
+                yield {"measured": measurement.measured(scenario, seeds, formula)}
             else:
-                yield from measure_output.lines_of(scenario, seeds, job.sweep, formula)
+                yield from measurement.lines_of(scenario, seeds, job.sweep, formula)
         case Shrink():
             scenario = parse(job.scenario)
-            stop = search_output.until(clock, job.seconds)
+            stop = search.until(clock, job.seconds)
             yield {"shrunk": shrunk(scenario, job.property, stop)}
 
 
-def _search(job: Find) -> Search:
+def _search(job: Find) -> search.Search:
     scenario = parse(job.scenario).with_ending()
     usual = setting_for(scenario)
     if not (job.properties or usual.properties):
@@ -109,7 +100,7 @@ def _search(job: Find) -> Search:
     if job.fair:
         properties = tuple(short_form(goal, scenario) for goal in properties)
         start = reduce(with_goal, properties, without_faults(scenario))
-    return Search(
+    return search.Search(
         start,
         usual.faults if job.faults is None else fault_bounds(job.faults),
         properties or usual.properties,
@@ -145,29 +136,3 @@ def job_of_page(command: Mapping[str, Any]) -> Job | None:
     if wanted := command.get("shrink"):
         return Shrink(parse(wanted["scenario"]).text, wanted.get("property", ""))
     return None
-
-
-def job_of_options(options: argparse.Namespace, plain: list[str]) -> Job:
-    """The job of the command `measure`, `find` or `shrink`. Raises Refused."""
-    scenario = parse(scenario_text(options, plain))
-    if options.command == "measure":
-        seeds = measure_output.seeds_of(options.seeds)
-        formula = measure_output.formula_number(scenario, options.formula)
-        return Measure(scenario.text, options.sweep, seeds, formula)
-    if options.command == "shrink":
-        return Shrink(scenario.text, next(iter(options.property), ""), seconds_of(options.within))
-    return Find(
-        scenario.text,
-        properties=tuple(options.property),
-        faults=None if options.faults is None else faults_of(options.faults),
-        seconds=seconds_of(options.within),
-        fewer_than=count_of(options.smaller_than),
-        unlike=tuple(options.another),
-        first=options.first,
-        fair=options.fair,
-    )
-
-
-def job_of_words(words: list[str]) -> Job:
-    """The same for a whole command line, which is how workers of earlier releases queue a job."""
-    return job_of_options(*read(words[0], words[1:], "parley"))

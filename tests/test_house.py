@@ -149,6 +149,12 @@ def test_the_table_of_imports_has_no_circle_and_every_folder_of_the_server():
     }
 
 
+def test_only_the_command_line_may_import_cli():
+    importers = {row for row, allowed in MAY_IMPORT.items() if "protocols.cli" in allowed}
+    assert importers == {"protocols.__main__"}
+    assert "protocols.cli" not in SERVER_MAY_IMPORT
+
+
 def test_the_infrastructure_may_import_only_infrastructure():
     rows = [row for row in MAY_IMPORT if within(row, "playground.infrastructure")]
     assert {other for row in rows for other in MAY_IMPORT[row]} <= INFRASTRUCTURE.keys()

@@ -1,1 +1,1 @@
-"""Calculations over many runs: parameter sweeps, shrunk violations, solutions of challenges."""
+"""Calculations over many runs: searches, measurements, shrunk violations, solved challenges."""

@@ -9,9 +9,8 @@ from typing import Any, Final, NoReturn
 from urllib.parse import quote
 
 import protocols
-from protocols.cli.measure_output import SEEDS
 from protocols.cli.run_output import STANDARD_OUTPUT
-from protocols.cli.search_arguments import DEFAULT_SECONDS
+from protocols.jobs import DEFAULT_SECONDS, DEFAULT_SEEDS
 from protocols.kernel.authoring.free_play import free_play_of
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 from protocols.kernel.scenario.link_parser import protocol_and_pieces
@@ -76,7 +75,9 @@ def _parser(command: str, program: str) -> Parser:
     if command == "run":
         _add_picture_options(parser)
     if command == "measure":
-        parser.add_argument("--seeds", metavar="K", default=str(SEEDS), help="how many runs")
+        parser.add_argument(
+            "--seeds", metavar="K", default=str(DEFAULT_SEEDS), help="how many runs"
+        )
         parser.add_argument("--sweep", metavar="NAME=VALUES", help="n=3..15, n=3,5,8")
         parser.add_argument("--formula", metavar="N", help="let happen what this one is about")
         parser.add_argument("--of", metavar="MEASURE", default="", help="what a chart shows")

@@ -9,8 +9,9 @@ import pytest
 import protocols
 from protocols import Fault
 from protocols.__main__ import main
-from protocols.cli import search_output as findings
-from protocols.cli.search_arguments import Search, setting_for
+from protocols.analysis.search import Search, lines_of
+from protocols.analysis.search_setting import setting_for
+from protocols.cli.search_output import one_line
 
 BROKEN = ("two-phase-commit", "n=2", "mutation=doubt-aborts")
 SMALL = ("two-phase-commit", "n=1", "--faults", "none")
@@ -79,7 +80,7 @@ def test_lines_say_how_far_it_is_and_the_finding_last() -> None:
     scenario, faults, breaks = protocols.setting("two-phase-commit", "doubt-aborts")
     ticks = count()
     search = Search(scenario, faults, breaks, seconds=1_000)
-    asked, *going, last = findings.lines_of(search, lambda: float(next(ticks)))
+    asked, *going, last = lines_of(search, lambda: float(next(ticks)))
     assert asked["asked"]["scenario"] == scenario.text
     assert asked["asked"]["faults"] == {"crash": 1}
     assert len(going) > 1 and all(list(one) == ["progress"] for one in going)
@@ -87,7 +88,7 @@ def test_lines_say_how_far_it_is_and_the_finding_last() -> None:
     assert going[-1]["progress"]["rate"] > 0
     for attack in (going[-1]["progress"]["best"], last["finding"]["found"]):
         assert attack["property"] in violated(attack["scenario"])
-    assert json.loads(findings.one_line(last)) == last
+    assert json.loads(one_line(last)) == last
 
 
 def test_a_smaller_one_and_another_one(say: Say) -> None:

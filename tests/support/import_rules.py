@@ -24,7 +24,7 @@ METHODS = (
 )
 KERNEL = (*SEARCH, *METHODS, *VIEWS, "protocols.kernel.search", "protocols.kernel.reporting")
 RUN = ("protocols.kernel.declaration_checks", "protocols.kernel.run", "protocols.kernel.measure")
-COMMANDS = ("protocols.analysis", "protocols.cli", "protocols.pictures", "protocols")
+JOBS = ("protocols.analysis", "protocols.jobs", "protocols")
 GAME = ("protocols.cards", "protocols.playing", "protocols.classroom", "protocols.explain")
 
 MAY_IMPORT: dict[str, tuple[str, ...]] = {
@@ -75,17 +75,18 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.pictures",
     ),
     "protocols.analysis": (*KERNEL, *RUN, "protocols.explain", "protocols"),
-    "protocols.cli": (*KERNEL, *RUN, "protocols.analysis", "protocols.pictures", "protocols"),
+    "protocols.cli": (*KERNEL, *RUN, *JOBS, "protocols.pictures"),
     "protocols.reference": ("protocols.kernel", "protocols.services"),
-    "protocols.jobs": (*KERNEL, *COMMANDS),
+    "protocols.jobs": (*KERNEL, "protocols.analysis", "protocols"),
     "protocols.own_file": (*COMMON, "protocols.loader", "protocols"),
     "protocols.exercises": (*COMMON, *RUN, "protocols.kernel", "protocols"),
     "protocols.lessons": (*KERNEL, "protocols.analysis", "protocols.exercises", "protocols"),
-    "protocols.browser": (*COMMON, *COMMANDS, "protocols.jobs", "protocols.stage"),
+    "protocols.browser": (*COMMON, *JOBS, "protocols.stage"),
     "protocols.__main__": (
         *KERNEL,
-        *COMMANDS,
-        "protocols.jobs",
+        *JOBS,
+        "protocols.cli",
+        "protocols.pictures",
         "protocols.own_file",
         "protocols.lessons",
     ),

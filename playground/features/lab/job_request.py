@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import msgspec
 
-from protocols.jobs import Find, Job, Measure, Shrink, job_of_words
+from protocols.jobs import Find, Job, Measure, Shrink
 
 
 class _Request(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -33,4 +33,12 @@ def write_request(job: Job | list[str]) -> str:
 def read_request(line: str | bytes) -> Job:
     """The job in such a line. Raises errors.Refused if its words ask for something impossible."""
     request = msgspec.json.decode(line, type=_Request)
-    return request.measure or request.find or request.shrink or job_of_words(request.words)
+    return request.measure or request.find or request.shrink or _job_of_words(request.words)
+
+
+def _job_of_words(words: list[str]) -> Job:
+    # Imported late: other jobs need no command line, and playground/lab/child.py may run this
+    # module with runpy, which warns if it is imported already.
+    from protocols.__main__ import job_of_words  # noqa: PLC0415
+
+    return job_of_words(words)

@@ -3,7 +3,7 @@
 import pytest
 
 from protocols import Fault, Finding, Progress, Run, find, narrate, parse
-from protocols.cli.search_output import said
+from protocols.analysis.search import said
 from protocols.kernel.search import find as module
 from protocols.kernel.search.macro_steps import search as initiatives
 

@@ -1,15 +1,14 @@
-"""Parses the arguments of a search, and supplies the defaults.
+"""Where a search starts, and which faults it may use.
 
-Without `--faults`, as many faults are allowed as the protocol tolerates. For a scenario with a
-mutation, the search looks for what the mutation violates.
+By default, as many faults are allowed as the protocol tolerates. For a scenario with a mutation,
+the search looks for what the mutation violates.
 """
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Mapping
-from typing import Final, NamedTuple
+from typing import Final
 
 import protocols
 from protocols.kernel.authoring.fault import ALL_FAULTS, COUNTED
@@ -26,28 +25,6 @@ FAULTS_MAX: Final = 9
 """faults of one kind that a search may be asked for"""
 PROMISED_MAX: Final = 2
 """default limit on the faults of one kind: each further fault takes ten times as long"""
-SECONDS: Final = {"ms": 0.001, "s": 1.0, "m": 60.0, "": 1.0}
-DEFAULT_SECONDS: Final = 10
-SECONDS_MAX: Final = 3_600.0
-"""seconds that a search may take"""
-
-
-class Search(NamedTuple):
-    """One search: its start, how many faults are allowed, the properties, and the time.
-
-    `fewer_than` bounds the faults of all kinds together; `unlike` are known runs. `first`: stop at
-    the first violation. `fair`: search as a challenge must be solved, with all requests of the
-    scenario and no faults beyond the bounds.
-    """
-
-    scenario: protocols.Scenario
-    faults: Mapping[protocols.AnyFault, int]
-    properties: tuple[str, ...]
-    seconds: float
-    fewer_than: int | None = None
-    unlike: tuple[protocols.Scenario, ...] = ()
-    first: bool = False
-    fair: bool = False
 
 
 def setting_for(scenario: protocols.Scenario) -> Setting:
@@ -101,45 +78,17 @@ def tolerated_faults(protocol: protocols.Protocol) -> Counter[protocols.AnyFault
     return +found
 
 
-def faults_of(text: str) -> dict[str, int]:
-    """Parses `drop=2,crash=1`, or `none`. Raises Malformed with what is allowed."""
-    found = {}
-    for part in [] if text in ("", "none") else text.split(","):
-        name, _, count = part.partition("=")
-        if name not in KINDS or not re.fullmatch(f"[0-{FAULTS_MAX}]", count or "1", re.ASCII):
-            raise _no_bound(part)
-        found[name] = int(count or "1")
-    return found
-
-
 def fault_bounds(faults: Mapping[str, int]) -> Counter[protocols.AnyFault]:
     """The bounds above 0, by kind of fault. Raises Malformed with what is allowed."""
     for name, count in faults.items():
         if name not in KINDS or not 0 <= count <= FAULTS_MAX:
-            raise _no_bound(f"{name}={count}")
+            raise no_bound(f"{name}={count}")
     return +Counter({ALL_FAULTS[name]: count for name, count in faults.items()})
 
 
-def _no_bound(text: str) -> Malformed:
+def no_bound(text: str) -> Malformed:
+    """The error for a bound of faults that is not allowed, such as `drop=12`."""
     hint = f"Write drop=2,crash=1 (0 to {FAULTS_MAX}): {', '.join(KINDS)}."
     if text.partition("=")[0] == protocols.HardwareFault.CLOCK:
         return Malformed("A search does not vary the speed of clocks.", hint)
     return Malformed(f"“{text[:40]}” is no bound of faults.", hint)
-
-
-def seconds_of(text: str) -> float:
-    """Parses `10s`, `500ms`, `2m` or `10`. Raises Malformed with what is allowed."""
-    matched = re.fullmatch(r"([0-9]{1,6}(?:\.[0-9]{1,3})?)(ms|s|m|)", text, re.ASCII)
-    seconds = float(matched[1]) * SECONDS[matched[2]] if matched else 0.0
-    if 0 < seconds <= SECONDS_MAX:
-        return seconds
-    said = f"--within {text[:40]} is no time to search."
-    raise Malformed(said, f"Write 10s, 500ms or 2m, at most {SECONDS_MAX / 60:.0f}m.")
-
-
-def count_of(text: str | None) -> int | None:
-    """Parses `--smaller-than`. Raises Malformed if it is no number."""
-    if text is None or re.fullmatch("[0-9]{1,2}", text, re.ASCII):
-        return None if text is None else int(text)
-    said = f"--smaller-than {text[:40]} is no number of faults."
-    raise Malformed(said, "Say --smaller-than 2 for at most one fault.")

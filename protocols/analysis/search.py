@@ -1,0 +1,197 @@
+"""Runs a search, and reports its progress and its result.
+
+`lines_of` yields JSON objects, each with one key:
+
+- `asked`, once and first: `scenario` (where the search starts), `faults` (how many of each kind
+  may happen), `properties` (the search tries to violate any of them), `fewer_than` (faults of all
+  kinds, or null), `seconds` (the limit);
+- `progress`, about four times a second: `method` (walks, macro-steps, exhaustive), `seconds` since
+  the beginning, `walks`, `moves` (steps tried), `rate` (moves a second, lately), `states`
+  (different configurations), `depth` (steps of the longest run so far), `clean` (proven: no
+  violation exists with fewer faults than this), `best` (the smallest attack so far, or null);
+- `finding`, once and last: `seconds` to `clean` as above, and `verdict` (found, none, gave up),
+  `said` (the verdict as a sentence), `minimal` (proven: there is no smaller attack), `bound`
+  (where it gave up, or ""), `found` (an attack, or null).
+
+An attack is a violation that was found: `scenario` (the shrunk run, a link), `property` (the
+violated one), `faults` and `steps` (as the search counts them: where delays are unbounded, a late
+message is no fault), and `told`, its explanation: sentences, each with `text` and `seq` (the
+number of its event; -1: none). The first says how many faults it takes, the last what is violated.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any, Final, NamedTuple
+
+import protocols
+from protocols.analysis.shortest_violation import explained
+from protocols.analysis.solve_challenge import shrink_within, solution
+from protocols.kernel.authoring.property import Nature
+from protocols.kernel.common.wording import listed, quantity
+from protocols.kernel.search.counterexample.shrink import shrink_found
+
+EVERY: Final = 0.25
+"""seconds between two reports of the progress"""
+SHORTENING: Final = 2.0
+"""seconds to shrink a violation"""
+STATES_MAX: Final = 1_500_000
+"""configurations that a search may keep, about 300 bytes each; usually the time ends it earlier"""
+WORTH_TRYING: Final = tuple(
+    protocols.Fault(kind) for kind in ("traitor", "drop", "crash", "duplicate", "partition")
+)
+"""if a search allowed none of these faults, the first that the protocol supports is proposed"""
+UNTIMED: Final = "a run whose delays the network does not allow"
+Clock = Callable[[], float]
+Line = dict[str, dict[str, Any]]
+Attack = dict[str, Any]
+
+
+class Search(NamedTuple):
+    """One search: its start, how many faults are allowed, the properties, and the time.
+
+    `fewer_than` bounds the faults of all kinds together; `unlike` are known runs. `first`: stop at
+    the first violation. `fair`: search as a challenge must be solved, with all requests of the
+    scenario and no faults beyond the bounds.
+    """
+
+    scenario: protocols.Scenario
+    faults: Mapping[protocols.AnyFault, int]
+    properties: tuple[str, ...]
+    seconds: float
+    fewer_than: int | None = None
+    unlike: tuple[protocols.Scenario, ...] = ()
+    first: bool = False
+    fair: bool = False
+
+
+def lines_of(search: Search, clock: Clock) -> Iterator[Line]:
+    """Runs the search and yields what the module describes."""
+    yield {"asked": _asked(search)}
+    begun = told = clock()
+    moves = 0
+    known: dict[str, Attack | None] = {}
+
+    def told_of(found: protocols.Found | None) -> Attack | None:
+        """Each violation is shrunk and explained once."""
+        if found is None:
+            return None
+        text = found.scenario.text
+        if text not in known:
+            stop = until(clock, SHORTENING)
+            fair = solution(found, search.scenario) if search.fair else None
+            known[text] = fair or explained(found, search.faults, stop)
+        return known[text]
+
+    for one in _done(search, until(clock, search.seconds)):
+        now = clock()
+        if isinstance(one, protocols.Finding):
+            finding = _finding(one, told_of(one.found), now - begun)
+            if not finding["found"]:
+                finding["said"] += _only_safety(search) + _same_clocks(search)
+            if one.verdict == "none":
+                finding["said"] += _nothing_allowed(search)
+            yield {"finding": finding}
+        elif now - told >= EVERY:
+            rate = round((one.moves - moves) / (now - told))
+            best = told_of(one.best)
+            yield {"progress": {**_progress(one, now - begun), "rate": rate, "best": best}}
+            told, moves = now, one.moves
+
+
+def until(clock: Clock, seconds: float) -> Callable[[], bool]:
+    """A function that returns True once so much time has passed."""
+    end = clock() + seconds
+    return lambda: clock() > end
+
+
+def _done(
+    search: Search, stop: Callable[[], bool]
+) -> Iterator[protocols.Progress | protocols.Finding]:
+    return protocols.find(
+        search.scenario,
+        search.faults,
+        properties=search.properties,
+        fewer_than=search.fewer_than,
+        unlike=search.unlike,
+        states_max=STATES_MAX,
+        seed=search.scenario.seed,
+        prove=not search.first,
+        shorten=shrink_within(search.scenario, search.faults) if search.fair else shrink_found,
+        stop=stop,
+    )
+
+
+def _asked(search: Search) -> dict[str, Any]:
+    return {
+        "scenario": search.scenario.text,
+        "faults": {str(kind): count for kind, count in search.faults.items()},
+        "properties": list(search.properties),
+        "fewer_than": search.fewer_than,
+        "seconds": search.seconds,
+    }
+
+
+def _counts(one: protocols.Progress | protocols.Finding, seconds: float) -> dict[str, Any]:
+    names = ("walks", "moves", "states", "depth", "clean")
+    return {"seconds": round(seconds, 2), **{name: getattr(one, name) for name in names}}
+
+
+def _progress(one: protocols.Progress, seconds: float) -> dict[str, Any]:
+    return {"method": one.method, **_counts(one, seconds)}
+
+
+def _finding(one: protocols.Finding, found: Attack | None, seconds: float) -> dict[str, Any]:
+    if one.found and not found:
+        one = one._replace(verdict="gave up", found=None, minimal=False, bound=UNTIMED)
+    return {
+        "verdict": one.verdict,
+        "said": said(one),
+        "minimal": one.minimal,
+        "bound": one.bound,
+        **_counts(one, seconds),
+        "found": found,
+    }
+
+
+def said(one: protocols.Finding) -> str:
+    """The verdict in a sentence that claims no more than is known; never that a protocol is
+    correct.
+    """
+    if one.found:
+        # The explanation lists the faults, also those of timing, which `found.faults` leaves out.
+        size = quantity(one.found.steps, "step")
+        return f"Counterexample found: {size}.{' No smaller one exists.' if one.minimal else ''}"
+    if one.verdict == "none":
+        return "No counterexample exists within these bounds: the search tried every run."
+    number, _, rest = one.bound.partition(" ")
+    bound = f"{int(number):,} {rest}" if number.isdecimal() else one.bound
+    where = "when its time was up" if one.bound == "time" else f"at {bound}"
+    proven = f" None exists with fewer than {quantity(one.clean, 'fault')}." if one.clean else ""
+    if one.timeouts is not None:
+        proven = f" None exists with at most {quantity(one.timeouts, 'timeout')}."
+    return f"No counterexample found; the search stopped {where}.{proven}"
+
+
+def _only_safety(search: Search) -> str:
+    """The liveness properties that were left out, if only safety was searched; else nothing."""
+    declared = search.scenario.protocol.properties
+    searched = {one.nature for one in declared if one.name in search.properties}
+    liveness = [f"{one.title} ({one.name})" for one in declared if one.nature is Nature.LIVENESS]
+    if searched != {Nature.SAFETY} or not liveness:
+        return ""
+    return f" The search checked only safety, not {listed(liveness, 'or')}."
+
+
+def _same_clocks(search: Search) -> str:
+    """That clocks were left alone, if the protocol has that fault; else nothing."""
+    has_clocks = protocols.HardwareFault.CLOCK in search.scenario.protocol.faults
+    return " The search did not vary the speed of clocks." if has_clocks else ""
+
+
+def _nothing_allowed(search: Search) -> str:
+    """What to try next if the search allowed no faults; else nothing."""
+    menu = [kind for kind in WORTH_TRYING if kind in search.scenario.protocol.faults]
+    if not menu or any(search.faults.get(kind) for kind in (*menu, *protocols.HardwareFault)):
+        return ""
+    return f" It tried no run with a {menu[0]} fault. Allow one and search again: {menu[0]}=1."
