@@ -81,7 +81,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.own_file": (*COMMON, "protocols.loader", "protocols"),
     "protocols.exercises": (*COMMON, *RUN, "protocols.kernel", "protocols"),
     "protocols.lessons": (*KERNEL, "protocols.analysis", "protocols.exercises", "protocols"),
-    "protocols.browser": (*COMMON, *JOBS, "protocols.stage"),
+    "protocols.browser": (*COMMON, *JOBS, "protocols.pictures", "protocols.stage"),
     "protocols.__main__": (
         *KERNEL,
         *JOBS,
