@@ -6,28 +6,8 @@ from graphlib import CycleError, TopologicalSorter
 
 import pytest
 
-from tests.support.house import (
-    GENERATED,
-    PYTHON_RULES,
-    ROOT,
-    Rule,
-    files,
-    functions,
-    imports,
-    within,
-)
-from tests.support.house_web import (
-    ENTRIES,
-    FOLDERS,
-    WEB_RULES,
-    bare,
-    folder_of,
-    imported,
-    one_way,
-    pure_modules,
-    safe_markup,
-    script,
-)
+from tests.support.house import PYTHON_RULES, ROOT, Rule, files, imports, within
+from tests.support.house_web import WEB_RULES, bare, safe_markup
 from tests.support.import_rules import (
     IMPORT_RULES,
     INFRASTRUCTURE,
@@ -61,49 +41,12 @@ def test_a_breach_is_found(rule: Rule):
 @pytest.mark.parametrize(
     ("rule", "name", "text"),
     [
-        (pure_modules, "static/js/run/a.js", "// document\nconst a = 'window' + node.document;"),
-        (pure_modules, "static/js/run/a.js", "/** @type {Document} */ const rows = {window: 1};"),
         (safe_markup, "templates/a.html", '<script src="/a.js"></script>{{ a|json_script:"b" }}'),
         (safe_markup, "templates/a.html", '<a href="https://example.org/paper">paper</a>'),
     ],
 )
 def test_what_is_right_is_left_alone(rule: Rule, name: str, text: str):
     assert rule(name, text) == []
-
-
-@pytest.mark.parametrize(
-    ("name", "target"),
-    [
-        ("run/state.js", "../ui/dom.js"),
-        ("diagram/layout/arrows.js", "../draw/arrows.js"),
-        ("ui/dom.js", "../pages/stage.js"),
-        ("panels/help.js", "../room/enter-room.js"),
-    ],
-)
-def test_the_folders_of_scripts_import_one_way(name: str, target: str):
-    assert one_way(f"static/js/{name}", f'import {{ a }} from "{target}";')
-    assert one_way(f"static/js/{name}", f'const a = () => import("{target}");')
-    assert one_way(f"static/js/{name}", f'/** @typedef {{import("{target}").A}} A */')
-    assert not one_way(f"static/js/{name}", 'import { a } from "./neighbour.js";')
-
-
-def test_the_table_of_folders_has_no_circle_and_is_complete():
-    tuple(TopologicalSorter(FOLDERS).static_order())
-    scripts = {name.removeprefix("static/js/") for name, _ in TREE if script(name)}
-    assert {folder_of(name) for name in scripts} == {"", ENTRIES, *FOLDERS}
-
-
-def test_scripts_import_each_other_in_one_direction():
-    graph = {
-        name.removeprefix("static/js/"): set(imported(name, text))
-        for name, text in TREE
-        if script(name)
-    }
-    assert len(graph) > 100
-    try:
-        tuple(TopologicalSorter(graph).static_order())
-    except CycleError as cycle:
-        pytest.fail(" imports ".join(reversed(cycle.args[1])))
 
 
 def test_literals_are_set_aside():
@@ -200,17 +143,6 @@ def test_no_module_imports_itself_through_others():
         pytest.fail(" imports ".join(reversed(cycle.args[1])))
 
 
-def test_everything_is_annotated_that_is_not_a_test():
-    missing = [
-        f"{name}:{function.lineno} {function.name}"
-        for name, text in TREE
-        if name.endswith(".py") and not name.startswith(("tests/", "protocols/library/"))
-        for function, _ in functions(text)
-        if any(a.annotation is None for a in function.args.args if a.arg not in ("self", "cls"))
-    ]
-    assert not missing, missing
-
-
 def test_requirements_are_pinned_for_what_is_asked():
     for name, text in files(".in"):
         pins = (ROOT / name.replace(".in", ".txt")).read_text("utf-8").lower()
@@ -238,20 +170,3 @@ def test_the_tree_is_read():
     assert {"dev", "protocols/__init__.py", "templates/stage.html", "static/js/wire.js"} <= names
     assert not any("site-packages" in name for name in names)
     assert ast.parse(dict(TREE)["tests/support/house.py"])
-
-
-EXPORT = re.compile(r"^export (?:async )?(?:function\*?|const|let) (\w+)", re.MULTILINE)
-
-
-def test_what_a_script_exports_is_used_elsewhere():
-    """By a script, or by a test of it: the rest is nobody's business, or dead."""
-    scripts = {name: bare(text) for name, text in TREE if name.endswith((".js", ".mjs"))}
-    words = {name: set(re.findall(r"\w+", text)) for name, text in scripts.items()}
-    unused = [
-        f"{name} exports {export}"
-        for name, text in scripts.items()
-        if name.startswith("static/js/") and not name.startswith(GENERATED)
-        for export in EXPORT.findall(text)
-        if not any(export in found for other, found in words.items() if other != name)
-    ]
-    assert not unused, unused

@@ -129,19 +129,12 @@ def same_everywhere(name: str, text: str) -> list[str]:
         return []
     return [
         f"{name}:{call.lineno} {call.func.id}() differs between processes"
-        for function, _ in functions(text)
-        if function.name != "__hash__"
+        for function in nodes(text)
+        if isinstance(function, Function) and function.name != "__hash__"
         for call in ast.walk(function)
         if isinstance(call, ast.Call) and isinstance(call.func, ast.Name)
         if call.func.id in {"hash", "id"}
     ]
-
-
-def functions(text: str) -> Iterator[tuple[Function, int]]:
-    """Every function and how many lines it has, from `def` on."""
-    for node in nodes(text):
-        if isinstance(node, Function):
-            yield node, (node.end_lineno or node.lineno) - node.lineno + 1
 
 
 # Written in pieces: this file is in the tree too.

@@ -1,77 +1,12 @@
-"""Rules for what the browser gets: scripts, templates, style sheets."""
+"""Rules for what the browser gets: scripts, templates, style sheets.
 
-import posixpath
+scripts/script-folders.js has the rules for imports, and biome.jsonc says who may touch the page.
+"""
+
 import re
 from collections.abc import Iterator
 
 from tests.support.house import GENERATED, ROOT, Rule
-
-# Which folders of static/js a folder may import from, besides itself and the files that stand in
-# static/js itself. Types count too. Each folder is listed after all that it imports.
-READING = ("text", "run", "node-state")  # a run read and put into words: no page, no server
-DIAGRAM = ("diagram/layout", "diagram/draw", "diagram/input", "diagram/controls")
-FOLDERS: dict[str, tuple[str, ...]] = {
-    "text": (),
-    "run": ("text",),
-    "node-state": ("text", "run"),
-    "diagram/layout": READING,
-    "branches/diff": READING,
-    "ui": (),
-    "connection": ("ui",),
-    "glossary": ("ui",),
-    "state-view": ("ui", "connection", "text", "run"),
-    "interventions": ("ui", *READING),
-    "player": ("ui", "connection", "interventions", "diagram/layout", "branches/diff", *READING),
-    "diagram/draw": ("ui", "diagram/layout", *READING),
-    "diagram/input": (
-        *("ui", "interventions", "player", "diagram/layout", "diagram/draw"),
-        *READING,
-    ),
-    "diagram/controls": ("ui", "interventions", "player", "diagram/layout", *READING),
-    "diagram": ("ui", "interventions", "player", *DIAGRAM, *READING),
-    "map": ("ui", "interventions", "diagram/controls", "diagram/layout", "diagram/draw", *READING),
-    "panels": ("ui", "interventions", "player", "map", "diagram", *DIAGRAM, *READING),
-    "branches": (
-        *("ui", "connection", "interventions", "player", "diagram/layout", "branches/diff"),
-        *READING,
-        "state-view",
-    ),
-    "compare": (
-        *("ui", "connection", "interventions", "player", "panels", "diagram", "state-view"),
-        *(*DIAGRAM, *READING),
-    ),
-    "challenges": ("ui", "connection", *READING),
-    "lab": ("ui", "connection", "challenges", *READING),
-    "share": ("ui", "connection"),
-    "editor": ("ui", "connection"),
-    "exercises": ("ui", "editor", "text"),
-    "lesson": ("ui", "connection", "editor"),
-    "lesson-editor": ("ui", "lesson", "player", "panels", "text"),
-    "import": ("ui", "connection", "editor", "lesson"),
-    "room": (
-        *("ui", "connection", "interventions", "player", "diagram/layout", "branches"),
-        *("branches/diff", "editor", "exercises", "lesson", *READING),
-    ),
-    "stage": (
-        *("ui", "connection", "glossary", "interventions", "player", "diagram", "panels"),
-        *("branches", "challenges", "lab", "share", "import", "lesson-editor", "room", *READING),
-        "state-view",
-    ),
-    "watched-file": ("ui", "connection"),
-    "sandbox": ("connection", "run"),
-    "guide": ("ui", "editor", "sandbox"),
-    "own-protocol": (
-        *("ui", "connection", "player", "panels", "lab", "share"),
-        *("stage", "sandbox", "editor", "text"),
-    ),
-    "tour": ("ui", "text", "player", "challenges", "exercises", "lesson", "room", "share", "stage"),
-}
-# The entry points: one for each page. Nothing imports them.
-ENTRIES = "pages"
-
-# Folders whose modules may touch the page itself. The others are given the elements to work on, or
-# work on none, and are tested without a browser.
-PAGE_FOLDERS = ("ui", "diagram", "diagram/draw", "stage", "sandbox", "own-protocol", ENTRIES)
 
 # Who alone uses a part of the browser: a folder or a file.
 ONLY = {
@@ -80,7 +15,6 @@ ONLY = {
     "requestAnimationFrame": "player/playback.js",
 }
 
-PAGE = re.compile(r"(?<![.\w$])(?:document|window|localStorage|navigator)\b(?!\s*:)")
 UNSAFE = re.compile(
     r"\b(?:innerHTML|outerHTML|insertAdjacentHTML|eval|setHTMLUnsafe|createContextualFragment)\b"
     r"|document\.write|new Function|setAttribute\(\s*[\"']style[\"']"
@@ -90,8 +24,6 @@ STYLE = re.compile(
 )
 SERVER = re.compile(r"\b(?:XMLHttpRequest|EventSource|sendBeacon)\b")
 IMPORT = re.compile(r"(?:^|[;\s}])(?:from|import)\s*\(?\s*[\"']([^\"']+)[\"']", re.MULTILINE)
-
-TYPE = re.compile(r"import\(\"([^\"]+)\"\)")  # in a comment: `{import("./types.js").Trace}`
 
 LITERAL = re.compile(
     r"(?P<comment>//[^\n]*|/\*.*?\*/)"
@@ -120,47 +52,10 @@ def bare(text: str, *, strings: bool = False) -> str:
     return LITERAL.sub(blank, text)
 
 
-def folder_of(module: str) -> str:
-    """The folder of FOLDERS that a path below static/js belongs to; empty for static/js itself."""
-    parts = posixpath.dirname(module).split("/")
-    pair = "/".join(parts[:2])
-    return pair if pair in FOLDERS else parts[0]
-
-
-def imported(name: str, text: str) -> Iterator[str]:
-    """The modules whose code or types a script imports, now or later, as paths in static/js."""
-    for target in (*IMPORT.findall(bare(text, strings=True)), *TYPE.findall(text)):
-        path = posixpath.join(posixpath.dirname(name), target)
-        yield posixpath.normpath(path).removeprefix("static/js/")
-
-
-def one_way(name: str, text: str) -> list[str]:
-    """Folders import each other in one direction, as FOLDERS says.
-
-    The files in static/js itself have nothing but generated lists and types, save for store.js.
-    """
-    if not script(name):
-        return []
-    folder = folder_of(name.removeprefix("static/js/"))
-    allowed = {"", folder, *(FOLDERS if folder in ("", ENTRIES) else FOLDERS.get(folder, ()))}
-    return [
-        f"{name} imports {module}: {folder or 'static/js'} may not import {folder_of(module)}"
-        for module in imported(name, text)
-        if folder_of(module) not in allowed and not module.startswith("static/vendor/")
-    ]
-
-
 def hits(name: str, text: str, pattern: re.Pattern[str]) -> Iterator[str]:
     for found in pattern.finditer(text):
         line = text.count("\n", 0, found.start()) + 1
         yield f"{name}:{line} has {found.group().strip()!r}"
-
-
-def pure_modules(name: str, text: str) -> list[str]:
-    """Only the folders that draw may touch `document` and `window`."""
-    if not script(name) or folder_of(name.removeprefix("static/js/")) in PAGE_FOLDERS:
-        return []
-    return list(hits(name, bare(text), PAGE))
 
 
 def one_owner(name: str, text: str) -> list[str]:
@@ -249,8 +144,6 @@ def own_styles(name: str, text: str) -> list[str]:
 
 
 WEB_RULES: dict[Rule, tuple[str, str]] = {  # with an example of what each must find
-    one_way: ("static/js/text/format.js", 'import { el } from "../ui/dom.js";'),
-    pure_modules: ("static/js/diagram/layout/layout.js", "const t = `a ${document.title}`;"),
     one_owner: ("static/js/pages/stage.js", "new WebSocket(url);"),
     safe_scripts: ("static/js/ui/svg.js", "node.innerHTML = text;"),
     plain_modules: ("static/js/store.js", "import { a } from 'https://x.example/a.js';"),

@@ -1,0 +1,85 @@
+// Which folders of static/js/ may import which. check-imports.js applies the table.
+
+const READING = ["text", "run", "node-state"]; // a run read and put into words: no page, no server
+const DIAGRAM = ["diagram/layout", "diagram/draw", "diagram/input", "diagram/controls"];
+
+/**
+ * What a folder may import besides itself, the files directly in static/js/ and static/vendor/. A subfolder without a
+ * row belongs to its parent. Each folder is listed after all that it imports. import() and types in comments count.
+ */
+export const FOLDERS = {
+  text: [],
+  run: ["text"],
+  "node-state": ["text", "run"],
+  "diagram/layout": [...READING],
+  "branches/diff": [...READING],
+  ui: [],
+  connection: ["ui"],
+  glossary: ["ui"],
+  "state-view": ["ui", "connection", "text", "run"],
+  interventions: ["ui", ...READING],
+  player: ["ui", "connection", "interventions", "diagram/layout", "branches/diff", ...READING],
+  "diagram/draw": ["ui", "diagram/layout", ...READING],
+  "diagram/input": ["ui", "interventions", "player", "diagram/layout", "diagram/draw", ...READING],
+  "diagram/controls": ["ui", "interventions", "player", "diagram/layout", ...READING],
+  diagram: ["ui", "interventions", "player", ...DIAGRAM, ...READING],
+  map: ["ui", "interventions", "diagram/controls", "diagram/layout", "diagram/draw", ...READING],
+  panels: ["ui", "interventions", "player", "map", "diagram", ...DIAGRAM, ...READING],
+  branches: [
+    "ui",
+    "connection",
+    "interventions",
+    "player",
+    "diagram/layout",
+    "branches/diff",
+    "state-view",
+    ...READING,
+  ],
+  compare: ["ui", "connection", "interventions", "player", "panels", "diagram", "state-view", ...DIAGRAM, ...READING],
+  challenges: ["ui", "connection", ...READING],
+  lab: ["ui", "connection", "challenges", ...READING],
+  share: ["ui", "connection"],
+  editor: ["ui", "connection"],
+  exercises: ["ui", "editor", "text"],
+  lesson: ["ui", "connection", "editor"],
+  "lesson-editor": ["ui", "lesson", "player", "panels", "text"],
+  import: ["ui", "connection", "editor", "lesson"],
+  room: [
+    "ui",
+    "connection",
+    "interventions",
+    "player",
+    "diagram/layout",
+    "branches",
+    "branches/diff",
+    "editor",
+    "exercises",
+    "lesson",
+    ...READING,
+  ],
+  stage: [
+    "ui",
+    "connection",
+    "glossary",
+    "interventions",
+    "player",
+    "diagram",
+    "panels",
+    "branches",
+    "challenges",
+    "lab",
+    "share",
+    "import",
+    "lesson-editor",
+    "room",
+    "state-view",
+    ...READING,
+  ],
+  "watched-file": ["ui", "connection"],
+  sandbox: ["connection", "run"],
+  guide: ["ui", "editor", "sandbox"],
+  "own-protocol": ["ui", "connection", "player", "panels", "lab", "share", "stage", "sandbox", "editor", "text"],
+  tour: ["ui", "text", "player", "challenges", "exercises", "lesson", "room", "share", "stage"],
+};
+/** The entry points, one for each page. They may import every folder, and no folder imports them. */
+export const ENTRIES = "pages";
