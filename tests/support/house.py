@@ -69,6 +69,8 @@ def imports(text: str) -> Iterator[str]:
 
 def relative_imports(name: str, text: str) -> list[str]:
     """They hide who imports whom. Only a protocol's package has them, so that it can be copied."""
+    if not name.endswith(".py"):
+        return []
     levels_max = 1 if name.startswith("protocols/library/") else 0
     return [
         f"{name}:{node.lineno} has a relative import"
