@@ -18,7 +18,7 @@ from .narration import (
 )
 
 if TYPE_CHECKING:
-    from . import RaftKv  # noqa: F401 (the base class names it in quotes)
+    from . import RaftKv
 
 VALUES: Final = tuple("abcdefghijklmnopqrstuvwxyz")
 
