@@ -7,7 +7,8 @@ very bytes that one student got, at the same pace, to as many sockets: what of i
 carries is the limit that Parley's are held against.
 
 The students share the cores with the servers: all of them are one process that only notes when
-which frame came. No page is asked for. VIEWERS, SECONDS and JOIN_SECONDS make it smaller.
+which frame came. No page is asked for. VIEWERS, SECONDS, JOIN_SECONDS and BARE_SECONDS make it
+smaller.
 """
 
 from __future__ import annotations
@@ -38,7 +39,7 @@ from tests.support.rooms.room_client import Person, new_room, people
 VIEWERS = number("VIEWERS", 300)
 SECONDS = number("SECONDS", 120)
 JOIN_SECONDS = number("JOIN_SECONDS", 10)
-BARE_SECONDS = 20
+BARE_SECONDS = number("BARE_SECONDS", 20)
 RUN = "byzantine-generals/?n=7&m=2&seed=1"
 LATE_MS = 250
 TICKS = os.sysconf("SC_CLK_TCK")

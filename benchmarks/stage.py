@@ -3,6 +3,7 @@
 A real Daphne with the settings of a deployment, a real Chromium, a fresh profile for each visit.
 Transfer is what came over the network, headers included, as the browser itself counts it. The
 second half are runs of 100, 1,000 and 10,000 messages beside Mermaid drawing the same sequence.
+PROTOCOL_VISITS sets how often each protocol is opened.
 """
 
 from __future__ import annotations
@@ -29,12 +30,13 @@ from benchmarks.support.browsing import (
     table,
     visit,
 )
+from benchmarks.support.school import number
 from protocols import catalogue
 from tests.support.chromium import launched
 from tests.support.serving import Site
 
 VISITS = 9
-FEW = 5
+PROTOCOL_VISITS = number("PROTOCOL_VISITS", 5)
 RUN = (
     "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=drop:2~1.Order&do=traitor:3:always_retreat"
 )
@@ -128,7 +130,7 @@ def first_diagram(browser: Browser, site: Site) -> list[Row]:
 
 
 def every_protocol(browser: Browser, site: Site) -> list[Row]:
-    """The same for each protocol on its first preset, as a card of the catalogue opens it.
+    """The same for each protocol on its first preset. The median discards the cold first visit.
 
     Work is what page and server computed meanwhile: on a busy machine it says more than the clock.
     """
@@ -138,7 +140,7 @@ def every_protocol(browser: Browser, site: Site) -> list[Row]:
 def _first_preset(browser: Browser, site: Site, slug: str) -> Row:
     times: list[float] = []
     works: list[float] = []
-    for _ in range(FEW + 1):
+    for _ in range(PROTOCOL_VISITS):
         with visit(browser) as page:
             cdp = page.context.new_cdp_session(page)
             cdp.send("Performance.enable", {"timeDomain": "threadTicks"})
@@ -147,9 +149,9 @@ def _first_preset(browser: Browser, site: Site, slug: str) -> Row:
             drawn(page)
             times.append(page.evaluate("window.firstArrow"))
             works.append(metrics(cdp)["TaskDuration"] * 1000 + computed(site.pid) - before)
-    middle, work = statistics.median(times[1:]), statistics.median(works[1:])
+    middle, work = statistics.median(times), statistics.median(works)
     said = f"{middle:.0f} ms, work {work:.0f}"
-    return (f"  {slug}, median of {FEW}", said, "< 300 ms", middle < 300)
+    return (f"  {slug}, median of {PROTOCOL_VISITS}", said, "< 300 ms", middle < 300)
 
 
 # --- Playing and paused

@@ -2,7 +2,6 @@
 
 import asyncio
 import random
-import time
 from collections.abc import Mapping
 from contextlib import AbstractAsyncContextManager
 
@@ -18,7 +17,6 @@ class Writer:
         self.person = person
         self.asked: set[str] = set()
         self.acknowledged: dict[str, int] = {}
-        self.waits: list[float] = []
 
     async def write(self, changes: int, pause: float) -> None:
         for count in range(changes):
@@ -26,16 +24,14 @@ class Writer:
             await self.change(count)
 
     async def change(self, count: int) -> None:
-        name, began = f"n{next(ids)}", time.monotonic()
+        name = f"n{next(ids)}"
         kept = f"{self.person.welcome['seat']}:{name}"
         self.asked.add(kept)
         command = {"playhead": {"count": count, "playing": True, "speed": 1.0}}
         while "ack" not in (answer := await self.person.say(name, command)):
             assert answer["refusal"]["sentence"] == TOO_FAST.sentence, answer
-            began = time.monotonic()  # the room was full, and has taken nothing
-            await asyncio.sleep(0.1)
+            await asyncio.sleep(0.1)  # the room was full, and has taken nothing
         self.acknowledged[kept] = answer["ack"]["revision"]
-        self.waits.append(time.monotonic() - began)
 
 
 class Many:
