@@ -17,23 +17,27 @@ from playground.features.sandbox import allows_sandbox
 from playground.infrastructure.body_store import Body, compressed
 from protocols.reference import definitions
 
+TOPICS: Final = ("state-views", "linearizability")
+"""pages that become sections of the guide; each has the name of its title's anchor"""
+LINK_TO_TOPIC: Final = re.compile(rf"\]\(({'|'.join(TOPICS)})\.md\)")
 LINK_WITHIN_GUIDE: Final = re.compile(r"\]\((?:writing-a-protocol|protocol-reference)\.md#")
 LINK_TO_SECTION: Final = re.compile(r"\[([^]]+)\]\(links\.md(#[\w-]+)\)")
 LINK_TO_FILE: Final = re.compile(r"\[([^]]+)\]\(([\w-]+\.md)[^)]*\)")
 
 
 def guide_text() -> str:
-    """The tutorial, the reference, and the sections of links.md that they link to by their titles.
+    """The tutorial, the reference, its topics, and the sections of links.md that they name.
 
     The server has no pages for the other documents, so a link to one becomes the file's name.
     """
-    tutorial, reference, links = (
-        (settings.FOLDERS.files / "docs" / name).read_text("utf-8")
-        for name in ("writing-a-protocol.md", "protocol-reference.md", "links.md")
+    tutorial, reference, links, *topics = (
+        (settings.FOLDERS.files / "docs" / f"{name}.md").read_text("utf-8")
+        for name in ("writing-a-protocol", "protocol-reference", "links", *TOPICS)
     )
     # The page has its own title and table of contents.
     reference_sections = reference[reference.index("\n## ") :]
-    guide = LINK_WITHIN_GUIDE.sub("](#", tutorial + reference_sections)
+    guide = "\n#".join([tutorial + reference_sections, *topics])  # their titles go one level down
+    guide = LINK_TO_TOPIC.sub(r"](#\1)", LINK_WITHIN_GUIDE.sub("](#", guide))
     titles = {title for title, _ in LINK_TO_SECTION.findall(guide)}
     sections = [one for one in links.split("\n## ") if one.partition("\n")[0] in titles]
     text = LINK_TO_SECTION.sub(r"[\1](\2)", "\n## ".join([guide, *sections]))

@@ -100,6 +100,7 @@ def test_every_link_of_the_page_leads_somewhere():
     links = set(re.findall(r'<a href="([^"]+)"', page))
     anchors = {f"#{name}" for name in re.findall(r' id="([^"]+)"', page)}
     assert {"#interventions", "/source/services/quorums.py"} < links
+    assert "#state-views" in links and "#linearizability" in anchors
     assert '<a href="#services">service</a>' in page  # from the tutorial to the reference
     assert [link for link in links - anchors if not link.startswith("/source/")] == []
     assert {client.get(link).status_code for link in links - anchors} == {200}
