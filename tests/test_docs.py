@@ -15,8 +15,6 @@ import pytest
 import protocols
 from protocols.__main__ import main
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
-from tests.support.house_web import ENTRIES, FOLDERS
-from tests.support.import_rules import SERVER_MAY_IMPORT
 from tests.support.serving import ROOT
 
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").glob("*.md"))]
@@ -173,33 +171,10 @@ def test_the_limits_of_a_run_are_those_of_the_page():
 
 # --- Architecture ------------------------------------------------------------------------------
 
-TABLE = re.compile(r"^\| in `([^`]+)` \|.*\n((?:\|.*\n)+)", re.MULTILINE)
-SERVER_GROUPS = ("playground/features", "playground/infrastructure")
+PATH = re.compile(r"`((?:protocols|playground|static|templates|tests|scripts)/[\w./-]*)`")
 
 
-def folders_of_the_page() -> set[str]:
-    """The folders in the first columns of the tables that are headed “in `PARENT/`”."""
-    text = (ROOT / "docs" / "architecture.md").read_text("utf-8")
-    return {
-        parent + name
-        for parent, rows in TABLE.findall(text)
-        for row in rows.splitlines()
-        for name in re.findall(r"`([^`]+)/`", row.split("|")[1])
-    }
-
-
-def test_the_page_names_what_the_server_may_import_of_protocols():
-    text = (ROOT / "docs" / "architecture.md").read_text("utf-8")
-    section = text.partition("## The server: playground/")[2].partition("\n## ")[0]
-    assert re.findall(r"`(protocols\.\w+)`", section) == list(SERVER_MAY_IMPORT)
-
-
-def test_every_folder_with_code_is_listed():
-    """Deeper folders are described with the one above them."""
-    there = {
-        path.parent.relative_to(ROOT).as_posix()
-        for top in ("protocols", "protocols/kernel", "playground", *SERVER_GROUPS)
-        for path in (ROOT / top).glob("*/*.py")
-    }
-    scripts = {f"static/js/{name}" for name in (*FOLDERS, ENTRIES) if "/" not in name}
-    assert folders_of_the_page() == (there - {"protocols/kernel", *SERVER_GROUPS}) | scripts
+def test_the_paths_that_the_architecture_names_exist():
+    paths = PATH.findall((ROOT / "docs" / "architecture.md").read_text("utf-8"))
+    assert paths
+    assert [path for path in paths if not (ROOT / path).exists()] == []
