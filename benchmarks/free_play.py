@@ -138,7 +138,7 @@ async def one_visitor(site: Site, tick: int) -> bool:
     return slow <= CLICK_MAX_MS
 
 
-def in_chromium(site: Site, tick: int, button: str) -> bool:
+def in_chromium(site: Site, tick: int, button: str, samples: int) -> bool:
     """From a click to the frame that shows its effect, while the run plays."""
     ticks = range(10, tick, COMMAND_TICKS)
     commands = "".join(f"&do=request:s1:submit:command=a@{at}" for at in ticks)
@@ -150,7 +150,7 @@ def in_chromium(site: Site, tick: int, button: str) -> bool:
         page.locator(f'#scrubber[aria-valuetext^="event {count} "]').wait_for()
         page.locator("#play").click()
         clicks = []
-        for _ in range(SAMPLES):
+        for _ in range(samples):
             page.wait_for_timeout(CLICK_PAUSE_MS)
             clicks.append(page.evaluate(CLICK, BUTTONS[button]))
     slow: float = quantiles(clicks, n=20)[-1]
@@ -180,13 +180,18 @@ def main() -> int:
     parser.add_argument("--seconds", type=int, default=600, help="of play at normal speed")
     parser.add_argument("--command-seconds", type=int, default=0, help="between two commands")
     parser.add_argument("--speed", type=float, default=1)
+    parser.add_argument("--clicks", type=int, default=SAMPLES, help="for each button and tick")
     options = parser.parse_args()
     with TemporaryDirectory() as folder:
         site = Site(static_root(Path(folder, "static")), Path(folder, "log"))
         try:
             idle_mb = memory_mb(site)
             passed = [asyncio.run(one_visitor(site, tick)) for tick in (100, 5_000)]
-            passed += [in_chromium(site, tick, one) for tick in (100, 5_000) for one in BUTTONS]
+            passed += [
+                in_chromium(site, tick, one, options.clicks)
+                for tick in (100, 5_000)
+                for one in BUTTONS
+            ]
             if options.visitors:
                 passed.append(asyncio.run(many_visitors(site, options, idle_mb)))
         finally:

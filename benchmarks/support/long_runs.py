@@ -33,7 +33,9 @@ APPEND_MS = 8.0
 APPENDED = 64
 
 # Draws the run that came over the socket once more, beside the stage, and then event by event.
-DRAWING = """async ([frames, last]) => {
+# The frames come as one JSON text, because Playwright takes minutes to pass them value by value.
+DRAWING = """async ([text, last]) => {
+    const frames = JSON.parse(text);
     const from = name => import(`/static/js/${name}.js`);
     const [{ createDiagram }, { readStory }, { applyTrace, emptyTrace }] =
         await Promise.all(["diagram/diagram", "run/messages-and-faults", "run/trace"].map(from));
@@ -110,7 +112,7 @@ def _run(browser: Browser, site: Site, messages: int, run: str) -> list[Row]:
         page.keyboard.press("Space")
         with frames(page) as scrubbing:
             scrub(page)
-        drawing = page.evaluate(DRAWING, [came, APPENDED])
+        drawing = page.evaluate(DRAWING, [json.dumps(came), APPENDED])
     most = max(shown, most)
     worst = sorted(drawing["appends"])[int(APPENDED * 0.95)]
     middle = statistics.median(drawing["appends"])
@@ -148,7 +150,7 @@ def _beside_mermaid(browser: Browser, site: Site) -> list[Row]:
     with visit(browser) as page:
         came = opened(page, site.url + run)
         events = [event for frame in came for event in frame["events"]]
-        ours = page.evaluate(DRAWING, [came, 1])["drawing"]
+        ours = page.evaluate(DRAWING, [json.dumps(came), 1])["drawing"]
     sent = [event for event in events if event.get("kind") == "message-sent"][:MERMAID_MESSAGES]
     text = "\n".join(
         ["sequenceDiagram", *(f"{e['from']}->>{e['to']}: {e['message']}" for e in sent)]
