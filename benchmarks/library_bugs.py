@@ -14,7 +14,7 @@ from time import process_time
 
 import protocols
 from protocols import Finding, Scenario, find
-from protocols.cli.search_arguments import tolerated_faults
+from protocols.analysis.search_setting import tolerated_faults
 from protocols.kernel.search.mutation_setting import fault_counts, without_faults
 
 

@@ -122,9 +122,9 @@ def test_markdown_cannot_carry_markup_or_scripts():
 
 
 def test_a_source_is_served_as_it_stands():
-    response = Client().get("/source/library/raft.py")
+    response = Client().get("/source/library/raft/rules.py")
     assert response["Content-Type"] == "text/plain; charset=utf-8"
-    assert response.text == (ROOT / "protocols/library/raft.py").read_text("utf-8")
+    assert response.text == (ROOT / "protocols/library/raft/rules.py").read_text("utf-8")
 
 
 @pytest.mark.parametrize(
