@@ -80,25 +80,24 @@ def test_a_table_of_contents_lists_every_section(page: Path):
 # --- Writing a protocol ------------------------------------------------------------------------
 
 PLUGIN = """
-from protocols import challenges, library
+from protocols import library
 
 library.__path__.append({library!r})
-challenges.__path__.append({challenges!r})
 """
 
 
 def test_the_example_protocol_keeps_the_rules_for_every_protocol(tmp_path: Path):
-    """Its file, its challenges and its test, put where the page says that they belong."""
+    """The example as a package of the library, with the challenges and the test of the manual."""
     pages = ("docs/writing-a-protocol.md", "docs/adding-to-the-library.md")
     protocol, challenges, test = (
         next(code for page in pages for code in blocks(page, "python") if start in code)
         for start in ("class StopAndWait(Protocol)", "CHALLENGES = (", "def test_")
     )
-    for folder, text in (("library", protocol), ("challenges", challenges)):
-        (tmp_path / folder).mkdir()
-        (tmp_path / folder / "stop_and_wait.py").write_text(text, "utf-8")
-    folders = {name: str(tmp_path / name) for name in ("library", "challenges")}
-    (tmp_path / "with_example.py").write_text(PLUGIN.format(**folders), "utf-8")
+    package = tmp_path / "library" / "stop_and_wait"
+    package.mkdir(parents=True)
+    (package / "__init__.py").write_text(protocol, "utf-8")
+    (package / "challenges.py").write_text(challenges, "utf-8")
+    (tmp_path / "with_example.py").write_text(PLUGIN.format(library=str(package.parent)), "utf-8")
     (tmp_path / "test_stop_and_wait.py").write_text(test, "utf-8")
     rules = [
         f"tests/library/test_{name}.py" for name in ("every_protocol", "mutations", "challenges")
