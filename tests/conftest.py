@@ -10,7 +10,7 @@ from hypothesis import HealthCheck, settings
 
 from tests.support.serving import ROOT, SharedSite, Site, once, static_root
 
-pytest_plugins = ["tests.support.markers", "tests.support.retries"]
+pytest_plugins = ["tests.support.file_times", "tests.support.markers", "tests.support.retries"]
 
 GOLDEN = Path(__file__).parent / "golden"
 
