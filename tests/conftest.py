@@ -41,14 +41,14 @@ def pytest_collection_finish() -> None:
 @pytest.hookimpl(tryfirst=True)  # before the marks are looked at
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Function]) -> None:
     """A campaign that can be longer is part of ./dev soak, and longer there. Tests of one
-    protocol's random runs go to one worker, which then simulates them once."""
+    protocol go to one process, which then simulates its random runs once. So do the other tests of
+    one file, which share its fixtures and caches."""
     for item in items:
         grows = "scale" in item.fixturenames or hasattr(item.obj, "hypothesis")
         if grows and config.option.markexpr.startswith("soak"):
             item.add_marker(pytest.mark.soak)
             item.add_marker(pytest.mark.timeout(3_600))
-        if hasattr(item.module, "campaign") and (slug := slug_of(item)):
-            item.add_marker(pytest.mark.xdist_group(slug))
+        item.add_marker(pytest.mark.xdist_group(slug_of(item) or item.module.__name__))
 
 
 def slug_of(item: pytest.Function) -> str | None:
