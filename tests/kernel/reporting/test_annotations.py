@@ -24,7 +24,7 @@ from protocols.kernel import (
     upon,
 )
 from protocols.kernel.scenario.link_parser import parse_scenario
-from tests.support.kernel.campaign import EVERY, scenarios
+from tests.support.kernel.campaign import EVERY, shorter_runs
 from tests.support.kernel.toys import SHELF, office
 
 
@@ -197,11 +197,10 @@ def test_a_fault_in_it_is_ours_and_names_the_scenario(monkeypatch: pytest.Monkey
 
 
 @pytest.mark.parametrize("slug", [one for one in EVERY if one not in SHELF])
-def test_in_every_protocol_what_stands_beside_an_event_names_what_there_is(slug: str):
+def test_in_every_protocol_what_stands_beside_an_event_names_what_there_is(slug: str, scale):
     """Nodes that exist, events that came before; and a wait is news or not told."""
-    for one in scenarios(slug, count=12):
-        run = Run(one).finish()
-        nodes, names = set(one.protocol.places), {}
+    for run in shorter_runs(slug, 8, scale):
+        nodes, names = set(run.scenario.protocol.places), {}
         known = protocols.clocks(run.events)
         last: dict[str | None, object] = {}
         for number, event in enumerate(run.events):

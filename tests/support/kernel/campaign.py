@@ -38,6 +38,16 @@ def campaign(slug: str) -> tuple[Run, ...]:
     return runs
 
 
+def shorter_runs(slug: str, count: int, scale: int) -> list[Run]:
+    """`count` runs of the campaign, without the few long ones that would take most of the time.
+
+    In ./dev soak, `scale` times as many, of any length.
+    """
+    if scale > 1:
+        return list(campaign(slug)[: count * scale])
+    return sorted(campaign(slug)[: count * 3 // 2], key=lambda run: len(run.events))[:count]
+
+
 def print_of(run: Run) -> str:
     """One line for all that a run says: its events' bytes, its report, its sentences."""
     spoken = f"{run.report()}{run.texts}".encode()
