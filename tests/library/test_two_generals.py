@@ -158,7 +158,14 @@ def test_disagreement_is_largest_at_a_loss_of_one_in_r(r):
 
 
 @pytest.mark.parametrize(
-    ("r", "k", "loss"), [(3, 1, "0.1"), (1, 1, "0.3"), (3, 1, "0.3"), (8, 1, "0.3"), (2, 2, "0.5")]
+    ("r", "k", "loss"),
+    [
+        (3, 1, "0.3"),
+        (2, 2, "0.5"),
+        pytest.param(3, 1, "0.1", marks=pytest.mark.soak),
+        pytest.param(1, 1, "0.3", marks=pytest.mark.soak),
+        pytest.param(8, 1, "0.3", marks=pytest.mark.soak),
+    ],
 )
 def test_lossy_networks_follow_the_formulas(r, k, loss, scale):
     """2,000 seeds: each frequency within 0.04 (3.5 sigma at most), the mean of sends within 4 %."""
