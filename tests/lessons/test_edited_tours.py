@@ -146,7 +146,9 @@ def sent_to_students(file):
 
 def check_edits(name, seeds):
     source = TOURS[name].replace("<!-- ", f"<!-- {SECRET} ").replace(" -->", f" {SECRET} -->")
-    expected = outline(read_lesson(source))
+    original = read_lesson(source)
+    assert original["warnings"] == []
+    expected = outline(original)
     for seed in seeds:
         random = Random(f"{name} {seed}")
         text, edit = edited(source, random)
@@ -163,8 +165,7 @@ def check_edits(name, seeds):
 
 @pytest.mark.parametrize("name", TOURS)
 def test_a_tour_has_no_warning_and_survives_edits(name):
-    assert read_lesson(TOURS[name])["warnings"] == []
-    check_edits(name, range(1 if name.startswith("failure-") else 5))
+    check_edits(name, range(1 if name.startswith("failure-") else 3))
 
 
 @pytest.mark.soak

@@ -2,6 +2,7 @@
 the room.
 """
 
+import shutil
 import sqlite3
 import subprocess
 import sys
@@ -15,7 +16,7 @@ import pytest
 from playground.features.rooms.model import access_codes
 from tests.support.rooms.room_client import Person, ask, new_room, people
 from tests.support.rooms.stored_log import opened
-from tests.support.serving import ROOT, Site, environment, migrate
+from tests.support.serving import ROOT, Site, environment, migrate, once
 
 TAKE_BACK = {"id": "t", "takeback": True}
 CODE = "0123ABCD"
@@ -103,6 +104,12 @@ async def test_the_role_is_taken_back_at_another_worker(workers: Callable[[int],
         assert (await one.do(lock=True))["refusal"]["code"] == "NotAllowed"
 
 
+def blank_database(path: Path) -> None:
+    command = [sys.executable, "manage.py", "migrate", "playground", "0002", "-v", "0"]
+    env = environment(path.parent, DATABASE_URL=f"sqlite:///{path}")
+    subprocess.run(command, cwd=ROOT, env=env, check=True)
+
+
 class Released:
     """A database written by the version before, which did not record who created a room."""
 
@@ -111,10 +118,7 @@ class Released:
         self.url = f"sqlite:///{self.path}"
         self.statics = statics
         self.secret = access_codes.new_secret()
-        command = [sys.executable, "manage.py", "migrate", "playground", "0002", "-v", "0"]
-        subprocess.run(
-            command, cwd=ROOT, env=environment(statics, DATABASE_URL=self.url), check=True
-        )
+        shutil.copy(once(statics.with_name("before-creators.sqlite3"), blank_database), self.path)
         with closing(sqlite3.connect(self.path)) as database, database:
             room = (
                 1,

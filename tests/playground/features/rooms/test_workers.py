@@ -83,7 +83,6 @@ async def test_a_worker_that_is_told_to_stop_sends_everybody_on(workers: Workers
         assert acknowledged == list(range(1, acknowledged[-1] + 1))
         assert {code for one in [host, *viewers] for code in one.closes} == {4012}
         all_equal([host, *viewers])
-        sites[0].start()
 
 
 async def test_a_room_that_is_deleted_is_gone_everywhere(workers: Workers):
@@ -118,7 +117,6 @@ async def test_the_host_sees_how_many_follow_and_what_the_others_do(workers: Wor
         await viewers[1].do(explore="bully/?n=4")  # now at the other worker, and counted once
         await host.until(lambda: (host.crowd["here"], host.crowd["exploring"]) == (6, 1))
         assert not any(one.crowd for one in viewers)
-        sites[1].start()
 
 
 async def test_wrong_codes_count_wherever_they_are_tried(workers: Workers, redis: RedisServer):
