@@ -80,6 +80,7 @@ def test_a_room_is_opened_and_followed(proxy: Proxy, person: Callable[..., Page]
     expect(host.page.locator("#question")).to_contain_text("1 of 1")
 
 
+@pytest.mark.soak
 def test_a_class_follows_free_play(proxy: Proxy, person: Callable[..., Page]):
     host, phone = person(), Stage(person(viewport=PHONE))
     phone.page.goto(f"{proxy.url}/j/{start_free_play(host, 'Raft', proxy.url)}")

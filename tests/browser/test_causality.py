@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 
 import protocols
 from tests.support.browser.stage import Stage, choose, promised
+from tests.support.variants import in_soak
 
 RUN = (
     "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=drop:2~1.Order&do=traitor:3:always_retreat"
@@ -109,7 +110,7 @@ def test_clocks_stand_at_the_ends_of_the_arrows(stage: Stage):
     expect(shown).to_have_count(0)
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("scheme", ["light", *in_soak("dark")])
 def test_axe_finds_nothing_in_it(
     scheme: str, person: Callable[..., Page], accessible: Callable[[Page], None]
 ):

@@ -18,6 +18,7 @@ from tests.support.browser.lesson import (
     words,
 )
 from tests.support.browser.stage import Stage
+from tests.support.variants import in_soak
 
 
 @pytest.fixture
@@ -27,7 +28,7 @@ def lesson(profile: Profile) -> Class:
 
 
 def test_a_class_follows_what_its_host_shows_and_does(lesson: Class):
-    host, screen, phone = lesson.host, lesson.screen(), lesson.phone()
+    host, screen, phone = lesson.host, lesson.screen(), lesson.phone(types_code=True)
     for other in (screen, phone):
         at(other, 9)
     expect(words(host)).to_have_text("1 student here")
@@ -178,7 +179,9 @@ def test_a_copy_is_not_lost_when_everybody_is_called_back(lesson: Class):
     expect(phone.rows()).to_have_count(1)
 
 
-@pytest.mark.parametrize("typed", ["", "<script>alert(1)</script>", "ABC", "OOOO LLLL", "é" * 40])
+@pytest.mark.parametrize(
+    "typed", ["", "<script>alert(1)</script>", *in_soak("ABC", "OOOO LLLL", "é" * 40)]
+)
 def test_a_wrong_code_is_answered_in_words(typed: str, page: Page, watch: Watch):
     watch.allow("status of (404|429)")
     page.goto("/join/")

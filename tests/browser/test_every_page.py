@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.stage import choose
+from tests.support.variants import in_soak
 
 STAGE = "/byzantine-generals/"  # each of the others: test_every_protocol.py
 PAGES = ["/", STAGE, "/compare/choreography/durable-execution/"]
@@ -23,7 +24,7 @@ DRESSES = {
 }
 
 
-@pytest.mark.parametrize("dress", DRESSES)
+@pytest.mark.parametrize("dress", ["light", "phone", *in_soak("dark", "projector")])
 @pytest.mark.parametrize("path", PAGES)
 def test_catalogue_stage_and_comparison_are_clean_and_accessible(
     path: str, dress: str, person: Callable[..., Page], accessible: Callable[..., None]

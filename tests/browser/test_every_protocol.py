@@ -16,6 +16,7 @@ from tests.browser.conftest import Watch, new_profile
 from tests.support.browser.labels import can_judge, judged
 from tests.support.browser.stage import Stage, promised
 from tests.support.serving import Site
+from tests.support.variants import in_soak
 
 # By type and final status: the word on a property's card at the end of the run.
 WORDS = {
@@ -48,47 +49,55 @@ def stage(only_stage: Stage, site: Site, watch: Watch) -> Iterator[Stage]:
 
 
 @pytest.mark.parametrize("slug", catalogue())
-def test_the_stage_of(
-    slug: str, stage: Stage, accessible: Callable[..., None], ruler: Page
-) -> None:
+def test_the_stage_of(slug: str, stage: Stage, ruler: Page) -> None:
     """Each protocol shows its first and its longest preset in one of the windows, in turn.
 
     The labels of all presets are judged in the layout; the soak test also opens all of them."""
     first, *others = describe(slug)["presets"]
     others.sort(key=lambda preset: len(promised(preset["query"]).events))
+    resize(stage.page, *WINDOWS[catalogue().index(slug) % len(WINDOWS)])
     page = stage.open(f"/{slug}/").page
     assert page.context.cookies() == []
-    fits_and_is_accessible(page, accessible, dark=slug in ONE_PER_FAMILY)
-    resize(page, *WINDOWS[catalogue().index(slug) % len(WINDOWS)])
+    assert_fits(page)
     shows_what_the_kernel_says(stage, [first, *others[-1:]])
+    assert not judged(ruler, slug)
+
+
+@pytest.mark.parametrize(
+    "slug", [*ONE_PER_FAMILY, *in_soak(*(one for one in catalogue() if one not in ONE_PER_FAMILY))]
+)
+def test_the_stage_is_accessible_and_drops_a_message(
+    slug: str, stage: Stage, accessible: Callable[..., None]
+) -> None:
+    page = stage.open(f"/{slug}/").page
+    fits_and_is_accessible(page, accessible)
     resize(page, 1024, 400)  # there is less to paint
     loses_a_message(stage)
-    assert not judged(ruler, slug)
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("slug", catalogue())
-def test_the_stage_in_dark_colours_and_in_every_window(
-    slug: str, stage: Stage, accessible: Callable[..., None]
-) -> None:
+def test_every_preset_in_every_window(slug: str, stage: Stage) -> None:
     page = stage.open(f"/{slug}/").page
-    fits_and_is_accessible(page, accessible, dark=True)
     for window in WINDOWS:
         resize(page, *window)
         shows_what_the_kernel_says(stage, describe(slug)["presets"])
 
 
-def fits_and_is_accessible(page: Page, accessible: Callable[..., None], *, dark: bool) -> None:
-    """All of axe once; with `dark`, also its colour rules on a phone in the dark scheme."""
+def fits_and_is_accessible(page: Page, accessible: Callable[..., None]) -> None:
+    """All of axe once, and its colour rules on a phone in the dark scheme."""
     for size in (PROJECTOR, DESK, PHONE):
         resize(page, *size)
-        wide = page.evaluate("document.documentElement.scrollWidth - window.innerWidth")
-        assert wide <= 0, f"the page is {wide} px wider than the screen of {size[0]} px"
+        assert_fits(page)
         if size == DESK:
             accessible(page)
-    if dark:
-        page.emulate_media(color_scheme="dark")
-        accessible(page, colours=True)
+    page.emulate_media(color_scheme="dark")
+    accessible(page, colours=True)
+
+
+def assert_fits(page: Page) -> None:
+    wide = page.evaluate("document.documentElement.scrollWidth - window.innerWidth")
+    assert wide <= 0, f"the page is {wide} px wider than the screen of {page.viewport_size}"
 
 
 def resize(page: Page, width: int, height: int) -> None:

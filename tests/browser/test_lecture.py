@@ -36,11 +36,6 @@ PASTE = """text => {
 }"""
 
 
-@pytest.fixture
-def site(own_site: Site) -> Site:
-    return own_site
-
-
 def begin(profile: Profile, protocol: str) -> Class:
     host = Stage(profile(viewport={"width": 1366, "height": 768}, **STILL).new_page())
     host.page.add_init_script(path=HIDDEN_TAB)

@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.stage import Stage, choose
+from tests.support.variants import in_soak
 
 RUN = (
     "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=drop:2~1.Order&do=traitor:3:always_retreat"
@@ -16,7 +17,7 @@ SIZE = {"width": 1440, "height": 900}
 GROUND = "getComputedStyle(document.documentElement).backgroundColor"
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("scheme", ["light", *in_soak("dark")])
 def test_axe_finds_nothing_in_whatever_is_open(
     scheme: str, person: Callable[..., Page], accessible: Callable[[Page], None]
 ):
@@ -79,7 +80,7 @@ def test_forced_colours_keep_what_matters(person: Callable[..., Page]):
     assert page.screenshot()
 
 
-@pytest.mark.parametrize("landscape", [False, True])
+@pytest.mark.parametrize("landscape", [False, *in_soak(True)])
 def test_paper_has_the_whole_run_on_white_and_all_there_is_to_know_of_it(
     landscape: bool, person: Callable[..., Page]
 ):

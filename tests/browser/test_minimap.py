@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.stage import Stage, choose
+from tests.support.variants import in_soak
 
 LONG = "payments/?dates=4&keys=0&do=drop:gateway~client.Answer"
 SHORT = "two-generals/"
@@ -33,7 +34,7 @@ def in_sight(page: Page) -> tuple[float, float]:
     return top, bottom
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("scheme", ["light", *in_soak("dark")])
 def test_the_strip_shows_the_run_and_moves_the_paper(
     scheme: str, person: Callable[..., Page], accessible: Callable[[Page], None]
 ):

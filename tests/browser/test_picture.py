@@ -7,6 +7,7 @@ from playwright.sync_api import Page, expect
 
 from protocols import describe
 from tests.support.browser.stage import Stage, promised
+from tests.support.variants import in_soak
 
 PICTURE = """() => [...document.querySelectorAll(
     ".dg-arrow, .dg-label, .dg-cross, .dg-mark, .dg-band, .dg-node, .dg-status-label"
@@ -16,7 +17,7 @@ PICTURE = """() => [...document.querySelectorAll(
         one.dataset.stage, one.dataset.status].join(" | ")).sort()"""
 
 
-@pytest.mark.parametrize("slug", ["byzantine-generals", "bully", "two-generals"])
+@pytest.mark.parametrize("slug", ["byzantine-generals", *in_soak("bully", "two-generals")])
 def test_a_changed_picture_is_the_one_a_stranger_gets(slug: str, person: Callable[..., Page]):
     """Nothing of an older run stays in the words, the hues, the crosses, the chips, the heads."""
     presets = describe(slug)["presets"]

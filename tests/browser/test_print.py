@@ -10,6 +10,7 @@ from pypdf import PdfReader
 from protocols import describe
 from tests.support.browser.labels import can_judge
 from tests.support.browser.stage import Stage, frame_of, promised
+from tests.support.variants import in_soak
 
 # The label of each message, read from the run and not from the diagram.
 LABELS = """async ([frame, description]) => {
@@ -40,7 +41,7 @@ def printed(page: Page, labels: Counter[str]) -> Counter[str]:
     return found
 
 
-@pytest.mark.parametrize("slug", ["paxos", "raft"])
+@pytest.mark.parametrize("slug", ["raft", *in_soak("paxos")])
 def test_the_pdf_has_every_message_wherever_the_playhead_is(slug: str, page: Page):
     stage = Stage(can_judge(page)).open(f"/{slug}/")
     events = promised(stage.text()).events

@@ -21,6 +21,7 @@ from tests.support.world_states import Moment, moments
 
 CHANGES_PER_WALK = 30
 CHANGES_PER_LIVE_WALK = 12
+CHANGES_PER_SHORT_WALK = 8
 MOVES_MAX = 300
 SOAK_SEEDS = (1, 2)
 
@@ -188,7 +189,7 @@ def check_panel(panel: Locator, node: dict[str, Any], *, ended: bool) -> None:
             assert shown == str(node["fields"][name]), name
 
 
-def walk(page: Page, slug: str, seed: int, *, live: bool = False) -> None:
+def walk(page: Page, slug: str, seed: int, changes_max: int, *, live: bool = False) -> None:
     """Prints each move with its link, which pytest shows if the walk fails."""
     rng = Random(f"{slug} {seed}")
     page.emulate_media(reduced_motion="reduce")
@@ -210,19 +211,19 @@ def walk(page: Page, slug: str, seed: int, *, live: bool = False) -> None:
             move()
             check_page(stage, rng)
             changes += move in edits and stage.text() != link
-            if changes == (CHANGES_PER_LIVE_WALK if live else CHANGES_PER_WALK):
+            if changes == changes_max:
                 return
     pytest.fail(f"only {changes} changes in {MOVES_MAX} moves")
 
 
 @pytest.mark.timeout(600)
 def test_the_page_agrees_with_the_command_line_during_a_random_walk(page: Page):
-    walk(page, "raft", 0)
+    walk(page, "raft", 0, CHANGES_PER_SHORT_WALK)
 
 
 @pytest.mark.timeout(300)
 def test_the_page_agrees_with_the_command_line_in_free_play(page: Page):
-    walk(page, "raft", 0, live=True)
+    walk(page, "raft", 0, CHANGES_PER_SHORT_WALK, live=True)
 
 
 @pytest.mark.soak
@@ -232,4 +233,4 @@ def test_the_page_agrees_with_the_command_line_in_free_play(page: Page):
 def test_the_page_agrees_with_the_command_line_in_every_protocol(
     page: Page, slug: str, seed: int, live: bool
 ):
-    walk(page, slug, seed, live=live)
+    walk(page, slug, seed, CHANGES_PER_LIVE_WALK if live else CHANGES_PER_WALK, live=live)

@@ -70,6 +70,7 @@ def test_idempotency_keys_make_a_lost_answer_harmless(stage: Stage):
     still_applies(stage, "drop:p1~gateway.Result")
 
 
+@pytest.mark.soak
 def test_more_generals_and_rounds_make_two_traitors_harmless(stage: Stage):
     page = free_play(stage, "byzantine-generals")
     for node in "23":
@@ -84,6 +85,7 @@ def test_more_generals_and_rounds_make_two_traitors_harmless(stage: Stage):
     still_applies(stage, *traitors)
 
 
+@pytest.mark.soak
 def test_regeneration_makes_a_lost_token_harmless(stage: Stage):
     page = free_play(stage, "token-ring")
     requests = stage.changes()

@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from tests.support.browser.labels import WHOLE
 from tests.support.browser.stage import Stage, choose, unfold
+from tests.support.variants import in_soak
 
 BLOCKED = "/two-phase-commit/"
 CHALLENGE = "/two-generals/?r=3#goal=agreement&with=drop.1"
@@ -43,7 +44,7 @@ def test_the_diagram_has_most_of_every_window(person, link):
         expect(page.get_by_role("button", name="Full screen")).to_be_in_viewport()
 
 
-@pytest.mark.parametrize("size", [(1366, 768), (390, 844), (683, 325)])
+@pytest.mark.parametrize("size", [(1366, 768), (390, 844), *in_soak((683, 325))])
 def test_nothing_moves_when_something_opens(person, size):
     stage = window(person, *size)
     page, at = stage.page, stage.at()

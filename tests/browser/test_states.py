@@ -9,11 +9,12 @@ import pytest
 from playwright.sync_api import BrowserContext, Page, WebSocketRoute, expect
 
 from tests.support.browser.stage import Stage
+from tests.support.variants import in_soak
 
 RUN = "bully/?n=5&seed=1"
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("scheme", ["light", *in_soak("dark")])
 def test_a_silent_server_shows_lifelines_and_a_full_one_says_when_it_tries_again(
     scheme: str,
     profile: Callable[..., BrowserContext],

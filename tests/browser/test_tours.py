@@ -14,7 +14,20 @@ from protocols.lessons.spans import plain_text
 from protocols.lessons.tasks import solution_steps
 from tests.browser.conftest import Watch
 from tests.support.browser.stage import Stage, choose, promised
+from tests.support.variants import in_soak
 
+# With the tour of the two generals, their tasks use every branch of `intervene`.
+EACH_CONTROL = (
+    "atomic-commit",
+    "byzantine-generals",
+    "clocks-and-snapshots",
+    "failure-consul-leader-lease",
+    "failure-etcd-broken-link",
+    "failure-etcd-stale-read",
+    "failure-kafka-kip-279",
+    "failure-nats-fsync",
+    "raft-election",
+)
 LESSON = """# Généraux
 
 ## Two losses
@@ -133,8 +146,7 @@ def solve(page: Page, task: LessonTask) -> None:
 
 
 @pytest.mark.parametrize(
-    "name",
-    [one if one == "two-generals" else pytest.param(one, marks=pytest.mark.soak) for one in TOURS],
+    "name", ["two-generals", *in_soak(*(one for one in TOURS if one != "two-generals"))]
 )
 def test_a_reader_takes_a_tour(person: Callable[..., Page], name: str) -> None:
     lesson = read_lesson(tour_markdown(name))["lesson"]
@@ -159,7 +171,9 @@ def test_a_reader_takes_a_tour(person: Callable[..., Page], name: str) -> None:
     expect(page.locator(".start:visible")).to_have_attribute("data-tour", following)
 
 
-@pytest.mark.parametrize("name", TOURS)
+@pytest.mark.parametrize(
+    "name", [*EACH_CONTROL, *in_soak(*(one for one in TOURS if one not in EACH_CONTROL))]
+)
 def test_every_task_is_solved_with_the_controls(page: Page, name: str) -> None:
     """Each action is made at the moment that the page shows, and the page plays as it likes."""
     steps = enumerate(read_lesson(tour_markdown(name))["lesson"]["steps"], 1)

@@ -7,11 +7,12 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser.stage import Stage, promised
+from tests.support.variants import in_soak
 
 GENERALS = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 TRAITOR = f"{GENERALS}&do=traitor:0:person"
 SIGNED = "signed-generals/?n=4&m=1&seed=1&do=traitor:2:person"
-SCHEMES = pytest.mark.parametrize("scheme", ["light", "dark"])
+SCHEMES = pytest.mark.parametrize("scheme", ["light", *in_soak("dark")])
 
 
 def seated(stage: Stage, node: str) -> Locator:

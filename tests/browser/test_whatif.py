@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.stage import Stage, choose, promised, unfold
+from tests.support.variants import in_soak
 
 LOYAL = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 LOST = LOYAL.replace("&seed", "&do=drop:0~1.Order&seed")
@@ -78,7 +79,7 @@ def test_who_sees_the_same(stage: Stage):
     expect(stage.page.locator(".dg-alike")).to_have_count(0)
 
 
-@pytest.mark.parametrize("dress", DRESSES)
+@pytest.mark.parametrize("dress", ["phone", *in_soak("light", "dark")])
 def test_what_changed_is_accessible(
     dress: str, person: Callable[..., Page], accessible: Callable[[Page], None]
 ):
@@ -136,7 +137,7 @@ def test_one_key_flips_between_two_runs(stage: Stage):
     assert names(page) == ["Original", "drop Order 0→1"]
 
 
-@pytest.mark.parametrize("dress", DRESSES)
+@pytest.mark.parametrize("dress", ["light", *in_soak("dark", "phone")])
 def test_a_link_carries_two_runs(
     dress: str,
     stage: Stage,

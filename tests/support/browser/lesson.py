@@ -33,14 +33,14 @@ class Class:
         page.on("websocket", listen)
         return page
 
-    def phone(self, **options: object) -> Stage:
-        """A pupil who types the code as one hears it."""
+    def phone(self, *, types_code: bool = False, **options: object) -> Stage:
+        """A pupil who opens the link of the QR code, or types the code as one hears it."""
         stage = Stage(self.page(viewport=PHONE, has_touch=True, **options))
-        stage.page.goto("/join/")
-        stage.page.get_by_label("Code of the room").fill(
-            f" {self.code[:4]}-{self.code[4:]}".lower()
-        )
-        stage.page.get_by_role("button", name="Join").click()
+        stage.page.goto("/join/" if types_code else f"/j/{self.code}")
+        if types_code:
+            typed = f" {self.code[:4]}-{self.code[4:]}".lower()
+            stage.page.get_by_label("Code of the room").fill(typed)
+            stage.page.get_by_role("button", name="Join").click()
         expect(stage.page).to_have_url(re.compile(f"/j/{self.code}$"))
         expect(words(stage)).to_contain_text(re.compile("You follow the host|begins soon"))
         return arrived(stage)
