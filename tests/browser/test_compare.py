@@ -9,6 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from protocols import describe
 from tests.support.browser.stage import promised
+from tests.support.variants import in_soak
 
 PAIR = "/compare/choreography/durable-execution/"
 LOST = "payment-result-lost"
@@ -153,7 +154,7 @@ def test_both_state_views_follow_the_playhead_and_lead_to_their_arrows(page: Pag
     expect(stored.or_(accepted)).to_have_count(0)
 
 
-@pytest.mark.parametrize("side", ["left", "right"])
+@pytest.mark.parametrize("side", ["right", *in_soak("left")])
 def test_on_a_phone_one_picture_at_a_time(side: str, person: Callable[..., Page]):
     page = person(viewport={"width": 390, "height": 844}, has_touch=True)
     page.goto(PAIR)

@@ -9,6 +9,7 @@ from playwright.sync_api import Page, expect
 from tests.support.browser.live import RAFT, changes, leader, pause, play, reach_tick, tick
 from tests.support.browser.stage import Stage, choose, promised
 from tests.support.browser.wire import Wire
+from tests.support.variants import in_soak
 
 LECTURE_CLICKS_MAX = 18
 CHROMIUM_ENTRIES_MAX = 50
@@ -146,7 +147,7 @@ def test_bar_diagram_and_actions_agree_on_a_tick_without_events(page: Page):
     expect(page.locator("#toasts > *")).to_have_count(0)
 
 
-@pytest.mark.parametrize("link", ["pbft/?live=1", "hotstuff/?views=14&live=1"])
+@pytest.mark.parametrize("link", ["pbft/?live=1", *in_soak("hotstuff/?views=14&live=1")])
 def test_a_traitor_starts_now_in_a_protocol_that_keeps_going(page: Page, link: str):
     stage = Stage(page).open(f"/{link}#e=0")
     stage.seek(sum(event.at <= 10 for event in promised(stage.text()).events))

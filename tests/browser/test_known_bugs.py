@@ -14,7 +14,7 @@ from tests.support.browser.stage import Stage
 STATES = 20_000
 
 
-@pytest.mark.parametrize("stride", [4, pytest.param(1, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("stride", [8, pytest.param(1, marks=pytest.mark.soak)])
 def test_known_bugs_are_red_on_the_stage(stride: int, person: Callable[..., Page]) -> None:
     stage = Stage(person(reduced_motion="reduce"))
     for bug in [bug for bug in BUGS if bug.fewest][::stride]:

@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.labels import WHOLE
+from tests.support.variants import in_soak
 
 WINDOWS = [(683, 325), (455, 217), (341, 162)]
 DIAGRAM_MIN_HEIGHT_PX = 140
@@ -19,7 +20,7 @@ LABEL = """(button) => {
 }"""
 
 
-@pytest.mark.parametrize("link", ["/raft/?n=5&live=1", "/causal-broadcast/?live=1"])
+@pytest.mark.parametrize("link", ["/raft/?n=5&live=1", *in_soak("/causal-broadcast/?live=1")])
 def test_the_diagram_and_the_controls_have_room(person: Callable[..., Page], link: str):
     page = person(reduced_motion="reduce")
     page.goto(link)
