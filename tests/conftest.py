@@ -51,6 +51,14 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Func
         item.add_marker(pytest.mark.xdist_group(slug_of(item) or item.module.__name__))
 
 
+@pytest.hookimpl(specname="pytest_collection_modifyitems", trylast=True)
+def pytest_start_with_slow_files(items: list[pytest.Function]) -> None:
+    """At the end, a slow file would keep one process busy while the others wait."""
+    marks = ("slow", "real_server")
+    slow_files = {item.path for item in items if any(map(item.get_closest_marker, marks))}
+    items.sort(key=lambda item: item.path not in slow_files)
+
+
 def slug_of(item: pytest.Function) -> str | None:
     return item.callspec.params.get("slug") if hasattr(item, "callspec") else None
 
