@@ -86,6 +86,8 @@ def test_what_cannot_open_is_explained(page: Page):
         ({"a.json": json.dumps({"link": "/my-lock/?n=2"})}, "needs the protocol “my-lock”"),
         ({"a.json": '{"link":{"a":1}}'}, "There is no run"),
         ({"mine.py": "import helper", "helper.py": ""}, "one file at a time.*cannot import"),
+        ({"rules.py": "from . import narration"}, "imports other files.*compress"),
+        ({"raft.zip": "no archive"}, "could not open “raft.zip”.*is damaged"),
         ({"a.md": f"{LESSON}\n{picture}"}, "This lesson has 601 kB.*Line 7 contains a pasted"),
     ]:
         drop(page, files)

@@ -8,22 +8,22 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from protocols import catalogue
+import protocols
+from protocols.own_file.loading import use_file
 from protocols.own_file.template import protocol_text
 from tests.browser.conftest import PYTHON_START_MS
 from tests.browser.test_share_and_import import DROP, saved
+from tests.released.keeping import load
+from tests.support.browser.editor import without_python, write
 from tests.support.browser.lesson import play_on
 from tests.support.browser.stage import Stage, choose
+from tests.support.own_file.source_links import scenario_in, source_in
 from tests.support.own_file.texts import STEP_LINE, WRONG_BUTTON, line_of, with_step
+from tests.support.serving import ROOT
 
 TEMPLATE = protocol_text("my_protocol")
 COUNTS_TWICE = TEMPLATE.replace("if sender not in self.counted:", "if True:")
-PASTE = """(field, text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", text);
-    const options = {clipboardData, bubbles: true, cancelable: true, composed: true};
-    field.dispatchEvent(new ClipboardEvent("paste", options));
-}"""
+RELEASED = load("edited_code/34e0d545/links.json")
 
 
 def wait_for_run(page):
@@ -36,33 +36,83 @@ def opened(page, address):
     return page
 
 
-def write(page, text):
-    page.locator(".cm-content").focus()
-    page.keyboard.press("Control+a")
-    page.locator(".cm-content").evaluate(PASTE, text)
-
-
 def drop(page, name, content):
     page.evaluate(DROP, [name, "", b64encode(content).decode()])
 
 
-def test_a_protocol_opens_at_its_first_handler_with_the_essay_folded(page):
-    page.goto("/raft/")
+def shared_link(page):
+    """It contains the digest of the run."""
+    choose(page, "#share")
+    link = page.input_value("#share-link")
+    page.keyboard.press("Escape")
+    return link
+
+
+def assert_python_has_the_run(link, load_code):
+    try:
+        load_code()
+        digest = protocols.Run(protocols.parse(scenario_in(link))).finish().digest()
+    finally:
+        protocols.forget_source()
+    assert digest.startswith(re.search("[#&]b=([0-9a-f]+)", link)[1])
+
+
+def test_a_changed_rule_is_shared_downloaded_and_opened_again(python_page, person, tmp_path):
+    page, folder = python_page, ROOT / "protocols/library/paxos"
+    page.goto("/paxos/")
     page.get_by_role("link", name="Edit this protocol").click()
-    handler = re.compile(r"^ *@(upon|timeout|request|started|recovered)")
-    expect(page.locator(".cm-line", has_text=handler).first).to_be_in_viewport()
-    page.locator(".cm-content").focus()
-    page.keyboard.press("Control+Home")
-    fold = page.get_by_text("Show the description")
-    expect(fold).to_be_in_viewport()
-    fold.click()
-    expect(fold).to_have_count(0)
+    handler = page.locator(".cm-line", has_text=re.compile(r"^ *@(upon|timeout|request|started)"))
+    expect(handler.first).to_be_in_viewport()
+    expect(page.locator(".cm-line", has_text="import annotations")).not_to_be_in_viewport()
+    tabs = page.locator(".source-tabs").get_by_role("tab")
+    assert tabs.all_inner_texts()[:3] == ["rules.py", "paxos_acceptors.py", "__init__.py"]
+
+    rules = (folder / "rules.py").read_text("utf-8")
+    write(page, wrong := rules.replace("promise.ballot != self.ballot", "promise.balot"))
+    page.get_by_role("button", name="Files").click()
+    page.get_by_role("button", name="__init__.py").click()
+    expect(page.get_by_text("Show the description")).to_be_in_viewport()
+    page.get_by_role("button", name=f"rules.py, line {line_of(wrong, 'balot')}:").click()
+    write(page, rules.replace("promise.ballot != self.ballot", "promise.ballot == self.ballot"))
+    expect(page.locator("#source-status")).to_contain_text("The edit changes this run")
+    link = shared_link(page)
+    assert set(source_in(link)["files"]) == {f"library/paxos/{p.name}" for p in folder.glob("*.py")}
+
+    reader = opened(person(), link)
+    expect(reader.locator("#source-notes")).to_contain_text(
+        re.compile("Paxos with 1 line changed in rules.py.*somebody else wrote this code")
+    )
+    assert shared_link(reader) == link
+    name, content = saved(reader, "Download .zip")
+    (download := tmp_path / name.replace(".zip", " (1).zip")).write_bytes(content)
+    assert_python_has_the_run(link, lambda: use_file(download))
+
+    without_python(reader).goto("/new/")
+    reader.locator("#file-chooser").set_input_files(download)
+    expect(reader).to_have_url(re.compile("/paxos/edit/"))
+    expect(reader.get_by_role("button", name="1 line changed")).to_be_visible()
+    assert source_in(reader.url) == source_in(link)
 
 
-@pytest.mark.parametrize("new_profile", [False, pytest.param(True, marks=pytest.mark.soak)])
-def test_half_as_majority_elects_two_leaders_and_the_link_shows_them(
-    python_page, person, accessible, new_profile
-):
+@pytest.mark.parametrize(
+    ("name", "note", "tab"),
+    [
+        ("services/paxos_acceptors.py", "1 line changed in paxos_acceptors.py", "rules.py"),
+        ("library/two_generals.py", "with edits in two_generals.py", "two_generals.py"),
+    ],
+    ids=["a service", "a whole file"],
+)
+def test_a_link_of_the_last_release_opens_its_code_and_its_run(python_page, name, note, tab):
+    released = RELEASED[name]["link"]
+    page = opened(python_page, released)
+    expect(page.locator("#source-notes")).to_contain_text(note)
+    expect(page.locator(".source-tabs").get_by_role("tab").first).to_contain_text(tab)
+    link = shared_link(page)
+    assert source_in(link) == source_in(released)
+    assert_python_has_the_run(link, lambda: protocols.use_source(**source_in(released)))
+
+
+def test_half_as_majority_elects_two_leaders_and_the_pictures_show_them(python_page, accessible):
     page, sent = python_page, []
     page.on("request", lambda request: sent.append(f"{request.url} {request.post_data}"))
     page.on("websocket", lambda socket: socket.on("framesent", lambda data: sent.append(str(data))))
@@ -86,15 +136,7 @@ def test_half_as_majority_elects_two_leaders_and_the_link_shows_them(
     page.get_by_label("Storyboard").check()
     assert b">Tick " in saved(page, "Save SVG")[1]
     assert not [one for one in sent if re.search(r"private|src=|(run|storyboard)\.svg", one)]
-
-    page.evaluate("localStorage.clear()")
-    reader = opened(person() if new_profile else page.context.new_page(), link)
-    expect(reader.locator("#source-notes")).to_contain_text(
-        re.compile("Raft with 1 line changed in quorums.py.*somebody else wrote this code")
-    )
-    expect(reader.locator("#narration")).to_have_text(page.locator("#narration").text_content())
-    choose(reader, "#share")
-    expect(reader.locator("#share-link")).to_have_value(link)  # with the digest of the run
+    assert list(source_in(link)["files"]) == ["services/quorums.py"]
 
 
 def test_the_stage_follows_the_code_and_keeps_it_after_back_and_reload(python_page):
@@ -128,12 +170,13 @@ def test_the_stage_follows_the_code_and_keeps_it_after_back_and_reload(python_pa
     page.go_back()
     expect(page.locator("#p-step")).to_have_value("1")
     assert saved(page, "Download .py") == ("my_protocol.py", code.encode())
-    page.goto("/new/")
+    without_python(page).goto("/new/")
     page.get_by_role("link", name="Open your earlier edits").click()
-    expect(page.locator("h1")).to_contain_text("Sum")
+    expect(page).to_have_url(re.compile("#src="))
+    assert source_in(page.url)["files"] == {"library/my_protocol.py": code}
 
 
-def test_errors_keep_the_last_run_and_a_fault_returns_when_it_fits_again(python_page):
+def test_errors_misfits_warnings_and_prints_are_shown_until_the_next_edit(python_page, accessible):
     page = opened(python_page, "/new/?n=3&do=crash:c3@1")
     narration, status = page.locator("#narration"), page.locator("#source-status")
     result = narration.text_content()
@@ -151,6 +194,23 @@ def test_errors_keep_the_last_run_and_a_fault_returns_when_it_fits_again(python_
     write(page, TEMPLATE)
     expect(page.locator("#misfits")).to_be_hidden()
     expect(page).to_have_url(re.compile("do=crash:c3@1"))
+
+    warnings = page.locator("#warnings")
+    text = with_step("self.total += 1; print('counted'); id(self)")
+    write(page, text.replace("list[Seat]", "List[Seat]").replace('"retry"', '"später"'))
+    expect(warnings).to_contain_text("3 warnings")
+    expect(warnings).to_contain_text("List is not defined here")
+    expect(page.locator("#output")).to_contain_text("counted")
+    wait_for_run(page)
+    accessible(page)
+    warnings.get_by_role("button", name=f"line {STEP_LINE}:").click()
+    expect(page.locator(".cm-line", has_text="id(self)")).to_be_in_viewport()
+
+    write(page, with_step("exit()"))
+    expect(page.locator("#source-status")).to_contain_text("SystemExit")
+    write(page, COUNTS_TWICE)
+    expect(page.locator("#source-status")).to_contain_text("No errors")
+    expect(warnings).to_be_hidden()
 
 
 def test_a_dropped_windows_file_opens_and_can_be_measured_and_searched(python_page, watch):
@@ -175,11 +235,16 @@ def test_a_dropped_windows_file_opens_and_can_be_measured_and_searched(python_pa
     expect(page.locator("#attack-goal")).to_contain_text("Once only")
     expect(page.locator(".attack, .measure-chart svg")).to_have_count(0)
 
+    # This search also finds a violation of liveness.
+    write(page, TEMPLATE.replace("self.set_timer", "if self.done: self.set_timer"))
+    page.locator("#source-search").get_by_role("button", name="Find a counterexample").click()
+    page.get_by_text("Counterexample found in").wait_for()
+    expect(page.locator("#source-search")).to_have_attribute("data-state", "broken")
 
-def test_a_phone_shows_code_or_run_and_a_cut_link_opens_the_original(python_page):
-    page = python_page
+
+def test_a_phone_shows_code_or_run_and_a_cut_link_opens_the_original(page):
     page.set_viewport_size({"width": 390, "height": 800})
-    opened(page, "/bully/edit/#src=1cut")
+    without_python(page).goto("/bully/edit/#src=1cut")
     expect(page.locator("#source-notes")).to_contain_text("incomplete or damaged")
     expect(page.locator("#diagram")).to_be_hidden()
     page.get_by_role("button", name="Show the run").click()
@@ -203,21 +268,13 @@ def test_only_shapes_and_texts_of_a_picture_are_kept(page, watch):
 @pytest.mark.soak
 @pytest.mark.timeout(600)
 def test_every_protocol_opens_and_takes_its_suggested_change(python_page):
-    for slug in catalogue():
+    for slug in protocols.catalogue():
         page = opened(python_page, f"/{slug}/edit/")
         if page.locator('[data-key="suggested"]').count():
             page.click('[data-key="suggested"]')
             original = page.get_by_role("button", name="Original", exact=True)
             original.click()
             expect(original).to_have_attribute("aria-pressed", "true")
-
-
-def test_the_search_also_finds_a_violation_of_liveness(python_page):
-    page = opened(python_page, "/new/")
-    write(page, TEMPLATE.replace("self.set_timer", "if self.done: self.set_timer"))
-    page.locator("#source-search").get_by_role("button", name="Find a counterexample").click()
-    page.get_by_text("Counterexample found in").wait_for()
-    expect(page.locator("#source-search")).to_have_attribute("data-state", "broken")
 
 
 def test_free_play_goes_on_in_the_editor_and_after_an_edit(python_page):
@@ -236,6 +293,7 @@ def test_free_play_goes_on_in_the_editor_and_after_an_edit(python_page):
     expect(page.locator("#source-status")).to_contain_text("The edit does not change this run")
 
 
+@pytest.mark.soak
 def test_a_new_protocol_has_free_play(python_page):
     page = opened(python_page, "/new/")
     page.locator("#scenario-open").click()
@@ -248,7 +306,8 @@ def test_a_new_protocol_has_free_play(python_page):
 
 def test_a_dropped_file_starts_its_free_play_and_hears_of_its_mistakes(python_page, watch):
     watch.allow("404")  # the library has no protocol of this name
-    page = opened(python_page, "/new/")
+    page = python_page
+    page.goto("/privacy/")
     drop(page, "greetings.py", WRONG_BUTTON.encode())
     line = line_of(WRONG_BUTTON, "@usual_request")
     expect(page.locator("#source-status")).to_contain_text(
@@ -258,23 +317,3 @@ def test_a_dropped_file_starts_its_free_play_and_hears_of_its_mistakes(python_pa
     expect(page.locator(".dg-arrow")).to_have_count(3)
     write(page, WRONG_BUTTON.replace('["B"]', '["b"]').replace("Grid(", "return Grid("))
     expect(page.locator("#source-status")).to_contain_text("state=FINAL")
-
-
-def test_warnings_and_prints_are_shown_and_the_edit_after_exit_runs(python_page, accessible):
-    page = opened(python_page, "/new/")
-    warnings = page.locator("#warnings")
-    text = with_step("self.total += 1; print('counted'); id(self)")
-    write(page, text.replace("list[Seat]", "List[Seat]").replace('"retry"', '"später"'))
-    expect(warnings).to_contain_text("3 warnings")
-    expect(warnings).to_contain_text("List is not defined here")
-    expect(page.locator("#output")).to_contain_text("counted")
-    wait_for_run(page)
-    accessible(page)
-    warnings.get_by_role("button", name=f"line {STEP_LINE}:").click()
-    expect(page.locator(".cm-line", has_text="id(self)")).to_be_in_viewport()
-
-    write(page, with_step("exit()"))
-    expect(page.locator("#source-status")).to_contain_text("SystemExit")
-    write(page, COUNTS_TWICE)
-    expect(page.locator("#source-status")).to_contain_text("No errors")
-    expect(warnings).to_be_hidden()

@@ -22,7 +22,7 @@ def git_address(folder: Path) -> str:
     return f"git+file://{folder}/clone"
 
 
-@pytest.mark.parametrize("source", [wheel, git_address])
+@pytest.mark.parametrize("source", [wheel, pytest.param(git_address, marks=pytest.mark.soak)])
 def test_the_stage_a_tour_and_the_editor_run(
     source, browser: Browser, watch: Watch, tmp_path: Path
 ):
@@ -42,5 +42,9 @@ def test_the_stage_a_tour_and_the_editor_run(
         expect(page.locator("body.tour .dg-node").first).to_be_attached()
 
         page.goto("/bully/edit/")
-        expect(page.locator("#source .cm-line").first).to_be_visible()
-        expect(page.locator(".dg-arrow").first).to_be_attached(timeout=PYTHON_START_MS)
+        expect(page.get_by_role("tab", name="rules.py")).to_have_attribute("aria-selected", "true")
+        expect(page.locator("#source-status")).to_contain_text("No errors", timeout=PYTHON_START_MS)
+        with page.expect_download() as download:
+            page.get_by_role("button", name="Download .zip").click()
+        download.value.save_as(tmp_path / "bully.zip")
+    assert installed.parley("run", tmp_path / "bully.zip", "--format", "url").startswith("/bully/")

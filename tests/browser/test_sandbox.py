@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 import protocols
-from playground.features.sandbox.archive import PACKAGE
+from playground.features.pages.source_files import library_source
 from tests.browser.conftest import new_profile
 from tests.support.browser.misbehaving_protocols import (
     HANDLER_LINE,
@@ -21,6 +21,8 @@ from tests.support.browser.misbehaving_protocols import (
 from tests.support.installed import PROJECT, Installation, build
 
 SAMPLE = ("raft", "byzantine-generals", "nakamoto")
+SAMPLE_PRESETS = 3
+IN_A_LINK = "fetch"
 SLOW = ("loop", "file", "large reply", "forged snapshot", "exit")
 # `ask` sends a command and collects the frames up to the last; a search ends with `done`.
 DRIVER = """async () => {
@@ -71,11 +73,12 @@ def run(page: Page, scenario: str = "counter/") -> dict:
 @pytest.mark.parametrize("slugs", [SAMPLE, pytest.param(None, marks=pytest.mark.soak, id="all")])
 def test_presets_have_the_digests_of_the_server(sandbox, slugs):
     for slug in slugs or protocols.catalogue():
-        main = f"library/{slug.replace('-', '_')}.py"
-        text = (PACKAGE / main).read_text("utf-8") + f"# {'größer → ' * 5_000}\n"  # many reads
-        loaded = load(sandbox, {"main": main, "files": {main: text}})
+        source = library_source(slug)
+        padding = f"# {'größer → ' * 1_000}\n"  # many reads
+        files = {path: text + padding for path, text in source["files"].items()}
+        loaded = load(sandbox, {"main": source["main"], "files": files})
         assert "description" in loaded, loaded
-        for preset in protocols.describe(slug)["presets"]:
+        for preset in protocols.describe(slug)["presets"][: slugs and SAMPLE_PRESETS]:
             expected = protocols.Run(protocols.parse(preset["query"])).finish().digest()
             last = run(sandbox, preset["query"])
             assert last.get("trace", {}).get("digest") == expected, (preset["query"], last)
@@ -116,9 +119,21 @@ def test_the_stage_works_during_a_job_and_cancel_ends_the_job(sandbox):
     assert sandbox.evaluate("heard.onStopped") == []
 
 
+def test_the_sandbox_stops_each_misbehaviour_and_starts_again(sandbox, site):
+    asked = []
+    sandbox.on("request", lambda request: asked.append(request.url))
+    sandbox.on("websocket", lambda socket: asked.append(socket.url))
+    for name, (code, sentence) in MISBEHAVIOUR.items():
+        if name not in (*SLOW, IN_A_LINK):
+            assert "description" in load(sandbox, with_handler(code, urlsplit(site.url).port))
+            run(sandbox)
+            assert sentence in sandbox.evaluate("heard.onStopped.pop()"), name
+    assert not [url for url in asked if url.startswith("ws") or "healthz" in url]
+
+
 @pytest.mark.parametrize(
     "name",
-    [pytest.param(one, marks=[pytest.mark.soak] if one in SLOW else []) for one in MISBEHAVIOUR],
+    [pytest.param(one, marks=[] if one == IN_A_LINK else pytest.mark.soak) for one in MISBEHAVIOUR],
 )
 def test_the_page_says_why_it_stopped_a_shared_protocol(python_page, site, name):
     page, (code, sentence) = python_page, MISBEHAVIOUR[name]
@@ -191,17 +206,15 @@ def test_a_failed_download_is_reported_and_tried_again(sandbox, watch):
     assert "description" in load(sandbox, source_of(TEMPLATE))
 
 
-@pytest.mark.parametrize("name", ["python_stdlib.*zip", "pyodide.asm.*wasm"])
+@pytest.mark.parametrize(
+    "name", ["python_stdlib.*zip", pytest.param("pyodide.asm.*wasm", marks=pytest.mark.soak)]
+)
 def test_a_download_that_a_filter_replaces_is_named_and_tried_again(sandbox, name):
+    sandbox.evaluate("delete Promise.withResolvers")  # as in an older browser
     sandbox.route(f"**/{name}", lambda route: route.fulfill(body="<h1>Blocked</h1>"))
     sentence = load(sandbox, source_of(TEMPLATE))["mistake"]["sentence"]
     assert name.partition("*")[0] in sentence and "was changed" in sentence
     sandbox.unroute(f"**/{name}")
-    assert "description" in load(sandbox, source_of(TEMPLATE))
-
-
-def test_a_browser_without_promise_with_resolvers_runs_python(sandbox):
-    sandbox.evaluate("delete Promise.withResolvers")
     assert "description" in load(sandbox, source_of(TEMPLATE))
 
 

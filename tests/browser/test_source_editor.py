@@ -6,6 +6,8 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
+from tests.support.browser.editor import without_python
+
 
 def replace_line(page: Page, line: Locator, text: str) -> None:
     line.click()
@@ -45,10 +47,10 @@ def test_an_example_is_run_corrected_and_opened_in_the_editor(
 
 
 @pytest.fixture
-def editor(python_page: Page) -> Locator:
+def editor(page: Page) -> Locator:
     """The editor of Raft, with the cursor at the end of the service quorums.py."""
-    python_page.goto("/raft/edit/")
-    editor = python_page.locator(".source-editor")
+    without_python(page).goto("/raft/edit/")
+    editor = page.locator(".source-editor")
     editor.get_by_role("tab", name="quorums.py").click()
     editor.get_by_label("Source of").press("Control+End")
     return editor
@@ -77,6 +79,12 @@ def test_an_imported_service_gets_a_tab_completions_and_help(editor: Locator):
     keys.press("F1")
     expect(editor.locator(".cm-tooltip-hover")).to_contain_text("The value with the most votes")
 
+    editor.get_by_role("tab", name="rules.py").click()
+    editor.get_by_label("Source of").press("Control+End")
+    keys.insert_text("self.protocol.")
+    keys.type("titl")
+    expect(editor.get_by_role("option", name="title").first).to_be_visible()
+
 
 # CodeMirror parses for 20 ms after a change, and the rest when the browser is idle. On a busy
 # machine, these 20 ms may pass without any work, and the browser is never idle.
@@ -86,10 +94,9 @@ let lostMs = 0;
 Date.now = () => now() + (lostMs += window.isStalled ? 25 : 0);"""
 
 
-def test_enter_indents_also_when_the_parser_has_fallen_behind(python_page: Page):
-    page = python_page
+def test_enter_indents_also_when_the_parser_has_fallen_behind(page: Page):
     page.add_init_script(BUSY_MACHINE)
-    page.goto("/raft/edit/")
+    without_python(page).goto("/raft/edit/")
     code = page.get_by_label("Source of")
     code.press("Control+End")
     for line in ("if True:", "if False: print()"):
@@ -101,7 +108,7 @@ def test_enter_indents_also_when_the_parser_has_fallen_behind(python_page: Page)
         expect(code.locator(".cm-line").last).to_have_js_property("textContent", "    ")
 
 
-def test_keys_and_pasted_links_stay_in_the_editor(editor: Locator):
+def test_keys_and_pasted_links_stay_in_the_editor_until_escape_and_tab(editor: Locator):
     """Outside the editor, "?" opens the help and a pasted link opens its run."""
     code = editor.get_by_label("Source of")
     editor.page.keyboard.type("#?")
@@ -114,9 +121,7 @@ def test_keys_and_pasted_links_stay_in_the_editor(editor: Locator):
     expect(code).to_contain_text("#?/bully/?n=3")
     expect(editor.page.get_by_role("dialog")).to_be_hidden()
 
-
-def test_tab_leaves_the_editor_after_escape_or_before_any_other_key(editor: Locator):
-    code, keys = editor.get_by_label("Source of"), editor.page.keyboard
+    keys = editor.page.keyboard
     keys.press("Tab")
     expect(code).to_be_focused()
     keys.press("Escape")

@@ -6,14 +6,17 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from urllib.request import urlopen
 
 import pytest
 from playwright.sync_api import expect
 from websockets.sync.client import connect
 
 from playground.infrastructure.transport.listening import listen_at
+from scripts.local_servers import wait_for
 from tests.support.browser.lesson import start_class
 from tests.support.browser.stage import Stage
+from tests.support.own_file.packages import PINGS, SEVEN, changed, write_files
 from tests.support.own_file.texts import (
     COUNTS_TWICE,
     GOOD,
@@ -34,22 +37,26 @@ PLACE = f"Raft.py, line {STEP_LINE}: "
 
 
 class FileServer:
-    """Serves a file that has a mistake at first, and the name of a protocol of the library."""
+    """Serves a file or a folder that has the name of a protocol of the library."""
 
-    def __init__(self, folder: Path, statics: Path) -> None:
-        self.file = folder / "Raft.py"
-        self.save(with_step("self.total +="))
+    def __init__(self, file: Path, statics: Path) -> None:
+        self.file = file
         with listen_at("127.0.0.1", 0) as free:
             port = str(free.getsockname()[1])
         self.process = subprocess.Popen(
             [sys.executable, "-c", PARLEY, self.file, "--no-browser", "--port", port],
             cwd=ROOT,
-            env=environment(statics, DATABASE_URL=f"sqlite:///{folder}/rooms.sqlite3"),
+            env=environment(statics, DATABASE_URL=f"sqlite:///{file.parent}/rooms.sqlite3"),
             stdout=subprocess.PIPE,
             text=True,
         )
-        self.first_line = self.process.stdout.readline().strip()
-        self.url = self.process.stdout.readline().split()[1]
+        self.first_line = self.next_line()
+        self.url = self.next_line().split()[1]
+
+    def next_line(self) -> str:
+        line = self.process.stdout.readline()
+        assert line, "the server has ended"
+        return line.strip()
 
     def save(self, text: str) -> None:
         self.file.with_suffix(".tmp").write_text(text, "utf-8-sig", newline="\r\n")
@@ -69,7 +76,9 @@ class FileServer:
 
 @pytest.fixture
 def site(tmp_path: Path, statics: Path) -> Iterator[FileServer]:
-    server = FileServer(tmp_path, statics)
+    """The file has a mistake at first."""
+    (tmp_path / "Raft.py").write_text(with_step("self.total +="), "utf-8")
+    server = FileServer(tmp_path / "Raft.py", statics)
     with server.process:
         yield server
         server.process.terminate()
@@ -141,30 +150,15 @@ def test_a_mistake_that_only_the_open_scenario_reaches(site, stage):
     expect(notice).to_be_hidden()
 
 
-def test_free_play_follows_the_file(site, stage):
-    page = stage.page
-    page.locator("#scenario-open").click()
-    page.locator("#free-play").click()
-    expect(page).to_have_url(re.compile("live=1"))
-    page.locator("#speed").select_option("8")
-    site.save(GOOD.replace('"Counter"', '"Saved"'))
-    expect(page.locator("[data-protocol-title]").first).to_have_text("Saved")
-    expect(page.locator("#place")).to_contain_text("wait")
-    expect(page).to_have_url(re.compile("live=1"))
-
-
-def test_the_stage_lists_the_warnings_of_the_saved_file(site, stage):
-    warnings = stage.page.locator("#file-warnings")
+def test_warnings_and_free_play_follow_the_file(site, stage):
+    page, warnings = stage.page, stage.page.locator("#file-warnings")
     site.save(with_step("self.total += 1; id(self)"))
     expect(warnings).to_contain_text(f"{PLACE}id differs from process to process")
-    stage.page.reload()
+    page.reload()
     expect(warnings).to_be_visible()
     site.save(GOOD)
     expect(warnings).to_be_hidden()
 
-
-def test_a_mistake_in_the_usual_request_is_listed_and_free_play_goes_on(site, stage):
-    page, warnings = stage.page, stage.page.locator("#file-warnings")
     site.save(WRONG_BUTTON)
     expect(warnings).to_contain_text("The view what shows nothing")
     page.goto(site.url)
@@ -177,3 +171,35 @@ def test_a_mistake_in_the_usual_request_is_listed_and_free_play_goes_on(site, st
     site.save(WRONG_BUTTON.replace('["B"]', '["b"]'))
     expect(page.locator("#usual-request")).to_contain_text("Greet at B")
     expect(warnings).not_to_contain_text("the button")
+    expect(page).to_have_url(re.compile("live=1"))
+
+
+@pytest.mark.soak
+def test_free_play_goes_on_after_the_file_is_saved(site, stage):
+    page = stage.page
+    page.locator("#scenario-open").click()
+    page.locator("#free-play").click()
+    expect(page).to_have_url(re.compile("live=1"))
+    page.locator("#speed").select_option("8")
+    site.save(GOOD.replace('"Counter"', '"Saved"'))
+    expect(page.locator("[data-protocol-title]").first).to_have_text("Saved")
+    expect(page.locator("#place")).to_contain_text("wait")
+    expect(page).to_have_url(re.compile("live=1"))
+
+
+def test_pictures_and_searches_follow_a_package_and_its_service(tmp_path, statics):
+    folder = write_files(tmp_path / "raft", PINGS)
+    with (site := FileServer(folder, statics)).process:
+        try:
+            assert site.first_line == "Loaded raft."
+            write_files(folder, {"services/quorums.py": "def majority(n):\n    return 1 // 0"})
+            assert site.next_line().startswith("services/quorums.py, line 2: ZeroDivisionError")
+            write_files(
+                folder, SEVEN | changed("rules.py", "{self} counts.", "{self} has {count}.")
+            )
+            while site.next_line() != "Loaded raft.":
+                pass
+            wait_for(lambda: b"A has 7" in urlopen(f"{site.url}run.txt?seed=1").read(), "the run")
+            assert site.search("raft/?") in ("none", "gave up")
+        finally:
+            site.process.terminate()
