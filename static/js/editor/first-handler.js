@@ -1,9 +1,7 @@
 // Opens a file at its rules: the cursor is on the first handler, and the essay is folded.
 import { codeFolding, EditorView, foldEffect, foldKeymap, keymap } from "../../vendor/codemirror/codemirror.js";
-import { HANDLER } from "./file-groups.js";
+import { startOfRules } from "./file-groups.js";
 
-/** Stands in for a handler in rules that have none, such as a workflow. */
-const DEFINITION = /^(?:class|def|async def) /m;
 /** The module's docstring: its first line, and the rest. */
 const ESSAY = /^(""".*)(\n[\s\S]*?)"""/;
 /** A shorter docstring is not folded. */
@@ -21,8 +19,7 @@ export function openFile(view, atRules) {
   const hasEssay = rest.split("\n").length >= ESSAY_MIN_LINES && !title.endsWith('"""');
   const essay = { from: title.length, to: title.length + rest.length };
   const start = hasEssay ? essay.to : 0;
-  const offset = [HANDLER, DEFINITION].map((pattern) => text.slice(start).search(pattern)).find((found) => found >= 0);
-  const anchor = atRules && offset !== undefined ? start + offset : 0;
+  const anchor = atRules ? start + startOfRules(text.slice(start)) : 0;
   view.dispatch({
     selection: { anchor },
     effects: [

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { fileGroups } from "../../../static/js/editor/file-groups.js";
+import { fileGroups, startOfRules } from "../../../static/js/editor/file-groups.js";
 import { namesAt } from "../../../static/js/editor/names-at.js";
 import { editedSource, withProtocolFiles } from "../../../static/js/editor/package-files.js";
 import { encodeSource } from "../../../static/js/editor/source-link.js";
@@ -42,6 +42,7 @@ test("the tabs begin with the rules, also those in a service", () => {
     "p/display.py": "from protocols.services import words, voter",
     "p/challenges.py": "",
     "p/election.py": "    @upon(Vote)",
+    "p/messages.py": "class Vote(Message):",
     "p/rules.py": "",
     "p/__init__.py": "",
   };
@@ -49,11 +50,19 @@ test("the tabs begin with the rules, also those in a service", () => {
   assert.deepEqual(
     fileGroups(Object.keys(texts), ruleServices, (path) => texts[path] ?? ""),
     {
-      rules: ["p/rules.py", "p/election.py", "services/voter.py"],
+      rules: ["p/rules.py", "p/election.py", "services/voter.py", "p/messages.py"],
       other: ["p/__init__.py", "p/display.py", "p/challenges.py"],
       services: ["services/words.py"],
     },
   );
+});
+
+test("rules open at the first handler or workflow, or else below the imports", () => {
+  const [head, handler] = ["import a\n\ndef helper():\n    return 1\n\n", "    @upon(Vote)\n"];
+  const workflow = "def order():\n    a = 1\n\n    paid = yield pay()\n";
+  assert.equal(startOfRules(head + handler + workflow), head.length);
+  assert.equal(startOfRules(head + workflow + handler), head.length);
+  assert.equal(startOfRules(head), head.indexOf("def"));
 });
 
 test("completion knows the parameters in another file of the package", () => {
