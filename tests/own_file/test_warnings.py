@@ -283,9 +283,15 @@ def test_the_template_and_the_exercises_get_no_warning():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("slug", protocols.catalogue())
-def test_the_library_and_its_services_get_no_warning(slug):
-    package = ROOT / "protocols"
-    services = (package / "services").rglob("*.py")
-    files = {one.relative_to(package).as_posix(): one.read_text("utf-8") for one in services}
-    protocols.use_source(f"library/{slug.replace('-', '_')}.py", files)
+def test_the_library_gets_no_warning(slug):
+    protocols.use_source(f"library/{slug.replace('-', '_')}.py", {})
+    assert protocols.own_warnings() == ()
+
+
+@pytest.mark.slow
+def test_the_services_get_no_warning():
+    paths = list((ROOT / "protocols/services").glob("[a-z]*.py"))
+    files = {f"services/{one.name}": one.read_text("utf-8") for one in paths}
+    text = GOOD + "".join(f"import protocols.services.{one.stem}\n" for one in paths)
+    protocols.use_source("library/a.py", files | {"library/a.py": text})
     assert protocols.own_warnings() == ()

@@ -225,7 +225,8 @@ class Program:
             return bool(self._module_name(call.func.value))
         owner = self.class_of(function)
         if last_name(call.func.value) == "self":
-            return issubclass(owner, mine := self.class_of(call)) or issubclass(mine, owner)
+            mine = self.class_of(call)  # may be a `typing.Protocol`, which `issubclass` refuses
+            return mine in owner.__mro__ or owner in mine.__mro__
         return function.name not in BUILT_IN_METHODS or not issubclass(owner, Node | Protocol)
 
     def origins(self, node: ast.expr) -> list[ast.expr]:

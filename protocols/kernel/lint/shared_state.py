@@ -237,7 +237,7 @@ class _Sharing:
         for one in program.every(ast.Assign) + program.every(ast.AnnAssign):
             target = one.targets[0] if isinstance(one, ast.Assign) else one.target
             in_class = isinstance(program.parent[one], ast.ClassDef)
-            if in_class and last_name(target) == name and issubclass(owner, program.class_of(one)):
+            if in_class and last_name(target) == name and program.class_of(one) in owner.__mro__:
                 return one
         return None
 

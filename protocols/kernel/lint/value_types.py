@@ -124,7 +124,7 @@ class ValueTypes:
         declared = [
             _best([self._annotated(one.annotation), self._best(filter(None, [one.value]))])
             for one in self._fields[node.attr]
-            if owner is None or issubclass(owner, self.program.class_of(one))
+            if owner is None or self.program.class_of(one) in owner.__mro__
         ]
         if declared:
             return _best(declared) if len({one.kind for one in declared}) == 1 else ANY
