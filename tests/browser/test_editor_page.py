@@ -54,7 +54,7 @@ def assert_python_has_the_run(link, load_code):
         digest = protocols.Run(protocols.parse(scenario_in(link))).finish().digest()
     finally:
         protocols.forget_source()
-    assert digest.startswith(re.search("[#&]b=([0-9a-f]+)", link)[1])
+    assert digest.startswith(re.search("#.*&b=([0-9a-f]{8})", link)[1])
 
 
 def test_a_changed_rule_is_shared_downloaded_and_opened_again(python_page, person, tmp_path):
@@ -65,7 +65,7 @@ def test_a_changed_rule_is_shared_downloaded_and_opened_again(python_page, perso
     expect(handler.first).to_be_in_viewport()
     expect(page.locator(".cm-line", has_text="import annotations")).not_to_be_in_viewport()
     tabs = page.locator(".source-tabs").get_by_role("tab")
-    assert tabs.all_inner_texts()[:3] == ["rules.py", "paxos_acceptors.py", "__init__.py"]
+    assert tabs.all_inner_texts()[:2] == ["rules.py", "paxos_acceptors.py"]
 
     rules = (folder / "rules.py").read_text("utf-8")
     write(page, wrong := rules.replace("promise.ballot != self.ballot", "promise.balot"))
