@@ -41,7 +41,10 @@ FORMATS: Final = {
     "find": ["text", "json", "url", "lines"],
     "shrink": ["text", "json", "url"],
 }
-FILE_HELP: Final = "For a protocol of your own, write FILE.py in place of SLUG, or before a link."
+FILE_HELP: Final = (
+    "For a protocol of your own, write FILE.py in place of SLUG, or before a link.\n"
+    "The .zip that the editor downloads and its folder work too."
+)
 KEYS: Final = ("seed", "net", "loss", "fifo", "until", "live")
 WITHIN: Final = f"{DEFAULT_SECONDS}s"
 WIDTH_MIN: Final = 40
