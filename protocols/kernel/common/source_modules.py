@@ -41,9 +41,10 @@ def folder_of(main: str) -> str:
 
 def modules_with(module: str) -> list[ModuleType]:
     """The loaded module of that name and, if it is a package, its loaded modules."""
-    first, prefix = sys.modules[module], f"{module}."
-    names = tuple(sys.modules) if hasattr(first, "__path__") else ()
-    return [first, *(sys.modules[name] for name in names if name.startswith(prefix))]
+    first = sys.modules[module]
+    # An import names the module in its package, though the name may get another value later.
+    inner = (sys.modules.get(f"{module}.{name}") for name in tuple(vars(first)))
+    return [first, *filter(None, inner)]
 
 
 class SourceModules:
