@@ -194,12 +194,11 @@ def test_pictures_and_searches_follow_a_package_and_its_service(tmp_path, static
             assert site.first_line == "Loaded raft."
             write_files(folder, {"services/quorums.py": "def majority(n):\n    return 1 // 0"})
             assert site.next_line().startswith("services/quorums.py, line 2: ZeroDivisionError")
-            write_files(
-                folder, SEVEN | changed("rules.py", "{self} counts.", "{self} has {count}.")
-            )
+            labelled = changed("rules.py", "(Message)", '(Message, label=f"Ping {majority(3)}")')
+            write_files(folder, SEVEN | labelled)
             while site.next_line() != "Loaded raft.":
                 pass
-            wait_for(lambda: b"A has 7" in urlopen(f"{site.url}run.txt?seed=1").read(), "the run")
+            wait_for(lambda: b"Ping 7" in urlopen(f"{site.url}run.txt?seed=1").read(), "the run")
             assert site.search("raft/?") in ("none", "gave up")
         finally:
             site.process.terminate()
