@@ -199,6 +199,6 @@ def test_pictures_and_searches_follow_a_package_and_its_service(tmp_path, static
             while site.next_line() != "Loaded raft.":
                 pass
             wait_for(lambda: b"Ping 7" in urlopen(f"{site.url}run.txt?seed=1").read(), "the run")
-            assert site.search("raft/?") in ("none", "gave up")
+            assert site.search("raft/?") == "found"
         finally:
             site.process.terminate()

@@ -75,7 +75,6 @@ def test_a_replay_imports_every_module_anew():
     files = changed("rules.py", COUNT, "narration.SEEN.append(1)")
     files["narration.py"] += "SEEN = []\n"
     files["__init__.py"] += """
-    from protocols.kernel import safety
     @safety("At most two pings are seen")
     def few(self, view):
         from .narration import SEEN

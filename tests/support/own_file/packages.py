@@ -50,7 +50,7 @@ PRESETS = (
 INIT = '''\
 """Two peers count each other's pings."""
 
-from protocols.kernel import Protocol, Seat
+from protocols.kernel import Protocol, Seat, safety
 
 from . import display
 from .presets import PRESETS
@@ -66,6 +66,10 @@ class Pings(Protocol):
 
     def seats(self):
         return [Seat("a", Peer, "A"), Seat("b", Peer, "B")]
+
+    @safety("No peer counts to 7")
+    def small(self, view):
+        return "Too many." if view.get("a", Peer).count >= 7 else None
 '''
 PINGS = {
     "__init__.py": INIT,
