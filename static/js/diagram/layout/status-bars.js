@@ -70,10 +70,11 @@ export function barsIn(marks, from, to) {
 }
 
 /** The pieces of a bar that have begun after `count` events: one for each colour of its status.
+ * The list of events grows in place, so its latest ones may have no height yet.
  * @param {Marks} marks @param {Bar} bar @param {number} count */
 export function piecesOf({ scale: { y } }, bar, count) {
   const starts = bar.period.changes.filter(({ seq, status }, n, all) =>
-    seq < count && (n === 0 || status.colour !== all[n - 1].status.colour));
+    seq < count && y[seq] !== undefined && (n === 0 || status.colour !== all[n - 1].status.colour));
   return starts.map(({ seq, status }, n) =>
     ({ ...bar, seq, status, y0: y[seq], y1: y[starts[n + 1]?.seq] ?? bar.y1, last: n === starts.length - 1 }));
 }
