@@ -12,6 +12,7 @@ from urllib.request import urlopen
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.conftest import Watch
 from tests.support.browser.lesson import Profile, begin
 from tests.support.local_servers import PostgresServer, nginx
 from tests.support.serving import Site, migrate
@@ -60,8 +61,9 @@ def site(workers: list[Site]) -> Iterator[SimpleNamespace]:
 
 
 def test_the_next_question_reaches_every_phone(
-    workers: list[Site], profile: Profile, statics: Path, tmp_path: Path
+    workers: list[Site], profile: Profile, statics: Path, tmp_path: Path, watch: Watch
 ):
+    watch.allow("closed before the connection is established")  # the page gave up a slow attempt
     update = renamed_build(statics, tmp_path / "update")
     assert not {*names(statics).values()} & {*names(update).values()}
     lesson = begin(profile, reduced_motion="reduce")
