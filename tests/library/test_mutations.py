@@ -10,7 +10,34 @@ MISTAKES = [
 ]
 # What takes a search more than a moment, and perhaps a second seed.
 DEEP = {("tendermint", "unlocks-on-nil")}
-SOON = [one for one in MISTAKES if one not in DEEP]
+# What takes a search seconds. Each also has a preset that shows it: see test_every_protocol.py.
+SLOW = {
+    ("chain-replication", "hands-on-once"),
+    ("hotstuff", "ignores-gaps"),
+    ("hotstuff", "two-chain"),
+    ("hotstuff", "wants-both"),
+    ("kafka", "last-replica-stays"),
+    ("multi-paxos", "forgets-promise"),
+    ("paxos", "forgets-promise"),
+    ("paxos", "reuses-ballots"),
+    ("raft", "longest-log"),
+    ("raft", "truncates-always"),
+    ("raft-kv", "reads-before-no-op"),
+    ("raft-membership", "changes-before-commit"),
+    ("raft-membership", "keeps-conflict"),
+    ("raft-membership", "two-at-once"),
+    ("sentinel", "ignores-offset"),
+    ("sentinel", "no-majority"),
+    ("swim", "resurrects"),
+    ("tendermint", "counts-copies"),
+    ("tendermint", "ignores-lock"),
+    ("zab", "acks-before-flush"),
+}
+SOON = [
+    pytest.param(*one, marks=[pytest.mark.soak] if one in SLOW else [])
+    for one in MISTAKES
+    if one not in DEEP
+]
 
 
 def red(scenario):
