@@ -13,6 +13,11 @@ BROKEN = [
     for preset in protocols.get(slug).presets
     if "mutation=" in preset.query
 ]
+FIRST_OF_EACH_PROTOCOL = dict(reversed(BROKEN)).items()
+STORIES = [
+    pytest.param(*one, marks=[] if one in FIRST_OF_EACH_PROTOCOL else [pytest.mark.soak])
+    for one in BROKEN
+]
 TWO_PHASE = "two-phase-commit/?n=2"
 
 
@@ -57,7 +62,7 @@ def test_how_much_it_takes(do, takes):
     assert narrate(run, broken)[0].text == takes
 
 
-@pytest.mark.parametrize(("slug", "name"), BROKEN)
+@pytest.mark.parametrize(("slug", "name"), STORIES)
 def test_every_mistake_has_its_story(slug, name):
     """Each sentence tells an event of the run, in order; the last says which promise is broken."""
     scenario = protocols.preset(slug, name)
