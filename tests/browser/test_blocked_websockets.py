@@ -111,6 +111,7 @@ def test_a_hanging_upgrade_falls_back_until_websockets_work(proxy: Proxy, page: 
     assert any("drop:0~1.Order" in str(frame) for frame in frames)
 
 
+@pytest.mark.soak
 def test_free_play_keeps_running_and_takes_a_request(proxy: Proxy, page: Page):
     live.play(page, proxy.url + live.RAFT)
     live.reach_tick(page, 50)

@@ -9,6 +9,7 @@ from playwright.sync_api import BrowserContext, Locator, Page, expect
 from playground.features.pages.tour_list import TOURS
 from protocols import catalogue
 from tests.browser.conftest import Watch
+from tests.support.variants import in_soak
 
 
 def heading(page: Page) -> Locator:
@@ -120,8 +121,9 @@ def test_without_a_script_the_form_and_the_links_do_the_same(
     expect(page).to_have_url(f"/learn/{TOURS[0]}/1")
 
 
-@pytest.mark.parametrize(("width", "height"), [(1366, 768), (1920, 1080), (3840, 2160)])
-def test_all_protocols_fit_the_first_screen(page: Page, width: int, height: int):
+@pytest.mark.parametrize("size", [(1366, 768), *in_soak((1920, 1080), (3840, 2160))])
+def test_all_protocols_fit_the_first_screen(page: Page, size: tuple[int, int]):
+    width, height = size
     page.set_viewport_size({"width": width, "height": height})
     page.goto("/")
     expect(page.locator(".families")).to_be_in_viewport(ratio=0.99)

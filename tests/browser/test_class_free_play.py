@@ -92,6 +92,7 @@ def test_all_who_follow_see_the_map_when_the_host_does(profile: Profile):
     expect(phone.locator("#map")).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_a_traitor_and_a_game_in_the_free_play_of_the_generals(profile: Profile):
     lesson = begin(profile, "Byzantine generals")
     host, phone = lesson.host, lesson.phone()

@@ -141,6 +141,7 @@ def test_a_cohost_and_handing_over(lesson: Class):
     at(phone, 5)
 
 
+@pytest.mark.soak
 def test_a_hand_over_by_mistake_is_taken_back(lesson: Class, accessible: Callable[..., None]):
     host, phone = lesson.host, lesson.phone()
     name = words(phone).inner_text()

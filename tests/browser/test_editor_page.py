@@ -112,6 +112,7 @@ def test_a_link_of_the_last_release_opens_its_code_and_its_run(python_page, name
     assert_python_has_the_run(link, lambda: protocols.use_source(**source_in(released)))
 
 
+@pytest.mark.soak
 def test_half_as_majority_elects_two_leaders_and_the_pictures_show_them(python_page, accessible):
     page, sent = python_page, []
     page.on("request", lambda request: sent.append(f"{request.url} {request.post_data}"))
@@ -304,6 +305,7 @@ def test_a_new_protocol_has_free_play(python_page):
     wait_for_run(page)
 
 
+@pytest.mark.soak
 def test_a_dropped_file_starts_its_free_play_and_hears_of_its_mistakes(python_page, watch):
     watch.allow("404")  # the library has no protocol of this name
     page = python_page

@@ -30,7 +30,8 @@ WORDS = {
 }
 DESK, PHONE, PROJECTOR = (1440, 900), (390, 844), (1920, 1080)
 WINDOWS = [(1366, 768), PROJECTOR, PHONE, (844, 390)]
-ONE_PER_FAMILY = {describe(slug)["family"]: slug for slug in catalogue()}.values()
+# Their state views are of different kinds.
+UNLIKE = ("coffee-shop", "lease", "tendermint", "two-generals")
 
 
 @pytest.fixture(scope="session")
@@ -64,7 +65,7 @@ def test_the_stage_of(slug: str, stage: Stage, ruler: Page) -> None:
 
 
 @pytest.mark.parametrize(
-    "slug", [*ONE_PER_FAMILY, *in_soak(*(one for one in catalogue() if one not in ONE_PER_FAMILY))]
+    "slug", [*UNLIKE, *in_soak(*(one for one in catalogue() if one not in UNLIKE))]
 )
 def test_the_stage_is_accessible_and_drops_a_message(
     slug: str, stage: Stage, accessible: Callable[..., None]

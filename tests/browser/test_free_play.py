@@ -226,7 +226,7 @@ def test_the_address_is_written_at_an_action_a_pause_and_on_leaving_but_not_whil
     expect(page.locator("#place")).to_contain_text("paused")
 
 
-@pytest.mark.parametrize("connection", ["dead", "slow"])
+@pytest.mark.parametrize("connection", ["dead", *in_soak("slow")])
 def test_an_unanswered_action_waits_in_its_tick_and_is_not_blamed(page: Page, connection: str):
     wire, stage = Wire(page), Stage(page)
     play(page)
@@ -255,7 +255,7 @@ def test_a_full_link_offers_to_start_again(page: Page):
     assert changes(page) == []
 
 
-@pytest.mark.parametrize("motion", ["reduce", "no-preference"])
+@pytest.mark.parametrize("motion", ["no-preference", *in_soak("reduce")])
 def test_an_action_at_the_end_makes_a_scenario_longer(person: Callable[..., Page], motion: str):
     page = person(reduced_motion=motion)
     stage = Stage(page).open("/raft/?n=3&until=30&do=crash:s1@1&do=crash:s2@1")

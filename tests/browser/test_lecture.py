@@ -131,6 +131,7 @@ def test_the_same_for_five_minutes(profile: Profile):
     give_lecture(profile, "1", LECTURE_S)
 
 
+@pytest.mark.soak
 def test_without_a_projector_the_phones_say_that_the_run_waits(profile: Profile):
     lesson = begin(profile, "Raft")
     phone = lesson.phone(**STILL)

@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.stage import Stage, choose, promised
+from tests.support.variants import in_soak
 
 RUN = (
     "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=drop:2~1.Order&do=traitor:3:always_retreat"
@@ -151,7 +152,7 @@ def layouts(cdp: Any) -> float:
     return next(one["value"] for one in found if one["name"] == "LayoutCount")
 
 
-@pytest.mark.parametrize("by", ["mouse", "key"])
+@pytest.mark.parametrize("by", ["mouse", *in_soak("key")])
 def test_a_click_counts_though_the_run_goes_on_meanwhile(stage: Stage, by: str):
     """What is being pressed is not drawn anew before it is let go."""
     page = stage.page

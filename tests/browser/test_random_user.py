@@ -217,6 +217,7 @@ def walk(page: Page, slug: str, seed: int, changes_max: int, *, live: bool = Fal
 
 
 @pytest.mark.timeout(600)
+@pytest.mark.soak
 def test_the_page_agrees_with_the_command_line_during_a_random_walk(page: Page):
     walk(page, "raft", 0, CHANGES_PER_SHORT_WALK)
 

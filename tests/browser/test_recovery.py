@@ -54,6 +54,7 @@ def test_a_killed_server_costs_nothing(stage: Stage, site: Site):
     assert stage.digest() == before
 
 
+@pytest.mark.soak
 def test_a_server_killed_while_it_streams(stage: Stage, site: Site):
     stage.page.goto(f"/{DENSE}")
     stage.until(stage.traces)

@@ -135,6 +135,7 @@ def test_fixing_a_deliberate_bug_keeps_the_faults_and_the_length(stage: Stage):
     still_applies(stage, "crash:s1@45")
 
 
+@pytest.mark.soak
 def test_python_in_the_browser_keeps_and_names_faults_too(python_page: Page):
     page = python_page
     page.goto("/byzantine-generals/edit/?n=5&live=1&do=traitor:2:flip&do=traitor:4:flip")

@@ -21,7 +21,7 @@ def window(person, width, height, link=BLOCKED):
     return Stage(page).open(link)
 
 
-@pytest.mark.parametrize("link", [BLOCKED, CHALLENGE])
+@pytest.mark.parametrize("link", [BLOCKED, *in_soak(CHALLENGE)])
 def test_the_diagram_has_most_of_every_window(person, link):
     page = window(person, 1366, 768, link).page
 

@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 
 from protocols import describe
 from tests.support.browser.stage import Stage, choose, promised
+from tests.support.variants import in_soak
 
 LAPTOP = {"width": 1366, "height": 768}
 
@@ -55,7 +56,9 @@ def test_nothing_reveals_a_hidden_future(stage: Stage):
     expect(page.locator("#diagram")).not_to_contain_text(re.compile(r"Leader|term 2|\d\d\sticks"))
 
 
-@pytest.mark.parametrize("run", [BLOCKED, SPLIT_VOTE, preset("byzantine-generals", "one-liar")])
+@pytest.mark.parametrize(
+    "run", [SPLIT_VOTE, *in_soak(BLOCKED, preset("byzantine-generals", "one-liar"))]
+)
 def test_an_ordinary_run_fits_a_laptop_and_four_nodes_fit_a_phone(run: str, stage: Stage):
     page = stage.open(f"/{run}").page
     scroller, heads = page.locator(".dg-scroll"), page.locator(".dg-heads")

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
+import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from protocols import glossary
@@ -185,6 +186,7 @@ def test_definitions_come_when_somebody_is_there_and_are_kept_for_good(
     assert int(found.value.headers["content-length"]) < HEAVIEST
 
 
+@pytest.mark.soak
 def test_the_compare_page_explains_terms_too(person: Callable[..., Page]):
     page = person(**DESK)
     page.goto("/compare/two-phase-commit/three-phase-commit/")

@@ -150,6 +150,7 @@ def test_a_mistake_that_only_the_open_scenario_reaches(site, stage):
     expect(notice).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_warnings_and_free_play_follow_the_file(site, stage):
     page, warnings = stage.page, stage.page.locator("#file-warnings")
     site.save(with_step("self.total += 1; id(self)"))

@@ -43,8 +43,8 @@ def safe(runs):
 
 
 @pytest.mark.parametrize("slug", EVERY)
-def test_every_process_tells_the_same(slug):
-    identical(campaign(slug)[: SIZE // 5])  # each is simulated once more
+def test_every_process_tells_the_same(slug, scale):
+    identical(campaign(slug)[: 10 * scale])  # each is simulated once more
 
 
 @pytest.mark.parametrize("slug", EVERY)

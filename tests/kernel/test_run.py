@@ -29,8 +29,8 @@ def _first(one, two):
 
 
 @pytest.mark.parametrize("slug", EVERY)
-def test_resumed_from_any_snapshot_it_is_the_whole_run(slug):
-    for full in campaign(slug)[:20]:
+def test_resumed_from_any_snapshot_it_is_the_whole_run(slug, scale):
+    for full in campaign(slug)[: 6 * scale]:
         simulation = Simulation(full.scenario)
         worlds = [(0, simulation.snapshot())]
         while simulation.advance():
