@@ -80,6 +80,7 @@ export const FOLDERS = {
   sandbox: ["connection", "run"],
   guide: ["ui", "editor", "sandbox"],
   "own-protocol": ["ui", "connection", "player", "panels", "lab", "share", "stage", "sandbox", "editor", "text"],
+  standalone: ["ui", "connection", "sandbox", "text"],
   tour: ["ui", "text", "run", "player", "challenges", "exercises", "lesson", "room", "share", "stage"],
 };
 /** The entry points, one for each page. They may import every folder, and no folder imports them. */

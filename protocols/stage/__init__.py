@@ -6,6 +6,7 @@ Python inside a browser. Reading what strangers send is not done here.
 
 from protocols.stage.diff import Claim, Held, RunDiff
 from protocols.stage.digests import PrefixDigests
+from protocols.stage.recording import Recording, record
 from protocols.stage.revisions import Revisions, branch_or_start
 from protocols.stage.stream import Frame, RunStream, StartedRun
 
@@ -14,9 +15,11 @@ __all__ = [
     "Frame",
     "Held",
     "PrefixDigests",
+    "Recording",
     "Revisions",
     "RunDiff",
     "RunStream",
     "StartedRun",
     "branch_or_start",
+    "record",
 ]

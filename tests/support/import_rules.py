@@ -160,6 +160,11 @@ FEATURES: dict[str, tuple[str, ...]] = {
         *RENDERING,
         *features("rooms.storage", "rooms.live", "rooms.session", "lessons", "pages"),
     ),
+    "playground.features.web_page": (*RUNS, *features("pages", "sandbox")),
+    "playground.features.static_site": (
+        *RUNS,
+        *features("pages", "pages.catalogue", "lessons", "sandbox", "web_page"),
+    ),
     "playground.features.short_links": (*RUNS, *DATABASE, *features("rooms.model", "pages")),
 }
 

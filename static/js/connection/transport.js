@@ -2,6 +2,7 @@
 // hangs while plain HTTP works, and asks its caller to reconnect once WebSockets work again.
 import { pollingNoteShown, showPollingNote } from "../ui/polling-note.js";
 import { CLOSE_CODES } from "../wire.js";
+import { localSource } from "./local-source.js";
 import { openPolling } from "./long-polling.js";
 
 const UPGRADE_MS = 3_000;
@@ -13,6 +14,8 @@ const PROBE_MS = 30_000;
  * @returns {import("./reconnecting-socket.js").Wire}
  */
 export function openConnection(origin, path, busy) {
+  const local = path !== "room/" && localSource()?.connect(path);
+  if (local) return local;
   const url = `${origin.replace(/^http/, "ws")}/ws/${path}`;
   let socket = new WebSocket(url);
   /** @type {ReturnType<typeof openPolling> | undefined} */

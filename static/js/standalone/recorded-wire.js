@@ -1,0 +1,128 @@
+// The stage's connection on a page without a server. Recordings answer as long as they can. The first command that
+// they cannot answer waits for Python, which then answers all later ones.
+import { createLocalWire, refusalOf } from "../connection/local-wire.js";
+import { asFinished, endOfLink, frameFrom, openingFrame, recordingKey, textOf } from "./recording.js";
+
+/** @typedef {import("../connection/reconnecting-socket.js").Wire} Wire */
+/** @typedef {import("../connection/reconnecting-socket.js").Command} Command */
+/** @typedef {import("./recording.js").Recording} Recording */
+/** @typedef {import("./recording.js").Shown} Shown */
+/** @typedef {(key: string) => Promise<Recording | undefined>} FindRecording by `recordingKey` */
+
+const ONLY_RECORDED = new Error("This page has only a recording, so the run cannot be changed here.");
+/** The id of the command with which Python catches up. The page's own ids have a number. */
+const CATCH_UP = "catch-up";
+
+/**
+ * @param {FindRecording} find
+ * @param {() => Promise<Wire>} [connectPython] resolves with an open connection; without it, changes are refused
+ * @returns {Wire}
+ */
+export function recordedWire(find, connectPython) {
+  /** @type {Shown | undefined} */
+  let shown;
+  let revision = 0;
+  /** The commands that wait for Python. @type {Command[]} */
+  let waiting = [];
+  /** @type {Wire | undefined} */
+  let python;
+  let isStarting = false;
+  let queue = Promise.resolve();
+  const { wire, emit, isOpen } = createLocalWire(
+    (command) => inTurn(() => perform(command).catch((error) => emit(refusalOf(command.id, error)))),
+    () => python?.close(),
+  );
+
+  /** @param {() => Promise<void>} task */
+  function inTurn(task) {
+    queue = queue.then(task);
+  }
+
+  /** @param {Command} command */
+  async function perform(command) {
+    if (python) return python.send(JSON.stringify(command));
+    if (command.open) waiting = []; // it replaces all commands before it
+    if (waiting.length === 0 && (command.open ? await open(command) : extend(command))) return;
+    if (!connectPython) throw ONLY_RECORDED;
+    waiting.push(command);
+    if (isStarting) return;
+    isStarting = true;
+    connectPython().then((started) => inTurn(() => handOver(started)), refuseWaiting);
+  }
+
+  /** @param {Command} command @returns {Promise<boolean>} whether the run is recorded */
+  async function open({ id, open: { scenario, digest } }) {
+    const found = await find(recordingKey(scenario));
+    const recording = found && !connectPython ? asFinished(found) : found;
+    const end = recording && endOfLink(recording, scenario);
+    if (!end) return false;
+    const frame = openingFrame({ recording, end }, shown, digest);
+    shown = { recording, end };
+    revision += 1;
+    emit({ ack: { id, revision } });
+    emit({ trace: { ...frame, revision } });
+    return true;
+  }
+
+  /** @param {Command} command @returns {boolean} whether it is an extension that the recording has */
+  function extend({ id, extend: wanted }) {
+    if (!shown || wanted === undefined) return false;
+    const { recording, end: before } = shown;
+    const later = recording.ends.filter(({ until }) => until > before.until);
+    const end = wanted <= before.until ? before : (later.find(({ until }) => until >= wanted) ?? later.at(-1));
+    if (!end) return false;
+    shown = { recording, end };
+    emit({ ack: { id, revision } });
+    if (end !== before) emit({ trace: { ...frameFrom(shown, before.count), revision } });
+    return true;
+  }
+
+  /** @param {unknown} error */
+  function refuseWaiting(error) {
+    isStarting = false;
+    for (const { id } of waiting.splice(0)) emit(refusalOf(id, error));
+  }
+
+  /** Python first simulates the run that the page shows, so that it sends only what a change alters, and the
+   * playhead stays where it is. @param {Wire} started */
+  async function handOver(started) {
+    if (!isOpen()) return started.close();
+    python = started;
+    const hidden = shown ? await catchUp(started, textOf(shown)) : [];
+    const isSame = shown !== undefined && hidden.at(-1)?.trace?.digest === shown.end.digest;
+    const offset = isSame ? revision - 1 : revision;
+    const forward = (/** @type {any} */ frame) => emit(withRevisionRaised(frame, offset));
+    // A protocol that does not behave the same twice: the page gets Python's run.
+    if (!isSame) for (const frame of hidden) forward(frame);
+    started.addEventListener("message", (event) => forward(frameOf(event)));
+    for (const command of waiting.splice(0)) started.send(JSON.stringify(command));
+  }
+
+  return wire;
+}
+
+/** @param {Event} event */
+const frameOf = (event) => JSON.parse(/** @type {MessageEvent} */ (event).data);
+
+/** Opens a run, and returns its frames. @param {Wire} python @param {string} scenario @returns {Promise<any[]>} */
+function catchUp(python, scenario) {
+  return new Promise((resolve) => {
+    /** @type {any[]} */
+    const frames = [];
+    const hear = (/** @type {Event} */ event) => {
+      const frame = frameOf(event);
+      if (frame.trace || frame.error) frames.push(frame);
+      if (!(frame.trace?.done || frame.error || frame.refusal)) return;
+      python.removeEventListener("message", hear);
+      resolve(frames);
+    };
+    python.addEventListener("message", hear);
+    python.send(JSON.stringify({ id: CATCH_UP, open: { scenario, have: 0, digest: "" } }));
+  });
+}
+
+/** Python counts its revisions from 1. @param {any} frame has one key @param {number} by */
+function withRevisionRaised(frame, by) {
+  const [[key, value]] = Object.entries(frame);
+  return "revision" in value ? { [key]: { ...value, revision: value.revision + by } } : frame;
+}
