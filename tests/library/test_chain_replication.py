@@ -185,3 +185,13 @@ def test_all_servers_but_one_may_crash_and_restart_again_and_again(servers):
         one = crashes_and_restarts(f"{SLUG}/?rejoin=1&clients=2&net=1-3", servers, seed)
         assert one.report()["budget"]["inside"] and not red(one), one.scenario.text
         assert len(set(histories(one))) == 1, one.scenario.text
+
+
+def test_a_fault_that_was_not_possible_at_the_request_says_so_beside_a_repaired_chain():
+    player = Player(SLUG).do("crash:s2").wait(40)
+    assert player.request()
+    assert player.wait(20).repair()
+    middle = player.wait(40).latest("tries")[0]
+    assert middle["why_not"] == (
+        "Not possible at the latest request. This needs a chain of at least 3 servers."
+    )

@@ -25,6 +25,7 @@ from protocols.kernel.simulation.live_run import name_parts, numbered
 Json = dict[str, Any]
 NAMES: Final = ("copy", "message", "after", "timer", "coin")
 """the fields of interventions that name a message, a timer or a random choice"""
+AT_REQUEST: Final = "Not possible at the latest request. "
 
 
 class Origin(NamedTuple):
@@ -94,7 +95,9 @@ class Tries:
         try:
             found = one.interventions(past.machine.protocol, self._moments.moment())
             if isinstance(found, str):
-                return shown | {"why_not": found}
+                # The reason stays on the page while the run goes on, and may no longer be true.
+                when = AT_REQUEST if origin and origin.is_request else ""
+                return shown | {"why_not": when + found}
             return shown | {"do": self._interventions(found, origin)}
         except (Exception, SystemExit) as error:
             if is_too_early(error, past):
