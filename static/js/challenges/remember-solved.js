@@ -1,6 +1,7 @@
 // Remembers which challenges have been solved in this browser, and marks the links to them.
 import { challengeKey } from "./link.js";
 import { el, recall, remember, set } from "../ui/dom.js";
+import { pathOfAddress } from "../ui/site.js";
 
 const KEY = "parley.solved";
 
@@ -22,7 +23,7 @@ export const rememberSolved = (link) => remember(KEY, JSON.stringify([...new Set
 
 /** @param {Element} root @returns {[link: Element, key: string][]} */
 const links = (root) => [...root.querySelectorAll('a[href*="#goal="]')]
-  .map((link) => [link, challengeKey(link.getAttribute("href") ?? "")]);
+  .map((link) => [link, challengeKey(pathOfAddress(link.getAttribute("href") ?? ""))]);
 
 /** The link to the one that is taken, if it is one of these. @param {Element} root @param {string} taken */
 export function markCurrent(root, taken) {

@@ -14,6 +14,7 @@ import { emptyTrace } from "../run/trace.js";
 import { createStateViews } from "../state-view/state-views.js";
 import { joinUntil, runOf } from "../text/live-text.js";
 import { byId, set, setText } from "../ui/dom.js";
+import { siteOrigin } from "../ui/site.js";
 
 /** @typedef {import("./link.js").Side} Side */
 /** @typedef {import("../types.js").Selection} Selection */
@@ -69,7 +70,7 @@ export function createPane(side, scenario, hands) {
     ({ scenario: pane.scenario, have: pane.trace.events.length, digest: pane.trace.digest });
 
   const socket = createStageSocket({
-    origin: location.origin,
+    origin: siteOrigin(),
     opening,
     onTrace: (frame) => takeFrame(pane, frame, { gap: socket.reopen, began: () => {}, draw: read }),
     onRefusal: ({ sentence, hint }) => hands.bad(sentence, { hint }),

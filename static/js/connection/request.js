@@ -1,9 +1,10 @@
 // Single HTTP requests to Parley's server.
+import { addressOfPath } from "../ui/site.js";
 
 const OFFLINE = "The server did not answer. Check your connection, then try again.";
 
 /** The response, whatever its status. @param {string} path @param {RequestInit} [options] */
-export const send = (path, options) => fetch(path, options).catch(() => Promise.reject(new Error(OFFLINE)));
+export const send = (path, options) => fetch(addressOfPath(path), options).catch(() => Promise.reject(new Error(OFFLINE)));
 
 /** The successful response. Otherwise it throws an Error with a sentence for the user, and with
  * the HTTP status as its `cause`. @param {string} path @param {RequestInit} [options] */

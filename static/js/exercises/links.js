@@ -4,12 +4,13 @@ import { fragmentOf } from "../text/link-text.js";
 import { copyText } from "../ui/clipboard.js";
 import { button, byId, el, set, show } from "../ui/dom.js";
 import { openModal } from "../ui/modal.js";
+import { currentPath, siteOrigin } from "../ui/site.js";
 
 /** @typedef {{path: string, hints: boolean, src: string}} Link */
 
 /** @param {{pathname: string, search: string, hash: string}} address @returns {Link} */
 export const readLink = (address) => ({
-  path: address.pathname,
+  path: currentPath(address),
   hints: !/\bhints(=|%3D)0/i.test(address.search),
   src: encodedSourceIn(fragmentOf(address)),
 });
@@ -21,7 +22,7 @@ export const writeLink = ({ path, hints, src }) => `${path}${hints ? "" : "?hint
  * @param {Link} link @param {(sentence: string) => void} toast */
 export function offerLinks(link, toast) {
   async function copy(/** @type {boolean} */ hints) {
-    const address = location.origin + writeLink({ ...link, hints });
+    const address = siteOrigin() + writeLink({ ...link, hints });
     if (await copyText(address)) toast("The link is copied. It does not contain your answer.");
     else showLink(address);
   }

@@ -6,6 +6,7 @@ import { plural } from "../text/format.js";
 import { copyText } from "../ui/clipboard.js";
 import { button, el, fill } from "../ui/dom.js";
 import { saveAs } from "../ui/save-file.js";
+import { addressOfPath, siteOrigin } from "../ui/site.js";
 
 /** @typedef {import("../wire.js").LessonError} LessonError */
 /** @typedef {(text: string, file: import("../wire.js").LessonFile) => Promise<void>} Act */
@@ -83,10 +84,10 @@ export function createLessonEditor(markdown, { save, saved, note }, page) {
   });
   const tryOut = action("Try the lesson", afterWarnings("Try it anyway", async (text) => {
     fill(status, note);
-    page.location.assign(await ownLessonPath(text));
+    page.location.assign(addressOfPath(await ownLessonPath(text)));
   }), "button button-main");
   const copy = action("Copy the link for students", afterWarnings("Copy the link anyway", async (_, file) => {
-    const link = page.location.origin + await ownLessonPath(file.markdown);
+    const link = siteOrigin(page.location) + await ownLessonPath(file.markdown);
     fill(status, `${await copyText(link) ? "Link copied." : "Copy this link."} It has no teacher’s notes. `,
       el("input", { class: "field", readonly: true, value: link, "aria-label": "Link for students" }));
     status.querySelector("input")?.select();

@@ -2,6 +2,7 @@
 // stranger's data. Each gets the editor's link in place of the link to the library's protocol.
 import { asPng, dataAddress } from "../share/svg-to-png.js";
 import { safeSvg } from "../ui/safe-svg.js";
+import { siteOrigin } from "../ui/site.js";
 
 /** @typedef {import("../share/addresses.js").PictureOptions} PictureOptions */
 
@@ -11,7 +12,7 @@ const DRAWING_SECONDS = 20;
  * @param {() => Promise<string>} loadedScenario resolves when the sandbox has the code of the link
  * @returns {import("../share/dialog.js").Files} */
 export function sandboxFiles(sandbox, link, loadedScenario) {
-  const { origin } = new URL(link);
+  const origin = siteOrigin(new URL(link));
 
   /** @param {string} format @param {PictureOptions} options */
   async function write(format, { theme, part, panels }) {

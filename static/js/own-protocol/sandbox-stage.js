@@ -7,6 +7,7 @@ import { createSandbox } from "../sandbox/sandbox.js";
 import { createStage } from "../stage/create-stage.js";
 import { rerun, shownRun } from "../stage/rerun.js";
 import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
+import { siteOrigin } from "../ui/site.js";
 import { followDescription } from "./described-parts.js";
 import { declarationMistake, viewMistake } from "./display-mistakes.js";
 import { createDescribedForm } from "./parameter-form.js";
@@ -53,7 +54,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
   const stage = createStage({
     address, scenario, fragment, idle: !startsOnServer, onFault: keepLastGoodRun,
     loadWholeView: (text, options) => queue.then(() => sandbox.call("view", { scenario: text, ...options }, { seconds: RUN_SECONDS })),
-    connect: (path) => (startsOnServer && !loaded && path === "" ? openConnection(location.origin, "") : sandbox.connect(path)),
+    connect: (path) => (startsOnServer && !loaded && path === "" ? openConnection(siteOrigin(), "") : sandbox.connect(path)),
   });
   const { store } = stage;
   /** @type {import("./parameter-form.js").Nearest} */

@@ -2,6 +2,7 @@
 import { encodedSourceIn, encodeSource } from "../editor/source-link.js";
 import { fragmentOf } from "../text/link-text.js";
 import { recall, recallInTab, remember, rememberInTab } from "../ui/dom.js";
+import { addressOfPath, currentPath } from "../ui/site.js";
 import { editorAddress } from "./editor-link.js";
 
 /** @typedef {import("../sandbox/sandbox.js").Source} Source */
@@ -13,7 +14,7 @@ const ADDRESS_DELAY_MS = 150;
 const encode = async (source) => (Object.keys(source.files).length > 0 ? encodeSource(source) : "");
 
 export function createSavedSource() {
-  const { pathname } = location;
+  const pathname = currentPath();
   const key = `parley.draft:${pathname}`;
   const opened = encodedSourceIn(fragmentOf(location));
   const draft = recall(key, "");
@@ -21,7 +22,7 @@ export function createSavedSource() {
   let [edits, savedEdits, timer] = [0, 0, 0];
 
   const withSource = (/** @type {string} */ source) => editorAddress(pathname, location.href, source);
-  const writeAddress = () => history.replaceState(history.state, "", withSource(encoded));
+  const writeAddress = () => history.replaceState(history.state, "", addressOfPath(withSource(encoded)));
 
   /** Rejects if the source is too large for a link. @param {Source} source */
   async function save(source) {

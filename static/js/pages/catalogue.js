@@ -4,6 +4,7 @@ import { listenForImports } from "../import/drop-and-paste.js";
 import { linkToHostedRoom } from "../room/hosted-room.js";
 import { showProgress, tourCards } from "../tour/progress.js";
 import { byId, el, inputById, set, setText } from "../ui/dom.js";
+import { addressOfPath } from "../ui/site.js";
 
 const TYPING_PAUSE_MS = 120;
 /** More events than the generals' run has: the diagram is complete and does not play. */
@@ -79,7 +80,7 @@ async function showResults() {
 
 function searchTyped() {
   const q = input.value.trim();
-  const address = q ? `/?${new URLSearchParams({ q })}` : "/";
+  const address = addressOfPath(q ? `/?${new URLSearchParams({ q })}` : "/");
   // Back leads to the list of all protocols, not through every letter.
   if (q && !location.search) history.pushState(null, "", address);
   else history.replaceState(null, "", address);

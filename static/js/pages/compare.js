@@ -23,6 +23,7 @@ import { createHistory } from "../player/undo-history.js";
 import { fragmentOf } from "../text/link-text.js";
 import { byId, set, setText } from "../ui/dom.js";
 import { createDropDowns } from "../ui/drop-down.js";
+import { siteOrigin } from "../ui/site.js";
 import { createToasts } from "../ui/toast.js";
 
 /** @typedef {import("../interventions/intervention.js").Change} Change */
@@ -217,7 +218,7 @@ byId("side-panel").addEventListener("click", (event) => {
 });
 /** The canonical link to both runs at this tick. */
 function link() {
-  const text = location.origin + compareAddress(told().pair ?? "", joint.tick);
+  const text = siteOrigin() + compareAddress(told().pair ?? "", joint.tick);
   setText(byId("print-link"), text);
   return text;
 }

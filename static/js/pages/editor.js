@@ -17,6 +17,7 @@ import { joinUntil } from "../text/live-text.js";
 import { copyText } from "../ui/clipboard.js";
 import { byId, el, inputById, set, setText, show } from "../ui/dom.js";
 import { saveAs } from "../ui/save-file.js";
+import { siteOrigin } from "../ui/site.js";
 
 /** @typedef {import("../sandbox/sandbox.js").Source} Source */
 /** @typedef {import("../stage/create-stage.js").Stage} Stage */
@@ -158,7 +159,7 @@ async function compareWithOriginal(stage, sandbox) {
     // Only runs with an end are compared.
     const { scenario } = state.trace.header?.live
       ? await sandbox.call("nearest", { scenario: joinUntil(state).replace("&live=1", "") }) : state;
-    const past = await loadRun(location.origin, originalScenario({ ...state, scenario }));
+    const past = await loadRun(siteOrigin(), originalScenario({ ...state, scenario }));
     rerun(stage, stage.store.get().description, scenario, past);
     stage.openTab("tab-why");
   } catch (error) {

@@ -25,6 +25,7 @@ import { fragmentOf } from "../text/link-text.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, set, show } from "../ui/dom.js";
 import { pageHidden } from "../ui/page-visibility.js";
+import { siteOrigin } from "../ui/site.js";
 import { createToasts } from "../ui/toast.js";
 
 const fragment = fragmentOf(location);
@@ -47,7 +48,7 @@ let inSight = false;
 let resumesInSight = false;
 
 const socket = createStageSocket({
-  origin: location.origin, idle: true,
+  origin: siteOrigin(), idle: true,
   opening: () => session.opening(),
   onTrace: (frame) => session.hear(frame),
   onAck: (ack) => session.understood(ack),

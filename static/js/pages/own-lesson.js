@@ -9,10 +9,11 @@ import { studentsFragment, wholeMarkdown } from "../lesson/teachers-copy.js";
 import { DRAFT, savedDraft } from "../lesson-editor/draft.js";
 import { createLessonEditor } from "../lesson-editor/editor.js";
 import { byId, el, fill, setText } from "../ui/dom.js";
+import { addressOfPath, currentPath } from "../ui/site.js";
 
 /** Somebody else's lesson must not replace the draft. */
 const IN_ADDRESS = {
-  save: async (/** @type {string} */ markdown) => history.replaceState(null, "", `/learn/${OWN}/${await lessonFragment(markdown)}`),
+  save: async (/** @type {string} */ markdown) => history.replaceState(null, "", addressOfPath(`/learn/${OWN}/${await lessonFragment(markdown)}`)),
   note: "Only this page’s address keeps your changes, including the teacher’s notes. Download the lesson when you are done.",
 };
 
@@ -21,7 +22,7 @@ window.addEventListener("hashchange", () => location.reload());
 open().catch(({ message }) => show("This lesson cannot be opened", el("p", { role: "alert" }, message)));
 
 async function open() {
-  const { step } = readPath(location.pathname);
+  const { step } = readPath(currentPath());
   if (!step && !location.hash) return show("My lesson", createLessonEditor(savedDraft(), DRAFT, document).root);
   const markdown = await wholeMarkdown(location.hash);
   const editor = createLessonEditor(markdown, IN_ADDRESS, document);
@@ -35,7 +36,7 @@ async function open() {
   try {
     const { lesson, markdown: withoutNotes } = await readLesson(markdown);
     const tour = { name: OWN, lesson, fragment: await studentsFragment(markdown, withoutNotes) };
-    return location.replace(stepAddress(tour, Math.min(step, lesson.steps.length)));
+    return location.replace(addressOfPath(stepAddress(tour, Math.min(step, lesson.steps.length))));
   } catch (error) {
     await IN_ADDRESS.save(markdown);
     show("This lesson cannot be opened yet", editor.root);

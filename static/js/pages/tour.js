@@ -8,13 +8,14 @@ import { addServerFeatures } from "../stage/server-features.js";
 import { createTourMenu } from "../tour/menu.js";
 import { createTour } from "../tour/tour.js";
 import { byId, el, fill, isEmbedded } from "../ui/dom.js";
+import { addressOfPath, currentPath } from "../ui/site.js";
 
 const SHORTCUTS = [
   { keys: ["PageUp"], shown: "PgUp", words: "the tour’s Back", run: () => byId("tour-back").click() },
   { keys: ["PageDown"], shown: "PgDn", words: "the tour’s Next", run: () => byId("tour-next").click() },
 ];
 
-const { name, step } = readPath(location.pathname);
+const { name, step } = readPath(currentPath());
 const builtIn = JSON.parse(byId("lesson").textContent ?? "null");
 const embedded = isEmbedded();
 if (embedded) {
@@ -32,15 +33,15 @@ async function startOwn(fragment) {
   const file = await markdownIn(fragment).then(readLesson).catch(() => null);
   const moment = file?.lesson.steps[step - 1]?.moment;
   if (moment && protocolOf(moment) === new URLSearchParams(location.search).get("protocol")) start(file.lesson, fragment);
-  else location.replace(location.pathname + fragment); // that page corrects the address, or explains the mistake
+  else location.replace(addressOfPath(currentPath() + fragment)); // that page corrects the address, or explains the mistake
 }
 
 /** The editor must not be framed, so this page corrects its own address. @param {import("../wire.js").LessonFile} file */
 function startEmbeddedOwn({ lesson }) {
   const nearest = Math.min(Math.max(step, 1), lesson.steps.length);
   const address = stepAddress({ name, lesson, fragment: "", embedded }, nearest);
-  if (address === location.pathname + location.search) start(lesson, location.hash);
-  else location.replace(address + location.hash);
+  if (address === currentPath() + location.search) start(lesson, location.hash);
+  else location.replace(addressOfPath(address + location.hash));
 }
 
 /** @param {unknown} error */

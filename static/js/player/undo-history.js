@@ -1,6 +1,7 @@
 // Undo and Redo. A change of the scenario is usually an entry of the browser's history, so Back undoes it.
 // A browser keeps few entries, so changes can also share one; the page then keeps them as its steps.
 import { escapeMarkup } from "../text/link-text.js";
+import { addressOfPath } from "../ui/site.js";
 import { writeFragment } from "./opening-position.js";
 
 /** @typedef {{index: number, text: string, step?: number}} Entry the state of an entry of the browser's history */
@@ -73,7 +74,7 @@ export function createHistory(browser, text, stepped, address = addressOf) {
   entries[index] = here;
 
   const shown = () => here.steps[here.at];
-  const addressFor = (/** @type {Step} */ step) => address(step.text, step.count, step.digest, step.other, step.aim);
+  const addressFor = (/** @type {Step} */ step) => addressOfPath(address(step.text, step.count, step.digest, step.other, step.aim));
   const stateFor = (/** @type {number} */ step) => ({ parley: { index, text: here.steps[step].text, step } });
   const replace = () => allowed(() => browser.replaceState(stateFor(here.at), "", addressFor(shown())));
 

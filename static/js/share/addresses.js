@@ -1,4 +1,5 @@
 // The addresses and the HTML with which a run leaves Parley (docs/sharing.md).
+import { currentPath, siteOrigin } from "../ui/site.js";
 
 /**
  * @typedef {object} PictureOptions
@@ -11,20 +12,20 @@
 const EMBED_HEIGHT_PX = 600;
 
 /** @param {URL} link of the run @param {string} suffix @param {PictureOptions} options */
-export function fileAddress({ pathname, search }, suffix, { kind, theme, part, panels }) {
+export function fileAddress(link, suffix, { kind, theme, part, panels }) {
   const options = [`theme=${theme}`, part, panels && `panels=${encodeURIComponent(panels)}`].filter(Boolean);
-  return `${pathname}${kind}.${suffix}${search}&${options.join("&")}`;
+  return `${currentPath(link)}${kind}.${suffix}${link.search}&${options.join("&")}`;
 }
 
 /** @param {URL} link */
-export const pathOf = ({ pathname, search, hash }) => pathname + search + hash;
+export const pathOf = (link) => currentPath(link) + link.search + link.hash;
 
 /** @param {URL} link @param {string} suffix */
 export const qrAddress = (link, suffix) => `/qr.${suffix}?path=${encodeURIComponent(pathOf(link))}`;
 
 /** @param {URL} link @param {{title: string, count: number, faults: boolean}} options */
-export function embedCode({ origin, pathname, search }, { title, count, faults }) {
-  return frameCode(`${origin}/embed${pathname}${search}#e=${count}${faults ? "&faults=1" : ""}`, title, EMBED_HEIGHT_PX);
+export function embedCode(link, { title, count, faults }) {
+  return frameCode(`${siteOrigin(link)}/embed${currentPath(link)}${link.search}#e=${count}${faults ? "&faults=1" : ""}`, title, EMBED_HEIGHT_PX);
 }
 
 /** @param {string} source @param {string} title @param {number} height in px */

@@ -1,5 +1,6 @@
 // Opens the stage's socket, and passes what arrives to the session and to the notices.
 import { createStageSocket } from "../connection/stage-socket.js";
+import { siteOrigin } from "../ui/site.js";
 
 /**
  * @param {object} options
@@ -14,7 +15,7 @@ import { createStageSocket } from "../connection/stage-socket.js";
  */
 export function connectSocket({ store, toast, status, connect, idle, onFault = status.broke }, session) {
   return createStageSocket({
-    origin: location.origin,
+    origin: siteOrigin(),
     connect: () => connect(""),
     idle,
     opening: () => session().opening(),

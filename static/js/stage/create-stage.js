@@ -16,6 +16,7 @@ import { joinUntil } from "../text/live-text.js";
 import { byId } from "../ui/dom.js";
 import { afterFirstFrame, beginFirstFrame } from "../player/first-frame.js";
 import { pageHidden } from "../ui/page-visibility.js";
+import { siteOrigin } from "../ui/site.js";
 import { createToasts } from "../ui/toast.js";
 import { connectDiagram } from "./connect-diagram.js";
 import { connectPanels } from "./connect-panels.js";
@@ -45,7 +46,7 @@ export function createStage(options = {}) {
   const {
     scenario = byId("stage").dataset.scenario ?? "",
     description = JSON.parse(byId("description").textContent ?? "{}"),
-    connect = (path, busy) => openConnection(location.origin, path, busy),
+    connect = (path, busy) => openConnection(siteOrigin(), path, busy),
   } = options;
   // One of our own scenarios comes with its run; the socket then has nothing to add.
   const forerun = document.getElementById("forerun")?.textContent;
@@ -108,7 +109,7 @@ export function createStage(options = {}) {
     ...panels.actions,
     session: unguardedSession,
     toast,
-    origin: location.origin,
+    origin: siteOrigin(),
     connect,
     memory,
     link,
@@ -150,7 +151,7 @@ export function createStage(options = {}) {
   function link() {
     const { count, trace, whatif } = store.get();
     const text = joinUntil(store.get());
-    return location.origin + (options.address ?? addressOf)(text, count, trace.done ? trace.digest : "", whatif.other);
+    return siteOrigin() + (options.address ?? addressOf)(text, count, trace.done ? trace.digest : "", whatif.other);
   }
 }
 

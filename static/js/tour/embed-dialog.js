@@ -5,6 +5,7 @@ import { frameCode } from "../share/addresses.js";
 import { copyText } from "../ui/clipboard.js";
 import { button, el, setText } from "../ui/dom.js";
 import { openModal } from "../ui/modal.js";
+import { addressOfPath } from "../ui/site.js";
 
 const FRAME_HEIGHT_PX = 680;
 
@@ -13,7 +14,7 @@ const FRAME_HEIGHT_PX = 680;
 export async function openEmbedDialog({ name, lesson }, markdown, origin) {
   const fragment = name === OWN ? await lessonFragment((await readLesson(markdown)).markdown) : "";
   const code = frameCode(
-    origin + stepAddress({ name, lesson, fragment, embedded: true }, 1),
+    new URL(addressOfPath(stepAddress({ name, lesson, fragment, embedded: true }, 1)), origin).href,
     lesson.title,
     FRAME_HEIGHT_PX,
   );

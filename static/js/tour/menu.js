@@ -6,6 +6,7 @@ import { wholeMarkdown } from "../lesson/teachers-copy.js";
 import { copyText } from "../ui/clipboard.js";
 import { byId, setText } from "../ui/dom.js";
 import { saveAs } from "../ui/save-file.js";
+import { addressOfPath } from "../ui/site.js";
 
 /** @param {import("../stage/create-stage.js").Stage} stage @param {import("./tour.js").Tour} tour @param {Window} tab */
 export function createTourMenu({ toast, origin, link }, tour, tab) {
@@ -18,7 +19,7 @@ export function createTourMenu({ toast, origin, link }, tour, tab) {
   if (tour.embedded) return byId("tour-explore").addEventListener("click", () => tab.open(link(), "_blank", "noopener"));
   withMarkdown("tour-embed", async (markdown) => (await import("./embed-dialog.js")).openEmbedDialog(tour, markdown, origin));
   withMarkdown("tour-download", (markdown) => saveAs(fileName(markdown), markdown, "text/markdown"));
-  withMarkdown("tour-edit", async (markdown) => tab.location.assign(`/learn/${OWN}/${await lessonFragment(markdown)}`));
+  withMarkdown("tour-edit", async (markdown) => tab.location.assign(addressOfPath(`/learn/${OWN}/${await lessonFragment(markdown)}`)));
   withMarkdown("tour-teach", async (markdown) =>
     (await import("../room/lesson/start-class.js")).startClass(markdown, lesson.steps[0].moment.scenario, origin, toast));
   byId("present").onclick = () => byId("tour-teach").click();

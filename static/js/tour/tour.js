@@ -13,6 +13,7 @@ import { isAtEnd } from "../player/session.js";
 import { situationAt } from "../run/latest-annotation.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, recallInTab, rememberInTab, set } from "../ui/dom.js";
+import { addressOfPath, currentPath } from "../ui/site.js";
 import { answeredByHand, isOpen, momentOf, ownMoment, UNTRIED } from "./attempt.js";
 import { createMoments } from "./moments.js";
 import { drawAttempt, drawStep, namesShown, scrollToLatest } from "./panel.js";
@@ -132,7 +133,7 @@ export function createTour(stage, tour, tab) {
   /** Shows the step that the address names. */
   function enter() {
     attempts = JSON.parse(recallInTab(storageKey, "{}"));
-    [number, solving, hasLook] = [readPath(tab.location.pathname).step, null, false];
+    [number, solving, hasLook] = [readPath(currentPath(tab.location)).step, null, false];
     if (tour.name !== OWN) rememberStep(tour.name, number, steps.length);
     if (tour.embedded) set(byId("open-tour"), { href: stepAddress({ ...tour, embedded: false }, number) });
     drawStep(steps, number, actions);
@@ -144,9 +145,9 @@ export function createTour(stage, tour, tab) {
   /** @param {number} target */
   function go(target) {
     if (target < 1 || (tour.embedded && target > steps.length)) return;
-    if (target > steps.length) return tab.location.assign(byId("tour-list").getAttribute("href") ?? "/learn/");
+    if (target > steps.length) return tab.location.assign(addressOfPath(byId("tour-list").getAttribute("href") ?? "/learn/"));
     if (!step().task) save({ onOwn: false });
-    const address = stepAddress(tour, target);
+    const address = addressOfPath(stepAddress(tour, target));
     // The page's parameter form and texts belong to one protocol.
     const needsOtherPage = protocolOf(steps[target - 1].moment) !== slug;
     // A frame shares the browser's history with the page around it, so it adds no entry.

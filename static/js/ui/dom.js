@@ -1,5 +1,6 @@
 // Creates and changes the elements of the panels. Texts become text nodes only, so no protocol,
 // link or message can put markup on the page.
+import { addressOfPath, currentPath } from "./site.js";
 
 /** @typedef {Node | string | number | null | undefined | false} Child */
 /** @typedef {{[name: string]: string | number | boolean | null | undefined}} Attributes */
@@ -26,7 +27,7 @@ export function dialogById(id) {
 /** @param {Element} node @param {Attributes} attributes */
 export function set(node, attributes) {
   for (const [name, value] of Object.entries(attributes)) {
-    const text = value === true ? "" : String(value);
+    const text = value === true ? "" : name === "href" ? addressOfPath(String(value)) : String(value);
     if (value === null || value === undefined || value === false) node.removeAttribute(name);
     // Writing the same value again would make the browser compute styles again.
     else if (node.getAttribute(name) !== text) node.setAttribute(name, text);
@@ -143,7 +144,7 @@ export function focused() {
 }
 
 /** Whether this page is one that other sites show in a frame. */
-export const isEmbedded = () => Boolean(globalThis.location?.pathname?.startsWith("/embed/"));
+export const isEmbedded = () => Boolean(globalThis.location?.pathname) && currentPath().startsWith("/embed/");
 
 /** An embed neither reads nor writes the browser's storage; it remembers only as long as the page lasts. */
 const remembered = new Map();

@@ -1,4 +1,5 @@
 // Opens one of Parley's addresses. A room's host shows a run to the class instead of leaving the page.
+import { addressOfPath, currentPath } from "./site.js";
 
 /** @type {(path: string) => Promise<boolean>} */
 let showHere = async () => false;
@@ -12,7 +13,7 @@ export function showAddressesWith(show) {
 export async function openAddress(path, location) {
   if (await showHere(path)) return;
   // A browser does not load the page again if only the fragment differs.
-  const samePage = path.startsWith(`${location.pathname}${location.search}#`);
-  location.assign(path);
+  const samePage = path.startsWith(`${currentPath(location)}${location.search}#`);
+  location.assign(addressOfPath(path));
   if (samePage) location.reload();
 }
