@@ -77,7 +77,7 @@ export const FOLDERS = {
     ...READING,
   ],
   "watched-file": ["ui", "connection"],
-  sandbox: ["connection", "run"],
+  sandbox: ["ui", "connection", "run"],
   guide: ["ui", "editor", "sandbox"],
   "own-protocol": ["ui", "connection", "player", "panels", "lab", "share", "stage", "sandbox", "editor", "text"],
   standalone: ["ui", "connection", "sandbox", "text"],

@@ -1,43 +1,44 @@
-// Adds the sandbox's frame to the page, downloads Python for it, and starts workers in it.
-import { request } from "../connection/request.js";
+// Adds the sandbox's frame to the page, gets Python for it, and starts workers in it.
 import { START_SECONDS } from "./limits.js";
+import { CUT_OFF, pythonFiles } from "./python-files.js";
 import { keepSnapshot, readSnapshot } from "./snapshot-store.js";
 
-/** @typedef {{addresses: Record<string, string>, sizes: Record<string, number>, version: string, shapes: Record<string, any>}} Manifest */
-/** @typedef {{frame: HTMLIFrameElement, manifest: Manifest, files: Record<string, Blob>, snapshot?: Blob}} Prepared */
+/** @typedef {{worker: string, shapes: Record<string, any>}} Setup the worker's script, and the schemas of its replies */
+/** @typedef {import("./python-files.js").FileList & {version: string, setup?: Setup}} Manifest without `setup`, a file has it */
+/** @typedef {{frame: HTMLIFrameElement, version: string, setup: Setup, files: Record<string, Blob>, snapshot?: Blob}} Prepared */
 
-/** A frame that has loaded and stays silent for so long shows an error page. */
+/** A frame that has loaded and stays silent for so long shows an error page, or may not run its script. */
 const MANIFEST_MS = 5_000;
+const FORBIDDEN = "The site that shows this page does not allow it (Content Security Policy). Download the page and open it from your disk, or ask for a link to another site.";
 
 /** @param {HTMLIFrameElement} frame @returns {Promise<Manifest>} */
 function manifestOf(frame) {
   const listening = new AbortController();
+  const silence = new Error(frame.srcdoc ? FORBIDDEN : "Check your connection, then try again.");
   return new Promise((resolve, reject) => {
     window.addEventListener("message", ({ source, data }) => source === frame.contentWindow && resolve(data), { signal: listening.signal });
-    frame.onload = () => setTimeout(reject, MANIFEST_MS, new Error("Check your connection, then try again."));
+    frame.onload = () => setTimeout(reject, MANIFEST_MS, silence);
   }).finally(() => listening.abort());
 }
 
-/** A network's filter may answer with its own page and status 200, and the browser may have kept
- * that page. @param {string} address @param {number | undefined} bytes the size on the server */
-async function download(address, bytes) {
-  for (const cache of /** @type {const} */ (["default", "reload"])) {
-    const file = await (await request(address, { cache })).blob();
-    if (file.size === bytes) return file;
-  }
-  throw new Error(`The download of ${address} was changed on its way, probably by a filter in your network. Ask the network's administrator to allow this file, or use another network.`);
+/** In a saved page, the frame's template and Python come after the script that asks for them. */
+async function newFrame() {
+  if (document.readyState === "loading") await new Promise((resolve) => document.addEventListener("readystatechange", resolve, { once: true }));
+  const template = /** @type {HTMLTemplateElement | null} */ (document.getElementById("sandbox-frame"));
+  const frame = template?.content.querySelector("iframe");
+  if (!frame) throw new Error(CUT_OFF);
+  return /** @type {HTMLIFrameElement} */ (frame.cloneNode());
 }
 
 /** @returns {Promise<Prepared>} */
 async function prepare() {
-  const template = /** @type {HTMLTemplateElement} */ (document.getElementById("sandbox-frame"));
-  const frame = /** @type {HTMLIFrameElement} */ (template.content.children[0].cloneNode());
+  const frame = await newFrame();
   document.body.append(frame);
   try {
     const manifest = await manifestOf(frame);
-    const downloads = Object.entries(manifest.addresses).map(async ([key, address]) => [key, await download(address, manifest.sizes[key])]);
-    const [snapshot, files] = await Promise.all([readSnapshot(manifest.version), Promise.all(downloads)]);
-    return { frame, manifest, files: Object.fromEntries(files), snapshot };
+    const [snapshot, files] = await Promise.all([readSnapshot(manifest.version), pythonFiles(manifest)]);
+    const setup = manifest.setup ?? JSON.parse(await files.setup.text());
+    return { frame, version: manifest.version, setup, files, snapshot };
   } catch (error) {
     frame.remove();
     throw error;
@@ -48,19 +49,20 @@ async function prepare() {
  * @param {Prepared} prepared @param {Blob} [snapshot] @returns {Promise<MessagePort>} */
 async function startWorker(prepared, snapshot) {
   const { port1: port, port2 } = new MessageChannel();
-  prepared.frame.contentWindow?.postMessage({ files: prepared.files, snapshot }, "*", [port2]);
+  prepared.frame.contentWindow?.postMessage({ script: prepared.setup.worker, files: prepared.files, snapshot }, "*", [port2]);
   const first = await new Promise((resolve) => {
     port.onmessage = ({ data }) => resolve(data);
     setTimeout(resolve, START_SECONDS * 1000, { failed: `no answer in ${START_SECONDS} seconds` });
   });
   if (!first.ready) {
     port.postMessage(null);
+    if (first.forbidden) throw new Error(FORBIDDEN);
     if (snapshot) return startWorker(prepared);
     throw new Error(`It needs a current browser with WebAssembly (${first.failed ?? "the worker crashed"}).`);
   }
   if (first.snapshot) {
     prepared.snapshot = first.snapshot;
-    keepSnapshot(prepared.manifest.version, first.snapshot);
+    keepSnapshot(prepared.version, first.snapshot);
   }
   return port;
 }
@@ -77,7 +79,7 @@ export function createLauncher(onProgress) {
         prepared = await prepare();
         onProgress(prepared.snapshot ? "Starting Python…" : "Starting Python. The first time takes a few seconds…");
       }
-      return { port: await startWorker(prepared, prepared.snapshot), shapes: prepared.manifest.shapes };
+      return { port: await startWorker(prepared, prepared.snapshot), shapes: prepared.setup.shapes };
     } catch (error) {
       throw new Error(`Python could not start. ${/** @type {Error} */ (error).message}`, { cause: { stopped: true } });
     }

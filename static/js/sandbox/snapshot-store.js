@@ -14,6 +14,8 @@ const resultOf = (request) => new Promise((resolve, reject) => {
 
 /** @param {IDBTransactionMode} mode @param {(store: IDBObjectStore) => IDBRequest} act */
 async function withStore(mode, act) {
+  // In some browsers all files on a disk share one database. Any of them could leave its own code as a snapshot.
+  if (location.protocol === "file:") return undefined;
   const opening = indexedDB.open(DATABASE);
   opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
   const database = await resultOf(opening);

@@ -2,15 +2,28 @@
 // its Content Security Policy, and relays their messages within limits.
 import { MESSAGES_BURST, MESSAGES_PER_SECOND, REPLY_MAX_BYTES, TOTAL_MAX_BYTES } from "../limits.js";
 
-const { manifest, worker: script } = JSON.parse(document.getElementById("data")?.textContent ?? "");
-const scriptAddress = URL.createObjectURL(new Blob([script], { type: "text/javascript" }));
+/** The header of a WebAssembly module, which is a valid module by itself. */
+const EMPTY_MODULE = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
+/** @type {string | undefined} */
+let scriptAddress;
 /** @type {Promise<WebAssembly.Module> | undefined} */
 let compiled;
 
+/** A `srcdoc` frame inherits the policy of the site that shows the page. Undefined if that policy forbids
+ * WebAssembly, or if the browser says at once that it forbids the worker. @param {string} script */
+function newWorker(script) {
+  scriptAddress ??= URL.createObjectURL(new Blob([script], { type: "text/javascript" }));
+  try {
+    if ("WebAssembly" in globalThis) new WebAssembly.Module(EMPTY_MODULE);
+    return new Worker(scriptAddress);
+  } catch {
+    return undefined;
+  }
+}
+
 /** The page sends requests on `port`, or null to end the worker.
- * @param {Omit<import("./start-python.js").Start, "module">} start @param {MessagePort} port */
-async function runWorker(start, port) {
-  const worker = new Worker(scriptAddress);
+ * @param {Worker} worker @param {Omit<import("./start-python.js").Start, "module">} start @param {MessagePort} port */
+async function runWorker(worker, start, port) {
   /** @type {{since: number, messages: number, bytes: number} | undefined} from the first request on */
   let used;
 
@@ -29,6 +42,7 @@ async function runWorker(start, port) {
   };
   worker.onerror = (event) => {
     event.preventDefault();
+    if (!used && !event.message) port.postMessage({ forbidden: true }); // its script was not loaded
     end("crash");
   };
   worker.onmessage = ({ data }) => {
@@ -50,5 +64,10 @@ async function runWorker(start, port) {
   }
 }
 
-addEventListener("message", ({ source, data, ports }) => source === parent && runWorker(data, ports[0]));
-parent.postMessage(manifest, "*");
+addEventListener("message", ({ source, data, ports: [port] }) => {
+  if (source !== parent || !port) return;
+  const worker = newWorker(data.script);
+  if (worker) runWorker(worker, data, port);
+  else port.postMessage({ forbidden: true });
+});
+parent.postMessage(JSON.parse(document.getElementById("manifest")?.textContent ?? ""), "*");

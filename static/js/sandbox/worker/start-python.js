@@ -10,8 +10,14 @@
 const ROOT = "/parley";
 const PRELOAD = "import protocols.browser.requests, protocols.browser.stage_commands";
 
-/** @param {Blob} file */
-const importFile = async (file) => import(URL.createObjectURL(new Blob([await file.arrayBuffer()], { type: "text/javascript" })));
+/** The cause of an error is `{forbidden}`: a TypeError says that the browser refused to load the module.
+ * @param {Blob} file */
+async function importFile(file) {
+  const address = URL.createObjectURL(new Blob([await file.arrayBuffer()], { type: "text/javascript" }));
+  return import(address).catch((error) => {
+    throw new Error(error.message, { cause: { forbidden: error instanceof TypeError } });
+  });
+}
 
 /** Returns Pyodide, and a new snapshot if none was given.
  * @param {Start} start @param {(imports: any) => void} adapt may change what the WebAssembly imports

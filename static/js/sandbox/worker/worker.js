@@ -73,7 +73,7 @@ onmessage = async ({ data: start }) => {
     started = true;
     onmessage = ({ data }) => serve(pyodide, data);
     postMessage({ ready: true, snapshot });
-  } catch (error) {
-    postMessage({ failed: String(error) });
+  } catch (/** @type {any} */ error) {
+    postMessage({ failed: String(error), forbidden: error?.cause?.forbidden });
   }
 };
