@@ -31,6 +31,7 @@ from playground.features.rooms.consumer import RoomSocket
 from playground.features.sandbox import views as sandbox_views
 from playground.features.short_links import views as short_links
 from playground.features.stage_socket.consumer import RunSocket
+from playground.features.web_page import views as web_page_views
 from playground.infrastructure.monitoring import health
 from playground.infrastructure.monitoring.metrics import metrics
 from playground.infrastructure.static_files.static_archive import archived_file
@@ -63,6 +64,7 @@ urlpatterns = [
         sandbox_views.protocols_archive,
         name="sandbox_archive",
     ),
+    path("web-page/<slug:name>.txt", web_page_views.piece, name="web_page_piece"),
     path("write/", guide.guide_page, name="guide"),
     path("write/definitions.json", guide.definitions_file, name="definitions"),
     path("exercises/", exercises.exercises, name="exercises"),

@@ -15,6 +15,11 @@ const HASH_PLACEHOLDER = "content-hash";
 const CLASSIC_SCRIPTS = ["js/pages/theme.js"];
 /** The server puts these into the page of the sandbox's frame, which may load nothing. */
 const INLINE_SCRIPTS = ["js/sandbox/worker/frame.js", "js/sandbox/worker/worker.js"];
+/** A saved web page has one of these inline, with all that other pages load at first use. */
+const SAVED_SCRIPTS = ["js/pages/saved-stage.js", "js/pages/saved-embed.js"];
+const SAVED_SHEETS = ["css/saved-stage.css", "css/saved-embed.css"];
+/** What only a page with other pages beside it loads at first use. */
+const NOT_IN_SAVED_PAGES = ["js/import/open.js"];
 const STAGE = "js/pages/stage.js";
 /** A page that does not import this has no diagram, and must not download the code for one. */
 const DIAGRAM = "js/diagram/diagram.js";
@@ -95,7 +100,9 @@ function keepTogether(groups, graph, entries) {
 
 /** One build for all pages and all that they load later, so that each module is in one file only. */
 async function buildModules() {
-  const pages = sourcesMatching("js/pages/*.js").filter((page) => !CLASSIC_SCRIPTS.includes(page));
+  const pages = sourcesMatching("js/pages/*.js").filter(
+    (page) => ![...CLASSIC_SCRIPTS, ...SAVED_SCRIPTS].includes(page),
+  );
   const graph = await importGraph(pages);
   const lazyImports = Object.values(graph)
     .flatMap(({ imports }) => imports)
@@ -121,9 +128,23 @@ function buildScripts(sources, options = {}) {
   return build({ ...OPTIONS, entryPoints: sources.map(scriptEntry), format: "iife", banner, ...options });
 }
 
-/** Each style sheet that no other imports. */
+/** A saved page is a copy of Parley, so its script begins with the licence. */
+function buildSavedScripts() {
+  const licence = readFileSync(join(STATIC, "../LICENSE"), "utf8");
+  const leftOut = new Set(NOT_IN_SAVED_PAGES.map((source) => join(STATIC, source)));
+  const leaveOut = {
+    name: "leave-out",
+    setup(bundler) {
+      bundler.onLoad({ filter: /\.js$/ }, ({ path }) => (leftOut.has(path) ? { contents: "" } : undefined));
+    },
+  };
+  const banner = { js: `/*! Parley\n\n${licence}*/\n"use strict";` };
+  return buildScripts(SAVED_SCRIPTS, { sourcemap: false, banner, plugins: [leaveOut] });
+}
+
+/** Each style sheet that no other imports, except for a saved page. */
 async function buildSheets() {
-  const sheets = sourcesMatching("css/*.css");
+  const sheets = sourcesMatching("css/*.css").filter((sheet) => !sheet.startsWith("css/saved-"));
   const graph = await importGraph(sheets);
   const imported = new Set(Object.values(graph).flatMap(({ imports }) => imports.map(({ path }) => path)));
   return build({ ...OPTIONS, entryPoints: sheets.filter((sheet) => !imported.has(sheet)) });
@@ -151,6 +172,8 @@ async function bundles() {
     buildScripts(CLASSIC_SCRIPTS),
     buildScripts(INLINE_SCRIPTS, { sourcemap: false }),
     buildSheets(),
+    buildSavedScripts(),
+    build({ ...OPTIONS, entryPoints: SAVED_SHEETS, sourcemap: false }),
   ]);
   if (results.some(({ warnings }) => warnings.length > 0)) throw new Error("esbuild has warnings; see above.");
   const outputs = Object.assign({}, ...results.map(({ metafile }) => metafile.outputs));

@@ -125,7 +125,7 @@ INFRASTRUCTURE: dict[str, tuple[str, ...]] = {
     "playground.infrastructure.child_processes": (),
     "playground.infrastructure.config": (),
     "playground.infrastructure.monitoring": (),
-    "playground.infrastructure.static_files": (),
+    "playground.infrastructure.static_files": infrastructure("config"),
     "playground.infrastructure.database": BASE,
     "playground.infrastructure.security": BASE,
     "playground.infrastructure.wire": BASE,
@@ -160,7 +160,12 @@ FEATURES: dict[str, tuple[str, ...]] = {
         *RENDERING,
         *features("rooms.storage", "rooms.live", "rooms.session", "lessons", "pages"),
     ),
-    "playground.features.web_page": (*RUNS, *features("pages", "sandbox")),
+    "playground.features.web_page": (
+        *RUNS,
+        *RENDERING,
+        *infrastructure("static_files"),
+        *features("pages", "sandbox"),
+    ),
     "playground.features.static_site": (
         *RUNS,
         *features("pages", "pages.catalogue", "lessons", "sandbox", "web_page"),

@@ -7,12 +7,13 @@ from __future__ import annotations
 
 import json
 from functools import cache
-from pathlib import Path
 
 from django.conf import settings
 from django.template import Library
 from django.templatetags.static import static
 from django.utils.html import format_html, format_html_join
+
+from playground.infrastructure.config.folders import folders
 
 register = Library()
 
@@ -39,7 +40,7 @@ def module_script(source: str, *, blocking: bool = False) -> str:
 
 
 def bundle_text(source: str) -> str:
-    """The bundled code of a script that imports no chunk, also with `PARLEY_DEBUG=1`."""
+    """A bundled style sheet, or a script that imports no chunk. It needs no Django settings."""
     return _read(_files(source)[0])
 
 
@@ -60,4 +61,4 @@ def _files(source: str) -> tuple[str, ...]:
 
 
 def _read(name: str) -> str:
-    return (Path(settings.STATICFILES_DIRS[0]) / name).read_text("utf-8")
+    return (folders().files / "static" / name).read_text("utf-8")

@@ -28,7 +28,8 @@ import { pageHidden } from "../ui/page-visibility.js";
 import { siteOrigin } from "../ui/site.js";
 import { createToasts } from "../ui/toast.js";
 
-const fragment = fragmentOf(location);
+// A saved web page has the fragment of its link; what its own address says comes first.
+const fragment = `${fragmentOf(location) || "#"}&${byId("embed").dataset.fragment?.replace("#", "") ?? ""}`;
 const options = new URLSearchParams(fragment.slice(1));
 const allowsFaults = options.get("faults") === "1";
 const isCompact = options.get("compact") === "1";

@@ -1,9 +1,10 @@
 // Loads the style sheet of a part that is loaded lazily.
 import { el } from "./dom.js";
 
-/** Resolves when the sheet applies, or has failed to load. @param {string} href */
+/** Resolves when the sheet applies, or has failed to load.
+ * @param {string} href empty in a saved web page, which has all styles inline */
 export async function loadSheet(href) {
-  if (document.querySelector(`link[href="${href}"]`)) return;
+  if (!href || document.querySelector(`link[href="${href}"]`)) return;
   const link = el("link", { rel: "stylesheet", href });
   document.head.append(link);
   await new Promise((resolve) => {
