@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import os
 import sys
-from argparse import ArgumentParser, ArgumentTypeError, RawDescriptionHelpFormatter
+from argparse import ArgumentParser, ArgumentTypeError, Namespace, RawDescriptionHelpFormatter
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
@@ -27,7 +27,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     """Run the command; return the exit status. Without a command it is `serve`."""
     words = list(sys.argv[1:] if argv is None else argv)
     if words and words[0] in COMMANDS:
-        return run_command(words, PROGRAM)
+        return run_command(words, PROGRAM, _save_web_page)
     if words and words[0] == DELETE_SHORT_LINK:
         return _delete_short_link(words[1:])
     has_file = any(names_file(word) or names_folder(word) for word in words)
@@ -87,6 +87,13 @@ def parser() -> ArgumentParser:
     )
     made.add_argument("--version", action="version", version=f"Parley {protocols.__version__}")
     return made
+
+
+def _save_web_page(scenario: protocols.Scenario, link: str, options: Namespace) -> int:
+    # Only now: the templates need Django.
+    from playground.features.web_page.export import export  # noqa: PLC0415
+
+    return export(scenario, link, options.output, changes=options.changes, embed=options.embed)
 
 
 def _delete_short_link(arguments: list[str]) -> int:

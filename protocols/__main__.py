@@ -22,6 +22,7 @@ import protocols
 from protocols import pictures
 from protocols.cli import run_output, search_output
 from protocols.cli.arguments import FILE_HELP, USAGE, read, scenario_text
+from protocols.cli.export_command import SaveWebPage, export
 from protocols.cli.job_arguments import job_of_options
 from protocols.cli.measure_output import chart_of, comma_separated, semicolon_separated, table
 from protocols.cli.text_pages import catalogue_page, protocol_page, summary
@@ -38,12 +39,14 @@ PROGRAM: Final = "python -m protocols"
 COLOURS: Final = {"bad": "1;31", "good": "32", "warn": "33", "faint": "2", "head": "1"}
 
 
-def main(argv: Sequence[str] | None = None, program: str = PROGRAM) -> int:
+def main(
+    argv: Sequence[str] | None = None, program: str = PROGRAM, save: SaveWebPage | None = None
+) -> int:
     """Runs the command; returns the exit status. `program` is what the user typed before it."""
     words = list(sys.argv[1:] if argv is None else argv)
     try:
         with own_prints_on_standard_error():
-            return _obey(words, program)
+            return _obey(words, program, save)
     except protocols.Refused as refused:
         status = 4 if isinstance(refused.__cause__, ProtocolMistake) else 2
         return _complain(str(refused), status, program)
@@ -83,7 +86,7 @@ def _complain(sentence: str, status: int, program: str = PROGRAM) -> int:
     return status
 
 
-def _obey(words: list[str], program: str) -> int:
+def _obey(words: list[str], program: str, save: SaveWebPage | None) -> int:
     command = words[0] if words else ""
     if command in ("-h", "--help", "help"):
         print("\n".join(["usage:", *(f"  {line}" for line in usage(program)), FILE_HELP]))
@@ -98,6 +101,9 @@ def _obey(words: list[str], program: str) -> int:
         return _lesson(with_file_loaded(plain, needs_protocol=False))
     options.run_command = run_command(program, plain)
     plain = with_file_loaded(plain, needs_protocol=command != "list")
+    if command == "export":
+        _write([Row(_printable(line))] if (line := export(options, plain, save)) else [])
+        return 0
     doers = {"list": _list, "show": _show, "run": _run, "measure": _measure, "find": _find}
     doers["shrink"] = _shrink
     return doers[command](options, plain)

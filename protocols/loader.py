@@ -56,6 +56,7 @@ class _Own(NamedTuple):
 
     modules: SourceModules | None
     loaded: dict[str, _Loaded]
+    source: tuple[str, dict[str, str]] | None = None
 
 
 _own = _Own(None, {})
@@ -88,7 +89,7 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
         mistake = _mistake(error, main_file)  # reads the new text, so it precedes the next line
         _activate(before)
         raise mistake from error
-    _activate(_Own(modules, loaded))
+    _activate(_Own(modules, loaded, (main, dict(files))))
     return found[0].slug()
 
 
@@ -100,6 +101,11 @@ def forget_source() -> None:
 def own_slugs() -> tuple[str, ...]:
     """The slugs of the protocols from `use_source`, in the order of their file."""
     return tuple(_own.loaded)
+
+
+def own_source() -> tuple[str, dict[str, str]] | None:
+    """`main` and `files` of the `use_source` that is in effect."""
+    return _own.source
 
 
 def own_warnings() -> tuple[ProtocolWarning, ...]:

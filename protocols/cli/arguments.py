@@ -24,6 +24,7 @@ USAGE: Final = {
     " [--fifo 0|1] [--do INTERVENTION …] [--until TICKS] [--live 0|1]"
     " [--format text|json|url|svg|png|gif|mermaid] [--output FILE] [--theme light|dark|print]"
     " [--ticks FROM-TO] [--events N] [--slide] [--storyboard] [--panels TICK,…] [--view NAME]",
+    "export": "export LINK --output FILE.html [--changes] [--embed] [and run's options]",
     "measure": "measure SLUG [name=value …] [--seeds K] [--sweep NAME=FROM..TO[/STEP]]"
     " [--formula N] [and run's options] [--format text|json|csv|csv-semicolon|svg|lines]"
     " [--of MEASURE]",
@@ -37,6 +38,7 @@ USAGE: Final = {
 }
 FORMATS: Final = {
     "run": ["text", "json", "url", "svg", "png", "gif", "mermaid"],
+    "export": ["html", "text", "json", "svg", "png", "gif", "mermaid"],
     "measure": ["text", "json", "csv", "csv-semicolon", "svg", "lines"],
     "find": ["text", "json", "url", "lines"],
     "shrink": ["text", "json", "url"],
@@ -77,6 +79,8 @@ def _parser(command: str, program: str) -> Parser:
     parser.add_argument("--width", type=int, help="columns of the text (those of the terminal)")
     if command == "run":
         _add_picture_options(parser)
+    if command == "export":
+        _add_export_options(parser)
     if command == "measure":
         parser.add_argument(
             "--seeds", metavar="K", default=str(DEFAULT_SEEDS), help="how many runs"
@@ -110,6 +114,15 @@ def _add_picture_options(parser: Parser) -> None:
     parser.add_argument("--storyboard", action="store_true", help="several moments, as 16:9")
     parser.add_argument("--panels", metavar="TICK,…", default="", help="the storyboard's ticks")
     parser.add_argument("--view", metavar="NAME", default="", help="the state view of either")
+
+
+def _add_export_options(parser: Parser) -> None:
+    parser.add_argument(
+        "--changes", action="store_true", help="readers may change the run; adds about 10 MB"
+    )
+    parser.add_argument("--embed", action="store_true", help="the small page, for slides")
+    _add_picture_options(parser)
+    parser.set_defaults(output=None, theme=None)
 
 
 def _add_bounds(parser: Parser, several: dict[str, Any]) -> None:
@@ -153,7 +166,7 @@ def scenario_text(options: argparse.Namespace, plain: list[str]) -> str:
     pairs += [(key, value) for key in KEYS if (value := getattr(options, key)) is not None]
     pairs += [("do", word) for word in options.do if word not in given]
     place = _place(places[0], options.preset)
-    if options.command == "run" and "?" not in place and "do" not in dict(pairs):
+    if options.command in ("run", "export") and "?" not in place and "do" not in dict(pairs):
         return _from_free_play(place, pairs) or _changed(place, pairs)
     return _changed(place, pairs)
 

@@ -22,12 +22,16 @@ FORMAT_OF_SUFFIX: Final = {
     "mermaid": "mermaid",
     "txt": "text",
     "json": "json",
+    "html": "html",
+    "htm": "html",
 }
 BINARY_FORMATS: Final = ("png", "gif")
 STANDARD_OUTPUT: Final = "-"
+WEB_PAGE: Final = "html"
+WEB_PAGE_HINT: Final = "Use `parley export`, or in a checkout `python -m playground export`."
 
 
-def chosen_format(asked: str | None, output: str) -> str:
+def chosen_format(asked: str | None, output: str, *, with_web_page: bool = False) -> str:
     """The format that `--format` or the suffix of `--output` names. Raises Refused."""
     if output == STANDARD_OUTPUT:
         if asked in BINARY_FORMATS and sys.stdout.isatty():
@@ -37,12 +41,18 @@ def chosen_format(asked: str | None, output: str) -> str:
     if asked == "url":
         raise Refused("--format url prints one line and writes no file.", "Leave out --output.")
     implied = FORMAT_OF_SUFFIX.get(output.rpartition(".")[2].lower()) if "." in output else None
+    if implied == WEB_PAGE and not with_web_page:
+        if not asked:
+            raise Refused("`run` writes no web page.", WEB_PAGE_HINT)
+        implied = None
     if asked and implied and asked != implied:
         raise Refused(f"--format {asked} does not match “{output}”.", "Change one of them.")
     if chosen := asked or implied:
         return chosen
-    suffixes = ", ".join(f".{suffix}" for suffix in FORMAT_OF_SUFFIX)
-    raise Refused(f"“{output}” has no known suffix.", f"Use one of {suffixes}, or add --format.")
+    known = (one for one, name in FORMAT_OF_SUFFIX.items() if with_web_page or name != WEB_PAGE)
+    hint = f"Use one of .{', .'.join(known)}, or add --format."
+    hint += "" if with_web_page else " `parley export` also writes .html."
+    raise Refused(f"“{output}” has no known suffix.", hint)
 
 
 def picture_options(options: argparse.Namespace) -> pictures.PictureOptions:

@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 
 from protocols.kernel.common.errors import ProtocolMistake, Refused
 from protocols.kernel.common.source_modules import slug_of
-from protocols.loader import use_source
+from protocols.loader import own_source, use_source
 from protocols.own_file.packages import INIT, package_at, plain_name
 from protocols.own_file.watchdog import start_watchdog
 
@@ -68,6 +68,12 @@ def use_file(name: str | Path) -> str:
     path = existing_file(name)
     start_watchdog()
     return use_source(*read_source(path))
+
+
+def loaded_source() -> Source | None:
+    """The texts of the protocols that `use_file` or `use_source` has loaded."""
+    source = own_source()
+    return Source(*source) if source else None
 
 
 def read_source(path: Path) -> Source:

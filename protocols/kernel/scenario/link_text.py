@@ -53,6 +53,7 @@ def split_link(text: str, parameters: Container[str] = ()) -> tuple[str, list[st
         place, query = re.split(r"(?<=[\w/])(?:#|%23)", text)[0], ""
     if "://" in place:
         place = _LINE_BREAK.sub("", place)
+    place = re.sub(r"/index\.html\W*$", "/", place)  # a page of a published folder
     words = unquote(place).translate(_AS_TYPED).replace("/", " ").split()
     return next(filter(None, map(as_slug, reversed(words))), ""), query_pieces(query, parameters)
 

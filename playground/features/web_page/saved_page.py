@@ -1,0 +1,103 @@
+"""Records a run and fills the shell with it: one HTML file that needs no server.
+
+static/js/share/ puts the same file together in the browser.
+"""
+
+from __future__ import annotations
+
+import gzip
+import json
+import re
+from base64 import b64encode
+from collections.abc import Callable, Mapping
+from html import escape
+from typing import Any, Final, NamedTuple
+
+import protocols
+from playground.features.sandbox.without_server import inline_python
+from playground.features.web_page.link_fragment import read_fragment, write_fragment
+from playground.features.web_page.recorded_runs import recording_key, recordings, runs_to_record
+from playground.features.web_page.shell import shell
+from protocols import Refused, Run, Scenario, pictures
+from protocols.own_file.loading import Source, loaded_source
+
+MARKER: Final = re.compile(r"<!--parley:(head|picture|run|python)-->")
+
+
+class Subject(NamedTuple):
+    """A run, its protocol's `describe`, and a parser for other runs of that protocol.
+
+    `source` is the code of a protocol that is not in the library.
+    """
+
+    scenario: Scenario
+    description: Mapping[str, Any]
+    parse: Callable[[str], Scenario] = protocols.parse
+    source: Source | None = None
+
+
+def subject_of(scenario: Scenario) -> Subject:
+    """For a protocol of the library or of the loaded file."""
+    source = loaded_source() if scenario.slug in protocols.own_slugs() else None
+    return Subject(scenario, protocols.describe(scenario.slug), source=source)
+
+
+def saved_page(subject: Subject, link: str, *, changes: bool, embed: bool) -> str:
+    """The page. Of `link` only the fragment counts. Raises Refused, and what the protocol raises.
+
+    With `changes` the page has Python and the protocol's source, and otherwise neither.
+    """
+    scenario, fields = subject.scenario, read_fragment(link)
+    runs = runs_to_record(scenario, subject.description, subject.parse)
+    if fields.get("vs"):
+        runs.append(_compared(subject, fields["vs"]))
+        fields["vs"] = runs[-1].query
+    recorded = recordings(runs)
+    if not recorded[recording_key(scenario)]["ends"][0]["digest"].startswith(fields.get("b", "")):
+        del fields["b"]  # readers would be told of a difference that only the author can judge
+    fragment = write_fragment(fields)
+    data = {
+        "link": f"/{protocols.link_text.escape_markup(scenario.text)}{fragment}",
+        "scenario": scenario.text,
+        "fragment": fragment,
+        "description": subject.description,
+        "recordings": recorded,
+        "python": changes,
+    } | ({"source": subject.source._asdict()} if changes and subject.source else {})
+    parts = {
+        "head": f'<meta name="parley-link" content="{escape(data["link"])}">'
+        f"<title>{escape(title_of(subject))} · Parley</title>",
+        "picture": _picture(subject, fields.get("e", "")),
+        "run": f'<script id="saved-run" type="application/octet-stream">{_packed(data)}</script>',
+        "python": inline_python() if changes else "",
+    }
+    return MARKER.sub(lambda marker: parts[marker[1]], shell(embed))
+
+
+def title_of(subject: Subject) -> str:
+    """The protocol's title, after that of the preset."""
+    about, text = subject.description, subject.scenario.text
+    presets = [one["title"] for one in about["presets"] if one["query"] == text]
+    return " · ".join([*presets[:1], about["title"]])
+
+
+def _compared(subject: Subject, query: str) -> Scenario:
+    try:
+        return subject.parse(f"{subject.scenario.slug}/?{query}")
+    except Refused as refused:
+        said = f"The run to compare with (vs=) is not possible: {refused.sentence}"
+        raise Refused(said, refused.hint) from refused
+
+
+def _picture(subject: Subject, position: str) -> str:
+    """A slide, because it shows one moment and so does not grow with the run."""
+    events = int(position) if re.fullmatch("[0-9]{1,9}", position) else None
+    run, options = Run(subject.scenario), pictures.PictureOptions(events=events)
+    address = b64encode(pictures.slide_svg(run, options).encode()).decode()
+    words = escape(f"A still picture of the run: {title_of(subject)}")
+    return f'<img src="data:image/svg+xml;base64,{address}" alt="{words}">'
+
+
+def _packed(data: Mapping[str, Any]) -> str:
+    text = json.dumps(data, separators=(",", ":"))
+    return b64encode(gzip.compress(text.encode(), mtime=0)).decode()
