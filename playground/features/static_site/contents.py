@@ -1,0 +1,44 @@
+"""Says what a published folder contains."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+from django.template.loader import render_to_string
+
+from playground.features.pages.catalogue.view import published_context
+from playground.features.sandbox.without_server import python_files
+from playground.features.static_site.assets import inline_text
+from playground.features.static_site.licences import licences
+from playground.features.static_site.site import Site
+from playground.features.static_site.stages import add_stages
+from playground.features.web_page.views import PIECES
+from protocols.own_file.loading import Source
+
+
+def site_files(lessons: Sequence[Path], source: Source | None) -> dict[str, bytes]:
+    """By their paths in the folder. `source` is that of the own protocol, which is loaded.
+
+    Raises Refused for a lesson that cannot be published, and ProtocolMistake.
+    """
+    site = Site(source)
+    add_stages(site)
+    site.add_page("/", render_to_string("catalogue.html", published_context()))
+    site.add_page("/challenges/")
+    site.add_page("/glossary/")
+    site.add_file("/protocols.json")
+    for path, content in python_files().items():
+        site.add_file(path, content)
+    for name, text in PIECES.items():
+        site.add_file(f"/web-page/{name}.txt", text().encode())
+    site.add_file("/licences.txt", licences().encode("utf-8-sig"))  # hosts name no encoding
+    site.add_file("/404.html", _not_found().encode())
+    site.add_file("/.nojekyll", b"")  # GitHub Pages then serves the files as they are
+    return site.files()
+
+
+def _not_found() -> str:
+    """Hosts show this page at any address, so it can load nothing by a relative one."""
+    script = inline_text("js/pages/published-not-found.js")
+    return render_to_string("static-site/404.html", {"script": script})

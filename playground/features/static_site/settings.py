@@ -1,0 +1,27 @@
+"""Django's settings for `parley publish`. They read no environment variable and write no file."""
+
+from playground.infrastructure.config.folders import folders
+
+_files = folders().files
+
+ROOT_URLCONF = "playground.urls"
+INSTALLED_APPS = ["playground"]
+TEMPLATES = [
+    {
+        "BACKEND": "django.template.backends.django.DjangoTemplates",
+        "DIRS": [_files / "templates"],
+        "OPTIONS": {"builtins": ["playground.infrastructure.static_files.bundles"]},
+    }
+]
+CACHES = {
+    name: {
+        "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
+        "LOCATION": name,
+        "OPTIONS": {"MAX_ENTRIES": 3_000},
+    }
+    for name in ("default", "template_fragments", "form_fields")
+}
+STATIC_URL = "/static/"
+STATICFILES_DIRS = [_files / "static"]
+USE_I18N = False
+TIME_ZONE = "UTC"

@@ -1,0 +1,143 @@
+"""Collects the files of a published folder in memory, and adapts the server's pages to it."""
+
+from __future__ import annotations
+
+import gzip
+import json
+import re
+from collections.abc import Iterable, Mapping
+from hashlib import sha256
+from typing import Any, Final
+from urllib.parse import urlsplit
+
+from django.http import HttpRequest, QueryDict
+from django.urls import resolve
+from django.utils.html import json_script
+
+from playground.features.pages.page_cache import RENDER_ONCE
+from playground.features.sandbox.without_server import frame_template
+from playground.features.static_site.assets import asset_files, inline_text
+from playground.features.static_site.relative_addresses import way_to_root, with_relative_addresses
+from playground.features.web_page.recorded_runs import recordings
+from playground.infrastructure.static_files.bundles import module_script
+from protocols import Refused, own_slugs, parse
+from protocols.own_file.loading import Source
+
+VERSION_FILE: Final = "parley-version.txt"
+"""A page that a browser has kept from before an update finds out by this file."""
+GZIP_LEVEL: Final = 6
+_VERSION_MARK: Final = '<html data-version=""'
+_SERVER_FRAME: Final = re.compile(r'<template id="sandbox-frame">.*?</template>', re.DOTALL)
+_FIRST_MODULE: Final = re.compile(r'<link rel="modulepreload"|<script type="module"')
+
+
+def served(address: str) -> bytes:
+    """What the server's view answers at an address such as "/raft/?n=3"."""
+    parts = urlsplit(address)
+    request = HttpRequest()
+    request.method, request.path, request.GET = "GET", parts.path, QueryDict(parts.query)
+    request.META = {"QUERY_STRING": parts.query, RENDER_ONCE: True}
+    view, args, named = resolve(parts.path)
+    response = view(request, *args, **named)
+    assert response.status_code == 200, f"{address} answers {response.status_code}"
+    return bytes(response.content)
+
+
+def with_entry(html: str, server_entry: str, entry: str, *, blocking: bool = True) -> str:
+    """The page with another script of js/pages/ in place of the server's."""
+    tags = module_script(server_entry, blocking=blocking)
+    assert tags in html, f"the page does not load {server_entry}"
+    return html.replace(tags, module_script(entry, blocking=blocking), 1)
+
+
+class Site:
+    """Paths are those of the server, such as "/raft/" or "/learn/raft/3"."""
+
+    def __init__(self, source: Source | None = None) -> None:
+        self.source = source
+        """of the teacher's own protocol, which is already loaded"""
+        self._files: dict[str, bytes] = {}
+        self._pages: dict[str, str] = {}
+        self._assets: set[str] = set()
+        self._recorded: dict[str, tuple[str, str]] = {}
+
+    def add_file(self, path: str, content: bytes | None = None) -> None:
+        """A file that is no page; by default what the server has at this path."""
+        self._files[self._free(path.removeprefix("/"))] = (
+            served(path) if content is None else content
+        )
+
+    def add_page(
+        self,
+        path: str,
+        html: str | None = None,
+        *,
+        runs: Iterable[str] = (),
+        entry: str | None = "js/pages/published.js",
+        data: Mapping[str, Any] | None = None,
+    ) -> None:
+        """A page; by default the server's page at this path.
+
+        `runs` are the canonical texts of the runs to record for it. A page with runs also gets
+        Python for all other runs, and `entry`, which sets both up before the page's own script.
+        `data` goes to static/js/published/published-page.js with them.
+        """
+        file = self._free(f"{path.strip('/')}/index.html".removeprefix("/"))
+        html, frames = _SERVER_FRAME.subn("", served(path).decode() if html is None else html)
+        texts = list(runs)
+        end = frame_template() if texts or frames else ""
+        if texts:
+            end += json_script(self._data(texts) | dict(data or {}), "published")
+            if entry:
+                script = module_script(entry)
+                html = _FIRST_MODULE.sub(lambda found: script + found[0], html, count=1)
+        html, assets = with_relative_addresses(html, file)
+        self._assets |= assets
+        attributes = f'data-root="{way_to_root(file)}" data-lacks="server"'
+        html = html.replace("<html", f"{_VERSION_MARK} {attributes}", 1)
+        html = html.replace("</head>", f"{_head()}</head>", 1)
+        self._pages[file] = html.replace("</body>", f"{end}</body>", 1)
+
+    def files(self) -> dict[str, bytes]:
+        """The whole folder, by relative paths. A file comes after all files that it loads."""
+        files = dict(sorted((self._files | asset_files(self._assets)).items()))
+        digest = sha256()
+        for path, content in (*files.items(), *((p, t.encode()) for p, t in self._pages.items())):
+            digest.update(path.encode() + sha256(content).digest())
+        version = digest.hexdigest()[:12]
+        marked = _VERSION_MARK.replace('""', f'"{version}"')
+        for path, html in self._pages.items():
+            files[path] = html.replace(_VERSION_MARK, marked, 1).encode()
+        return files | {VERSION_FILE: f"{version}\n".encode()}
+
+    def _free(self, file: str) -> str:
+        if file in self._files or file in self._pages:
+            raise Refused(f"Two pages would be written to {file}.", "Rename your file.")
+        return file
+
+    def _data(self, texts: list[str]) -> dict[str, Any]:
+        """A page knows its recordings, so it never asks for a file that is not there."""
+        addresses: dict[str, str] = {}
+        for text in texts:
+            if text not in self._recorded:
+                self._recorded[text] = self._record(text)
+            addresses.setdefault(*self._recorded[text])
+        is_own = any(text.partition("/")[0] in own_slugs() for text in texts)
+        source = {"source": self.source._asdict()} if self.source and is_own else {}
+        return {"scenario": texts[0], "recordings": addresses} | source
+
+    def _record(self, text: str) -> tuple[str, str]:
+        """The recording's key and path. Not `.gz`: some hosts would unpack such a file."""
+        ((key, recording),) = recordings([parse(text)]).items()
+        content = json.dumps(recording, separators=(",", ":")).encode()
+        file = f"static/runs/{sha256(content).hexdigest()[:12]}.bin"
+        self._files[file] = gzip.compress(content, GZIP_LEVEL, mtime=0)
+        return key, f"/{file}"
+
+
+def _head() -> str:
+    """Inline, because a browser loads no module for a page that was opened as a file."""
+    return (
+        f"<style>{inline_text('css/published.css')}</style>\n"
+        f'<script type="module">{inline_text("js/pages/published-check.js")}</script>\n'
+    )

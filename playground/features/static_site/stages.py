@@ -1,0 +1,35 @@
+"""The stage and the embed of each protocol. One page serves all links: its script reads the query."""
+
+from __future__ import annotations
+
+from playground.features.pages.first_frame import first_frame
+from playground.features.pages.protocol_list import description
+from playground.features.static_site.site import Site, served, with_entry
+from protocols import catalogue, link_text
+
+
+def add_stages(site: Site) -> None:
+    """With recordings of all runs that the page itself offers."""
+    for slug in catalogue():
+        about, runs = description(slug), offered_runs(slug)
+        data = {
+            "trackingKey": link_text.TRACKING_KEY.pattern,
+            # The page has the first frame of its first run already. The catalogue links to this one.
+            "freePlay": first_frame(about["free_play"]),
+        }
+        html = served(f"/{slug}/").decode()
+        stage = with_entry(html, "js/pages/stage.js", "js/pages/published-stage.js")
+        site.add_page(f"/{slug}/", stage, runs=runs, entry=None, data=data)
+        site.add_page(f"/embed/{slug}/", runs=runs, entry="js/pages/published-embed.js", data=data)
+
+
+def offered_runs(slug: str) -> list[str]:
+    """The first run, free play, the presets and their suggested changes, and the challenges."""
+    about = description(slug)
+    return [
+        about["first_scenario"],
+        about["free_play"],
+        *(preset["query"] for preset in about["presets"]),
+        *(preset["action"]["query"] for preset in about["presets"] if preset["action"]),
+        *(challenge["link"].partition("#")[0] for challenge in about["challenges"]),
+    ]

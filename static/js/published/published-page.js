@@ -1,0 +1,35 @@
+// The recordings and the Python of a page in a published folder. playground/features/static_site/site.py writes its data.
+import { request } from "../connection/request.js";
+import { createPython } from "../standalone/python.js";
+import { replaceServer } from "../standalone/replace-server.js";
+import { byId } from "../ui/dom.js";
+
+/** @typedef {import("../standalone/recording.js").Recording} Recording */
+/** @typedef {import("../standalone/python.js").Python} Python */
+/**
+ * @typedef {object} Published
+ * @property {string} scenario the page's first run
+ * @property {Record<string, string>} recordings the path of each, by its `recordingKey`
+ * @property {import("../sandbox/sandbox.js").Source} [source] of a teacher's own protocol
+ */
+
+/** With whatever `add_page` got as `data`. @returns {Published & Record<string, any>} */
+export const readPublished = () => JSON.parse(byId("published").textContent ?? "{}");
+
+/** @param {string} path @returns {Promise<Recording>} */
+async function download(path) {
+  const packed = await (await request(path)).blob();
+  return new Response(packed.stream().pipeThrough(new DecompressionStream("gzip"))).json();
+}
+
+/** If a download fails, Python simulates the run. @param {Published["recordings"]} paths
+ * @returns {import("../standalone/recorded-wire.js").FindRecording} */
+const finder = (paths) => async (key) => (Object.hasOwn(paths, key) ? download(paths[key]).catch(() => undefined) : undefined);
+
+/** Call it before the page opens a connection.
+ * @param {Published} [published] @param {(python: Python) => Python} [adapt] @returns {Python} not yet started */
+export function useRecordingsAndPython({ scenario, recordings, source } = readPublished(), adapt = (python) => python) {
+  const python = adapt(createPython(document.getElementById("notices") ?? document.body, scenario, source));
+  replaceServer(finder(recordings), python);
+  return python;
+}
