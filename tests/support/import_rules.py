@@ -147,7 +147,7 @@ FEATURES: dict[str, tuple[str, ...]] = {
     "playground.features.stage_socket": RUNS,
     "playground.features.lab": (*SOCKETS, *infrastructure("child_processes")),
     "playground.features.lessons": (*infrastructure("security"), *RENDERING),
-    "playground.features.sandbox": infrastructure("static_files", "wire"),
+    "playground.features.sandbox": infrastructure("config", "static_files", "wire"),
     "playground.features.pages": (*RUNS, *RENDERING, *features("sandbox")),
     "playground.features.pages.catalogue": (*BASE, *features("pages")),
     "playground.features.pictures": (*RUNS, *RENDERING, *features("pages")),

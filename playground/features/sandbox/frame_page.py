@@ -7,10 +7,10 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any, Final
 
-from django.conf import settings
 from django.utils.html import json_script
 
 from playground.features.sandbox.reply_shapes import reply_shapes
+from playground.infrastructure.config.folders import folders
 from playground.infrastructure.static_files.bundles import bundle_text
 
 PYODIDE: Final = {
@@ -22,7 +22,7 @@ PYODIDE: Final = {
 
 
 def pyodide_folder() -> Path:
-    return Path(settings.STATICFILES_DIRS[0]) / "vendor/pyodide"
+    return folders().files / "static/vendor/pyodide"
 
 
 def frame_page(manifest: dict[str, Any], head: str = "") -> str:
