@@ -1,4 +1,5 @@
-# Parley's workers, as compose.yaml runs them. Minor lines are named, so that their patches come.
+# Parley as one container, or as the workers of compose.yaml.
+# Minor lines are named, so that their patches come.
 
 FROM python:3.11-slim-bookworm AS packages
 COPY requirements-cluster.txt /
@@ -15,15 +16,15 @@ COPY docs docs
 COPY templates templates
 COPY static static
 COPY playground playground
-# Whoever runs it owns only the mount point of the archive, whose owner a new volume inherits.
+# Whoever runs it owns only the mount points of the archive and the data, whose owner a new volume inherits.
 # The rest of the file system may be read-only.
 RUN PARLEY_SECRET_KEY=only-to-collect DATABASE_URL=sqlite:////tmp/none \
     python manage.py collectstatic --noinput -v 0 \
     && python -m compileall -q protocols playground \
-    && install -d -o 10001 -g 10001 /srv/static-archive
+    && install -d -o 10001 -g 10001 /srv/static-archive /srv/parley/var
 USER 10001:10001
 EXPOSE 8000
 STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=5s --timeout=3s --start-period=20s CMD \
-    ["python", "-c", "from urllib.request import urlopen; urlopen('http://localhost:8000/readyz', timeout=2)"]
-CMD ["python", "-m", "playground.server", "--listen", "0.0.0.0:8000"]
+    ["python", "-c", "import os, urllib.request as r; r.urlopen('http://localhost:%d/readyz' % int(os.getenv('PORT') or 8000), timeout=2)"]
+CMD ["python", "-m", "playground.server", "--migrate", "--listen", "0.0.0.0"]

@@ -37,6 +37,8 @@ x-parley: &parley
 
 x-worker: &worker
   <<: *parley
+  # Without the image's --migrate, so that a worker also starts while the database is away.
+  command: [python, -m, playground.server, --listen, "0.0.0.0:8000"]
   stop_grace_period: 10s  # everybody is sent to the other worker first
   volumes: ["static-archive:/srv/static-archive"]
   depends_on:
@@ -91,7 +93,7 @@ services:
     tmpfs: [/tmp]
     ports: ["${PARLEY_PORT:-8080}:8080"]
     healthcheck:
-      test: [CMD, wget, -q, -O, /dev/null, --header, "Host: localhost", "http://127.0.0.1:8080/readyz"]
+      test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1:8080/readyz"]
       interval: 5s
       timeout: 3s
       start_period: 20s

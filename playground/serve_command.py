@@ -18,11 +18,12 @@ import django
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import call_command
-from django.db import DatabaseError, connection
+from django.db import DatabaseError
 
 from playground.infrastructure.config.environment import EVERYWHERE, Environment
 from playground.infrastructure.config.host_names import browser_host
 from playground.infrastructure.database.single_process import lock_database, lock_free_database
+from playground.infrastructure.database.tables import create_tables
 from playground.infrastructure.transport.listening import HOST, listen
 
 STAMP: Final = ".collected-from"
@@ -44,8 +45,12 @@ def serve(port: int, *, browser: bool, file: Path | None = None) -> None:
         raise SystemExit(f"Parley cannot start: {error}") from error
     environment: Environment = settings.ENVIRONMENT
     server = listen(port, host=environment.listen)
-    home = address(environment, server.getsockname()[1]) + page
+    root = address(environment, server.getsockname()[1])
+    home = root + page
     print(f"Parley: {home}  (Ctrl+C stops it)", flush=True)
+    if environment.tunnel:
+        public = f"{environment.base_url}/{page}"
+        print(f"Others open {public} if your tunnel or proxy leads to {root}", flush=True)
     # Only now: its import reads the list of the static files.
     from playground.server import ParleyServer  # noqa: PLC0415
 
@@ -96,8 +101,7 @@ def prepare() -> None:
             )
         call_command("collectstatic", interactive=False, verbosity=0)
         stamp.write_text(release, "ascii")
-    call_command("migrate", interactive=False, verbosity=0)
-    connection.close()
+    create_tables()
 
 
 def installed_release() -> str:
@@ -111,4 +115,6 @@ def installed_release() -> str:
 def address(environment: Environment, port: int) -> str:
     """What to open in a browser on this machine."""
     host = HOST if environment.listen in EVERYWHERE else browser_host(environment.listen)
-    return f"{environment.base_url or f'http://{host}:{port}'}/"
+    if environment.base_url and not environment.tunnel:
+        return f"{environment.base_url}/"
+    return f"http://{host}:{port}/"

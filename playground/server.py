@@ -1,4 +1,4 @@
-"""The web server, Daphne: python -m playground.server --fd N, or --listen HOST:PORT
+"""The web server, Daphne: python -m playground.server --fd N, or --listen HOST[:PORT]
 
 On SIGTERM it tells every client to reconnect, finishes its answers and database writes, and
 ends. The limits of each socket are in `infrastructure/transport/guarded_socket.py`.
@@ -24,13 +24,17 @@ from daphne.server import Server  # first: it chooses the event loop
 
 # isort: split
 from django.conf import settings
+from django.core.exceptions import ImproperlyConfigured
+from django.db import DatabaseError
 from twisted.internet import reactor as _reactor
 
 from playground.asgi import application, long_polling
 from playground.features.rooms.live.process_hub import the_hub
 from playground.features.rooms.model import room_limits
+from playground.infrastructure.config.environment import assigned_port
 from playground.infrastructure.database.database_threads import the_database
 from playground.infrastructure.database.single_process import lock_database
+from playground.infrastructure.database.tables import create_tables
 from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.monitoring.health import Readiness
 from playground.infrastructure.render_pool import render_limits
@@ -38,7 +42,7 @@ from playground.infrastructure.render_pool.renderer import RENDERER
 from playground.infrastructure.static_files import static_archive
 from playground.infrastructure.transport import open_files
 from playground.infrastructure.transport.guarded_socket import GuardedSocket
-from playground.infrastructure.transport.listening import listen_at
+from playground.infrastructure.transport.listening import FIRST, listen_at
 from playground.infrastructure.wire.close_codes import CloseCode
 
 gc.freeze()
@@ -136,7 +140,9 @@ class ParleyServer(Server):
 
 
 def listening(address: str) -> int:
-    """The descriptor of a socket that listens at HOST:PORT."""
+    """The descriptor of a socket that listens at HOST:PORT, or at HOST and the variable PORT."""
+    if ":" not in address.rpartition("]")[2]:
+        address += f":{assigned_port(FIRST)}"
     host, _, port = address.rpartition(":")
     return listen_at(host.strip("[]"), int(port)).detach()
 
@@ -146,10 +152,16 @@ def main() -> None:
     parser = ArgumentParser(prog="python -m playground.server")
     place = parser.add_mutually_exclusive_group(required=True)
     place.add_argument("--fd", type=int, help="the listening socket")
-    place.add_argument("--listen", type=listening, dest="fd", metavar="HOST:PORT")
-    descriptor = parser.parse_args().fd
-    lock = lock_database()
-    ParleyServer(descriptor).run()
+    place.add_argument("--listen", type=listening, dest="fd", metavar="HOST[:PORT]")
+    parser.add_argument("--migrate", action="store_true", help="first create or update the tables")
+    try:
+        options = parser.parse_args()
+        lock = lock_database()
+        if options.migrate:
+            create_tables()
+    except (ImproperlyConfigured, DatabaseError, OSError) as error:
+        raise SystemExit(f"Parley cannot start: {error}") from error
+    ParleyServer(options.fd).run()
     if lock is not None:
         os.close(lock)
 

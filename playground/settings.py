@@ -38,15 +38,20 @@ INSTALLED_APPS = [
 # either until a form asks for a token; it stands here so that the first POST view is safe.
 MIDDLEWARE = [
     "playground.infrastructure.monitoring.logs.log_requests",
-    "django.middleware.security.SecurityMiddleware",
     "playground.infrastructure.security.headers.same_origin_resources",
     "csp.middleware.CSPMiddleware",
+    *(
+        ["playground.features.pages.wrong_address.stop_endless_redirect"]
+        if ENVIRONMENT.https
+        else []
+    ),
+    "django.middleware.security.SecurityMiddleware",
     "playground.features.pages.framed.offer_new_tab",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
     # Compression gives a page's secrets away by its length (BREACH); these pages have none.
     "django.middleware.gzip.GZipMiddleware",
-    "django.middleware.common.CommonMiddleware",
+    "playground.features.pages.wrong_address.HostCheck",
     "django.middleware.csrf.CsrfViewMiddleware",
 ]
 
@@ -65,7 +70,10 @@ TEMPLATES = [
         "BACKEND": "django.template.backends.django.DjangoTemplates",
         "DIRS": [FOLDERS.files / "templates"],
         "OPTIONS": {
-            "builtins": ["playground.infrastructure.static_files.bundles"],
+            "builtins": [
+                "playground.infrastructure.static_files.bundles",
+                "playground.features.pages.public_origin",
+            ],
             "context_processors": ["playground.features.pages.public_origin.origin_context"],
         },
     }
@@ -104,7 +112,8 @@ SECURE_CONTENT_TYPE_NOSNIFF = True
 SECURE_REFERRER_POLICY = "same-origin"
 SECURE_CROSS_ORIGIN_OPENER_POLICY = "same-origin"
 SECURE_SSL_REDIRECT = ENVIRONMENT.https
-SECURE_REDIRECT_EXEMPT = [r"^(healthz|readyz|metrics)$"]  # asked inside, without TLS
+# The first are asked inside, without TLS. The page about a wrong setting needs its styles.
+SECURE_REDIRECT_EXEMPT = [r"^(healthz|readyz|metrics)$", r"^static/"]
 SECURE_HSTS_SECONDS = 2 * 365 * 24 * 3600 if ENVIRONMENT.https else 0
 SECURE_HSTS_INCLUDE_SUBDOMAINS = ENVIRONMENT.hsts in {"subdomains", "preload"}
 SECURE_HSTS_PRELOAD = ENVIRONMENT.hsts == "preload"
@@ -148,7 +157,7 @@ LOGGING = {
         # Django's own handlers would print a second copy, or mail it.
         "django": {"handlers": [], "level": "NOTSET", "propagate": True},
         # A stranger's bad link is answered on the page; a line each would let anybody fill the
-        # log, or hide something in it. A host name that is missing is told on the 400 page.
+        # log, or hide something in it. A host name that is missing is logged once.
         "django.request": {"level": "ERROR"},
         "django.security": {"level": "CRITICAL"},
         # Every request a line is noise at a desk.

@@ -32,6 +32,7 @@ from playground.features.sandbox import views as sandbox_views
 from playground.features.short_links import views as short_links
 from playground.features.stage_socket.consumer import RunSocket
 from playground.features.web_page import views as web_page_views
+from playground.infrastructure.database.tables import Tables
 from playground.infrastructure.monitoring import health
 from playground.infrastructure.monitoring.metrics import metrics
 from playground.infrastructure.static_files.static_archive import archived_file
@@ -43,7 +44,7 @@ register_converter(typed_address.MistypedPath, "mistyped")
 urlpatterns = [
     path("", catalogue, name="catalogue"),
     path("healthz", health.healthz, {"wire": WIRE_VERSION}, name="healthz"),
-    path("readyz", health.readyz, name="readyz"),
+    path("readyz", health.readyz, {"problem": Tables.problem}, name="readyz"),
     path("metrics", metrics, name="metrics"),
     path("favicon.ico", favicon.favicon, name="favicon"),
     path("static/<path:name>", archived_file),

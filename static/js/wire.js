@@ -145,6 +145,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
   forbidden: 4403,
   gone: 4404,
   stalled: 4408,
+  address: 4421,
   flood: 4429,
   bug: 4500,
   full: 4503,

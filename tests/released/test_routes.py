@@ -20,6 +20,7 @@ from django.test import Client, override_settings
 from django.urls import is_valid_path, resolve
 
 from playground.infrastructure.config import environment
+from playground.infrastructure.database.tables import Tables
 from playground.urls import sockets, urlpatterns
 from tests.released.keeping import Entries, load, lost
 
@@ -118,7 +119,8 @@ def page(path: str, scenarios: list[str]) -> dict[str, Any]:
     headers = {"host": "localhost", "authorization": "Bearer token"}
     # An address of its own: wrong codes of rooms are counted by address.
     web = Client(headers=headers, REMOTE_ADDR="127.0.0.2")
-    with override_settings(METRICS_TOKEN="token", STORAGES=storages):
+    has_tables = patch.object(Tables, "seen", new=True)
+    with override_settings(METRICS_TOKEN="token", STORAGES=storages), has_tables:
         answer = web.get(path)
     kind, text = answer["Content-Type"].partition(";")[0], answer.content.decode(errors="replace")
     found = {

@@ -22,6 +22,7 @@ from playground.infrastructure.transport.listening import listen_at
 
 ROOT = Path(__file__).resolve().parents[2]
 COMPLAINT = re.compile(r"Traceback|\b(ERROR|CRITICAL|WARNING)\b|Exception|Error:")
+ADVICE = re.compile(r".*parley\.advice.*\n")  # due whenever a test names a foreign host or origin
 SERVER = "playground.server"
 START_S = 30  # until the first answer
 
@@ -153,6 +154,7 @@ class Site:
         with self.log.open("rb") as log:
             log.seek(self.read)
             text = log.read().decode(errors="replace")
+        text = ADVICE.sub("", text)
         return text if COMPLAINT.search(text) else ""
 
 

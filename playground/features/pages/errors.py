@@ -2,28 +2,39 @@
 
 from __future__ import annotations
 
+from django.conf import settings
+from django.core.exceptions import DisallowedHost
 from django.http import HttpRequest, HttpResponse
 from django.template.loader import render_to_string
 
 from playground.features.pages.protocol_list import cards
+from playground.infrastructure.monitoring.address_advice import SET_ADDRESS, advise_once
 from protocols import mistakes
 
 
-def problem_page(status: int, title: str, sentence: str, hint: str = "") -> HttpResponse:
-    """An error page. It needs no request, so it can be shown after any failure."""
-    links = cards().values()
-    context = {"status": status, "title": title, "sentence": sentence, "hint": hint, "links": links}
+def problem_page(
+    status: int, title: str, sentence: str, hint: str = "", *, links: bool = True
+) -> HttpResponse:
+    """An error page. It needs no request, so it can be shown after any failure. It lists the
+    protocols, unless these `links` would fail in the same way.
+    """
+    context = {"status": status, "title": title, "sentence": sentence, "hint": hint}
+    context |= {"links": cards().values()} if links else {"no_links": True}
     return HttpResponse(render_to_string("error.html", context), status=status)
 
 
 def bad_request(request: HttpRequest, exception: Exception | None = None) -> HttpResponse:
     """400: the request cannot be read, or names a host that is not ours."""
-    return problem_page(
-        400,
-        "The server cannot read this request",
-        "The request is malformed, or it uses a host name that this server does not accept.",
-        "If you run this server under a new name, set PARLEY_BASE_URL or PARLEY_HOSTS.",
+    if not isinstance(exception, DisallowedHost):
+        return problem_page(400, "The server cannot read this request", "The request is malformed.")
+    advise_once("A request named a host that this server does not accept.", SET_ADDRESS)
+    known = (
+        f"Its address is {settings.BASE_URL}/."
+        if settings.BASE_URL
+        else "It has no public address."
     )
+    hint = f"Do you run this server? {SET_ADDRESS}"
+    return problem_page(400, "This server does not accept this address", known, hint, links=False)
 
 
 def forbidden(

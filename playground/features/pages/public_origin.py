@@ -4,11 +4,20 @@ from __future__ import annotations
 
 from django.conf import settings
 from django.http import HttpRequest
+from django.template import Library
+
+register = Library()
 
 
 def public_origin(request: HttpRequest) -> str:
-    """Such as "https://parley.example": PARLEY_BASE_URL if it is set, else the request's."""
+    """Such as "https://parley.example": the public address if one is set, else the request's."""
     return settings.BASE_URL or f"{request.scheme}://{request.get_host().lower()}"
+
+
+@register.simple_tag
+def tunnel_origin() -> str:
+    """The address of `--public`, for links that are made at a local address; else empty."""
+    return settings.BASE_URL if settings.ENVIRONMENT.tunnel else ""
 
 
 def needs_og_url(request: HttpRequest) -> bool:

@@ -1,7 +1,7 @@
 """The environment variables that the server reads, all in one place.
 
-Their names begin with PARLEY_, except DATABASE_URL and REDIS_URL, which hosting services set by
-themselves.
+Their names begin with PARLEY_, except DATABASE_URL, REDIS_URL and PORT, which hosting services set
+by themselves.
 """
 
 from __future__ import annotations
@@ -16,10 +16,12 @@ from urllib.parse import urlsplit
 from django.core.exceptions import ImproperlyConfigured
 
 from playground.infrastructure.config.host_names import browser_host
+from playground.infrastructure.config.public_address import pasted_origin
 
 Networks = tuple[IPv4Network | IPv6Network, ...]
 LOCAL_HOSTS = ("localhost", "127.0.0.1", "[::1]")
 EVERYWHERE = ("0.0.0.0", "::")  # noqa: S104 - only where PARLEY_LISTEN asks for it
+LOOPBACK = (ip_network("127.0.0.0/8"), ip_network("::1"))
 
 
 class Environment(NamedTuple):
@@ -31,6 +33,9 @@ class Environment(NamedTuple):
     """PARLEY_SECRET_KEY: else one is generated and kept in the data folder (`folders.py`)."""
     base_url: str
     """PARLEY_BASE_URL=https://parley.example: the one public address, no path."""
+    tunnel: bool
+    """PARLEY_PUBLIC=ADDRESS, or `parley serve --public`: a tunnel or a proxy on this machine has
+    that address. It replaces `base_url`; the proxy is believed, and local names keep working."""
     listen: str
     """PARLEY_LISTEN: the address that `parley serve` listens at. This machine alone by default;
     0.0.0.0 is for the whole network, and :: adds IPv6."""
@@ -63,25 +68,30 @@ class Environment(NamedTuple):
 
     @property
     def https(self) -> bool:
-        """Whether the public address is https. If so: HTTPS only, HSTS and secure cookies."""
-        return self.base_url.startswith("https://")
+        """Whether to insist on https, with HSTS and secure cookies. A tunnel decides that itself:
+        many do not tell which scheme a request used.
+        """
+        return self.base_url.startswith("https://") and not self.tunnel
 
 
 def read() -> Environment:
     """The settings of this process. Raises ImproperlyConfigured for a value that cannot be read."""
-    base_url, public_host = _public_address()
+    tunnel = bool(_text("PUBLIC"))
+    base_url, public_host = _tunnel_address() if tunnel else _public_address()
     redis_url = _server("REDIS_URL", "", "redis")
     listen = _text("LISTEN").strip("[]") or "127.0.0.1"
     own = set() if listen in EVERYWHERE else {_host("LISTEN", listen)}
-    public = [public_host] if base_url else [*LOCAL_HOSTS, *(own - {*LOCAL_HOSTS})]
+    local = [*LOCAL_HOSTS, *(own - {*LOCAL_HOSTS})] if tunnel or not base_url else []
+    public = [public_host] if base_url else []
     return Environment(
         debug=_switch("DEBUG"),
         secret_key=_text("SECRET_KEY") or None,
         base_url=base_url,
+        tunnel=tunnel,
         listen=listen,
-        hosts=public + [_host("HOSTS", one) for one in _listed("HOSTS")],
+        hosts=public + local + [_host("HOSTS", one) for one in _listed("HOSTS")],
         hsts=_hsts(),
-        proxies=_networks("PROXY"),
+        proxies=_networks("PROXY") + (_this_machine(listen) if tunnel else ()),
         static_root=_text("STATIC_ROOT"),
         static_archive=_text("STATIC_ARCHIVE"),
         log_level=(_text("LOG_LEVEL") or "INFO").upper(),
@@ -92,6 +102,14 @@ def read() -> Environment:
         metrics_token=_text("METRICS_TOKEN"),
         room_hours=_hours("ROOM_HOURS", 24),
     )
+
+
+def assigned_port(default: int) -> int:
+    """The variable PORT. Raises ImproperlyConfigured if it is no port."""
+    text = os.environ.get("PORT", "").strip() or str(default)
+    if not text.isdecimal() or not 0 < int(text) < 65536:
+        raise ImproperlyConfigured(f"PORT must be a number from 1 to 65535; got {text[:40]!r}.")
+    return int(text)
 
 
 def _text(name: str) -> str:
@@ -162,6 +180,27 @@ def _public_address() -> tuple[str, str]:
         "PARLEY_BASE_URL must look like https://host, http://host:port or http://[fd00::20]:port; "
         f"got {text!r}."
     )
+
+
+def _tunnel_address() -> tuple[str, str]:
+    """PARLEY_PUBLIC and its host, as browsers write them."""
+    if _switch("DEBUG"):
+        raise ImproperlyConfigured(
+            "PARLEY_DEBUG would show the server's settings to everybody. Unset it to use --public."
+        )
+    try:
+        origin = pasted_origin(_text("PUBLIC"))
+    except ValueError as wrong:
+        raise ImproperlyConfigured(f"PARLEY_PUBLIC {wrong}.") from None
+    return origin, _host("PUBLIC", urlsplit(origin).hostname or "")
+
+
+def _this_machine(listen: str) -> Networks:
+    """The addresses from which a program on this machine connects to `listen`."""
+    with suppress(ValueError):  # a name
+        if listen not in EVERYWHERE:
+            return (*LOOPBACK, ip_network(listen))
+    return LOOPBACK
 
 
 def _host(name: str, text: str) -> str:

@@ -68,7 +68,7 @@ class LongPolling:
 
     async def _respond(self, scope: Scope, receive: Any) -> tuple[HTTPStatus, Answer]:
         if not allowed(scope):
-            return HTTPStatus.FORBIDDEN, Answer(closed=ABNORMAL_CLOSURE)
+            return HTTPStatus.FORBIDDEN, Answer(closed=CloseCode.ADDRESS)
         try:
             arguments = dict(parse_qsl(scope["query_string"].decode()))
             query = msgspec.convert(arguments, Query, strict=False)

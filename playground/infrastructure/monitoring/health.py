@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
 from typing import ClassVar
 
 from django.http import HttpRequest, JsonResponse
@@ -21,9 +22,9 @@ def healthz(request: HttpRequest, wire: int) -> JsonResponse:
 
 
 @require_safe
-def readyz(request: HttpRequest) -> JsonResponse:
-    """For a proxy: whether this process takes new visitors; not while it is stopping."""
-    stopping = Readiness.stopping
-    return JsonResponse(
-        {"status": "stopping" if stopping else "ready"}, status=503 if stopping else 200
-    )
+async def readyz(request: HttpRequest, problem: Callable[[], Awaitable[str]]) -> JsonResponse:
+    """For a proxy: whether this process takes new visitors. It does not while it is stopping, or
+    while `problem` gives a reason.
+    """
+    reason = "stopping" if Readiness.stopping else await problem()
+    return JsonResponse({"status": reason or "ready"}, status=503 if reason else 200)

@@ -3,7 +3,7 @@
 A browser lets any page open a socket to any address and only sends the page's Origin, so the server
 has to check it. Channels' `AllowedHostsOriginValidator` compares only host names: it lets `http://`
 pages into an `https://` site, and pages of any other port. Here scheme, host and port must all be
-ours.
+ours; only behind the tunnel of `--public` may the scheme differ.
 """
 
 from __future__ import annotations
@@ -17,10 +17,13 @@ from channels.security.websocket import WebsocketDenier
 from django.conf import settings
 from django.http.request import split_domain_port, validate_host
 
+from playground.infrastructure.monitoring.address_advice import SET_ADDRESS, advise_once
+
 Scope = dict[str, Any]
 Application = Callable[..., Awaitable[Any]]
 DEFAULT_PORTS = {"http": 80, "https": 443, "ws": 80, "wss": 443}
 SECURE = {"ws": "http", "wss": "https"}
+FOREIGN_PAGE = "A page could not connect, because its address is not this server's."
 
 
 def same_origin(application: Application) -> Application:
@@ -50,9 +53,22 @@ def allowed(scope: Scope) -> bool:
         return False
     if not origins:
         return not settings.BASE_URL and _from_loopback(scope)
-    origin = origins[0]
-    ours = settings.BASE_URL or f"{SECURE.get(scope.get('scheme', 'ws'), 'http')}://{host}"
-    return _parts(origin) is not None and _parts(origin) == _parts(ours)
+    origin = _parts(origins[0])
+    if origin is None:
+        return False
+    ours = origin in map(_parts, _our_origins(scope, host))
+    if not ours:
+        advise_once(FOREIGN_PAGE, SET_ADDRESS)
+    return ours
+
+
+def _our_origins(scope: Scope, host: str) -> list[str]:
+    if settings.ENVIRONMENT.tunnel:
+        # A tunnel may rewrite Host, serve its name with both schemes, and not tell which was used.
+        places = (host, urlsplit(settings.BASE_URL).netloc)
+        return [f"{scheme}://{place}" for scheme in ("http", "https") for place in places]
+    scheme = scope.get("scheme", "ws")
+    return [settings.BASE_URL or f"{SECURE.get(scheme, scheme)}://{host}"]
 
 
 def _values(scope: Scope, name: bytes) -> list[str]:

@@ -12,6 +12,7 @@ class CloseCode(IntEnum):
     FORBIDDEN = 4403  # removed from the room, or the room is locked: do not reconnect
     GONE = 4404  # the room does not exist, is closed or was deleted: do not reconnect
     STALLED = 4408  # the client did not read, or never joined a room: reconnect
+    ADDRESS = 4421  # the page's address is not the server's; only long polling can say so
     FLOOD = 4429  # too many commands: reconnect after a while
     BUG = 4500  # an error of the server: reconnect
     FULL = 4503  # the server has no place left: reconnect after a long while

@@ -35,7 +35,8 @@ export function openPolling(url, { onOpen, onFrame, onClose }) {
    * @returns {Promise<{frames: string[], closed: number | null}>} */
   async function post(action, body) {
     const response = await fetch(address + action, { method: "POST", body, signal });
-    if (!response.ok) throw new Error(response.statusText);
+    // Parley's own 403 has a close code; a refused WebSocket cannot tell the page why.
+    if (!response.ok && response.status !== 403) throw new Error(response.statusText);
     return response.json();
   }
 

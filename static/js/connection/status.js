@@ -18,6 +18,8 @@ const REASONS = new Map([
   [CLOSE_CODES.flood, ["The server closed the connection because this page sent too many requests.", WORKS]],
   [CLOSE_CODES.full, ["The server is full: as many people are here as it can serve.",
     "This page connects as soon as somebody leaves."]],
+  [CLOSE_CODES.address, ["The server does not accept this address.",
+    "If you run it, use “parley serve --public ADDRESS”, or set PARLEY_BASE_URL and PARLEY_PROXY."]],
 ]);
 
 /** Why, and what to do. @param {number} code of the close @returns {string[]} */

@@ -6,6 +6,7 @@ import { sameRun } from "../text/live-text.js";
 import { confirmThen } from "../ui/confirm-dialog.js";
 import { button, byId, dialogById, el, fill, inputById, set, setText, show } from "../ui/dom.js";
 import { copyText } from "../ui/clipboard.js";
+import { publicLink } from "../ui/public-link.js";
 
 /** @typedef {import("./types.js").Place} Place */
 /** @typedef {import("../wire.js").RoomPerson} Person */
@@ -32,7 +33,7 @@ export function createHostPanel(parts) {
   let projecting = null;
 
   /** @param {"secret" | "cohost"} which */
-  const hostLink = (which) => `${stage.origin}/room/${place.code}/host#k=${keys.get()[which] ?? ""}`;
+  const hostLink = (which) => publicLink(`${stage.origin}/room/${place.code}/host#k=${keys.get()[which] ?? ""}`);
   const projectorLink = () => `${stage.origin}/room/${place.code}/screen#p=${keys.get().projector ?? ""}`;
 
   /** @param {string} link @param {string} hint */

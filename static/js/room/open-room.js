@@ -1,7 +1,9 @@
 // Opens a room with the run on the stage, and takes this browser there as its host.
 import { createReconnectingSocket } from "../connection/reconnecting-socket.js";
+import { reasonOf } from "../connection/status.js";
 import { openConnection } from "../connection/transport.js";
 import { focused, set } from "../ui/dom.js";
+import { CLOSE_CODES } from "../wire.js";
 
 /** @typedef {import("../connection/reconnecting-socket.js").What} What */
 
@@ -27,7 +29,7 @@ export function openRoom({ scenario, count }, origin, toast, fragment = "") {
       if (frame.created) end();
       if (frame.refusal) end(frame.refusal.sentence, frame.refusal.hint);
     },
-    onLink: () => undefined,
+    onLink: (_, loss) => loss?.code === CLOSE_CODES.address && end(...reasonOf(loss.code)),
   });
   const timer = setTimeout(() => end("No room could be opened.", "Try again in a moment."), PATIENCE_MS);
 

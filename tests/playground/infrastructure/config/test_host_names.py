@@ -22,7 +22,7 @@ def test_pages_and_sockets_open(written: str, sent: str, monkeypatch: pytest.Mon
     found = environment.read()
     assert found.base_url == f"http://{sent}"
     with override_settings(ALLOWED_HOSTS=found.hosts, BASE_URL=found.base_url):
-        assert Client(headers={"host": sent}).get("/healthz").status_code == 200
+        assert Client(headers={"host": sent}).get("/protocols.json").status_code == 200
         headers = [(b"host", sent.encode()), (b"origin", f"http://{sent}".encode())]
         assert allowed({"headers": headers})
 
