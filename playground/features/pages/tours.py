@@ -48,16 +48,23 @@ def tour(request: HttpRequest, name: str, step: int = 0, *, embedded: bool = Fal
 
     def context() -> dict[str, Any]:
         lesson = _lesson(name)
-        return _stage(lesson["steps"][step - 1]["moment"]["scenario"]) | {
-            "embedded": embedded,
-            "lesson": lesson,
-            "summary": card.summary,
-            "image": card.image,
-            "is_failure": card.is_failure,
-            "following": dict(pairwise(tour_cards().values())).get(card),
-        }
+        following = dict(pairwise(tour_cards().values())).get(card)
+        return step_context(card, lesson, step, following) | {"embedded": embedded, "lesson": lesson}
 
     return cached_page(request, "tour.html", context, variant=f"{name}/{step} {embedded}")
+
+
+def step_context(
+    card: TourCard, lesson: Lesson, step: int, following: TourCard | None
+) -> dict[str, Any]:
+    """The context of tour.html for a step, counted from 1, without the lesson itself."""
+    return _stage(lesson["steps"][step - 1]["moment"]["scenario"]) | {
+        "title_of_tour": lesson["title"],
+        "summary": card.summary,
+        "image": card.image,
+        "is_failure": card.is_failure,
+        "following": following,
+    }
 
 
 @require_safe
