@@ -41,6 +41,8 @@ def main(argv: Sequence[str] | None = None) -> int:
         )
     if options.listen:
         os.environ["PARLEY_LISTEN"] = options.listen
+    if options.public:
+        os.environ["PARLEY_PUBLIC"] = options.public
     if options.file:
         os.environ["DJANGO_SETTINGS_MODULE"] = "playground.features.watched_file.settings"
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "playground.settings")
@@ -60,7 +62,8 @@ def parser() -> ArgumentParser:
     others = "\n".join(f"  {line}" for line in lines)
     made = ArgumentParser(
         prog=PROGRAM,
-        usage=f"{PROGRAM} [{SERVE}] [--port PORT] [--listen ADDRESS] [--no-browser] [FILE]",
+        usage=f"{PROGRAM} [{SERVE}] [--port PORT] [--listen ADDRESS] [--public ADDRESS] "
+        "[--no-browser] [FILE]",
         description="Serves the playground on this machine and opens it in the browser.",
         epilog=f"other commands:\n{others}",
         formatter_class=RawDescriptionHelpFormatter,
@@ -81,6 +84,13 @@ def parser() -> ArgumentParser:
         metavar="ADDRESS",
         help="127.0.0.1 is for this machine alone (default), 0.0.0.0 for the whole network; "
         "PARLEY_BASE_URL is then the address that the others open",
+    )
+    made.add_argument(
+        "--public",
+        type=_public,
+        metavar="ADDRESS",
+        help="the address of a tunnel or a proxy on this machine, such as https://parley.example; "
+        "links and classes then use it",
     )
     made.add_argument(
         "--no-browser", dest="browser", action="store_false", help="do not open the browser"
@@ -123,6 +133,18 @@ def _file(text: str) -> Path:
         return existing_file(text)
     except protocols.Refused as refused:
         raise ArgumentTypeError(str(refused)) from refused
+
+
+def _public(text: str) -> str:
+    # Only now: the other commands do not need it.
+    from playground.infrastructure.config.public_address import pasted_origin  # noqa: PLC0415
+
+    if names_file(text) and "://" not in text:  # `parley --public raft.py`
+        raise ArgumentTypeError(f"needs an address, not the name of a file; got {text[:40]!r}")
+    try:
+        return pasted_origin(text)
+    except ValueError as wrong:
+        raise ArgumentTypeError(str(wrong)) from None
 
 
 def _port(text: str) -> int:
