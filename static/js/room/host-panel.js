@@ -6,6 +6,7 @@ import { sameRun } from "../text/live-text.js";
 import { confirmThen } from "../ui/confirm-dialog.js";
 import { button, byId, dialogById, el, fill, inputById, set, setText, show } from "../ui/dom.js";
 import { copyText } from "../ui/clipboard.js";
+import { linkCopied } from "../ui/link-reach.js";
 import { publicLink } from "../ui/public-link.js";
 
 /** @typedef {import("./types.js").Place} Place */
@@ -39,7 +40,7 @@ export function createHostPanel(parts) {
   /** @param {string} link @param {string} hint */
   async function give(link, hint) {
     const copied = await copyText(link);
-    setText(byId("room-copied"), `${copied ? "Link copied." : "Copy this link."} ${hint}`);
+    setText(byId("room-copied"), `${copied ? linkCopied(link) : "Copy this link."} ${hint}`);
     show(byId("room-link-row"), !copied);
     if (copied) return;
     inputById("room-link").value = link;
