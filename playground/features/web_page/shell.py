@@ -15,10 +15,13 @@ from django.template import Context, Engine
 from django.utils.safestring import SafeString
 
 from playground.features.pages.parameter_form import ScenarioForm
+from playground.features.sandbox.frame_page import digest_of, script_sources
 from playground.infrastructure.config.folders import folders
 from playground.infrastructure.static_files.bundles import bundle_text
 
 TAGS: Final = "playground.features.web_page.shell_tags"
+HIDE_PICTURE: Final = 'document.documentElement.dataset.scripted="";'
+"""runs before the browser draws anything; see css/saved-page.css"""
 NO_PROTOCOL: Final[dict[str, Any]] = {"slug": "", "title": "Parley", "parameters": ()}
 """The page's script fills in the protocol from the saved description."""
 
@@ -31,10 +34,11 @@ def shell(embed: bool) -> str:
     `parley:head`, `parley:picture`, `parley:run` and `parley:python`.
     """
     name = "embed" if embed else "stage"
+    script = _inline_code(f"js/pages/saved-{name}.js")
+    early = HIDE_PICTURE if embed else HIDE_PICTURE + _inline_code("js/pages/theme.js")
     context = {
-        "script": _inline_script(f"js/pages/saved-{name}.js"),
-        "theme_script": _inline_script("js/pages/theme.js"),
-        "styles": SafeString(bundle_text(f"css/saved-{name}.css")),
+        "head": _head(bundle_text(f"css/saved-{name}.css"), early, script),
+        "script": SafeString(f"<script>{script}</script>"),
         "description": NO_PROTOCOL,
         "sandboxed": True,
         "form_parts": {"world": _world_rows()},
@@ -42,10 +46,24 @@ def shell(embed: bool) -> str:
     return _Templates().render(f"web-page/{name}.html", context)
 
 
-def _inline_script(source: str) -> SafeString:
+def _head(styles: str, early_script: str, later_script: str) -> SafeString:
+    """The policy lets the page load nothing, and run only its own scripts and the sandbox's."""
+    own = " ".join(f"'sha256-{digest_of(code)}'" for code in (early_script, later_script))
+    policy = (
+        "default-src 'none'; base-uri 'none'; form-action 'none'; style-src 'unsafe-inline'; "
+        f"img-src data: blob:; font-src data:; script-src {own} {script_sources()}"
+    )
+    return SafeString(
+        f'<meta http-equiv="Content-Security-Policy" content="{policy}">\n'
+        '<link rel="icon" href="data:,">\n'  # or a browser would ask the host for one
+        f"<style>{styles}</style>\n<script>{early_script}</script>"
+    )
+
+
+def _inline_code(source: str) -> str:
     """`<!--` would change how HTML reads the rest of a script, and could repeat a marker."""
     code = bundle_text(source).partition("//# sourceMappingURL=")[0]
-    return SafeString(code.replace("<!--", r"\x3C!--"))
+    return code.replace("<!--", r"\x3C!--")
 
 
 def _world_rows() -> list[str]:

@@ -4,6 +4,7 @@ import { included, removed, startAt, validBranches, visit } from "./remembered-r
 import { isLive } from "../player/live.js";
 import { branchName, differences } from "../text/run-names.js";
 import { button, byId, el, fill, icon, recallInTab, rememberInTab, show } from "../ui/dom.js";
+import { lacks } from "../ui/site.js";
 
 /** @typedef {import("../store.js").Store} Store */
 /** @typedef {import("../store.js").State} State */
@@ -16,7 +17,8 @@ import { button, byId, el, fill, icon, recallInTab, rememberInTab, show } from "
  */
 
 const KEY = "parley.branches";
-const ALONE = "There is only this run so far. Change something, and B switches between the two runs.";
+const ALONE = "There is only this run so far.";
+const HOW = "Change something, and B switches between the two runs.";
 
 /** @param {Store} store @param {Hands} hands */
 export function createRunList(store, { go, parted, toast }) {
@@ -41,7 +43,7 @@ export function createRunList(store, { go, parted, toast }) {
 
   function flip() {
     const { previous } = store.get().branches;
-    if (previous === null) toast(ALONE);
+    if (previous === null) toast(lacks("python") ? ALONE : `${ALONE} ${HOW}`);
     else go(previous);
   }
 
@@ -76,7 +78,7 @@ function draw({ branches, description }, go, remove) {
       button({ class: "drop-item", "data-key": `go ${text}`, "aria-current": here ? "true" : null,
         title: differences(text, root, description).join("\n") || null }, () => here || go(text), name),
       !here && text !== root && button({ class: "button button-small button-icon button-quiet", "data-key": `off ${text}`, "data-stays": true,
-        "aria-label": `Remove from the list: ${name}` }, () => remove(text), icon("close")));
+        "data-needs": "python", "aria-label": `Remove from the list: ${name}` }, () => remove(text), icon("close")));
   }));
 }
 

@@ -13,7 +13,7 @@ const CLOSE_MS = 300;
  * @param {(word: Element | null) => void} keep what must not be redrawn while it is read */
 export function createPopover(page, termOf, keep) {
   const text = el("span", { id: "definition-text" });
-  const link = el("a", { target: "_blank", rel: "noopener" }, "Glossary");
+  const link = el("a", { target: "_blank", rel: "noopener", "data-needs": "pages" }, "Glossary");
   // It can take the focus, or a tap on it would focus the panel behind it and so close it.
   const note = el("span", { class: "definition", id: "definition", tabindex: -1 }, text, " ", link);
   /** The word whose definition is open. @type {HTMLElement | null} */

@@ -7,7 +7,7 @@ import { byId, el, fill, set, setText } from "../ui/dom.js";
 
 const WORDS = new Map([
   ["partial-synchrony", "partial synchrony"], ["timer", "early timeout"], ["overtake", "overtaking"],
-  ["witness", "possible situation"],
+  ["powerloss", "power loss"], ["wipe", "empty disk"], ["clock", "fast or slow clock"], ["witness", "possible situation"],
 ]);
 const inWords = (/** @type {string} */ name) => WORDS.get(name) ?? name;
 

@@ -25,11 +25,11 @@ import { fragmentOf } from "../text/link-text.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, set, show } from "../ui/dom.js";
 import { pageHidden } from "../ui/page-visibility.js";
-import { siteOrigin } from "../ui/site.js";
+import { lacks, siteOrigin } from "../ui/site.js";
+import { passSlideKeysToParent } from "../ui/slide-keys.js";
 import { createToasts } from "../ui/toast.js";
 
-// A saved web page has the fragment of its link; what its own address says comes first.
-const fragment = `${fragmentOf(location) || "#"}&${byId("embed").dataset.fragment?.replace("#", "") ?? ""}`;
+const fragment = byId("embed").dataset.fragment ?? fragmentOf(location); // a saved web page sets it
 const options = new URLSearchParams(fragment.slice(1));
 const allowsFaults = options.get("faults") === "1";
 const isCompact = options.get("compact") === "1";
@@ -75,7 +75,7 @@ const diagram = createDiagram(byId("diagram"), {
   onScrub: (count) => session.seek(count),
   onFold: (from) => fold(from),
 });
-diagram.update({ description });
+diagram.update({ description, recorded: lacks("python") });
 if (!isCompact) connectViews(store, diagram);
 
 const playback = createPlayback({
@@ -110,6 +110,7 @@ createWayOut(store, {
 }, false);
 createRequestButton(store, act);
 listenToKeys(document, playbackShortcuts(store, player), { single: () => true, busy: () => false });
+passSlideKeysToParent();
 
 const forerun = document.getElementById("forerun")?.textContent;
 if (forerun) session.hear(JSON.parse(forerun));

@@ -1,15 +1,59 @@
-// The stage in a saved web page.
+// The stage in a saved web page: a recording, or with Python a run that the reader can change.
 import { followDescription } from "../own-protocol/described-parts.js";
+import { createDescribedForm } from "../own-protocol/parameter-form.js";
 import { memoryHistory } from "../player/undo-history.js";
 import { openSavedRun } from "../saved-page/saved-run.js";
 import { createStage } from "../stage/create-stage.js";
+import { loadChallengeWhenNeeded } from "../stage/load-challenge.js";
+import { byId, set, setText } from "../ui/dom.js";
+import { passSlideKeysToParent } from "../ui/slide-keys.js";
 
-void openSavedRun(({ scenario, description, fragment }) => {
-  // A file's address can have no other path or query.
+/** @typedef {import("../stage/create-stage.js").Stage} Stage */
+
+const KEYS_FOR_TWO_RUNS = ["b", "g"];
+
+void openSavedRun(({ scenario, description, fragment, recordings }, python) => {
+  // The address of a file can have no other path or query.
   const history = memoryHistory(
     () => true,
     (state) => stage.session.back(state, ""),
   );
-  const stage = createStage({ scenario, description, fragment, history });
-  followDescription(stage);
+  const withoutKeys = python || Object.keys(recordings).length > 1 ? [] : KEYS_FOR_TWO_RUNS;
+  const stage = createStage({ scenario, description, fragment, history, withoutKeys });
+  followDescription(stage, () => "#");
+  byId("skip").addEventListener("click", skipToPicture);
+  passSlideKeysToParent(() => document.querySelector("[data-presenting], dialog[open]") !== null);
+  if (python) allowChanges(stage, python);
+  else describeRecording(stage);
 });
+
+/** @param {Stage} stage @param {import("../standalone/python.js").Python} python */
+function allowChanges(stage, python) {
+  createDescribedForm(stage, (scenario) => python.call("nearest", { scenario }));
+  loadChallengeWhenNeeded(stage);
+  byId("share").addEventListener("click", async () => {
+    const { openShareDialog } = await import("../share/dialog.js");
+    await openShareDialog(stage.store.get(), `file:///${stage.link()}`, Promise.resolve(false));
+  });
+  let isStarted = false;
+  stage.store.watch(["trace"], ({ trace }) => {
+    if (isStarted || !trace.done) return;
+    isStarted = true;
+    setTimeout(python.startInBackground);
+  });
+}
+
+/** @param {Stage} stage */
+function describeRecording({ store }) {
+  store.watch(["branches"], ({ branches: { root, texts }, description }) => {
+    const preset = description.presets.find(({ query }) => query === root);
+    setText(byId("recording-note"), preset ? `Recording of “${preset.title}”` : "Recording");
+    set(document.body, { "data-one-run": texts.length < 2 });
+  });
+}
+
+/** In a frame with `srcdoc`, the browser would follow the link to the page around the frame. @param {Event} event */
+function skipToPicture(event) {
+  event.preventDefault();
+  byId(byId("map").hidden ? "diagram" : "map").focus();
+}

@@ -1,8 +1,14 @@
-// The page of a run that the server simulates.
+// The page of a run that the server simulates, or in a published folder Python in the browser.
+import { localSource } from "../connection/local-source.js";
 import { createParameterForm } from "../panels/parameter-form.js";
 import { createStage } from "../stage/create-stage.js";
 import { addServerFeatures } from "../stage/server-features.js";
 
 const stage = createStage();
-createParameterForm(stage.store, stage.openWithParameters);
+const callPython = localSource()?.call;
+if (callPython) {
+  void import("../own-protocol/parameter-form.js").then(({ createDescribedForm }) =>
+    createDescribedForm(stage, (scenario) => callPython("nearest", { scenario })),
+  );
+} else createParameterForm(stage.store, stage.openWithParameters);
 addServerFeatures(stage);

@@ -6,6 +6,7 @@ import { exactKind } from "../run/hardware-faults.js";
 import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
 import { button, byId, fill, setText, show } from "../ui/dom.js";
+import { lacks } from "../ui/site.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 /** @typedef {import("../store.js").Store} Store */
@@ -154,10 +155,11 @@ function drawLiveLimit(state, startAgain) {
   const notice = byId("cut");
   const limit = isAtEnd(state) ? limitOf(state.trace) : undefined;
   show(notice, state.full || limit !== undefined);
-  const text = limit ? `This run has stopped after ${state.trace.events.length.toLocaleString("en")} events: ${LIMITS.get(limit) ?? limit}. `
+  const text = limit === "recording" ? "The recording ends here. Press Play to watch it again."
+    : limit ? `This run has stopped after ${state.trace.events.length.toLocaleString("en")} events: ${LIMITS.get(limit) ?? limit}. `
     : "This run has reached the limit of what a link can hold. ";
   if (notice.hidden || notice.textContent?.startsWith(text)) return;
-  fill(notice, text, startAgain && button({ class: "button button-small" }, startAgain, "Start again"));
+  fill(notice, text, startAgain && !lacks("python") && button({ class: "button button-small" }, startAgain, "Start again"));
 }
 
 /** A run that met a limit says so: what is seen is its beginning.
@@ -168,5 +170,5 @@ function drawCut({ trace }) {
   if (!limit) return;
   const length = trace.events.length.toLocaleString("en");
   setText(byId("cut"), `The run was stopped after ${length} events: ${LIMITS.get(limit) ?? `the limit ${limit}`}. You see `
-    + "its beginning. For a complete run, choose fewer nodes or a smaller “Stop at tick” under Parameters.");
+    + `its beginning.${lacks("python") ? "" : " For a complete run, choose fewer nodes or a smaller “Stop at tick” under Parameters."}`);
 }

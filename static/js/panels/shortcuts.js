@@ -4,6 +4,7 @@ import { SPEEDS } from "../player/playback.js";
 import { keyEvents } from "../run/key-events.js";
 import { keyName } from "../ui/keyboard-layouts.js";
 import { isSpaceAfterClick } from "../ui/pointer-focus.js";
+import { lacks } from "../ui/site.js";
 
 /** @typedef {import("../store.js").Store} Store */
 
@@ -35,7 +36,8 @@ export const bind = (keys, shown, words, run) =>
 
 /** @param {Store} store @param {Reach} reach @returns {Binding[]} */
 export function stageShortcuts(store, reach) {
-  return [...playbackShortcuts(store, reach), ...remote(store, reach), ...looks(store, reach), ...deeds(reach)];
+  return [...playbackShortcuts(store, reach), ...remote(store, reach), ...looks(store, reach),
+    ...lacks("python") ? [] : deeds(reach), ...others(reach)];
 }
 
 /** @param {Store} store @param {import("./playback-controls.js").Player} player */
@@ -82,7 +84,7 @@ const looks = (store, { present, future, map, axis }) => [
 ];
 
 /** @param {Reach} reach */
-function deeds({ byKey, request, undo, redo, help, release, ghosts, flip }) {
+function deeds({ byKey, request, undo, redo }) {
   const hand = (/** @type {string} */ key) => () => byKey(key);
   return [
     bind("d", "D", "drop the selected message", hand("D")),
@@ -98,6 +100,12 @@ function deeds({ byKey, request, undo, redo, help, release, ghosts, flip }) {
     bind("r", "R", "in free play, send the usual request", request),
     bind("Ctrl+z", "Ctrl+Z", "undo", undo),
     bind("Ctrl+Shift+z Ctrl+y", "Ctrl+Shift+Z", "redo", redo),
+  ];
+}
+
+/** @param {Reach} reach */
+function others({ help, release, ghosts, flip }) {
+  return [
     bind("b", "B", "switch between the last two runs, such as Original and Changed", flip),
     bind("g", "G", "show or hide the original’s arrows", ghosts),
     bind("?", "?", "this help", help),

@@ -40,7 +40,7 @@ export function createNextStep(store, { perform, show, dismiss }) {
     return [
       el("div", { class: "versions", role: "group", "aria-label": "Shown run" },
         one(original, "Original"), one(changed, "Changed")),
-      button({ class: "button button-icon", "data-key": "dismiss", "aria-label": "Stop comparing",
+      button({ class: "button button-icon", "data-needs": "python", "data-key": "dismiss", "aria-label": "Stop comparing",
         title: "Stop comparing; the run that is shown stays" }, dismiss, icon("close")),
     ];
   }

@@ -1,7 +1,9 @@
 // Reads the run that a saved web page contains, and lets it stand in for the server.
 import { createPython } from "../standalone/python.js";
 import { replaceServer } from "../standalone/replace-server.js";
-import { byId, setText } from "../ui/dom.js";
+import { fragmentOf } from "../text/link-text.js";
+import { byId, set, setText } from "../ui/dom.js";
+import { onlyRecorded } from "./only-recorded.js";
 
 /**
  * @typedef {object} SavedRun
@@ -13,25 +15,33 @@ import { byId, setText } from "../ui/dom.js";
  * @property {import("../sandbox/sandbox.js").Source} [source] of a protocol that is not in the library
  * @property {boolean} python whether the page ends with Python
  */
+/** @typedef {import("../standalone/python.js").Python} Python */
 
-const UNREADABLE = "This browser cannot play the run, or the file is damaged. This is a picture of the run.";
+const UNREADABLE = "This is only a picture of the run. The file is damaged, or this browser is too old to play it.";
 
-/** Where that fails, the page shows the run's picture.
- * @param {(saved: SavedRun, python: import("../standalone/python.js").Python | undefined) => unknown} start */
+/** If that fails, the page shows the run's picture. @param {(saved: SavedRun, python?: Python) => unknown} start */
 export async function openSavedRun(start) {
   const root = document.documentElement;
   try {
+    showControls();
     const saved = await unpacked(byId("saved-run").textContent ?? "");
     const python = saved.python ? createPython(byId("notices"), saved.scenario, saved.source) : undefined;
-    if (python) root.dataset.lacks = "server pages";
+    root.dataset.lacks = python ? "server pages" : "server pages python";
     const recordings = new Map(Object.entries(saved.recordings));
     replaceServer(async (key) => recordings.get(key), python);
-    await start(saved, python);
+    await start(asOpened(saved), python);
   } catch (error) {
     setText(byId("saved-problem"), UNREADABLE);
-    root.removeAttribute("data-scripted");
+    set(root, { "data-scripted": false });
     throw error;
   }
+}
+
+/** A browser's “Save page as” writes the controls as they were drawn, so these go first. */
+function showControls() {
+  const template = /** @type {HTMLTemplateElement} */ (byId("saved-controls"));
+  while (template.previousElementSibling !== byId("saved-picture")) template.previousSibling?.remove();
+  template.before(template.content.cloneNode(true));
 }
 
 /** @param {string} text base64 of gzipped JSON @returns {Promise<SavedRun>} */
@@ -39,4 +49,12 @@ function unpacked(text) {
   const bytes = Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
   const stream = /** @type {ReadableStream} */ (new Response(bytes).body);
   return new Response(stream.pipeThrough(new DecompressionStream("gzip"))).json();
+}
+
+/** Of two fields with one name the first counts, so the file's own address can choose another moment or theme.
+ * @param {SavedRun} saved @returns {SavedRun} */
+function asOpened(saved) {
+  const fields = [fragmentOf(location), saved.fragment].map((part) => part.replace(/^#/, ""));
+  const opened = { ...saved, fragment: `#${fields.filter(Boolean).join("&")}` };
+  return saved.python ? opened : onlyRecorded(opened);
 }

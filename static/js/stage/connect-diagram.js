@@ -4,6 +4,7 @@ import { createDiagramAndMap } from "../panels/diagram-or-map.js";
 import { playbackOptions } from "../player/live.js";
 import { createPlayback } from "../player/playback.js";
 import { viewOf } from "../player/session.js";
+import { lacks } from "../ui/site.js";
 import { connectViews } from "./connect-views.js";
 
 /** @typedef {import("./parts.js").Parts} Parts */
@@ -21,6 +22,7 @@ import { connectViews } from "./connect-views.js";
  * @returns {Pick<Parts, "diagram" | "playback" | "setSpeed">}
  */
 export function connectDiagram(store, loadWholeView, receivers) {
+  const recorded = lacks("python");
   const diagram = createDiagramAndMap({
     onSelect: (selected) => receivers().selection.select(selected),
     onHover: (hovered) => store.set({ hovered }),
@@ -29,13 +31,13 @@ export function connectDiagram(store, loadWholeView, receivers) {
     onFold: (from) => receivers().fold(from),
     onGap: (left) => receivers().selection.part(left),
     onBand: (seq) => receivers().selection.selectPartition(seq),
-    onAim: (grip, want) => dragAction(grip, want, viewOf(store)),
-    onChange: (change) => receivers().session.act(change),
+    onAim: recorded ? undefined : (grip, want) => dragAction(grip, want, viewOf(store)),
+    onChange: recorded ? undefined : (change) => receivers().session.act(change),
     onDrop: (dragTarget) => receivers().selection.drop(dragTarget),
     onTimes: () => playback.setTimes(diagram.times(), playbackOptions(store.get().trace)),
     onDrag: () => playback.pause(),
   });
-  diagram.update({ description: store.get().description });
+  diagram.update({ description: store.get().description, recorded });
   connectViews(store, diagram, loadWholeView);
 
   const playback = createPlayback({

@@ -28,9 +28,10 @@ const SELECTED_IN_DIAGRAM = '.dg-arrow[data-chosen="true"] .dg-line, .dg-node[da
  * @param {import("./selection.js").SelectionActions} selection
  * @param {object} options
  * @param {import("../panels/shortcuts.js").Binding[]} [options.shortcuts] replace those with the same first key
+ * @param {string[]} [options.withoutKeys] the first keys of shortcuts to leave out
  * @param {(tab: string) => void} options.onFirstOpen of a tab of the side panel, except the log
  */
-export function connectPanels(parts, selection, { shortcuts = [], onFirstOpen }) {
+export function connectPanels(parts, selection, { shortcuts = [], withoutKeys = [], onFirstOpen }) {
   const { store, session, diagram, playback, history, branches, inRoom } = parts;
   const player = {
     toggle: session.toggle,
@@ -94,7 +95,9 @@ export function connectPanels(parts, selection, { shortcuts = [], onFirstOpen })
       flip: branches.flip,
       map: diagram.turn,
       axis: createAxisOption(store, { diagram, playback }),
-    }).map((usual) => shortcuts.find(({ keys }) => keys[0] === usual.keys[0]) ?? usual);
+    })
+      .filter(({ keys }) => !withoutKeys.includes(keys[0]))
+      .map((usual) => shortcuts.find(({ keys }) => keys[0] === usual.keys[0]) ?? usual);
     const help = createHelp(bindings);
     listenToKeys(document, bindings, {
       single: help.single,

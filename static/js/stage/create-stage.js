@@ -16,7 +16,7 @@ import { joinUntil } from "../text/live-text.js";
 import { byId } from "../ui/dom.js";
 import { afterFirstFrame, beginFirstFrame } from "../player/first-frame.js";
 import { pageHidden } from "../ui/page-visibility.js";
-import { siteOrigin } from "../ui/site.js";
+import { lacks, siteOrigin } from "../ui/site.js";
 import { createToasts } from "../ui/toast.js";
 import { connectDiagram } from "./connect-diagram.js";
 import { connectPanels } from "./connect-panels.js";
@@ -36,6 +36,7 @@ const CHANGED = "The protocol has changed since this link was made.";
  * @property {typeof addressOf} [address] of a run, for the address bar and for links
  * @property {import("../player/undo-history.js").Browser} [history] for Undo, instead of the browser's
  * @property {import("../panels/shortcuts.js").Binding[]} [shortcuts] replace those with the same first key
+ * @property {string[]} [withoutKeys] the first keys of shortcuts that this page does not have
  * @property {(fault: import("../connection/status.js").Fault) => void} [onFault] a run raised an error
  * @property {import("../state-view/state-views.js").ViewOptions["loadWhole"]} [loadWholeView]
  */
@@ -58,7 +59,7 @@ export function createStage(options = {}) {
   // A room decides both once it is entered. In a tour or an exercise, the reader has a task.
   store.set({
     hidesSituation: inRoom.code !== "",
-    offersActions: !document.querySelector(".in-room, .tour, #exercise"),
+    offersActions: !lacks("python") && !document.querySelector(".in-room, .tour, #exercise"),
   });
   const status = createStatus(toast, () => socket.retry());
 
@@ -103,7 +104,7 @@ export function createStage(options = {}) {
     fragment,
   );
   const parts = { store, session, diagram, playback, setSpeed, history, branches, inRoom };
-  const panels = connectPanels(parts, selection, { shortcuts: options.shortcuts, onFirstOpen: loadTab });
+  const panels = connectPanels(parts, selection, { ...options, onFirstOpen: loadTab });
   const stage = {
     ...parts,
     ...panels.actions,
@@ -118,7 +119,7 @@ export function createStage(options = {}) {
     seek: session.seek,
     select: selection.select,
   };
-  listenForImports(document);
+  if (!lacks("pages")) listenForImports(document);
   printPages(window, () => diagram.update({ trace: store.get().trace }), link, store.get);
 
   if (forerun) unguardedSession.hear(JSON.parse(forerun));
@@ -147,11 +148,12 @@ export function createStage(options = {}) {
     if (tab === "tab-counterexample") (await import("../lab/counterexample-tab.js")).createAttack(stage);
   }
 
-  /** The canonical link to this run at this event. */
+  /** The canonical link to this run at this event. A saved web page has no origin to offer, so it gives the rest. */
   function link() {
-    const { count, trace, whatif } = store.get();
+    const { count, trace, whatif, aim } = store.get();
     const text = joinUntil(store.get());
-    return siteOrigin() + (options.address ?? addressOf)(text, count, trace.done ? trace.digest : "", whatif.other);
+    const path = (options.address ?? addressOf)(text, count, trace.done ? trace.digest : "", whatif.other, aim);
+    return lacks("pages") ? path.slice(1) : siteOrigin() + path;
   }
 }
 

@@ -1,17 +1,19 @@
 // The parts of the stage that need a protocol which the server knows: sharing, rooms and
-// challenges. They are loaded when they are first used.
+// challenges. They are loaded when they are first used. A published folder hides the controls for rooms and lessons.
 import { markSolved } from "../challenges/remember-solved.js";
 import { addressOf } from "../player/undo-history.js";
 import { joinUntil } from "../text/live-text.js";
 import { copyText } from "../ui/clipboard.js";
 import { byId, set } from "../ui/dom.js";
+import { publicLink } from "../ui/public-link.js";
+import { loadChallengeWhenNeeded } from "./load-challenge.js";
 
 /** @typedef {import("./create-stage.js").Stage} Stage */
 
 /** @param {Stage} stage */
 export function addServerFeatures(stage) {
   byId("share").addEventListener("click", async () => {
-    const link = stage.link();
+    const link = publicLink(stage.link());
     stage.session.writeAddress();
     const copied = copyText(link); // before any `await`, for Safari
     (await import("../share/dialog.js")).openShareDialog(stage.store.get(), link, copied);
@@ -42,10 +44,5 @@ function alone(stage) {
     for (const link of editLinks) set(link, { href });
   });
   markSolved(byId("challenges"));
-  let begun = false;
-  store.watch(["aim"], async ({ aim }) => {
-    if (!aim || begun) return;
-    begun = true;
-    (await import("../challenges/progress-and-hints.js")).createChallenge(stage);
-  });
+  loadChallengeWhenNeeded(stage);
 }

@@ -1,4 +1,5 @@
 // Maps the shapes of a state view to SVG, as protocols/kernel/graphics/shapes.py does for exports.
+import { lacks } from "../ui/site.js";
 import { reconcile, setAttributes, svg, write } from "../ui/svg.js";
 
 /** @typedef {import("../wire.js").ViewGroup} ViewGroup */
@@ -33,7 +34,7 @@ export function drawGroups(picture, items) {
 /** @param {Element} element @param {Drawn} item */
 function update(element, item) {
   const {
-    group: { at, shapes, name },
+    group: { at, shapes, name, cell },
     label,
     recent,
     differs,
@@ -47,7 +48,8 @@ function update(element, item) {
   if (last?.at !== at) setAttributes(element, { transform: `translate(${at})` });
   if (last?.rest === rest && last.shapes === shapes) return;
   setAttributes(element, {
-    role: name && "button",
+    // Python draws the whole view that “…” stands for.
+    role: name && (cell || !lacks("python") ? "button" : "img"),
     "aria-label": name && label,
     tabindex: name && (tabStop ? 0 : -1),
     "data-linked": linked,

@@ -8,6 +8,7 @@ import { fetchView } from "../connection/view-file.js";
 import { plural } from "../text/format.js";
 import { joinUntil, runOf } from "../text/live-text.js";
 import { el, set, show } from "../ui/dom.js";
+import { lacks } from "../ui/site.js";
 import { elementByKey, reconcile, svg, write } from "../ui/svg.js";
 
 /** @typedef {import("./views-at.js").StateView} StateView */
@@ -137,7 +138,7 @@ export function createStateViews(container, store, options = {}) {
     if (picked && link !== null) return select(picked.id, picked.key, Number(link));
     const cell = cellAt(target);
     if (!cell) return;
-    if (!cell.group.cell) return openWhole(cell.view);
+    if (!cell.group.cell) return lacks("python") || openWhole(cell.view);
     const [wrote] = eventsOf(cell.group);
     if (wrote !== null) select(cell.view.id, cell.key, wrote);
   }

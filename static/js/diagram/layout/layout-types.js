@@ -54,6 +54,7 @@
  * @property {"ticks"|"events"} [rows] what has a line of its own
  * @property {boolean|null} [rawFields]
  * @property {boolean} [hideQuiet]
+ * @property {boolean} [recorded] nobody can change the run
  * @property {boolean} [printed] on paper nothing is folded, left out or labelled together
  * @property {number} [first] earlier events need a height, but no arrows or marks
  * @property {number | null} [curtain] the number of events that a room lets its class see

@@ -152,8 +152,9 @@ function ending(marks) {
   const idle = !marks.events.some(({ kind }) => BUSY.has(kind));
   const ends = `The run ends at tick ${event.at}`;
   const why = ENDINGS[reason] ?? reason.replace("limit:", "it reached the limit on ");
-  const texts = marks.live && reason === "quiescence" ? ["Nothing more happens until you act."]
-    : idle ? ["Select a node to make a request."] : [`${ends}: ${why}.`, `${ends}.`];
+  const mayAct = !marks.settings.recorded;
+  const texts = marks.live && reason === "quiescence" ? [`Nothing more happens${mayAct ? " until you act" : ""}.`]
+    : idle && mayAct ? ["Select a node to make a request."] : [`${ends}: ${why}.`, `${ends}.`];
   const y = marks.scale.y[seq];
   return [{ key: "end", kind: "end", seq, xs: [], ...caption(marks, texts, y + 22), y0: y, y1: y }];
 }

@@ -131,7 +131,7 @@ function bugNotice({ trace }, { open }) {
   const bug = trace.header?.mutation ?? null;
   return bug && el("section", { id: "mutation", class: "bug" },
     el("p", {}, el("strong", {}, `${bug.plate}.`), ` ${bug.sentence}`),
-    button({ class: "button button-small", "data-key": "mend" }, () => open(bug.mended), "Fix the bug"));
+    button({ class: "button button-small", "data-needs": "python", "data-key": "mend" }, () => open(bug.mended), "Fix the bug"));
 }
 
 /** @param {number} count */
@@ -208,13 +208,13 @@ function drawFaults({ trace, story }, { remove }) {
   const row = (/** @type {{text: string, sentence: string}} */ { text, sentence }) =>
     el("li", { class: idle.has(text) ? "idle" : "", title: text },
       el("p", {}, sentence, idle.has(text) && el("span", { class: "idle-word" }, "This has no effect in this run.")),
-      button({ class: "button button-small button-icon button-quiet", "data-key": `remove ${text}`,
+      button({ class: "button button-small button-icon button-quiet", "data-needs": "python", "data-key": `remove ${text}`,
         "aria-label": `Remove: ${sentence}` }, () => takeBack(text), icon("close")));
   reconcile(byId("changes-list"), changes, ({ text }) => text, row, () => {},
     ({ text, sentence }) => `${sentence} ${idle.has(text)}`);
   setText(byId("changes-title"), `Faults and requests: ${changes.length || "none"}`);
   fill(byId("changes-foot"),
-    changes.length > 1 && button({ class: "button button-small", "data-key": "remove all" },
+    changes.length > 1 && button({ class: "button button-small", "data-needs": "python", "data-key": "remove all" },
       () => takeBack(...changes.map(({ text }) => text)), "Remove all"),
     budget(trace));
 }

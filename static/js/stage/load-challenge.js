@@ -1,0 +1,11 @@
+// Loads the code for challenges when a link has a goal. A challenge needs no server.
+
+/** @param {import("./create-stage.js").Stage} stage */
+export function loadChallengeWhenNeeded(stage) {
+  let begun = false;
+  stage.store.watch(["aim"], async ({ aim }) => {
+    if (!aim || begun) return;
+    begun = true;
+    (await import("../challenges/progress-and-hints.js")).createChallenge(stage);
+  });
+}
