@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Final
 
 import protocols
+from playground.features.static_site import command as publishing
 from playground.infrastructure.transport.listening import FIRST
 from protocols.__main__ import COMMANDS, usage
 from protocols.__main__ import main as run_command
@@ -20,6 +21,7 @@ from protocols.own_file.loading import existing_file, names_file, names_folder
 
 PROGRAM: Final = "parley"
 SERVE: Final = "serve"
+PUBLISH: Final = "publish"
 DELETE_SHORT_LINK: Final = "delete-short-link"
 
 
@@ -28,6 +30,8 @@ def main(argv: Sequence[str] | None = None) -> int:
     words = list(sys.argv[1:] if argv is None else argv)
     if words and words[0] in COMMANDS:
         return run_command(words, PROGRAM, _save_web_page)
+    if words and words[0] == PUBLISH:
+        return publishing.main(words[1:], PROGRAM)
     if words and words[0] == DELETE_SHORT_LINK:
         return _delete_short_link(words[1:])
     has_file = any(names_file(word) or names_folder(word) for word in words)
@@ -58,7 +62,7 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 def parser() -> ArgumentParser:
     """The options of `parley serve`; its help also lists the other commands."""
-    lines = [*usage(PROGRAM), f"{PROGRAM} {DELETE_SHORT_LINK} ID"]
+    lines = [*usage(PROGRAM), f"{PROGRAM} {publishing.USAGE}", f"{PROGRAM} {DELETE_SHORT_LINK} ID"]
     others = "\n".join(f"  {line}" for line in lines)
     made = ArgumentParser(
         prog=PROGRAM,
@@ -121,7 +125,7 @@ def _delete_short_link(arguments: list[str]) -> int:
 def _serve(text: str) -> str:
     if text == SERVE:
         return text
-    known = ", ".join([SERVE, *COMMANDS, DELETE_SHORT_LINK])
+    known = ", ".join([SERVE, *COMMANDS, PUBLISH, DELETE_SHORT_LINK])
     raise ArgumentTypeError(f"the first word must be one of {known}; got {text[:40]!r}")
 
 

@@ -2,12 +2,14 @@
 
 import difflib
 import gc
+import os
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, settings
 
+from tests.support.published import publish_for_tests
 from tests.support.serving import ROOT, SharedSite, Site, once, static_root
 
 pytest_plugins = ["tests.support.file_times", "tests.support.markers", "tests.support.retries"]
@@ -92,6 +94,16 @@ def statics(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
     mine = tmp_path_factory.getbasetemp()
     shared = mine.parent if hasattr(request.config, "workerinput") else mine
     return once(shared / "static", static_root)
+
+
+@pytest.fixture(scope="session")
+def published(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A folder from `parley publish`, which was renamed afterwards. Do not change it.
+
+    TEST_PUBLISHED may name a path at which it is kept from one pytest to the next."""
+    mine = tmp_path_factory.getbasetemp()
+    shared = mine.parent if hasattr(request.config, "workerinput") else mine
+    return once(Path(os.environ.get("TEST_PUBLISHED", shared / "published")), publish_for_tests)
 
 
 @pytest.fixture(scope="session")

@@ -23,6 +23,7 @@ from playwright.sync_api import (
 
 from tests.support.browser.labels import can_judge
 from tests.support.chromium import launched
+from tests.support.published import FileServer
 from tests.support.serving import Site
 
 HERE = Path(__file__).parent
@@ -154,6 +155,46 @@ def python_page(python_profile: BrowserContext, shared_site: Site, watch: Watch)
     python_profile.new_cdp_session(page).send("Storage.clearDataForOrigin", storage)
     yield page
     for opened in python_profile.pages:
+        opened.close()
+
+
+@pytest.fixture(scope="session")
+def shared_folder(published: Path) -> Iterator[FileServer]:
+    server = FileServer(published)
+    yield server
+    server.stop()
+
+
+@pytest.fixture
+def folder(shared_folder: FileServer, watch: Watch) -> Iterator[FileServer]:
+    """The published folder under a sub-path of a plain file server. A 404 fails the test, and so
+    does a request to any other host, also to Parley's server."""
+    shared_folder.asked.clear()
+    shared_folder.missing.clear()
+    before, watch.origins = watch.origins, {urlsplit(shared_folder.url).netloc}
+    yield shared_folder
+    watch.origins = before | watch.origins
+    assert not shared_folder.missing
+
+
+@pytest.fixture(scope="session")
+def folder_profile(browser: Browser, shared_folder: FileServer, ears: Watch) -> BrowserContext:
+    """Keeps the sandbox's snapshot, as `python_profile` does."""
+    context = browser.new_context(base_url=shared_folder.url)
+    context.set_default_timeout(PYTHON_START_MS)
+    context.on("page", ears.follow)
+    return context
+
+
+@pytest.fixture
+def folder_page(folder_profile: BrowserContext, folder: FileServer) -> Iterator[Page]:
+    """A page with an empty localStorage. Paths have no first slash: `goto("raft/?n=3")`."""
+    page = folder_profile.new_page()
+    origin = f"http://{urlsplit(folder.url).netloc}"
+    storage = {"origin": origin, "storageTypes": "local_storage"}
+    folder_profile.new_cdp_session(page).send("Storage.clearDataForOrigin", storage)
+    yield page
+    for opened in folder_profile.pages:
         opened.close()
 
 

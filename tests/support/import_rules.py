@@ -168,6 +168,7 @@ FEATURES: dict[str, tuple[str, ...]] = {
     ),
     "playground.features.static_site": (
         *RUNS,
+        *infrastructure("static_files"),
         *features("pages", "pages.catalogue", "lessons", "sandbox", "web_page"),
     ),
     "playground.features.short_links": (*RUNS, *DATABASE, *features("rooms.model", "pages")),

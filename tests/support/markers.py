@@ -6,7 +6,7 @@ A single test that these rules miss gets its marker from a decorator.
 import pytest
 
 SERVER_FIXTURES = {"browser", "shared_site", "own_site", "postgres_server", "redis"}
-SLOW_FIXTURES = {"statics", "scale"}
+SLOW_FIXTURES = {"statics", "published", "scale"}
 
 # Both lists hold prefixes of test ids.
 SERVER_TESTS = (

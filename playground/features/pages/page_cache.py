@@ -29,6 +29,8 @@ OTHER_GZIP_LEVEL: Final = 1
 """Many of these pages are sent only once, so the time to compress them counts more than size."""
 KNOWN_BROTLI_QUALITY: Final = 9
 """A stage becomes a sixth smaller than with gzip. The next quality takes four times as long."""
+RENDER_ONCE: Final = "parley.render_once"
+"""in the META of a request from `parley publish`, which needs no compressed page"""
 _ACCEPTS_BROTLI: Final = re.compile(r"\bbr\b(?!\s*;\s*q=0(?![.0]*[1-9]))")  # q=0 refuses it
 
 # Two stores, so that no number of other links displaces a known page.
@@ -53,7 +55,7 @@ def cached_page(
     if it is one of the limited number that Parley itself links to.
     """
     # With DEBUG, templates change while the server runs. og:url differs between spellings.
-    if settings.DEBUG or needs_og_url(request):
+    if settings.DEBUG or needs_og_url(request) or RENDER_ONCE in request.META:
         return HttpResponse(render_to_string(template, context(), request))
     store = KNOWN_PAGES if known else OTHER_PAGES
     origin = public_origin(request)

@@ -75,7 +75,9 @@ def _publish(name: str, words: list[str]) -> None:
     source = _load_protocol([word for word in words if not _names_lesson(word)])
     files = _site_files(lessons, source)
     for path in write_folder(folder, files):
-        sys.stderr.write(f"Warning: {path} is no longer needed. It stays, because it was changed.\n")
+        sys.stderr.write(
+            f"Warning: {path} is no longer needed. It stays, because it was changed.\n"
+        )
     megabytes = sum(map(len, files.values())) / 1e6
     sys.stdout.write(
         f"Wrote {len(files)} files ({megabytes:.0f} MB) to {folder}. To see the site, run\n"

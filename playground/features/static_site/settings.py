@@ -23,5 +23,6 @@ CACHES = {
 }
 STATIC_URL = "/static/"
 STATICFILES_DIRS = [_files / "static"]
+REDIS_URL = None  # read while playground.urls is imported
 USE_I18N = False
 TIME_ZONE = "UTC"

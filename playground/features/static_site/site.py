@@ -6,6 +6,7 @@ import gzip
 import json
 import re
 from collections.abc import Iterable, Mapping
+from functools import cache
 from hashlib import sha256
 from typing import Any, Final
 from urllib.parse import urlsplit
@@ -15,6 +16,7 @@ from django.urls import resolve
 from django.utils.html import json_script
 
 from playground.features.pages.page_cache import RENDER_ONCE
+from playground.features.sandbox.frame_page import digest_of, script_sources
 from playground.features.sandbox.without_server import frame_template
 from playground.features.static_site.assets import asset_files, inline_text
 from playground.features.static_site.relative_addresses import way_to_root, with_relative_addresses
@@ -27,6 +29,8 @@ VERSION_FILE: Final = "parley-version.txt"
 """A page that a browser has kept from before an update finds out by this file."""
 GZIP_LEVEL: Final = 6
 _VERSION_MARK: Final = '<html data-version=""'
+_CHARSET: Final = '<meta charset="utf-8">'
+_STYLE, _CHECK = "css/published.css", "js/pages/published-check.js"
 _SERVER_FRAME: Final = re.compile(r'<template id="sandbox-frame">.*?</template>', re.DOTALL)
 _FIRST_MODULE: Final = re.compile(r'<link rel="modulepreload"|<script type="module"')
 
@@ -95,7 +99,8 @@ class Site:
         self._assets |= assets
         attributes = f'data-root="{way_to_root(file)}" data-lacks="server"'
         html = html.replace("<html", f"{_VERSION_MARK} {attributes}", 1)
-        html = html.replace("</head>", f"{_head()}</head>", 1)
+        html = html.replace(_CHARSET, _CHARSET + _policy(), 1)
+        html = html.replace("</head>", f"{_inline_parts()}</head>", 1)
         self._pages[file] = html.replace("</body>", f"{end}</body>", 1)
 
     def files(self) -> dict[str, bytes]:
@@ -135,9 +140,23 @@ class Site:
         return key, f"/{file}"
 
 
-def _head() -> str:
+@cache
+def _inline_parts() -> str:
     """Inline, because a browser loads no module for a page that was opened as a file."""
     return (
-        f"<style>{inline_text('css/published.css')}</style>\n"
-        f'<script type="module">{inline_text("js/pages/published-check.js")}</script>\n'
+        f'<style>{inline_text(_STYLE)}</style><script type="module">{inline_text(_CHECK)}</script>'
     )
+
+
+@cache
+def _policy() -> str:
+    """The server's Content Security Policy, which a static host does not send."""
+    directives = (
+        "default-src 'none'",
+        f"script-src 'self' 'sha256-{digest_of(inline_text(_CHECK))}' {script_sources()}",
+        f"style-src 'self' 'sha256-{digest_of(inline_text(_STYLE))}'",
+        "img-src 'self' data:",
+        *(f"{name} 'self'" for name in ("connect-src", "font-src", "frame-src", "form-action")),
+        "base-uri 'none'",
+    )
+    return f'<meta http-equiv="Content-Security-Policy" content="{"; ".join(directives)}">'

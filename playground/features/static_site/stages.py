@@ -1,4 +1,4 @@
-"""The stage and the embed of each protocol. One page serves all links: its script reads the query."""
+"""The stage and the embed of each protocol. One page serves all links, by reading its query."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def add_stages(site: Site) -> None:
         about, runs = description(slug), offered_runs(slug)
         data = {
             "trackingKey": link_text.TRACKING_KEY.pattern,
-            # The page has the first frame of its first run already. The catalogue links to this one.
+            # The page has its first run's first frame already. The catalogue links to this run.
             "freePlay": first_frame(about["free_play"]),
         }
         html = served(f"/{slug}/").decode()

@@ -1,10 +1,11 @@
 // The front page: shows the server's search results while the visitor types, and keeps the address
 // up to date. Without this script, the form and the links load the same addresses as whole pages.
+// In a published folder, the script filters the protocols itself.
 import { listenForImports } from "../import/drop-and-paste.js";
 import { linkToHostedRoom } from "../room/hosted-room.js";
 import { showProgress, tourCards } from "../tour/progress.js";
 import { byId, el, inputById, set, setText } from "../ui/dom.js";
-import { addressOfPath } from "../ui/site.js";
+import { addressOfPath, lacks } from "../ui/site.js";
 
 const TYPING_PAUSE_MS = 120;
 /** More events than the generals' run has: the diagram is complete and does not play. */
@@ -14,11 +15,12 @@ const FAILED = "The search failed. Check your connection, then search again.";
 const form = byId("search");
 const input = inputById("query");
 const results = byId("protocols");
-const script = byId("htmx");
+const script = document.getElementById("htmx");
+const unfiltered = [...results.children];
 const touchScreen = matchMedia("(pointer: coarse)");
 
 listenForImports(document);
-void linkToHostedRoom(byId("opening"));
+if (!lacks("server")) void linkToHostedRoom(byId("opening"));
 // Also when Back restores this page from the browser's cache.
 window.addEventListener("pageshow", () => {
   const cards = tourCards(document);
@@ -30,7 +32,7 @@ window.addEventListener("load", () => setTimeout(showDemo));
 /** Settles with htmx, or with undefined if it cannot be loaded. @type {Promise<any>} */
 const htmxLoaded = new Promise((resolve) => {
   for (const type of ["load", "error"]) {
-    script.addEventListener(type, () => resolve(/** @type {any} */ (window).htmx));
+    script?.addEventListener(type, () => resolve(/** @type {any} */ (window).htmx));
   }
 });
 let requestedSearch = location.search;
@@ -51,10 +53,11 @@ function showDemo() {
 }
 
 /** Visitors who never search do not load htmx. */
-const loadHtmx = () => set(script, { src: script.dataset.src });
+const loadHtmx = () => script && set(script, { src: script.dataset.src });
 
 /** @param {string} address @returns {Promise<Element[]>} nothing if the request fails */
 async function requestResults(address) {
+  if (lacks("server")) return (await import("../published/catalogue-filter.js")).filtered(unfiltered, location.search);
   loadHtmx();
   const htmx = await htmxLoaded;
   if (!htmx) location.reload(); // the address already has the search
@@ -122,3 +125,4 @@ window.addEventListener("popstate", () => {
 });
 // The visitor may have typed before this script ran.
 if (input.value !== input.defaultValue) searchTyped();
+else if (lacks("server") && location.search) searchAddress();

@@ -1,35 +1,36 @@
 // The front page of a published folder filters the protocols by name, because the search is code of the server.
 import { byId, el, setText } from "../ui/dom.js";
 
-/** Lower case, without accents, and with a space for every run of other signs. @param {string} text */
-const plain = (text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[^\p{L}\p{N}]+/gu, " ").trim();
+/** In lower case and without accents. @param {string} text */
+const wordsOf = (text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().split(/[^\p{L}\p{N}]+/u);
 
-/** @param {HTMLElement} card @param {string[]} words */
-const hasWords = (card, words) => words.every((word) => plain(card.dataset.names ?? "").replaceAll(" ", "").includes(word));
+/** “multipaxos” also finds “Multi-Paxos”, but “ring” does not find “ordering”.
+ * @param {HTMLElement} card @param {string[]} typed */
+function hasWords(card, typed) {
+  const endings = wordsOf(card.dataset.names ?? "").map((_, first, words) => words.slice(first).join(""));
+  return typed.every((word) => endings.some((ending) => ending.startsWith(word)));
+}
 
-/** @param {Element[]} unfiltered the sections that the page came with
- * @returns {(search: string) => Element[]} the sections for the query of an address */
-export function createFilter(unfiltered) {
+/** @param {Element[]} unfiltered the sections that the page came with @param {string} search the address's query
+ * @returns {Element[]} the sections to show */
+export function filtered(unfiltered, search) {
+  const asked = new URLSearchParams(search);
+  const query = (asked.get("q") ?? "").trim().slice(0, Number(byId("query").getAttribute("maxlength")));
   const template = /** @type {HTMLTemplateElement} */ (byId("all-protocols"));
-  return (search) => {
-    const asked = new URLSearchParams(search);
-    const query = (asked.get("q") ?? "").trim().slice(0, Number(byId("query").getAttribute("maxlength")));
-    const section = /** @type {HTMLElement} */ (document.importNode(template.content.children[0], true));
-    const cards = /** @type {HTMLElement[]} */ ([...section.querySelectorAll(".card")]);
-    const family = cards.find(({ dataset }) => dataset.family === asked.get("family"))?.dataset.family;
-    if (!query && !family) return unfiltered;
-    const words = plain(query).split(" ");
-    const found = cards.filter((card) => (!family || card.dataset.family === family) && hasWords(card, words));
-    const within = family ? ` in ${family}` : "";
-    if (found.length === 0) {
-      const nothing = el("section", { class: "found", id: "nothing" },
-        el("h2", {}, `No protocol’s name matches “${query}”${within}`),
-        el("p", { class: "searches" }, "Try another word, or choose a protocol below."));
-      return [nothing, ...unfiltered];
-    }
-    section.querySelector(".cards")?.replaceChildren(...found);
-    const count = `${found.length} protocol${found.length === 1 ? "" : "s"}`;
-    setText(/** @type {Element} */ (section.querySelector("h2")), `${count}${query ? ` for “${query}”` : ""}${within}`);
-    return [section];
-  };
+  const section = document.importNode(template.content.children[0], true);
+  const cards = /** @type {HTMLElement[]} */ ([...section.querySelectorAll(".card")]);
+  const family = cards.find(({ dataset }) => dataset.family === asked.get("family"))?.dataset.family;
+  if (!query && !family) return unfiltered;
+  const found = cards.filter((card) => (!family || card.dataset.family === family) && hasWords(card, wordsOf(query)));
+  const within = family ? ` in ${family}` : "";
+  if (found.length === 0) {
+    const nothing = el("section", { class: "found", id: "nothing" },
+      el("h2", {}, `No protocol matches “${query}”${within}`),
+      el("p", { class: "searches" }, "Try another word, or choose a protocol below."));
+    return [nothing, ...unfiltered];
+  }
+  section.querySelector(".cards")?.replaceChildren(...found);
+  const count = `${found.length} protocol${found.length === 1 ? "" : "s"}`;
+  setText(/** @type {Element} */ (section.querySelector("h2")), `${count}${query ? ` for “${query}”` : ""}${within}`);
+  return [section];
 }

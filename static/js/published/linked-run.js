@@ -67,6 +67,6 @@ export function useLinkedRun(main, onProblems) {
   const recorded = [typed, decoded(typed)].find((text) => Object.hasOwn(recordings, recordingKey(text)));
   const link = recorded ?? typed;
   main.dataset.scenario = link;
-  if (link !== first) replaceFirstFrame(main, link === freePlay?.trace?.header.text || link === freePlay?.header?.text ? freePlay : null);
+  if (link !== first) replaceFirstFrame(main, link === freePlay?.header.text ? freePlay : null);
   return useRecordingsAndPython(published, (python) => repairing(python, link, onProblems));
 }

@@ -57,6 +57,12 @@ def catalogue(request: HttpRequest) -> HttpResponse:
     )
 
 
+def published_context() -> dict[str, Any]:
+    """For a published folder, whose script filters `all_cards`. It has no search and no pairs."""
+    left_out = dict.fromkeys(("examples", "requirements", "pairs"), ())
+    return _page_context("", "", None) | left_out | {"all_cards": list(cards().values())}
+
+
 def _page_context(query: str, family: str, page_number: str | None) -> dict[str, Any]:
     return _results_context(query, family, page_number) | {
         "examples": EXAMPLES,

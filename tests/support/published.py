@@ -1,0 +1,67 @@
+"""A folder that `parley publish` wrote, and a plain file server for it."""
+
+import subprocess
+import sys
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from threading import Thread
+
+from tests.support.serving import ROOT, require_current_bundles
+
+SUB_PATH = "/course/parley/"
+OWN_FILES = Path(__file__).parent / "published_files"
+"""a teacher's protocol and lessons, which the tests' folder also has"""
+
+
+def run_publish(*arguments: str | Path, cwd: Path = ROOT) -> subprocess.CompletedProcess[str]:
+    command = [sys.executable, "-m", "playground", "publish", *map(str, arguments)]
+    return subprocess.run(command, cwd=cwd, capture_output=True, text=True, check=False)
+
+
+def publish_for_tests(folder: Path) -> None:
+    require_current_bundles()
+    done = run_publish(folder, *sorted(OWN_FILES.glob("*.md")), *OWN_FILES.glob("*.py"))
+    assert (done.returncode, done.stderr) == (0, "")
+
+
+class Handler(SimpleHTTPRequestHandler):
+    server: "FileServer"
+
+    def translate_path(self, path: str) -> str:
+        self.directory = str(self.server.folder)
+        prefix = self.server.sub_path
+        return super().translate_path(path.removeprefix(prefix)) if path.startswith(prefix) else ""
+
+    def log_request(self, code: int | str = "-", size: int | str = "-") -> None:
+        self.server.asked.append(self.path)
+        if int(code) >= 400:
+            self.server.missing.append(f"{code} {self.command} {self.path}")
+
+    def log_message(self, *_: object) -> None:
+        pass
+
+
+class FileServer(ThreadingHTTPServer):
+    """As `python -m http.server`, under a sub-path. `asked` has every path that was requested,
+    and `missing` each request that failed."""
+
+    request_queue_size = 128
+
+    def __init__(self, folder: Path, sub_path: str = SUB_PATH, handler: type = Handler) -> None:
+        super().__init__(("127.0.0.1", 0), handler)
+        self.folder, self.sub_path = folder, sub_path
+        self.asked: list[str] = []
+        self.missing: list[str] = []
+        Thread(target=self.serve_forever, daemon=True).start()
+
+    @property
+    def url(self) -> str:
+        return f"http://127.0.0.1:{self.server_port}{self.sub_path}"
+
+    def handle_error(self, *arguments) -> None:
+        if not isinstance(sys.exception(), ConnectionError):  # a page was closed while it loaded
+            super().handle_error(*arguments)
+
+    def stop(self) -> None:
+        self.shutdown()
+        self.server_close()
