@@ -10,5 +10,6 @@ urlpatterns = [
     path("watched-file/state", views.state),
     path("watched-file/nearest", views.nearest),
     path("watched-file/trial", views.trial),
+    path("watched-file/source", views.source),
     *ordinary.urlpatterns,
 ]

@@ -2,19 +2,26 @@
 
 from __future__ import annotations
 
-from typing import Any
+from ipaddress import ip_address
+from typing import Any, Final
+from urllib.parse import urlsplit
 
-from django.http import HttpRequest, JsonResponse
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.template import Library
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from playground.features.watched_file.watcher import WATCHER
+from playground.infrastructure.child_processes import own_source
 from playground.infrastructure.monitoring.bug_log import log_bug
 from playground.infrastructure.simulator.simulation_thread import perform
 from protocols import Refused, Run, describe, errors, salvage
 
 register = Library()
+ONLY_THE_AUTHOR: Final = (
+    "Only the computer on which Parley runs gets the protocol’s code. "
+    "Open Parley there at 127.0.0.1, or save a page whose readers may not change the run."
+)
 
 
 @register.simple_tag
@@ -28,6 +35,28 @@ def file_state() -> dict[str, Any]:
 def state(request: HttpRequest) -> JsonResponse:
     """The current `FileState`."""
     return JsonResponse(file_state())
+
+
+@require_safe
+@never_cache
+def source(request: HttpRequest) -> HttpResponse:
+    """`main` and `files` of the last good version, for a web page whose readers may change the run.
+
+    403 for other computers: a class may use this server, and the file may be a solution.
+    """
+    host = urlsplit(f"//{request.get_host()}").hostname or ""
+    if not (_is_loopback(host) and _is_loopback(request.META.get("REMOTE_ADDR", ""))):
+        return HttpResponse(ONLY_THE_AUTHOR, "text/plain; charset=utf-8", status=403)
+    if (current := own_source.current()) is None:
+        raise Http404
+    return JsonResponse({"main": current[0], "files": current[1]})
+
+
+def _is_loopback(host: str) -> bool:
+    try:
+        return ip_address(host).is_loopback
+    except ValueError:
+        return host == "localhost"
 
 
 @require_safe

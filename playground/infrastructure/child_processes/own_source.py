@@ -36,6 +36,12 @@ def version() -> str:
     return sha256(published).hexdigest()[:16] if published else ""
 
 
+def current() -> tuple[str, dict[str, str]] | None:
+    """The arguments of the last `publish`."""
+    published = _published()
+    return tuple(json.loads(published)) if published else None
+
+
 def load_in_child() -> None:
     """Loads the current version, unless this process has it already."""
     if published := _published():

@@ -13,6 +13,9 @@ const START = `(?:^|[\\s<>(\\[{"'“„«‘*_\\x60:=,;|${UNSPACED}]|(?=https?:/
 const IN_LINK = `[^\\s<>"'|)\\]${UNSPACED}]`;
 const LINK = new RegExp(`${START}${HOST}${PAGE}((?:[?#]|%3F)${IN_LINK}*|(?![\\w/-]))`, "gi");
 const ANY_PAGE = new RegExp(`${START}${HOST}(?:/embed)?(/[a-z]${IN_LINK}*)`, "gi");
+/** What follows the path of a published folder. Without a query it could be any site's page. */
+const IN_FOLDER = /(?:embed\/)?(?:compare\/[\w-]+\/[\w-]+\/|exercises\/own\/|[a-z][\w-]{0,63}\/(?:edit\/)?)(?:\?\w+=|%3F\w+%3D|#src=)/.source;
+const FOLDER = new RegExp(`(https?://[^\\s/<>"]+/)(?:[^\\s/?#<>"]{1,200}/){0,20}?(?=${IN_FOLDER})`, "gi");
 const PICTURE_OPTION = /([?&])(?:theme|ticks|events)=[^&#]*/g;
 
 /** The text of a file; of a picture, the link that Parley wrote into it. @param {Uint8Array} bytes */
@@ -59,11 +62,13 @@ export function pagesIn(text, ownHost) {
 /** The link that Parley wrote into an SVG or JSON file. @param {string} text */
 export const writtenLink = (text) => /<metadata[^>]*id="parley-link"[^>]*>([^<]*)/.exec(text)?.[1] ?? linkInJson(text);
 
-/** The text without what mail programs and HTML do to links. @param {string} text */
+/** The text without what mail programs and HTML do to links, and without the paths of published folders.
+ * @param {string} text */
 function searchable(text) {
   const plain = unwrapped(writtenLink(text) ?? text).replace(/&(?:amp;)+/g, "&");
   const redirects = plain.match(/https?%3A%2F%2F[^\s&"<>]+/gi) ?? []; // as mail filters write links
-  return [...redirects.map((one) => new URLSearchParams(`u=${one}`).get("u")), plain].join("\n");
+  return [...redirects.map((one) => new URLSearchParams(`u=${one}`).get("u")), plain].join("\n")
+    .replace(/\/index\.html(?=[?#\s]|$)/g, "/").replace(FOLDER, "$1");
 }
 
 /** @param {string} rest query and fragment */

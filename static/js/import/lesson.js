@@ -3,6 +3,7 @@ import { SOURCE_BYTES_MAX } from "../editor/source-link.js";
 import { hasSteps, lessonFragment, OWN, ownLessonPath } from "../lesson/link.js";
 import { problemsOf, readLesson } from "../lesson/load.js";
 import { recallInTab, rememberInTab } from "../ui/dom.js";
+import { lacks } from "../ui/site.js";
 import { asSlug, protocolNames } from "./protocol-names.js";
 
 /** Every kind of Markdown heading has such a line, also if an editor has escaped it. */
@@ -17,6 +18,8 @@ const findingsKey = (/** @type {string} */ fragment) => `parley.findings${fragme
  * @param {string} text @param {File} [file] that the text is from; the parser also checks its encoding */
 export async function lessonPath(text, file) {
   if (!HEADING_SIGN.test(text) || !(await namesProtocol(text))) return null;
+  if (lacks("server") && !hasSteps(text)) return null;
+  if (lacks("server")) await readLesson(text); // rejects, and says where lessons open
   // A text that no link can carry is not uploaded.
   if (text.length > SOURCE_BYTES_MAX) return hasSteps(text) ? ownLessonPath(text) : null;
   const { refused, findings } = await readLesson(file ?? text).then(

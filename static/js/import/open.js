@@ -1,21 +1,24 @@
 // Opens the run or lesson in a dropped or pasted file or text. Only what may be a lesson is sent to the server.
 import { request } from "../connection/request.js";
+import { linkWithSource, moduleName, ONE_PYTHON_FILE } from "../editor/link-with-source.js";
 import { encodeSource } from "../editor/source-link.js";
 import { lessonLinkIn } from "../lesson/link.js";
 import { rememberInTab } from "../ui/dom.js";
 import { showProblem } from "../ui/modal.js";
 import { openAddress } from "../ui/open-address.js";
+import { publicLink } from "../ui/public-link.js";
+import { lacks, siteOrigin } from "../ui/site.js";
 import { linksIn, pagesIn, textOfFile, writtenLink } from "./find-links.js";
 import { lessonPath } from "./lesson.js";
 import { asSlug, protocolNames } from "./protocol-names.js";
+import { codeOfSavedPage, linkOfSavedPage } from "./saved-page.js";
 
 const FILE_MAX_MB = 50;
-const NAME_MAX_CHARS = 60;
 const LINKS_TRIED_MAX = 8;
-const ALLOWED = "Parley opens the PNG, GIF, SVG and JSON files that it wrote, a protocol in a .py or .zip file, a lesson in Markdown, and any text that contains a link to a run.";
+const ALLOWED = "Parley opens the web pages and the PNG, GIF, SVG and JSON files that it wrote, a protocol in a .py or .zip file, a lesson in Markdown, and any text that contains a link to a run.";
 const LOST_LINK = "A screenshot has no link inside, and clipboards, chat programs and image editors remove it. Drop the original file.";
-const ONE_PYTHON_FILE = "The editor cannot import your other files. Copy their code into the protocol’s file, "
-  + "or run “parley FILE.py” in their folder.";
+const WITHOUT_CODE = "The page was saved without that code. Open the page itself to play the run, "
+  + "or ask its author to save it with “Readers may change the run”.";
 const WHOLE_PACKAGE = "Open the .zip that you downloaded, or compress the protocol’s folder to a .zip and open that.";
 const NAMES_SHOWN_MAX = 3;
 
@@ -29,13 +32,33 @@ export async function openImported(files, texts, location) {
     if (file && /\.zip$/i.test(file.name)) return await openAddress(await pathOfZip(file), location);
     const contents = [...(file ? [textOfFile(await read(file))] : []), ...texts];
     const [text = ""] = contents;
-    const path = (writtenLink(text) === undefined ? await lessonPath(text, file) : null) ?? await linkedPath(contents, location.host);
+    const saved = linkOfSavedPage(text);
+    if (saved !== undefined) return await openAddress(await pathOfSavedPage(saved, text), location);
+    const path = (writtenLink(text) === undefined ? await lessonPath(text, file) : null)
+      ?? await linkedPath(contents.map((one) => withOwnHost(one, location)), location.host);
     if (path) return await openAddress(path, location);
     showProblem(`There is no run in ${file ? `“${file.name}”` : "this text"}`,
       ALLOWED, ...(file?.type.startsWith("image/") ? [LOST_LINK] : []));
   } catch (error) {
     showProblem(`Parley could not open ${file ? `“${file.name}”` : "this link"}`, /** @type {Error} */ (error).message);
   }
+}
+
+/** This site has other names: a folder's begins with its path, and a server may have a public address.
+ * @param {string} text @param {Location} location */
+function withOwnHost(text, location) {
+  const name = publicLink(`${siteOrigin(location)}/`).replace(/^\w+:/, "");
+  return text.replaceAll(name, `//${location.host}/`);
+}
+
+/** Rejects if the run cannot open here. @param {string} link @param {string} page its HTML */
+async function pathOfSavedPage(link, page) {
+  const [, slug] = /^\/([\w-]+)\/\?/.exec(link) ?? [];
+  if (!slug) throw new Error("The link in this page is damaged. Open the page itself to play the run.");
+  const { source, edited } = await codeOfSavedPage(page);
+  if (source) return linkWithSource(link, source);
+  if (!edited && (await protocolNames()).has(slug)) return link;
+  throw new Error(`The run needs its author’s own code of the protocol “${slug}”. ${WITHOUT_CODE}`);
 }
 
 /** @param {File} file */
@@ -59,10 +82,13 @@ export async function linkedPath(texts, ownHost) {
   if (path) return path;
   const short = links.find((link) => isForeignShortLink(link, ownHost));
   if (short) throw new Error(`Only ${short.host} knows where this short link leads. Open it in a new tab.`);
+  if (lacks("server") && links.some((link) => firstPart(link) === "compare")) {
+    throw new Error("This site does not have that comparison of two protocols. Open the link in a new tab.");
+  }
   // Every link that Parley writes has a seed.
   const run = links.find((link) => /[?&]seed=/.test(link.path) || writtenLink(texts[0]) !== undefined);
   if (run) {
-    throw new Error(`The run needs the protocol “${firstPart(run)}”, which this server does not have. `
+    throw new Error(`The run needs the protocol “${firstPart(run)}”, which this ${lacks("server") ? "site" : "server"} does not have. `
       + "If it is your own protocol, start “parley FILE.py” and open the run there.");
   }
   return null;
@@ -85,13 +111,6 @@ async function read(file) {
   return new Uint8Array(await file.arrayBuffer().catch((cause) => {
     throw new Error("The browser cannot read it. If it is a protocol’s folder, compress it to a .zip and open that.", { cause });
   }));
-}
-
-/** The name of a module for that of a file or a folder. @param {string} name */
-function moduleName(name) {
-  // Browsers add " (1)" to the name of a second download.
-  const stem = name.toLowerCase().replace(/(?: ?\(\d+\))?(?:\.py|\.zip)?$/, "");
-  return stem.normalize("NFKD").replace(/\p{M}/gu, "").match(/[a-z0-9]+/g)?.join("_").slice(0, NAME_MAX_CHARS) ?? "protocol";
 }
 
 /** @param {Uint8Array} bytes */

@@ -5,6 +5,8 @@ import { fileName } from "../lesson/markdown.js";
 import { plural } from "../text/format.js";
 import { copyText } from "../ui/clipboard.js";
 import { button, el, fill } from "../ui/dom.js";
+import { linkCopied, reachWarning } from "../ui/link-reach.js";
+import { publicLink } from "../ui/public-link.js";
 import { saveAs } from "../ui/save-file.js";
 import { addressOfPath, siteOrigin } from "../ui/site.js";
 
@@ -87,8 +89,8 @@ export function createLessonEditor(markdown, { save, saved, note }, page) {
     page.location.assign(addressOfPath(await ownLessonPath(text)));
   }), "button button-main");
   const copy = action("Copy the link for students", afterWarnings("Copy the link anyway", async (_, file) => {
-    const link = siteOrigin(page.location) + await ownLessonPath(file.markdown);
-    fill(status, `${await copyText(link) ? "Link copied." : "Copy this link."} It has no teacher’s notes. `,
+    const link = publicLink(siteOrigin(page.location) + await ownLessonPath(file.markdown));
+    fill(status, `${await copyText(link) ? linkCopied(link) : `Copy this link. ${reachWarning(link, "It")}`} It has no teacher’s notes. `,
       el("input", { class: "field", readonly: true, value: link, "aria-label": "Link for students" }));
     status.querySelector("input")?.select();
   }));

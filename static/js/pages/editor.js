@@ -4,7 +4,6 @@ import { fetchOriginal } from "../connection/source-files.js";
 import { fileName, withProtocolFiles } from "../editor/package-files.js";
 import { createSourceEditor } from "../editor/source-editor.js";
 import { readSource } from "../own-protocol/editor-link.js";
-import { sandboxFiles } from "../own-protocol/sandbox-files.js";
 import { createSandboxStage } from "../own-protocol/sandbox-stage.js";
 import { createSavedSource } from "../own-protocol/saved-source.js";
 import { scenarioAfterEdit } from "../own-protocol/scenario-after-edit.js";
@@ -12,10 +11,12 @@ import { createSearchRow } from "../own-protocol/search-row.js";
 import { addNote, noteForeignCode } from "../own-protocol/source-notes.js";
 import { createStatusRow } from "../own-protocol/status-row.js";
 import { addressOf } from "../player/undo-history.js";
+import { sandboxFiles } from "../share/sandbox-files.js";
 import { rerun } from "../stage/rerun.js";
 import { joinUntil } from "../text/live-text.js";
 import { copyText } from "../ui/clipboard.js";
 import { byId, el, inputById, set, setText, show } from "../ui/dom.js";
+import { publicLink } from "../ui/public-link.js";
 import { saveAs } from "../ui/save-file.js";
 import { siteOrigin } from "../ui/site.js";
 
@@ -109,15 +110,21 @@ function startEditor({ source, originals, isForeign }) {
     return (loaded = runAndWarn(editor.source()));
   }
 
+  async function loadedScenario() {
+    if (await loadEdits()) return joinUntil(stage.store.get());
+    throw new Error("The code has an error, so there is no run to show. You can still share the link.");
+  }
+
   async function share() {
-    const link = stage.link();
+    const link = publicLink(stage.link());
     const copied = copyText(link); // before any `await`, for Safari
     const { openShareDialog } = await import("../share/dialog.js");
-    const files = sandboxFiles(sandbox, link, async () => {
-      if (await loadEdits()) return joinUntil(stage.store.get());
-      throw new Error("The code has an error, so there is no picture. You can still share the link.");
-    });
-    await openShareDialog(stage.store.get(), link, copied, files);
+    await openShareDialog(stage.store.get(), link, copied, sandboxFiles(sandbox.call, link, loadedScenario));
+  }
+
+  async function savePage() {
+    const { openWebPageDialog } = await import("../share/web-page-dialog.js");
+    await openWebPageDialog(stage, { source: async () => editor.source(), call: sandbox.call, loaded: loadedScenario });
   }
 
   markEdited(editor.source(), originals);
@@ -128,6 +135,7 @@ function startEditor({ source, originals, isForeign }) {
   stage.store.watch(["whatif"], (state) => works && status.noErrors(state));
   stage.store.watch(["scenario", "until"], (state) => set(byId("editor-close"), { href: inLibrary ? `/${joinUntil({ ...state, scenario: originalScenario(state) })}` : "/" }));
   byId("share").addEventListener("click", share);
+  byId("save-page").addEventListener("click", savePage);
   byId("compare-original").addEventListener("click", () => compareWithOriginal(stage, sandbox));
   byId("download").addEventListener("click", () => download(editor.source(), originals).catch(() =>
     stage.toast("The page could not make the .zip.", { hint: "Check the connection and reload. The address keeps your code.", bad: true })));

@@ -33,7 +33,7 @@ const stage = createStage({
     showMistake(sentence);
   },
 });
-addServerFeatures(stage);
+addServerFeatures(stage, { source: async () => (await request("/watched-file/source")).json() });
 followDescription(stage);
 createDescribedForm(stage, async (text) => {
   const { mistake, scenario = text, problems = [mistake] } = await ask("nearest", text);

@@ -1,4 +1,5 @@
 // The addresses and the HTML with which a run leaves Parley (docs/sharing.md).
+import { readAim } from "../player/opening-position.js";
 import { currentPath, siteOrigin } from "../ui/site.js";
 
 /**
@@ -8,12 +9,18 @@ import { currentPath, siteOrigin } from "../ui/site.js";
  * @property {string} part of the run: `events=N`, `ticks=A-B` or empty
  * @property {string} [panels] the ticks of a storyboard as typed, or empty for the default
  */
+/**
+ * @typedef {object} Files the run as files; both reject with a sentence for the user
+ * @property {(suffix: string, options: PictureOptions) => Promise<Blob>} load
+ * @property {(options: PictureOptions) => Promise<string>} preview the address of an image
+ */
 
 const EMBED_HEIGHT_PX = 600;
 
 /** @param {URL} link of the run @param {string} suffix @param {PictureOptions} options */
 export function fileAddress(link, suffix, { kind, theme, part, panels }) {
-  const options = [`theme=${theme}`, part, panels && `panels=${encodeURIComponent(panels)}`].filter(Boolean);
+  const challenge = readAim(link.hash).replace(/\blocked$/, "locked=1"); // for the link inside the picture
+  const options = [`theme=${theme}`, part, panels && `panels=${encodeURIComponent(panels)}`, challenge].filter(Boolean);
   return `${currentPath(link)}${kind}.${suffix}${link.search}&${options.join("&")}`;
 }
 
@@ -34,5 +41,5 @@ export function frameCode(source, title, height) {
     + `height="${height}" frameborder="0" loading="lazy"></iframe>`;
 }
 
-/** For an HTML attribute. @param {string} text */
-const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll('"', "&quot;");
+/** For HTML, as text or in an attribute. @param {string} text */
+export const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll('"', "&quot;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");

@@ -1,23 +1,26 @@
 // The share dialog: the link, and the run as a slide, diagram, storyboard, animation, text, embed and QR code.
+import { localSource } from "../connection/local-source.js";
 import { request } from "../connection/request.js";
+import { linkWithSource } from "../editor/link-with-source.js";
+import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, fill, icon, set, show } from "../ui/dom.js";
+import { reachOf, reachWarning } from "../ui/link-reach.js";
 import { openModal } from "../ui/modal.js";
+import { publicLink } from "../ui/public-link.js";
+import { lacks } from "../ui/site.js";
 import { loadSheet } from "../ui/style-sheet.js";
-import { embedCode, fileAddress, pathOf, qrAddress } from "./addresses.js";
+import { embedCode, pathOf, qrAddress } from "./addresses.js";
 import { createButtons } from "./buttons.js";
+import { checked, download, filesOf } from "./files.js";
 
 /** @typedef {ReturnType<import("../store.js").Store["get"]>} State */
 /** @typedef {import("../ui/dom.js").Child} Child */
 /** @typedef {import("./addresses.js").PictureOptions} PictureOptions */
-/**
- * @typedef {object} Files the run as files; both reject with a sentence for the user
- * @property {(suffix: string, options: PictureOptions) => Promise<Blob>} load
- * @property {(options: PictureOptions) => Promise<string>} preview the address of an image
- */
+/** @typedef {import("./addresses.js").Files} Files */
 /**
  * @typedef {object} Shared
  * @property {State} state
- * @property {URL} link
+ * @property {string} link for others; in a saved web page it has no host
  * @property {PictureOptions} options of the diagram, as chosen in the dialog
  * @property {(suffix: string) => Promise<Blob>} file the diagram as a file
  * @property {(suffix: string) => string} name of that file
@@ -27,26 +30,26 @@ import { createButtons } from "./buttons.js";
 const NOT_OFFERED = "Embeds, short links, animations, challenges and classes need the server to store or run the protocol, "
   + "and the server never receives your code. Most links with code are too long for a QR code.";
 
-/** @param {string} address */
-const download = async (address) => (await request(address)).blob();
+const NO_ADDRESS = "This page has no address. Send this text or a saved picture to somebody who has Parley. "
+  + "Pasted or dropped there, it opens this run with your changes.";
 
-/** An image element cannot read why the server refuses, so a request comes first; the browser caches it.
- * @param {string} address */
-const checked = (address) => download(address).then(() => address);
-
-/** @param {URL} link @returns {Files} */
-const serverFiles = (link) => ({
-  load: (suffix, options) => download(fileAddress(link, suffix, options)),
-  preview: (options) => checked(fileAddress(link, "svg", options)),
-});
+/** The link for others. A saved web page has no address, so its link has no host, and carries an own protocol.
+ * @param {string} address @param {string} slug */
+async function linkToShare(address, slug) {
+  if (!lacks("pages")) return publicLink(address);
+  const path = `/${slug}/${address.slice(address.indexOf("?"))}`;
+  const source = localSource()?.source;
+  return source ? linkWithSource(path, source).catch(() => path) : path;
+}
 
 /** @param {State} state @param {string} address of this run at this event
  * @param {Promise<boolean>} copying whether the address is on the clipboard
  * @param {Files} [ownFiles] for code that the server does not have */
 export async function openShareDialog(state, address, copying, ownFiles) {
-  const [copied] = await Promise.all([copying, loadSheet(byId("share").dataset.sheet ?? "")]);
-  const link = new URL(address);
-  const files = ownFiles ?? serverFiles(link);
+  const sheet = byId("share").dataset.sheet; // a saved web page has all its styles
+  const [copied, link] = await Promise.all([copying, linkToShare(address, state.description.slug), sheet && loadSheet(sheet)]);
+  const files = ownFiles ?? filesOf(link, joinUntil(state));
+  const [title, subject] = lacks("pages") ? ["The run as text", "text"] : ["Link", "link"];
   const notice = el("div", { class: "share-notice", role: "alert" });
   // While the stage hides the future, the picture must not show it.
   /** @type {PictureOptions} */
@@ -57,27 +60,41 @@ export async function openShareDialog(state, address, copying, ownFiles) {
     file: (suffix) => files.load(suffix, options),
     name: (suffix) => `${state.description.slug}.${suffix}`,
   };
-  const field = /** @type {HTMLInputElement} */ (el("input", { class: "field link", id: "share-link", readonly: true, value: address }));
+  const field = /** @type {HTMLInputElement} */ (el("input", { class: "field link", id: "share-link", readonly: true, value: link }));
   const dialog = openModal({ id: "share-dialog", class: "dialog share", "aria-labelledby": "share-title", closedby: "any" },
     el("div", { class: "share-head" },
       el("h2", { id: "share-title" }, "Share this run ",
-        el("span", { "data-copied": copied }, copied ? "✓ Link copied" : "Press Ctrl+C to copy the link")),
+        !lacks("pages") && el("span", { "data-copied": copied }, copied ? "✓ Link copied" : "Press Ctrl+C to copy the link")),
       button({ class: "button button-icon", "aria-label": "Close" }, () => dialog.close(), icon("close"))),
     pictureColumn(shared, files),
     el("div", { class: "share-others" },
-      el("label", { for: "share-link" }, el("strong", {}, "Link")),
+      el("label", { for: "share-link" }, el("strong", {}, title)),
       el("div", { class: "share-line" }, field,
-        shared.buttons.action("Copy", "Copy the link", () => shared.buttons.copy(Promise.resolve(field.value)))),
-      ...ownFiles ? ownCodeRows(shared) : [...formatRows(shared), ...shortLinkRows(shared, field)]),
+        shared.buttons.action("Copy", `Copy the ${subject}`, () => shared.buttons.copy(Promise.resolve(field.value)))),
+      ...lacks("pages") ? [el("p", { class: "share-note" }, NO_ADDRESS), textRow(shared)] : [
+        reachNote(link, () => dialog.close()),
+        ...ownFiles ? ownCodeRows(shared) : lacks("server") ? [textRow(shared), embedRow(shared)] : serverRows(shared, field),
+      ]),
     notice);
   dialog.addEventListener("close", () => byId("share-open").focus());
   field.addEventListener("focus", () => field.select());
   if (!copied) field.focus();
 }
 
+/** Says who cannot open the link, and offers the file. @param {string} link @param {() => void} close */
+function reachNote(link, close) {
+  const savePage = () => {
+    close();
+    byId("save-page").click();
+  };
+  return reachOf(link) !== "anywhere" && el("div", { class: "share-note share-reach" },
+    el("p", {}, el("strong", {}, reachWarning(link)), " To give the run to others, send it as a file."),
+    button({ class: "button" }, savePage, "Save as a web page…"));
+}
+
 /** @param {Shared} shared @param {Files} files */
 function pictureColumn({ state, options, buttons: { action, save, copyPicture } }, files) {
-  const preview = imageOrReason("The picture of this run");
+  const preview = imageOrReason("The picture of this run", lacks("server") ? "Python starts, and then draws the picture…" : "Drawing…");
   const now = `events=${state.count}`;
   /** What the other kinds of picture have instead of the diagram's options. */
   const kinds = { slide: { part: now }, run: {}, storyboard: { part: options.part, panels: "" } };
@@ -147,7 +164,7 @@ function textRow({ file, buttons: { action, copy } }) {
 
 /** @param {Shared} shared */
 function ownCodeRows(shared) {
-  const length = shared.link.href.length.toLocaleString("en");
+  const length = shared.link.length.toLocaleString("en");
   return [
     row("The link contains your code", `It has ${length} characters. If a chat program cuts it, send a saved picture as a file: `
       + "dropping that file on Parley opens the same code and run."),
@@ -155,43 +172,52 @@ function ownCodeRows(shared) {
   ];
 }
 
-/** @param {Shared} shared */
-function formatRows(shared) {
-  const { state, link, file, name, buttons: { action, save, copy } } = shared;
-  const faults = /** @type {HTMLInputElement} */ (el("input", { type: "checkbox" }));
-  const code = async () => embedCode(link, { title: state.description.title, count: state.count, faults: faults.checked });
+/** @param {Shared} shared @param {HTMLInputElement} field */
+function serverRows(shared, field) {
+  const { file, name, buttons: { action, save } } = shared;
   return [
     row("Animation", "plays the run in a loop", action("Save GIF", "Save GIF animation", () => save(name("gif"), file("gif")))),
-    textRow(shared),
-    row("Embed in your web page", el("label", { class: "switch" }, faults, "readers may add faults"),
-      action("Copy code", "Copy code to embed", () => copy(code()))),
+    textRow(shared), embedRow(shared), ...shortLinkRows(shared, field),
   ];
 }
+
+/** @param {Shared} shared */
+function embedRow({ state, link, buttons: { action, copy } }) {
+  const faults = /** @type {HTMLInputElement} */ (el("input", { type: "checkbox" }));
+  const code = async () => embedCode(new URL(link), { title: state.description.title, count: state.count, faults: faults.checked });
+  return row("Embed in your web page", el("div", {}, onlyWhere(link), el("label", { class: "switch" }, faults, "readers may add faults")),
+    action("Copy code", "Copy code to embed", () => copy(code())));
+}
+
+/** The warning in the form of a row's detail, or "". @param {string} link */
+const onlyWhere = (link) => reachWarning(link, "").trim().slice(0, -1);
 
 /** The short link replaces the link in `field` and in the QR code.
  * @param {Shared} shared @param {HTMLInputElement} field */
 function shortLinkRows({ link, name, buttons: { action, save, copy } }, field) {
-  const qr = imageOrReason("QR code of the link");
+  const qr = imageOrReason("QR code of the link", "Drawing…");
   const qrFile = (/** @type {string} */ suffix) => qrAddress(new URL(field.value), suffix);
+  const reach = reachOf(link);
+  const drawQr = () => reach !== "computer" && qr.load(checked(qrFile("svg")));
   async function shorten() {
-    const response = await request("/s/", { method: "POST", body: pathOf(link) });
-    field.value = link.origin + (await response.json()).path;
-    qr.load(checked(qrFile("svg")));
+    const response = await request("/s/", { method: "POST", body: pathOf(new URL(link)) });
+    field.value = new URL((await response.json()).path, link).href;
+    drawQr();
     return field.value;
   }
-  qr.load(checked(qrFile("svg")));
+  drawQr();
   return [
-    row("Short link", "stored on this server permanently", action("Create", "Create a short link", () => copy(shorten()))),
-    el("div", { class: "share-qr" }, ...qr.nodes,
-      row("QR code", "opens this run on a phone",
+    row("Short link", el("div", {}, el("div", {}, onlyWhere(link)), "stored on this server permanently"), action("Create", "Create a short link", () => copy(shorten()))),
+    reach !== "computer" && el("div", { class: "share-qr" }, ...qr.nodes,
+      row("QR code", `opens this run on a phone${reach === "network" ? " in this network" : ""}`,
         action("Save QR code", "Save QR code", () => save(name("qr.png"), download(qrFile("png")))))),
   ];
 }
 
-/** An image, or the reason why there is none. @param {string} alt */
-function imageOrReason(alt) {
+/** An image, or the reason why there is none. @param {string} alt @param {string} waiting until the first has come */
+function imageOrReason(alt, waiting) {
   const image = el("img", { alt, hidden: true });
-  const status = el("p", { class: "small muted", role: "status" }, "Drawing…");
+  const status = el("p", { class: "small muted", role: "status" }, waiting);
   let wanted = Promise.resolve("");
   /** @param {Promise<string>} loading the image's address */
   async function load(loading) {

@@ -10,14 +10,16 @@ import { loadChallengeWhenNeeded } from "./load-challenge.js";
 
 /** @typedef {import("./create-stage.js").Stage} Stage */
 
-/** @param {Stage} stage */
-export function addServerFeatures(stage) {
+/** @param {Stage} stage @param {import("../share/web-page-dialog.js").OwnCode} [own] */
+export function addServerFeatures(stage, own) {
   byId("share").addEventListener("click", async () => {
     const link = publicLink(stage.link());
     stage.session.writeAddress();
     const copied = copyText(link); // before any `await`, for Safari
     (await import("../share/dialog.js")).openShareDialog(stage.store.get(), link, copied);
   });
+  byId("save-page").addEventListener("click", async () =>
+    (await import("../share/web-page-dialog.js")).openWebPageDialog(stage, own));
   if (stage.inRoom.code) void enter(stage);
   else alone(stage);
 }

@@ -4,7 +4,9 @@ import { readLesson } from "../lesson/load.js";
 import { frameCode } from "../share/addresses.js";
 import { copyText } from "../ui/clipboard.js";
 import { button, el, setText } from "../ui/dom.js";
+import { reachWarning } from "../ui/link-reach.js";
 import { openModal } from "../ui/modal.js";
+import { publicLink } from "../ui/public-link.js";
 import { addressOfPath } from "../ui/site.js";
 
 const FRAME_HEIGHT_PX = 680;
@@ -13,11 +15,10 @@ const FRAME_HEIGHT_PX = 680;
  * @param {string} origin */
 export async function openEmbedDialog({ name, lesson }, markdown, origin) {
   const fragment = name === OWN ? await lessonFragment((await readLesson(markdown)).markdown) : "";
-  const code = frameCode(
-    new URL(addressOfPath(stepAddress({ name, lesson, fragment, embedded: true }, 1)), origin).href,
-    lesson.title,
-    FRAME_HEIGHT_PX,
-  );
+  const path = stepAddress({ name, lesson, fragment, embedded: true }, 1);
+  const link = publicLink(new URL(addressOfPath(path), origin).href);
+  const code = frameCode(link, lesson.title, FRAME_HEIGHT_PX);
+  const warning = reachWarning(link, "This code");
   const field = /** @type {HTMLTextAreaElement} */ (
     el("textarea", { class: "field", readonly: true, rows: 5, "aria-label": "Code to embed" }, code)
   );
@@ -35,6 +36,7 @@ export async function openEmbedDialog({ name, lesson }, markdown, origin) {
       "Paste this code into the HTML view of a page in Moodle, Canvas or your own site. " +
         "The tour starts at step 1, shows no teacher’s notes, and stores nothing in the reader’s browser.",
     ),
+    warning && el("p", {}, el("strong", {}, warning)),
     field,
     el(
       "div",

@@ -5,6 +5,8 @@ import { fileName } from "../lesson/markdown.js";
 import { wholeMarkdown } from "../lesson/teachers-copy.js";
 import { copyText } from "../ui/clipboard.js";
 import { byId, setText } from "../ui/dom.js";
+import { linkCopied } from "../ui/link-reach.js";
+import { publicLink } from "../ui/public-link.js";
 import { saveAs } from "../ui/save-file.js";
 import { addressOfPath } from "../ui/site.js";
 
@@ -23,7 +25,9 @@ export function createTourMenu({ toast, origin, link }, tour, tab) {
   withMarkdown("tour-teach", async (markdown) =>
     (await import("../room/lesson/start-class.js")).startClass(markdown, lesson.steps[0].moment.scenario, origin, toast));
   byId("present").onclick = () => byId("tour-teach").click();
-  byId("tour-copy").addEventListener("click", async () =>
-    toast(await copyText(tab.location.href) ? "Link copied." : "Copy the link from the address bar."));
+  byId("tour-copy").addEventListener("click", async () => {
+    const step = publicLink(tab.location.href);
+    toast(await copyText(step) ? linkCopied(step) : "Copy the link from the address bar.");
+  });
   for (const id of ["tour-leave", "tour-explore"]) byId(id).addEventListener("click", () => tab.location.assign(link()));
 }

@@ -1,18 +1,18 @@
-// The run of an edited protocol as pictures and texts. The sandbox writes them, so they are a
-// stranger's data. Each gets the editor's link in place of the link to the library's protocol.
-import { asPng, dataAddress } from "../share/svg-to-png.js";
+// A run as pictures and texts that Python in the browser writes. It may run a stranger's code, so they are a
+// stranger's data. Each gets the page's link in place of the link to the library's protocol.
 import { safeSvg } from "../ui/safe-svg.js";
-import { siteOrigin } from "../ui/site.js";
+import { asPng, dataAddress } from "./svg-to-png.js";
 
-/** @typedef {import("../share/addresses.js").PictureOptions} PictureOptions */
+/** @typedef {import("./addresses.js").PictureOptions} PictureOptions */
+/** @typedef {NonNullable<import("../connection/local-source.js").LocalSource["call"]>} Call */
 
 const DRAWING_SECONDS = 20;
 
-/** @param {import("../sandbox/sandbox.js").Sandbox} sandbox @param {string} link
+/** @param {Call} call @param {string} link with or without a host
  * @param {() => Promise<string>} loadedScenario resolves when the sandbox has the code of the link
- * @returns {import("../share/dialog.js").Files} */
-export function sandboxFiles(sandbox, link, loadedScenario) {
-  const origin = siteOrigin(new URL(link));
+ * @returns {import("./addresses.js").Files} */
+export function sandboxFiles(call, link, loadedScenario) {
+  const origin = /^https?:\/\/[^/]+/.exec(link)?.[0] ?? "";
 
   /** @param {string} format @param {PictureOptions} options */
   async function write(format, { theme, part, panels }) {
@@ -20,8 +20,8 @@ export function sandboxFiles(sandbox, link, loadedScenario) {
     const [name, value] = part.split("=");
     const ticks = name === "ticks" ? value.split("-").map(Number) : null;
     const events = name === "events" ? Number(value) : null;
-    const args = { scenario, origin, theme, ticks, events, ...panels && { panels } };
-    return String(await sandbox.call(format, args, { seconds: DRAWING_SECONDS }));
+    const args = { scenario, origin, theme, ticks, events, ...(panels && { panels }) };
+    return String(await call(format, args, { seconds: DRAWING_SECONDS }));
   }
 
   /** @param {PictureOptions} options */
@@ -37,7 +37,8 @@ export function sandboxFiles(sandbox, link, loadedScenario) {
     if (suffix === "svg") return new Blob([await svg(options)], { type: "image/svg+xml" });
     if (suffix === "png") return asPng(await svg(options), link);
     const text = await write(suffix === "mmd" ? "mermaid" : "text", options);
-    return new Blob([text.replace(/\S+/g, (word) => (word.startsWith(`${origin}/`) ? link : word))], { type: "text/plain" });
+    const start = `${origin}/${(await loadedScenario()).split("?")[0]}?`;
+    return new Blob([text.replace(/\S+/g, (word) => (word.startsWith(start) ? link : word))], { type: "text/plain" });
   }
 
   return { load, preview: async (options) => dataAddress(await svg(options)) };

@@ -1,0 +1,87 @@
+// Puts a saved web page together, as playground/features/web_page/saved_page.py does for the command line.
+import { addressOf } from "../player/undo-history.js";
+import { joinUntil, splitUntil } from "../text/live-text.js";
+import { escaped } from "./addresses.js";
+
+/** @typedef {import("./record-run.js").Recording} Recording */
+/**
+ * @typedef {object} Moment what the page opens with
+ * @property {string} scenario with a live run's `until`
+ * @property {number} count
+ * @property {string | null} other the compared run
+ * @property {string} aim of a challenge
+ * @property {import("../store.js").Description} description
+ * @property {boolean} endsHere the page must have nothing that happens later
+ */
+/**
+ * @typedef {object} Contents
+ * @property {Record<string, Recording>} recordings by the run's text without a live run's `until`
+ * @property {string} picture an SVG file, or ""
+ * @property {string} python the HTML that lets readers change the run, or ""
+ * @property {{source?: import("../editor/package-files.js").Source, edited?: true}} code of an own protocol;
+ *   `edited` without `source` tells Parley that the library's protocol of that name has another run
+ */
+
+const MARKER = /<!--parley:(head|picture|run|python)-->/g;
+/** `String.fromCharCode` takes only so many arguments. */
+const PIECE_BYTES = 8_192;
+
+/** The moment on the stage. Null if a class hides its future and the run cannot end at the playhead.
+ * @param {import("../store.js").State} state @param {boolean} inClass @returns {Moment | null} */
+export function momentOf({ scenario, until, count, trace, whatif, aim, description, spoilers }, inClass) {
+  const moment = { scenario: joinUntil({ scenario, until }), count, other: whatif.other, aim, description };
+  if (spoilers || !inClass) return { ...moment, endsHere: false };
+  // Only a live run is a prefix of its longer self. It can end only with a whole tick.
+  const tick = Math.min((trace.events[count]?.at ?? Infinity) - 1, until);
+  if (tick < 1) return null;
+  const shown = trace.events.filter(({ at }) => at <= tick).length;
+  return { ...moment, scenario: joinUntil({ scenario, until: tick }), count: shown, other: null, endsHere: true };
+}
+
+/** The run, a preset's companion and its suggested change, and the compared run. Each comes once.
+ * @param {Moment} moment @returns {string[]} */
+export function runsToRecord({ scenario, other, description: { presets }, endsHere }) {
+  const preset = endsHere ? undefined : presets.find(({ query }) => query === scenario);
+  const beside = presets.find(({ name }) => name === preset?.beside);
+  const texts = [scenario, beside?.query, preset?.action?.query, other].flatMap((text) => text ?? []);
+  const keys = texts.map((text) => splitUntil(text).scenario);
+  return texts.filter((_, index) => keys.indexOf(keys[index]) === index);
+}
+
+/** The run's link without a host, which would name the author's computer.
+ * @param {Moment} moment @param {Contents["recordings"]} recordings */
+export function linkOfPage({ scenario, count, other, aim }, recordings) {
+  return addressOf(scenario, count, recordings[splitUntil(scenario).scenario].ends[0].digest, other, aim);
+}
+
+/** @param {string} shell @param {Moment} moment @param {Contents} contents @returns {Promise<string>} */
+export async function filledShell(shell, moment, { recordings, picture, python, code }) {
+  const { scenario, description } = moment;
+  if (shell.match(MARKER)?.length !== 4)
+    throw new Error("This site sent another page in place of Parley’s. Reload, then try again.");
+  const link = linkOfPage(moment, recordings);
+  const fragment = link.slice(link.indexOf("#"));
+  const data = { link, scenario, fragment, description, recordings, python: python !== "", ...code };
+  const preset = description.presets.find(({ query }) => query === scenario);
+  const title = escaped([preset?.title, description.title].filter(Boolean).join(" · "));
+  const packed = new Blob([JSON.stringify(data)]).stream().pipeThrough(new CompressionStream("gzip"));
+  /** @type {Record<string, string>} */
+  const parts = {
+    head: `<meta name="parley-link" content="${escaped(link)}"><title>${title} · Parley</title>`,
+    picture:
+      picture &&
+      `<img src="data:image/svg+xml;base64,${await base64(picture)}" alt="A still picture of the run: ${title}">`,
+    run: `<script id="saved-run" type="application/octet-stream">${await base64(packed)}</script>`,
+    python,
+  };
+  return shell.replace(MARKER, (_, name) => parts[name]);
+}
+
+/** @param {BodyInit} content */
+async function base64(content) {
+  const bytes = new Uint8Array(await new Response(content).arrayBuffer());
+  let text = "";
+  for (let at = 0; at < bytes.length; at += PIECE_BYTES)
+    text += String.fromCharCode(...bytes.subarray(at, at + PIECE_BYTES));
+  return btoa(text);
+}
