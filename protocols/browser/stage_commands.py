@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 import json
-from typing import Any
+from typing import Any, Final
 
-from protocols import describe, own_warnings, parse, salvage, use_source
+from protocols import describe, own_slugs, own_warnings, parse, salvage, use_source
 from protocols.stage import Revisions
 
+DELAYED: Final = "delayed"
+"""in place of a frame, until enough is simulated to know which events the page can keep"""
 _connections: dict[int, Revisions] = {}
 
 
 def load(main: str, files: dict[str, str]) -> dict[str, Any]:
     """Use this source from now on; returns its description. Raises ProtocolMistake."""
+    if not own_slugs():
+        _connections.clear()  # even after a mistake, the page checks each run from its first event
     description = describe(use_source(main, files))
     _connections.clear()  # their runs belong to the code before
     return description
@@ -37,8 +41,11 @@ def command(connection: int, asked: dict[str, Any], revision: int, scenario: str
     revisions = _connections.setdefault(connection, Revisions())
     revisions.revision = revision
     if "open" in asked:
-        # The page's events are not reused: other code may give the same digest but other reasons.
-        revisions.open(parse(asked["open"]["scenario"]))
+        opening = asked["open"]
+        # Events of other code are not reused: it may give the same digest but other reasons.
+        is_other_code = revisions.run is None and bool(own_slugs())
+        have = 0 if is_other_code else opening.get("have", 0)
+        revisions.open(parse(opening["scenario"]), have, opening.get("digest", ""))
     else:
         if revisions.scenario is None and scenario:
             revisions.scenario = parse(scenario)
@@ -52,8 +59,8 @@ def command(connection: int, asked: dict[str, Any], revision: int, scenario: str
     return {"revision": revisions.revision, "scenario": revisions.scenario.text}
 
 
-def turn(connection: int, count: int) -> dict[str, Any] | None:
-    """The next `trace` frame, with at most `count` events. None if no run is under way."""
+def turn(connection: int, count: int) -> dict[str, Any] | str | None:
+    """The next `trace` frame of at most `count` events, or DELAYED. None if no run is under way."""
     revisions = _connections.get(connection)
     if revisions is None or (stream := revisions.stream) is None:
         return None
@@ -62,8 +69,9 @@ def turn(connection: int, count: int) -> dict[str, Any] | None:
     except BaseException:
         revisions.failed(stream)
         raise
-    assert frame is not None  # only a claim delays a frame
     revisions.advanced(stream)
+    if frame is None:
+        return DELAYED
     fields = {name: value for name, value in frame._asdict().items() if value is not None}
     events = [json.loads(one) if isinstance(one, bytes) else one for one in frame.events]
     return fields | {"events": events}

@@ -24,6 +24,8 @@ SAMPLE = ("raft", "byzantine-generals", "nakamoto")
 SAMPLE_PRESETS = 3
 IN_A_LINK = "fetch"
 SLOW = ("loop", "file", "large reply", "forged snapshot", "exit")
+CROWDED = "byzantine-generals/?n=8&m=3"  # 840 messages in flight
+LIVE = "raft/?n=5&live=1&until=200"
 # `ask` sends a command and collects the frames up to the last; a search ends with `done`.
 DRIVER = """async () => {
     const { createSandbox } = await import("/static/js/sandbox/sandbox.js");
@@ -79,9 +81,63 @@ def test_presets_have_the_digests_of_the_server(sandbox, slugs):
         loaded = load(sandbox, {"main": source["main"], "files": files})
         assert "description" in loaded, loaded
         for preset in protocols.describe(slug)["presets"][: slugs and SAMPLE_PRESETS]:
-            expected = protocols.Run(protocols.parse(preset["query"])).finish().digest()
+            expected = digest_of(preset["query"])
             last = run(sandbox, preset["query"])
             assert last.get("trace", {}).get("digest") == expected, (preset["query"], last)
+
+
+def digest_of(scenario: str) -> str:
+    return protocols.Run(protocols.parse(scenario)).finish().digest()
+
+
+def test_the_limits_begin_with_the_first_source(sandbox):
+    assert run(sandbox, CROWDED)["trace"]["digest"] == digest_of(CROWDED)
+    hurried = "sandbox.call('text', {scenario: 'raft/'}, {seconds: 0}).catch(String)"
+    assert "stopped" not in sandbox.evaluate(hurried)
+
+    assert "mistake" in load(sandbox, source_of("def"))
+    assert "messages in flight" in run(sandbox, CROWDED)["error"]["sentence"]
+
+
+@pytest.mark.soak
+@pytest.mark.timeout(900)
+def test_the_largest_runs_of_the_library_are_not_stopped(sandbox):
+    largest = "byzantine-generals/?n=10&m=3"
+    for scenario in (largest, "raft/?n=7&until=1000000", "pbft/?live=1&until=1000000"):
+        assert run(sandbox, scenario)["trace"]["digest"] == digest_of(scenario)
+    size = "scenario => sandbox.call('json', {scenario}).then(text => text.length)"
+    assert sandbox.evaluate(size, largest) > 4_000_000
+    sweep = {"scenario": largest, "sweep": "n=9..10", "seeds": 2}
+    assert ask(sandbox, "lab", measure=sweep)[-2]["line"]["charts"]
+    assert sandbox.evaluate("heard.onStopped") == []
+
+
+def test_the_page_keeps_its_events_unless_the_code_has_changed(sandbox):
+    def frames(scenario: str, had: dict | None = None) -> list[dict]:
+        claim = {}
+        if had:
+            counts = (one[1] if isinstance(one, list) else 1 for one in had["events"])
+            claim = {"have": had["keep"] + sum(counts), "digest": had["digest"]}
+        answer = ask(sandbox, "stage", open={"scenario": scenario, **claim})
+        return [one["trace"] for one in answer if "trace" in one]
+
+    def check_undo() -> dict:
+        changed = frames(f"{LIVE}&do=crash:s1@190")[-1]
+        undone = frames(LIVE, changed)
+        assert undone[0]["keep"] > 500
+        assert undone[-1]["digest"] == digest_of(LIVE)
+        return undone[-1]
+
+    had = check_undo()
+    frames("bully/")
+    (again,) = frames(LIVE, had)  # as after a recording: Python simulates before it answers
+    assert (again["events"], again["digest"]) == ([], had["digest"])
+
+    source = library_source("raft")
+    load(sandbox, source)
+    had = check_undo()
+    load(sandbox, source)
+    assert frames(LIVE, had)[0]["keep"] == 0
 
 
 def test_a_connection_outlives_a_mistake_and_an_endless_loop(sandbox):

@@ -149,7 +149,7 @@ REPLIES: Final[dict[str, Any]] = {
     "warnings result": list[Mistake],
     "nearest result": Nearest,
     "command result": Opened,
-    "turn result": FrameTrace | None,
+    "turn result": FrameTrace | Literal["delayed"] | None,
     "close result": None,
     "lab line": LabLine,
     "lab result": None,

@@ -1,6 +1,6 @@
 // One Python worker as the page uses it: one request at a time, each with a deadline. A worker that
 // passes a limit is ended, and the next request starts another with the last good source.
-import { OUTPUT_MAX_BYTES, STEP_SECONDS, outOfTime, stoppedFor } from "./limits.js";
+import { LIBRARY_SECONDS, OUTPUT_MAX_BYTES, STEP_SECONDS, libraryStoppedFor, outOfTime, stoppedFor } from "./limits.js";
 import { readReply } from "./replies.js";
 
 /** @typedef {{main: string, files: Record<string, string>}} Source paths are below protocols/ */
@@ -9,7 +9,7 @@ import { readReply } from "./replies.js";
  * @typedef {object} CallOptions
  * @property {(line: any) => void} [onLine]
  * @property {(result: any, bytes: number) => void} [check] ends the worker if it throws
- * @property {number} [seconds]
+ * @property {number} [seconds] like `check`, it applies only once the sandbox has got a source
  * @property {AbortSignal} [signal]
  */
 /**
@@ -20,7 +20,8 @@ import { readReply } from "./replies.js";
 
 /**
  * @param {() => Promise<PythonWorker>} launch
- * @param {{source?: Source}} current the last source that loaded; a successful `load` sets it
+ * @param {{source?: Source, isLimited: boolean}} current the last source that loaded, which a successful `load`
+ *   sets, and whether any source was sent: one that fails to load has run too
  * @param {(text: string) => void} [onOutput] without it, prints are discarded
  * @returns {Call}
  */
@@ -42,6 +43,7 @@ export function createInterpreter(launch, current, onOutput) {
   function exchange({ port, shapes }, name, args, { onLine, check, seconds = STEP_SECONDS, signal }) {
     signal?.throwIfAborted();
     if (name !== "turn") printed = 0;
+    const isLimited = (current.isLimited ||= name === "load");
     const { promise, resolve, reject } = deferred();
     const end = (/** @type {unknown} */ error) => {
       port.onmessage = null;
@@ -50,16 +52,18 @@ export function createInterpreter(launch, current, onOutput) {
       reject(error);
     };
     const abort = () => end(signal?.reason);
-    const deadline = setTimeout(() => end(outOfTime(seconds)), seconds * 1000);
+    const deadline = isLimited
+      ? setTimeout(() => end(outOfTime(seconds)), seconds * 1000)
+      : setTimeout(() => end(libraryStoppedFor("time")), LIBRARY_SECONDS * 1000);
     signal?.addEventListener("abort", abort);
     port.onmessage = ({ data }) => {
       try {
-        const reply = readReply(data, name, shapes);
-        if ("stopped" in reply) end(stoppedFor(reply.stopped));
+        const reply = isLimited ? readReply(data, name, shapes) : JSON.parse(data);
+        if ("stopped" in reply) end((isLimited ? stoppedFor : libraryStoppedFor)(reply.stopped));
         else if ("output" in reply) print(reply.output);
         else if ("line" in reply) onLine?.(reply.line);
         else {
-          if (reply.result) check?.(reply.result, data.length);
+          if (isLimited && reply.result) check?.(reply.result, data.length);
           port.onmessage = end; // a worker that was not asked has nothing to send
           resolve(reply);
         }
@@ -67,7 +71,7 @@ export function createInterpreter(launch, current, onOutput) {
         end(error);
       }
     };
-    port.postMessage({ request: JSON.stringify({ name, args }), quiet: !onOutput });
+    port.postMessage({ request: JSON.stringify({ name, args }), quiet: !onOutput, isLimited });
     return promise.finally(() => {
       clearTimeout(deadline);
       signal?.removeEventListener("abort", abort);

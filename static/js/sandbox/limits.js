@@ -1,4 +1,10 @@
-// The limits of a visitor's protocol, and the sentence for each.
+// The limits of a visitor's protocol, and the sentence for each. Until a sandbox gets a source, it runs only the
+// library's code, as the server does. Then only START_SECONDS and the limits whose names begin with LIBRARY apply.
+
+/** For any request. The server allows a job 75 seconds, and Python on a slow phone takes ten times as long. */
+export const LIBRARY_SECONDS = 900;
+/** Of each worker. The server allows a job as much. */
+export const LIBRARY_MEMORY_MAX_MB = 768;
 
 /** For loading a source, and for each frame of a run. */
 export const STEP_SECONDS = 10;
@@ -57,3 +63,9 @@ export const stoppedFor = (reason) => stopped(`${REASONS.get(reason) ?? REASONS.
 
 /** @param {number} seconds */
 export const outOfTime = (seconds) => stopped(`it ran for more than ${seconds} seconds. Look for a loop that never ends`);
+
+/** As `stoppedFor`, but the reader has no code to repair. @param {string} reason "time", or a key of REASONS */
+export function libraryStoppedFor(reason) {
+  const because = { time: `it ran for more than ${LIBRARY_SECONDS / 60} minutes`, memory: "it ran out of memory" }[reason] ?? "it crashed";
+  return new Error(`Python was stopped because ${because}. Try a smaller run, for example with fewer nodes.`, { cause: { stopped: true } });
+}

@@ -29,7 +29,7 @@ export function readReply(text, name, shapes) {
   if (!shape) throw invalid("the page did not ask for it");
   const problem = problemIn(value, shape, shapes);
   if (problem) throw invalid(problem.startsWith(".") ? problem.slice(1) : key + problem);
-  const parts = name === "turn" && key === "result" && value ? [value.header, ...value.events.map(withoutViews), ...Object.values(value.report?.nodes ?? {})] : [value];
+  const parts = name === "turn" && key === "result" && value?.events ? [value.header, ...value.events.map(withoutViews), ...Object.values(value.report?.nodes ?? {})] : [value];
   if (parts.some((part) => valuesIn(part) > VALUES_MAX)) throw stoppedFor("size");
   return { [key]: value };
 }

@@ -1,4 +1,4 @@
-// Runs a visitor's protocol in this browser. The page must include _partials/sandbox.html.
+// Runs the library's protocols, or a visitor's, in this browser. The page must include _partials/sandbox.html.
 import { createInterpreter } from "./interpreter.js";
 import { createLauncher } from "./launcher.js";
 import { labWire, stageWire } from "./wires.js";
@@ -17,7 +17,7 @@ import { labWire, stageWire } from "./wires.js";
 /** Nothing is downloaded until the first request. @param {Listeners} [listeners] */
 export function createSandbox({ onStopped, onOutput, onMistake, onProgress } = {}) {
   const launch = createLauncher((sentence) => onProgress?.(sentence));
-  const current = {};
+  const current = { isLimited: false };
   const stage = createInterpreter(launch, current, (text) => onOutput?.(text));
   const jobs = createInterpreter(launch, current);
   /** @type {Promise<unknown>} */
@@ -51,7 +51,7 @@ export function createSandbox({ onStopped, onOutput, onMistake, onProgress } = {
   }
 
   /** @param {"" | "lab/"} path as below /ws/ */
-  const connect = (path) => (path === "lab/" ? labWire(call) : stageWire(call, ++connections));
+  const connect = (path) => (path === "lab/" ? labWire(call) : stageWire(call, ++connections, () => current.isLimited));
 
   return { load, connect, call };
 }

@@ -9,13 +9,17 @@ import { continuedTrace } from "./replies.js";
 /** @typedef {import("./interpreter.js").Call} Call */
 
 const EVENTS_PER_FRAME = 250;
+/** In place of a frame; see protocols/browser/stage_commands.py. */
+const DELAYED = "delayed";
 
 /** The page asks for each frame of a run, so frames never come faster than it takes them.
- * @param {Call} call @param {number} connection unique in this sandbox @returns {Wire} */
-export function stageWire(call, connection) {
-  /** @type {Command[]} */
+ * @param {Call} call @param {number} connection unique in this sandbox
+ * @param {() => boolean} isLimited whether the sandbox has got a source @returns {Wire} */
+export function stageWire(call, connection, isLimited) {
+  /** Each with what had been received when it came. @type {{asked: Command, had: {revision: number, digest: string}}[]} */
   const commands = [];
   let shown = { revision: 0, scenario: "" };
+  /** The run of a visitor's code, against which its next frame is checked. */
   let received = emptyTrace();
   let used = { since: 0, bytes: 0 };
   let [running, working] = [false, false];
@@ -23,14 +27,22 @@ export function stageWire(call, connection) {
 
   /** @param {Command} command */
   async function work(command) {
-    commands.push(command);
+    commands.push({ asked: command, had: { revision: received.revision, digest: received.digest } });
     if (working) return;
     working = true;
     while (isOpen() && (commands.length || running)) {
       const next = commands.shift();
-      await (next ? perform(next) : turn());
+      await (next ? perform(withCheckableClaim(next)) : turn());
     }
     working = false;
+  }
+
+  /** The frames of a visitor's code may reuse only events that were checked here. The run may have grown since the
+   * page claimed them. @param {(typeof commands)[number]} next @returns {Command} */
+  function withCheckableClaim({ asked, had }) {
+    if (!asked.open || !isLimited()) return asked;
+    const isReceived = asked.open.digest === had.digest && had.revision === received.revision;
+    return isReceived ? asked : { ...asked, open: { ...asked.open, have: 0, digest: "" } };
   }
 
   /** @param {Command} asked */
@@ -46,19 +58,19 @@ export function stageWire(call, connection) {
     }
   }
 
-  /** @param {import("../types.js").FrameTrace} frame @param {number} bytes */
+  /** @param {import("../types.js").FrameTrace | typeof DELAYED} frame @param {number} bytes */
   function check(frame, bytes) {
     used.bytes += bytes;
     if (used.bytes > TOTAL_MAX_BYTES) throw stoppedFor("size");
     if (performance.now() - used.since > RUN_SECONDS * 1000) throw outOfTime(RUN_SECONDS);
-    received = continuedTrace(received, frame, shown.revision);
+    if (frame !== DELAYED) received = continuedTrace(received, frame, shown.revision);
   }
 
   async function turn() {
     try {
       const trace = await call("turn", { connection, count: EVENTS_PER_FRAME }, { check });
       running = trace !== null && !trace.done;
-      if (trace) emit({ trace });
+      if (trace && trace !== DELAYED) emit({ trace });
     } catch (error) {
       running = false;
       emit({ error: { ...shown, sentence: /** @type {Error} */ (error).message } });

@@ -26,6 +26,8 @@ function newWorker(script) {
 async function runWorker(worker, start, port) {
   /** @type {{since: number, messages: number, bytes: number} | undefined} from the first request on */
   let used;
+  /** Whether the worker has got a source. */
+  let isLimited = false;
 
   /** @param {string} [reason] */
   function end(reason) {
@@ -37,6 +39,7 @@ async function runWorker(worker, start, port) {
 
   port.onmessage = ({ data }) => {
     if (data === null) return end();
+    isLimited ||= data.isLimited;
     used = { since: performance.now(), messages: 0, bytes: 0 };
     worker.postMessage(data);
   };
@@ -49,6 +52,7 @@ async function runWorker(worker, start, port) {
     // Only a worker that has seen no source may send something other than text: its snapshot.
     if (!used) return port.postMessage(data);
     if (typeof data !== "string") return end("access");
+    if (!isLimited) return port.postMessage(data);
     used.messages += 1;
     used.bytes += data.length;
     const seconds = (performance.now() - used.since) / 1000;

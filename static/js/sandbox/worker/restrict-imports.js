@@ -2,7 +2,6 @@
 // has started, all are refused except those for computing, reading files and the standard streams.
 // The opaque origin already hides the site and the network. This also keeps Python from taking
 // memory outside its limit, as JavaScript objects, files or further workers.
-import { MEMORY_MAX_MB } from "../limits.js";
 
 const ALLOWED = new Set([
   // Files and streams
@@ -20,20 +19,22 @@ const EXITS = new Set(["exit", "proc_exit", "_abort_js", "__assert_fail"]);
 /** O_WRONLY, O_RDWR, O_CREAT and O_TRUNC */
 const WRITE_FLAGS = 0o1103;
 
-/** Why this call ends the worker, as a reason of limits.js, or "". @param {string} name @param {any[]} args */
-function objection(name, args) {
-  if (name === "emscripten_resize_heap") return args[0] >>> 0 > MEMORY_MAX_MB * 2 ** 20 ? "memory" : "";
+/** Why this call ends the worker, as a reason of limits.js, or "".
+ * @param {string} name @param {any[]} args @param {number} memoryMaxMb */
+function objection(name, args, memoryMaxMb) {
+  if (name === "emscripten_resize_heap") return args[0] >>> 0 > memoryMaxMb * 2 ** 20 ? "memory" : "";
   if (name === "__syscall_openat") return args[2] & WRITE_FLAGS ? "access" : "";
   return EXITS.has(name) ? "crash" : "access";
 }
 
 /** Wraps the functions in place: Emscripten also links its table of functions from this object.
- * @param {Record<string, any>} imports @param {() => boolean} started @param {(reason: string) => never} stop */
-export function restrictImports(imports, started, stop) {
+ * @param {Record<string, any>} imports @param {() => boolean} started @param {() => number} memoryMaxMb
+ * @param {(reason: string) => never} stop */
+export function restrictImports(imports, started, memoryMaxMb, stop) {
   for (const [name, original] of Object.entries(imports)) {
     if (typeof original !== "function" || ALLOWED.has(name)) continue;
     const checked = (/** @type {any[]} */ ...args) => {
-      const reason = started() && objection(name, args);
+      const reason = started() && objection(name, args, memoryMaxMb());
       return reason ? stop(reason) : original(...args);
     };
     imports[name] = Object.assign(checked, original); // keeps its signature, `sig`

@@ -1,12 +1,14 @@
 // The worker in which Python runs. Its first message starts Python; each later one is a request for
 // protocols/browser/requests.py, which it gets on standard input and answers on standard error.
-import { OUTPUT_MAX_BYTES, REPLY_MAX_BYTES } from "../limits.js";
+import { LIBRARY_MEMORY_MAX_MB, MEMORY_MAX_MB, OUTPUT_MAX_BYTES, REPLY_MAX_BYTES } from "../limits.js";
 import { restrictImports } from "./restrict-imports.js";
 import { startPython } from "./start-python.js";
 
 /** So many prints of a request are sent at once, to be seen even if an endless loop follows. */
 const UNBUFFERED_PRINTS = 20;
 const SERVE = "protocols.browser.requests.serve()";
+/** Whether this worker has got a source. */
+let isLimited = false;
 
 /** Asks the page to end this worker, and waits for that: Python could catch an exception.
  * @param {string} reason @returns {never} */
@@ -47,7 +49,7 @@ function serve(pyodide, { request, quiet }) {
 
   /** @param {Uint8Array} bytes */
   function answer(bytes) {
-    if (reply.length + bytes.length > REPLY_MAX_BYTES) stop("size");
+    if (isLimited && reply.length + bytes.length > REPLY_MAX_BYTES) stop("size");
     reply += decoder.decode(bytes);
     if (reply.endsWith("\n")) {
       sendOutput();
@@ -68,10 +70,14 @@ function serve(pyodide, { request, quiet }) {
 
 onmessage = async ({ data: start }) => {
   let started = false;
+  const memoryMaxMb = () => (isLimited ? MEMORY_MAX_MB : LIBRARY_MEMORY_MAX_MB);
   try {
-    const { pyodide, snapshot } = await startPython(start, ({ env }) => restrictImports(env, () => started, stop));
+    const { pyodide, snapshot } = await startPython(start, ({ env }) => restrictImports(env, () => started, memoryMaxMb, stop));
     started = true;
-    onmessage = ({ data }) => serve(pyodide, data);
+    onmessage = ({ data }) => {
+      isLimited ||= data.isLimited;
+      serve(pyodide, data);
+    };
     postMessage({ ready: true, snapshot });
   } catch (/** @type {any} */ error) {
     postMessage({ failed: String(error), forbidden: error?.cause?.forbidden });
