@@ -82,7 +82,7 @@ export const FOLDERS = {
   "own-protocol": ["ui", "connection", "player", "panels", "lab", "share", "stage", "sandbox", "editor", "text"],
   standalone: ["ui", "connection", "sandbox", "text"],
   "saved-page": ["ui", "sandbox", "standalone", "stage", "player", "text"],
-  published: ["ui", "connection", "sandbox", "standalone"],
+  published: ["ui", "connection", "sandbox", "standalone", "text"],
   tour: ["ui", "text", "run", "player", "challenges", "exercises", "lesson", "room", "share", "stage"],
 };
 /** The entry points, one for each page. They may import every folder, and no folder imports them. */

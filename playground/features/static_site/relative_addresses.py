@@ -12,7 +12,9 @@ _TAG: Final = re.compile(r"<[a-z][^<>]*>")
 _ADDRESS: Final = re.compile(
     r'(\s(?:href|src|action|hx-get|data-src|data-sheet))="/(?!/)([^"?#]*)([^"]*)"'
 )
-_ONLY_ON_SERVER: Final = re.compile(r"join/|privacy/|[\w-]*/parameters/|static/vendor/htmx/.*")
+_ONLY_ON_SERVER: Final = re.compile(
+    r"(?:compare|static/vendor/htmx)/.*|join/|privacy/|[\w-]*/parameters/"
+)
 STATIC_PREFIX: Final = "static/"
 
 

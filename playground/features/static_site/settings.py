@@ -1,8 +1,14 @@
 """Django's settings for `parley publish`. They read no environment variable and write no file."""
 
+from types import SimpleNamespace
+
 from playground.infrastructure.config.folders import folders
 
 _files = folders().files
+
+# Of the server's own settings, the templates and playground.urls read these.
+ENVIRONMENT = SimpleNamespace(tunnel=False)
+REDIS_URL = None
 
 ROOT_URLCONF = "playground.urls"
 INSTALLED_APPS = ["playground"]
@@ -10,7 +16,12 @@ TEMPLATES = [
     {
         "BACKEND": "django.template.backends.django.DjangoTemplates",
         "DIRS": [_files / "templates"],
-        "OPTIONS": {"builtins": ["playground.infrastructure.static_files.bundles"]},
+        "OPTIONS": {
+            "builtins": [
+                "playground.infrastructure.static_files.bundles",
+                "playground.features.pages.public_origin",
+            ]
+        },
     }
 ]
 CACHES = {
@@ -23,6 +34,5 @@ CACHES = {
 }
 STATIC_URL = "/static/"
 STATICFILES_DIRS = [_files / "static"]
-REDIS_URL = None  # read while playground.urls is imported
 USE_I18N = False
 TIME_ZONE = "UTC"

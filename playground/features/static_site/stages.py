@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from playground.features.pages.first_frame import first_frame
 from playground.features.pages.protocol_list import description
-from playground.features.static_site.site import Site, served, with_entry
+from playground.features.static_site.site import Site
 from protocols import catalogue, link_text
 
 
@@ -12,15 +12,12 @@ def add_stages(site: Site) -> None:
     """With recordings of all runs that the page itself offers."""
     for slug in catalogue():
         about, runs = description(slug), offered_runs(slug)
-        data = {
-            "trackingKey": link_text.TRACKING_KEY.pattern,
-            # The page has its first run's first frame already. The catalogue links to this run.
-            "freePlay": first_frame(about["free_play"]),
-        }
-        html = served(f"/{slug}/").decode()
-        stage = with_entry(html, "js/pages/stage.js", "js/pages/published-stage.js")
-        site.add_page(f"/{slug}/", stage, runs=runs, entry=None, data=data)
+        data = {"trackingKey": link_text.TRACKING_KEY.pattern}
         site.add_page(f"/embed/{slug}/", runs=runs, entry="js/pages/published-embed.js", data=data)
+        # The page has its first run's first frame already. The catalogue links to this run.
+        free_play = {"freePlay": first_frame(about["free_play"])}
+        entry = "js/pages/published-stage.js"
+        site.add_page(f"/{slug}/", runs=runs, entry=entry, data=data | free_play)
 
 
 def offered_runs(slug: str) -> list[str]:

@@ -1,24 +1,17 @@
-// The page of a run in a published folder.
-import { createDescribedForm } from "../own-protocol/parameter-form.js";
+// Runs before the stage's script in a published folder.
 import { useLinkedRun } from "../published/linked-run.js";
-import { createStage } from "../stage/create-stage.js";
-import { addServerFeatures } from "../stage/server-features.js";
 import { byId, el } from "../ui/dom.js";
 
 /** After the first diagram, so that Python's download does not compete with the page's. */
-const PYTHON_DELAY_MS = 500;
+const PYTHON_DELAY_MS = 1_000;
 
 const python = useLinkedRun(byId("stage"), showProblems);
-const stage = createStage();
-createDescribedForm(stage, (scenario) => python.call("nearest", { scenario }));
-addServerFeatures(stage);
-
-let isPythonWanted = !(/** @type {any} */ (navigator).connection?.saveData);
-stage.store.watch(["trace", "link"], ({ trace, link }) => {
-  if (!(isPythonWanted && trace.done && link === "open")) return;
-  isPythonWanted = false;
+const savesData = /** @type {any} */ (navigator).connection?.saveData;
+const firstDiagram = new MutationObserver(() => {
+  firstDiagram.disconnect();
   setTimeout(python.startInBackground, PYTHON_DELAY_MS);
 });
+if (!savesData) firstDiagram.observe(byId("loading"), { attributeFilter: ["hidden"] });
 
 /** @param {string[]} problems */
 function showProblems(problems) {

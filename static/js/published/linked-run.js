@@ -1,5 +1,6 @@
 // The stage and the embed of a published folder are one page for all links. This finds the run of the page's address.
 import { recordingKey } from "../standalone/recording.js";
+import { joinUntil, splitUntil } from "../text/live-text.js";
 import { readPublished, useRecordingsAndPython } from "./published-page.js";
 
 /** @typedef {import("../standalone/python.js").Python} Python */
@@ -29,6 +30,7 @@ function queryPieces(trackingKey) {
 /** Python whose connections open the nearest valid run in place of the link's.
  * @param {Python} python @param {string} link @param {OnProblems} onProblems @returns {Python} */
 function repairing(python, link, onProblems) {
+  const spellings = [link, joinUntil(splitUntil(link))];
   let isTold = false;
   async function connectStage() {
     const { scenario, problems } = await python.call("nearest", { scenario: link });
@@ -38,9 +40,7 @@ function repairing(python, link, onProblems) {
     const { send } = wire;
     wire.send = (/** @type {string} */ text) => {
       const command = JSON.parse(text);
-      if (command.open && recordingKey(command.open.scenario) === recordingKey(link)) {
-        command.open.scenario = scenario;
-      }
+      if (spellings.includes(command.open?.scenario)) command.open.scenario = scenario;
       send.call(wire, JSON.stringify(command));
     };
     return wire;
