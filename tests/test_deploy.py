@@ -23,7 +23,9 @@ COPIED = re.findall(
 
 
 def variables(name: str) -> set[str]:
-    return set(re.findall(r"\bPARLEY_[A-Z_]+[A-Z]|\b(?:DATABASE|REDIS)_URL", read(name)))
+    return set(
+        re.findall(r"\bPARLEY_[A-Z_]+[A-Z]|\b(?:DATABASE|REDIS)_URL|(?<=[`\"])PORT\b", read(name))
+    )
 
 
 def read(name: str) -> str:

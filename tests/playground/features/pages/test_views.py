@@ -199,7 +199,7 @@ def test_pages_are_compressed(web: Client) -> None:
 def test_a_foreign_host_name_is_refused_with_the_remedy(web: Client) -> None:
     answer = web.get("/", headers={"host": "evil.example"})
     assert answer.status_code == 400
-    assert b"PARLEY_HOSTS" in answer.content
+    assert b"parley serve --public ADDRESS" in answer.content
     assert b"evil.example" not in answer.content
 
 

@@ -47,6 +47,7 @@ def test_the_lobby_has_the_command_or_the_qr_code(settings):
         return page.split('id="lobby"')[1].split("</dialog>")[0]
 
     assert "PARLEY_LISTEN=0.0.0.0 PARLEY_BASE_URL=http://192.0.2.20:8000 ./dev run 8000" in lobby()
+    assert "--public" in lobby()
     assert "QR code" not in lobby()
     settings.BASE_URL = "http://192.0.2.20:8000"
     assert f"QR code of http://192.0.2.20:8000/j/{code}" in lobby()
