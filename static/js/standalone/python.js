@@ -58,6 +58,7 @@ export function createPython(notices, scenario, source) {
   }
 
   return {
+    source,
     call,
     connectStage,
     connectLab: () => labWire(call),

@@ -1,7 +1,8 @@
 // The stage's connection on a page without a server. Recordings answer as long as they can. The first command that
 // they cannot answer waits for Python, which then answers all later ones.
 import { createLocalWire, refusalOf } from "../connection/local-wire.js";
-import { asFinished, endOfLink, frameFrom, openingFrame, recordingKey, textOf } from "./recording.js";
+import { splitUntil } from "../text/live-text.js";
+import { asFinished, endOfLink, endReaching, frameFrom, openingFrame, recordingKey, textOf } from "./recording.js";
 
 /** @typedef {import("../connection/reconnecting-socket.js").Wire} Wire */
 /** @typedef {import("../connection/reconnecting-socket.js").Command} Command */
@@ -53,8 +54,10 @@ export function recordedWire(find, connectPython) {
   /** @param {Command} command @returns {Promise<boolean>} whether the run is recorded */
   async function open({ id, open: { scenario, digest } }) {
     const found = await find(recordingKey(scenario));
-    const recording = found && !connectPython ? asFinished(found) : found;
-    const end = recording && endOfLink(recording, scenario);
+    if (!found) return false;
+    const recording = connectPython ? found : asFinished(found);
+    // The run to compare with is asked for at the length of the shown run, which need not be one of its ends.
+    const end = connectPython ? endOfLink(recording, scenario) : endReaching(recording, splitUntil(scenario).until);
     if (!end) return false;
     const frame = openingFrame({ recording, end }, shown, digest);
     shown = { recording, end };
@@ -68,9 +71,8 @@ export function recordedWire(find, connectPython) {
   function extend({ id, extend: wanted }) {
     if (!shown || wanted === undefined) return false;
     const { recording, end: before } = shown;
-    const later = recording.ends.filter(({ until }) => until > before.until);
-    const end = wanted <= before.until ? before : (later.find(({ until }) => until >= wanted) ?? later.at(-1));
-    if (!end) return false;
+    const end = endReaching(recording, Math.max(wanted, before.until));
+    if (!end || (end === before && wanted > before.until)) return false;
     shown = { recording, end };
     emit({ ack: { id, revision } });
     if (end !== before) emit({ trace: { ...frameFrom(shown, before.count), revision } });

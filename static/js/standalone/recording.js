@@ -21,6 +21,9 @@ export const textOf = ({ recording, end }) => joinUntil({ scenario: recording.he
  * @param {Recording} recording @param {string} scenario @returns {End | undefined} */
 export const endOfLink = ({ ends }, scenario) => ends.find(({ until }) => until === splitUntil(scenario).until);
 
+/** The first end at or after a tick, or else the last. @param {Recording} recording @param {number} tick */
+export const endReaching = ({ ends }, tick) => ends.find(({ until }) => until >= tick) ?? ends.at(-1);
+
 /** Nobody can simulate what follows the last end, so the page must not ask for it.
  * @param {Recording} recording @returns {Recording} */
 export function asFinished(recording) {

@@ -8,5 +8,6 @@ export function replaceServer(find, python) {
   useLocalSource({
     connect: (path) => (path === "lab/" && python ? python.connectLab() : recordedWire(find, python?.connectStage)),
     call: python?.call,
+    source: python?.source,
   });
 }

@@ -53,7 +53,8 @@ test("a live recording opens at the link's length and is extended in the same re
 
 test("without Python the last end is final, and a change is refused", async () => {
   const { open, say } = await page({ withPython: false });
-  const [, { trace }] = await open(`${LIVE}&until=80`);
+  const [, { trace }] = await open(`${LIVE}&until=70`);
+  assert.equal(trace.until, 80);
   assert.equal(trace.report.end.reason, "limit:recording");
   const [{ refusal }] = await say("c", { add: "crash:a@1" });
   assert.match(refusal.sentence, /only a recording/);
