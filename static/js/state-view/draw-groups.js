@@ -1,5 +1,4 @@
 // Maps the shapes of a state view to SVG, as protocols/kernel/graphics/shapes.py does for exports.
-import { lacks } from "../ui/site.js";
 import { reconcile, setAttributes, svg, write } from "../ui/svg.js";
 
 /** @typedef {import("../wire.js").ViewGroup} ViewGroup */
@@ -13,6 +12,7 @@ import { reconcile, setAttributes, svg, write } from "../ui/svg.js";
  * @property {boolean} differs from the other run
  * @property {boolean} linked its event is selected, or its arrow is under the pointer
  * @property {boolean} tabStop
+ * @property {boolean} [inert] a click on it does nothing
  */
 
 const BASELINE_EM = 0.35;
@@ -34,7 +34,7 @@ export function drawGroups(picture, items) {
 /** @param {Element} element @param {Drawn} item */
 function update(element, item) {
   const {
-    group: { at, shapes, name, cell },
+    group: { at, shapes, name },
     label,
     recent,
     differs,
@@ -48,8 +48,7 @@ function update(element, item) {
   if (last?.at !== at) setAttributes(element, { transform: `translate(${at})` });
   if (last?.rest === rest && last.shapes === shapes) return;
   setAttributes(element, {
-    // Python draws the whole view that “…” stands for.
-    role: name && (cell || !lacks("python") ? "button" : "img"),
+    role: name && (item.inert ? "img" : "button"),
     "aria-label": name && label,
     tabindex: name && (tabStop ? 0 : -1),
     "data-linked": linked,

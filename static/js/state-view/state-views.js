@@ -81,11 +81,13 @@ export function createStateViews(container, store, options = {}) {
       const seqs = eventsOf(group).filter((seq) => seq !== null);
       const differs = differing.has(key);
       const there = differs ? `. In ${other?.name}: ${versions[0]?.groups.get(key)?.name ?? "nothing"}` : "";
+      const inert = Boolean(group.name) && !group.cell && lacks("python"); // Python draws what “…” stands for
       return {
         key,
         group,
         differs,
-        label: `${group.name ?? "Nothing"}${there}`,
+        inert,
+        label: inert ? "More than fits here" : `${group.name ?? "Nothing"}${there}`,
         tabStop: key === stop,
         recent: tick > 0 && !ended && seqs.some((seq) => events[seq].at === tick),
         linked: seqs.some((seq) =>

@@ -10,6 +10,7 @@ import { viewOf } from "../../player/session.js";
 import { clocksOf } from "../../run/clocks.js";
 import { labelValue, nodeTitle } from "../../text/format.js";
 import { button, byId, el, fill, focused, setText, show } from "../../ui/dom.js";
+import { lacks } from "../../ui/site.js";
 import { nodeDetails } from "../node-state.js";
 
 /** @typedef {import("../../store.js").Store} Store */
@@ -37,7 +38,7 @@ export function createSelectedPanel(store, hands) {
 
   function actions() {
     const { selection } = store.get();
-    return selection ? actionsFor(selection, viewOf(store)) : [];
+    return selection && !lacks("python") ? actionsFor(selection, viewOf(store)) : [];
   }
 
   /** The playhead may have moved while the fields were filled in, so the action is made anew.

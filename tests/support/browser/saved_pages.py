@@ -1,0 +1,111 @@
+"""Saved web pages, opened from disk with the network off."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+from playwright.sync_api import Browser, Page, expect
+
+from playground.features.web_page.saved_page import saved_page, subject_of
+from protocols import describe, parse
+from tests.browser.conftest import PATIENCE_MS, Watch
+
+NEXT_CONTROL = """(pressed) => {
+    const kindOf = (one) => one.id || [one.closest("[id]")?.id, one.localName, one.classList[0],
+        one.dataset.menu, one.dataset.opens, one.dataset.tab, one.dataset.drawer,
+        one.dataset.key?.split(" ")[0].replace(/\\d+/, "")].join(" ");
+    const controls = "button, a[href], summary, input[type=checkbox], [role=button]";
+    const isOn = ":disabled, [aria-current], [aria-selected=true], "
+        + ":is(.versions, .present-switch) [aria-pressed=true], #skip";
+    const within = document.querySelector("dialog[open], .drop-menu:not([hidden])") ?? document;
+    for (const one of within.querySelectorAll(controls)) {
+        if (pressed.includes(kindOf(one)) || one.matches(isOn)) continue;
+        if (!one.checkVisibility({visibilityProperty: true}) || one.matches(".dg-arrow")) continue;
+        if (one.matches("form[method=dialog] > button") && within.querySelector("input")
+            && !pressed.includes("remote")) continue;
+        if (!one.closest("#diagram")) one.scrollIntoView({block: "nearest", behavior: "instant"});
+        const {x, y, width, height} = one.getBoundingClientRect();
+        const at = [x + width / 2, y + height / 2];
+        if (one.contains(document.elementFromPoint(...at))) return [kindOf(one), ...at];
+    }
+}"""
+LOOK = """() => {
+    const copy = document.body.cloneNode(true);
+    for (const one of copy.querySelectorAll("script, template, .bar .drop, #view-menu")) one.remove();
+    const boxes = [...document.querySelectorAll(":checked")].map(({id}) => id);
+    return [copy.outerHTML, boxes, document.documentElement.dataset.theme].join();
+}"""
+
+
+def preset_link(slug: str, name: str) -> str:
+    return next(one["query"] for one in describe(slug)["presets"] if one["name"] == name)
+
+
+def page_of(link: str, *, changes: bool = False, embed: bool = False) -> str:
+    subject = subject_of(parse(link.partition("#")[0]))
+    return saved_page(subject, link, changes=changes, embed=embed)
+
+
+@contextmanager
+def offline_page(browser: Browser, watch: Watch, folder: Path, **options: Any) -> Iterator[Page]:
+    """A request for anything but an HTML file of `folder` fails the test."""
+    context = browser.new_context(offline=True, **options)
+    context.set_default_timeout(PATIENCE_MS)
+    context.on("page", watch.follow)
+
+    def judge(url: str) -> None:
+        is_page = url.startswith(folder.as_uri()) and url.partition("#")[0].endswith(".html")
+        if not (is_page or url.startswith(("blob:", "data:"))):
+            watch.hear(f"a saved page asked for {url}")
+
+    context.on("request", lambda request: judge(request.url))
+    try:
+        yield context.new_page()
+    finally:
+        context.close()
+
+
+def press_every_control(page: Page) -> set[str]:
+    """Presses one visible control of each kind, also of those that a press reveals.
+
+    Each must open a menu or change the page, and none may bring a notice. Returns the kinds.
+    """
+    pressed: list[str] = []
+    has_new = True
+    while has_new:
+        count = len(pressed)
+        for opener in ("", "[data-menu=more-menu]", "[data-menu=view-menu]", "#tab-why"):
+            while _press_next(page, pressed, opener):
+                pass
+            page.keyboard.press("Escape")
+        has_new = len(pressed) > count
+    return set(pressed)
+
+
+def _press_next(page: Page, pressed: list[str], opener: str) -> bool:
+    is_open = page.locator("dialog[open], .drop-menu:not([hidden])").count() > 0
+    if not is_open:
+        page.evaluate("""() => {
+            scrubber.value = Math.ceil(scrubber.max * 0.8);
+            scrubber.dispatchEvent(new Event("input", {bubbles: true}));
+        }""")
+        if opener and page.locator(opener).is_visible():
+            page.locator(opener).click()
+    if not (found := page.evaluate(NEXT_CONTROL, pressed)):
+        return False
+    kind, x, y = found
+    pressed.append(kind)
+    menus = "[...document.querySelectorAll('.drop-menu:not([hidden])')].map(({id}) => id)"
+    before = [page.evaluate(LOOK), page.evaluate(menus)]
+    page.mouse.click(x, y)
+    has_effect = f"""([look, menus]) =>
+        ({LOOK})() !== look || {menus}.some((id) => !menus.includes(id))"""
+    for _ in range(100):
+        if page.evaluate(has_effect, before):
+            break
+        page.wait_for_timeout(PATIENCE_MS / 100)
+    else:
+        raise AssertionError(f"“{kind}” does nothing")
+    expect(page.locator("#toasts > *, #fault:visible, #connection:visible"), kind).to_have_count(0)
+    return True
