@@ -11,6 +11,8 @@ process on any machine.
 
 from __future__ import annotations
 
+from typing import Any
+
 from protocols import cards, glossary, playing
 from protocols.classroom.masked_run import Sight, masked
 from protocols.classroom.quiz import Question, questions
@@ -149,5 +151,21 @@ def _notebook_picture(run: Run) -> str:
     return svg(run if run.done else Run(run.scenario))
 
 
-# IPython and Jupyter call this method. It is added here because the kernel imports no pictures.
+def _notebook_html(shown: Any) -> str:
+    from protocols.notebook.displays import as_html  # noqa: PLC0415
+
+    return as_html(shown)
+
+
+def _notebook_line(shown: Any, printer: Any, _is_cycle: bool) -> None:
+    from protocols.notebook.displays import as_line  # noqa: PLC0415
+
+    printer.text(as_line(shown))
+
+
+# IPython and Jupyter call these methods. They are added here because the kernel imports no
+# pictures and no explanations.
 Run._repr_svg_ = _notebook_picture  # type: ignore[attr-defined]
+for _kind in (Scenario, Exploration, Finding, Found, Progress, Wandering):
+    _kind._repr_html_ = _notebook_html  # type: ignore[attr-defined]
+    _kind._repr_pretty_ = _notebook_line  # type: ignore[attr-defined]

@@ -27,8 +27,9 @@ from typing import Any, Final, NamedTuple
 import protocols
 from protocols.analysis.shortest_violation import explained
 from protocols.analysis.solve_challenge import shrink_within, solution
+from protocols.explain.search_verdict import said
 from protocols.kernel.authoring.property import Nature
-from protocols.kernel.common.wording import listed, quantity
+from protocols.kernel.common.wording import listed
 from protocols.kernel.search.counterexample.shrink import shrink_found
 
 EVERY: Final = 0.25
@@ -152,25 +153,6 @@ def _finding(one: protocols.Finding, found: Attack | None, seconds: float) -> di
         **_counts(one, seconds),
         "found": found,
     }
-
-
-def said(one: protocols.Finding) -> str:
-    """The verdict in a sentence that claims no more than is known; never that a protocol is
-    correct.
-    """
-    if one.found:
-        # The explanation lists the faults, also those of timing, which `found.faults` leaves out.
-        size = quantity(one.found.steps, "step")
-        return f"Counterexample found: {size}.{' No smaller one exists.' if one.minimal else ''}"
-    if one.verdict == "none":
-        return "No counterexample exists within these bounds: the search tried every run."
-    number, _, rest = one.bound.partition(" ")
-    bound = f"{int(number):,} {rest}" if number.isdecimal() else one.bound
-    where = "when its time was up" if one.bound == "time" else f"at {bound}"
-    proven = f" None exists with fewer than {quantity(one.clean, 'fault')}." if one.clean else ""
-    if one.timeouts is not None:
-        proven = f" None exists with at most {quantity(one.timeouts, 'timeout')}."
-    return f"No counterexample found; the search stopped {where}.{proven}"
 
 
 def _only_safety(search: Search) -> str:

@@ -27,9 +27,24 @@ def own_protocols_in(module: ModuleType) -> list[type[Protocol]]:
     for one in found:
         _add_defaults(one)
     for one in found[1:]:
-        words = re.sub("(?<=[a-z0-9])(?=[A-Z])", "-", one.__name__)
-        one._slug = f"{found[0].slug()}-{slug_of(words)}"
+        one._slug = f"{found[0].slug()}-{_class_slug(one)}"
     return found
+
+
+def complete_class(protocol: type[Protocol]) -> None:
+    """Does the same for a class without a file. Its slug comes from its name."""
+    if "_slug" in vars(protocol):
+        return
+    for base in protocol.__bases__:
+        if issubclass(base, Protocol) and base.__module__ == protocol.__module__:
+            complete_class(base)
+    _inherit_properties(protocol)
+    _add_defaults(protocol)
+    protocol._slug = _class_slug(protocol)
+
+
+def _class_slug(protocol: type[Protocol]) -> str:
+    return slug_of(re.sub("(?<=[a-z0-9])(?=[A-Z])", "-", protocol.__name__))
 
 
 def _add_defaults(protocol: Any) -> None:

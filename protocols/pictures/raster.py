@@ -18,6 +18,7 @@ from typing import Final
 
 from protocols.kernel.common.errors import LimitReached, Refused
 from protocols.kernel.graphics.text_width import FONT_FILES
+from protocols.pictures.displayed import Png
 from protocols.pictures.system_fonts import Fallback, fallback_for
 from protocols.pictures.text_parts import in_parts
 
@@ -98,7 +99,7 @@ def with_link(png: bytes, link: str) -> bytes:
     data = LINK_KEYWORD + link.encode()
     body = b"tEXt" + data
     chunk = struct.pack(">I", len(data)) + body + struct.pack(">I", zlib.crc32(body))
-    return png[:PNG_HEADER_BYTES] + chunk + png[PNG_HEADER_BYTES:]
+    return Png(png[:PNG_HEADER_BYTES] + chunk + png[PNG_HEADER_BYTES:])
 
 
 def animated_gif(frames: Iterable[str], link: str) -> bytes:

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from protocols.kernel.graphics.shapes import Shape, element, xml_text
 from protocols.kernel.graphics.text_width import FONT_FAMILY
 from protocols.kernel.run import Run
+from protocols.pictures.displayed import Svg
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.themes import THEMES
 
@@ -33,4 +34,4 @@ def svg_document(
         *map(element, shapes),
         "</svg>\n",
     ]
-    return "\n".join(lines)
+    return Svg("\n".join(lines))

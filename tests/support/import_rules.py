@@ -56,6 +56,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.library": ("protocols.kernel", "protocols.services"),
     "protocols.explain": (*KERNEL, *RUN),
     "protocols.classroom": (*KERNEL, *RUN),
+    "protocols.notebook": (*KERNEL, *RUN, "protocols.kernel.own_protocols", "protocols.explain"),
     "protocols.cards": KERNEL,
     "protocols.playing": (*KERNEL, *RUN, "protocols.cards"),
     "protocols.loader": (
@@ -72,6 +73,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         *GAME,
         "protocols.glossary",
         "protocols.loader",
+        "protocols.notebook",
         "protocols.pictures",
     ),
     "protocols.analysis": (*KERNEL, *RUN, "protocols.explain", "protocols"),
@@ -101,6 +103,7 @@ SERVER_MAY_IMPORT = (
     "protocols.glossary",
     "protocols.jobs",
     "protocols.lessons",
+    "protocols.notebook",
     "protocols.own_file",
     "protocols.pictures",
     "protocols.playing",
