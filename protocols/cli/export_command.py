@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import re
+import sys
 from collections.abc import Callable
 from typing import Final
 
@@ -17,6 +18,12 @@ from protocols.kernel.scenario.link_text import split_link
 PAGE_OPTIONS: Final = ("changes", "embed")
 PICTURE_OPTIONS: Final = ("theme", "ticks", "events", "slide", "storyboard", "panels", "view")
 EDITOR_PAGES: Final = ("edit", "new")
+OTHER_PAGES: Final = {
+    "a short link": re.compile(r"/s/\w+/?(?:#|$)"),
+    "a link to a tour": re.compile(r"/learn/[\w-]+(?:/\d+)?/?(?:#|$)"),
+    "a link to a comparison": re.compile(r"/compare/[\w-]+/[\w-]+/?(?:[?#]|$)"),
+}
+"""Their last word may be a slug, but they open another run than that protocol's page."""
 
 
 SaveWebPage = Callable[[Scenario, str, argparse.Namespace], int]
@@ -27,6 +34,8 @@ The page needs templates, so `playground` brings this function."""
 def export(options: argparse.Namespace, plain: list[str], save: SaveWebPage | None) -> str:
     """Writes the file, and returns the line to print, if any. Raises Refused."""
     plain = [_outside_editor(word) for word in plain]
+    for word in plain:
+        _refuse_other_pages(word)
     scenario = protocols.parse(_text_as_on_the_page(options, plain))
     if options.output is None:
         raise Refused("Which file?", "Add --output run.html.")
@@ -39,7 +48,11 @@ def export(options: argparse.Namespace, plain: list[str], save: SaveWebPage | No
     if save is None:
         raise Refused("This command writes no web page.", run_output.WEB_PAGE_HINT)
     link = next(word for word in plain if not re.match(r"[^\W\d]\w*=", word))
-    return _written(options.output, save(scenario, link, options))
+    size = save(scenario, link, options)
+    if scenario.slug in protocols.own_slugs():  # the page tells its readers of these mistakes
+        mistakes = run_output.display_mistakes(protocols.Run(scenario).finish())
+        sys.stderr.writelines(f"Warning: {one}\n" for one in mistakes)
+    return _written(options.output, size)
 
 
 def _outside_editor(word: str) -> str:
@@ -50,6 +63,13 @@ def _outside_editor(word: str) -> str:
         hint = "Download the code in the editor, and give that file before the link."
         raise Refused("This is a link to the editor, and no command runs the code in a link.", hint)
     return protocols.own_slugs()[0] + re.sub(r"^[^?#]*", "/", word)
+
+
+def _refuse_other_pages(word: str) -> None:
+    for kind, pattern in OTHER_PAGES.items():
+        if pattern.search(word):
+            hint = "Open it in the browser, and copy the link of a single run from there."
+            raise Refused(f"This is {kind}, which does not contain a run.", hint)
 
 
 def _text_as_on_the_page(options: argparse.Namespace, plain: list[str]) -> str:
