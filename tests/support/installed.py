@@ -104,9 +104,11 @@ class Installation:
         run(*pip, "install", *how, source, cwd=folder, PYTHONPATH=str(tools))
         shutil.rmtree(tools)
 
-    def parley(self, *words: str) -> str:
-        """What the command `parley` prints."""
-        return run(self.folder / "bin" / "parley", *words, cwd=self.home, HOME=str(self.home))
+    def parley(self, *words: str | Path) -> str:
+        """What the command `parley` prints. It finds no Node, nor any other program."""
+        programs = self.folder / "bin"
+        places = {"HOME": str(self.home), "PATH": str(programs)}
+        return run(programs / "parley", *words, cwd=self.home, **places)
 
     @contextmanager
     def serving(self) -> Iterator[str]:
