@@ -27,8 +27,18 @@ def page(person):
     return person(permissions=["clipboard-read", "clipboard-write"], reduced_motion="reduce")
 
 
-def open_dialog(page):
+def with_public_address(page, origin):
+    """As the server of `parley serve --public` writes it into its pages."""
+    page.evaluate(
+        "content => document.head.append("
+        "Object.assign(document.createElement('meta'), {name: 'parley-origin', content}))",
+        origin,
+    )
+
+
+def open_dialog(page, origin="https://parley.example"):
     Stage(page).open(f"/{RUN}")
+    with_public_address(page, origin)
     choose(page, "#share")
 
 
@@ -60,6 +70,7 @@ def test_all_that_the_dialog_writes_opens_the_same_run_on_the_catalogue(page, ac
     open_dialog(page)
     expect(page.locator("#share-title")).to_contain_text("Link copied")
     link = page.evaluate("navigator.clipboard.readText()")
+    expect(dialog(page)).not_to_contain_text("works only")
     expect(page.get_by_alt_text("The picture of this run")).to_be_visible()
     accessible(page, "#share-dialog")
     copied(page, "Copy picture")
@@ -68,6 +79,8 @@ def test_all_that_the_dialog_writes_opens_the_same_run_on_the_catalogue(page, ac
     texts = [copied(page, name) for name in ("plain text", "Mermaid", "Copy code", "short link")]
     expect(page.get_by_alt_text("QR code")).to_have_attribute("src", re.compile("path=%2Fs%2F"))
     assert saved(page, "Save QR code")[1].startswith(b"\x89PNG")
+    assert all(one.count("https://parley.example/") == 1 for one in (link, *texts[2:]))
+    texts.append(link.replace(".example/", ".example/course/exercises/"))
     texts.append(f"[10:42] It blocks, see {link}. Why?")
     command = [sys.executable, "-m", "protocols", "run", RUN, "--format", "json"]
     written = subprocess.check_output(command)
@@ -76,8 +89,15 @@ def test_all_that_the_dialog_writes_opens_the_same_run_on_the_catalogue(page, ac
 
     for name, content in [*files, *(("", text.encode()) for text in texts)]:
         page.goto("/")
+        with_public_address(page, "https://parley.example")
         drop(page, name, content)
         shows_the_run(page)
+
+
+def test_a_link_to_a_private_network_says_so_and_keeps_its_qr_code(page):
+    open_dialog(page, "http://192.168.1.20:8000")
+    expect(dialog(page)).to_contain_text("The link works only in this network.")
+    expect(page.get_by_alt_text("QR code")).to_be_visible()
 
 
 def test_the_stage_loads_the_dialog_late_and_the_saved_picture_is_the_preview(page):

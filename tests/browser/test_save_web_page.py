@@ -1,0 +1,166 @@
+"""The browser saves a run as a web page, and Parley opens that page's run again."""
+
+import gzip
+import json
+import re
+from base64 import b64decode
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import expect
+
+from playground.features.web_page.saved_page import saved_page, subject_of
+from protocols import describe, parse, preset
+from tests.browser.test_editor_page import TEMPLATE, opened, wait_for_run
+from tests.browser.test_share_and_import import drop
+from tests.browser.test_watched_file import FileServer
+from tests.support.browser.editor import write
+from tests.support.browser.lesson import begin, start_free_play
+from tests.support.browser.stage import Stage, choose
+from tests.support.own_file.texts import GOOD
+from tests.support.variants import in_soak
+
+CHANGES, SMALL = "Readers may change the run", "Small form for slides"
+FREE_PLAY = describe("raft")["free_play"]
+ORIGINAL = parse("two-phase-commit/?net=1-2")
+LINKS = {
+    "compared": f"/{ORIGINAL.add('crash:c@3').text}#e=6&vs={ORIGINAL.query.replace('&', '%26')}",
+    "live": f"/{parse(FREE_PLAY).add('crash:s1@12').text}#e=20",
+    "preset": f"/{preset('raft', 'forgotten-vote').text}#e=9",
+    "traitors": f"/{parse(describe('byzantine-generals')['free_play']).text}#e=3",
+    "long": f"/{parse(FREE_PLAY).add('pause:s1@300-320').extended(310).text}#e=900",
+}
+
+
+def save(page, *options):
+    choose(page, "#save-page")
+    for label in options:
+        page.get_by_label(label).check()
+    with page.expect_download(timeout=120_000) as download:
+        page.get_by_role("button", name="Save", exact=True).click()
+    return download.value.path().read_text()
+
+
+def data_of(html):
+    packed = re.search(r'<script id="saved-run" type="application/octet-stream">([\w+/=]+)<', html)
+    return json.loads(gzip.decompress(b64decode(packed[1])))
+
+
+def shows(page, scenario, count):
+    expect(page.locator("#stage")).to_have_attribute("data-scenario", scenario)
+    expect(page.locator("#scrubber")).to_have_value(str(count))
+
+
+def dropped_on_the_catalogue(page, html, address="/"):
+    page.goto(address)
+    drop(page, "run.html", html.encode(), "text/html")
+    return page
+
+
+@pytest.mark.parametrize("kind", ["compared", "live", *in_soak("preset", "traitors", "long")])
+def test_the_browser_and_the_command_line_save_the_same_runs(person, kind):
+    page = person(reduced_motion="reduce")
+    Stage(page).open(LINKS[kind])
+    html = save(page)
+    saved = data_of(html)
+    subject = subject_of(parse(LINKS[kind].partition("#")[0][1:]))
+    exported = saved_page(subject, saved["link"], changes=False, embed=False)
+    assert saved == data_of(exported)
+    assert len(saved["recordings"]) == (2 if kind in ("compared", "preset") else 1)
+    assert re.search("<title>.*?<", html)[0] == re.search("<title>.*?<", exported)[0]
+    assert '<img src="data:image/svg+xml;base64,' in html and "127.0.0.1" not in saved["link"]
+
+
+def test_a_local_link_offers_the_file_which_plays_and_comes_back(page, watch, accessible, tmp_path):
+    run = Stage(page).open(LINKS["compared"]).text()
+    choose(page, "#share")
+    dialog = page.locator("#share-dialog")
+    expect(dialog).to_contain_text("The link works only on this computer.")
+    expect(dialog).not_to_contain_text("QR code")
+    dialog.get_by_role("button", name="Save as a web page").click()
+    accessible(page, "#web-page-dialog")
+
+    watch.allow("ERR_FAILED")
+    page.route("**/web-page/*", lambda route: route.abort(), times=1)
+    page.get_by_role("button", name="Save", exact=True).click()
+    expect(page.locator("#web-page-dialog")).to_contain_text("not saved. The server did not answer")
+    page.keyboard.press("Escape")
+
+    file = tmp_path / "run.html"
+    file.write_text(save(page))
+    page.goto(file.as_uri())
+    expect(page.locator("#scrubber")).to_have_value("6")
+    page.keyboard.press("End")
+    saved_again = page.content()
+    single_file = page.context.new_cdp_session(page).send("Page.captureSnapshot")["data"]
+    misleading = file.read_text() + "\n## Step\n[see](/raft/?seed=1) /learn/own/1#lesson=1abc"
+    for html in (misleading, saved_again, single_file):
+        shows(dropped_on_the_catalogue(page, html), run, 6)
+        expect(page).to_have_url(re.compile("&vs="))
+
+
+def test_a_class_that_hides_the_future_gets_no_file_with_it(profile):
+    host = begin(profile).host.page
+    choose(host, "#future")
+    choose(host, "#save-page")
+    expect(host.get_by_role("alertdialog")).to_contain_text("does not see the rest of this run")
+
+    host = profile(reduced_motion="reduce").new_page()
+    start_free_play(host, "Raft")
+    host.keyboard.press("Shift+ArrowRight")
+    expect(host.locator("#scrubber")).not_to_have_value("0")
+    count = int(host.input_value("#scrubber"))
+    (recording,) = data_of(save(host))["recordings"].values()
+    assert 0 < len(recording["events"]) <= count and len(recording["ends"]) == 1
+
+
+@pytest.mark.soak
+def test_the_editor_gives_its_code_only_to_readers_who_may_change_the_run(python_page, tmp_path):
+    page = opened(python_page, "/new/")
+    write(page, TEMPLATE.replace("My protocol", "<b>Tally</b>") + "# private\n")
+    expect(page.locator("[data-protocol-title]").first).to_have_text("<b>Tally</b>")
+    wait_for_run(page)
+    page.locator("#scrubber").fill("4")
+    recording, whole = save(page, SMALL), save(page, CHANGES)
+    picture = b64decode(re.search(r'<img src="data:[^,]*,([^"]+)', recording)[1]).decode()
+    assert "source" not in data_of(recording) and "src=" not in picture + data_of(recording)["link"]
+    assert "<title>&lt;b&gt;Tally" in whole or "· &lt;b&gt;Tally" in whole
+
+    dropped_on_the_catalogue(page, recording)
+    expect(page.get_by_role("alertdialog")).to_contain_text("saved without that code")
+    wait_for_run(dropped_on_the_catalogue(page, whole))
+    expect(page.locator("[data-protocol-title]").first).to_have_text("<b>Tally</b>")
+    expect(page.locator("#scrubber")).to_have_value("4")
+
+    file = tmp_path / "whole.html"
+    file.write_text(whole)
+    page.goto(file.as_uri())
+    choose(page, "#share")
+    text = page.input_value("#share-link")
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Save PNG").click()
+    assert text.startswith("/new/?") and "#src=" in text
+    assert text.encode() in download.value.path().read_bytes()
+
+
+@pytest.mark.soak
+def test_parley_with_a_file_gives_the_code_only_to_its_own_computer(
+    python_page, watch, statics, tmp_path: Path
+):
+    (tmp_path / "Raft.py").write_text(GOOD, "utf-8")
+    server, page = FileServer(tmp_path / "Raft.py", statics), python_page
+    with server.process:
+        try:
+            watch.origins.add(server.url.split("/")[2])
+            page.goto(server.url)
+            expect(page.locator(".dg-arrow")).to_have_count(6)
+            html = save(page, CHANGES)
+            address = server.url.replace("/raft/", "/watched-file/source")
+            assert page.request.get(address, headers={"Host": "a.localhost"}).status in (400, 403)
+        finally:
+            server.process.terminate()
+        page.goto("about:blank")
+    watch.allow("ERR_CONNECTION|WebSocket connection to")
+    assert data_of(html)["source"] == {"main": "Raft.py", "files": {"Raft.py": GOOD}}
+    wait_for_run(dropped_on_the_catalogue(page, html))
+    expect(page.locator(".dg-arrow")).to_have_count(6)
