@@ -14,6 +14,7 @@ from playwright.sync_api import Locator, Page, WebSocket, expect
 from playground.infrastructure.wire.frames import Down, trace_frame, write
 from protocols import Run, parse
 from protocols.stage import RunStream, StartedRun
+from tests.support.published import SUB_PATH
 
 LONGEST_S = 15
 
@@ -216,4 +217,7 @@ class Stage:
     def place(self) -> tuple[str, str]:
         """The address: the scenario and the fragment."""
         parts = urlsplit(self.page.url)
-        return f"{parts.path.lstrip('/')}?{unquote(parts.query)}", parts.fragment
+        return (
+            f"{parts.path.removeprefix(SUB_PATH).lstrip('/')}?{unquote(parts.query)}",
+            parts.fragment,
+        )

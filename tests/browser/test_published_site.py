@@ -1,0 +1,218 @@
+"""The catalogue, the stages and the embeds of a published folder, under a sub-path."""
+
+import re
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page, Route, expect
+
+from protocols import catalogue, describe
+from tests.support.browser.live import pause, reach_tick, tick
+from tests.support.browser.raft_lecture import give_raft_lecture
+from tests.support.browser.stage import Stage, choose, promised
+from tests.support.published import FileServer, Handler
+
+PYTHON = {"timeout": 90_000}
+PYTHON_FILES = "**/python/*.bin"
+WATCH_TICKS = """() => {
+    window.ticks = [];
+    const note = () => ticks.push(Number(place.textContent.match(/\\d+/)[0]));
+    new MutationObserver(note).observe(place, {childList: true, characterData: true, subtree: true});
+}"""
+
+
+def shows(page: Page, text: str) -> None:
+    """The page has this run, with the digest that CPython gives it."""
+    digest = promised(text).digest()[:8]
+    expect(page).to_have_url(re.compile(f"[#&]b={digest}"), **PYTHON)
+
+
+def asked_for_python(folder: FileServer) -> bool:
+    return any("/python/" in path for path in folder.asked)
+
+
+def hold_python(page: Page) -> Callable[[], None]:
+    """Python's downloads wait until the returned function is called."""
+    held: list[Route] = []
+    page.route(PYTHON_FILES, lambda route: held.append(route))  # noqa: PLW0108 (Playwright needs it)
+
+    def release() -> None:
+        page.route(PYTHON_FILES, lambda route: route.continue_())
+        for route in held:
+            route.continue_()
+
+    return release
+
+
+def test_the_front_page_filters_by_name_and_plays_its_demo_without_python(
+    folder_page: Page, folder: FileServer, accessible: Callable[..., None]
+):
+    page, cards = folder_page, folder_page.locator("#found-protocols h3")
+    page.goto("?q=multipaxos")
+    expect(cards).to_have_text(["Multi-Paxos"])
+    page.locator("#query").fill("Two phase")
+    expect(cards.first).to_have_text("Two-phase commit")
+    accessible(page, "#protocols")
+    page.locator("#query").fill("<b>none")
+    expect(page.locator("#nothing")).to_contain_text("“<b>none”")
+    page.locator(".families").get_by_role("link", name="Election", exact=True).click()
+    expect(page).to_have_url(f"{folder.url}?family=Election")
+    expect(cards).to_have_count(3)
+    page.get_by_role("link", name="Show all").click()
+    expect(page.locator(".families").get_by_role("link", name="Tally")).to_be_visible()
+    expect(page.get_by_role("link", name="a class")).to_have_count(0)
+    expect(page.locator(".foot")).to_contain_text("parley serve")
+
+    demo = page.frame_locator("#demo iframe")
+    demo.locator("#play").press("End")
+    expect(demo.locator(".dg-node").last).to_contain_text("attack")
+    assert not asked_for_python(folder)
+
+
+@pytest.mark.timeout(400)
+def test_a_click_waits_for_python_and_then_the_raft_lecture_is_given(folder_page: Page):
+    page, stage = folder_page, Stage(folder_page)
+    page.set_viewport_size({"width": 1366, "height": 768})
+    release = hold_python(page)
+    page.goto(describe("raft")["free_play"])
+    expect(page.locator("#place")).to_contain_text("running")
+    page.keyboard.type(">>")
+    reach_tick(page, 45)  # beyond the link's own last tick
+    page.get_by_role("button", name="Crash S2").click()
+    expect(page.locator("#python-wait")).to_contain_text("Loading Python")
+    clicked = tick(page)
+    page.evaluate(WATCH_TICKS)
+    release()
+    expect(stage.head("s2")).to_have_attribute("data-status", "down", **PYTHON)
+    expect(page.locator("#python-wait")).to_be_hidden()
+    reach_tick(page, clicked + 5)
+    assert min(page.evaluate("ticks")) >= clicked
+    pause(page)
+
+    page.evaluate("sessionStorage.clear()")
+    assert give_raft_lecture(page).rows().count() == 15
+
+
+@pytest.mark.timeout(300)
+def test_a_link_that_was_never_recorded_is_repaired_and_searched(folder_page: Page):
+    page, text = folder_page, "byzantine-generals/?n=4&m=1&seed=77"
+    page.goto(f"{text}&do=crash:nobody@3&utm_source=mail")
+    expect(page.locator(".notice-bad:visible")).to_contain_text("nobody", **PYTHON)
+    shows(page, text)
+    page.locator(".notice-bad:visible").get_by_role("button", name="Dismiss").click()
+    expect(page.locator(".notice-bad:visible")).to_have_count(0)
+
+    page.locator("#tab-counterexample").click()
+    page.get_by_label("traitors").fill("2")
+    page.get_by_role("button", name="Start the search").click()
+    expect(page.locator(".attack h3")).to_have_text("Two traitors are enough.", **PYTHON)
+    expect(page.locator("#narration")).to_contain_text("Broken:")
+    shows(page, Stage(page).place()[0])
+
+
+def test_a_teachers_protocol_is_recorded_and_runs_in_the_sandbox(folder_page: Page):
+    page, stage = folder_page, Stage(folder_page)
+    release = hold_python(page)
+    page.goto("tally/")
+    expect(page.locator(".dg-arrow").first).to_be_attached()
+    nodes = page.locator(".dg-node").count()
+    release()
+    page.locator("#parameters-open").click()
+    field = page.locator("#parameters input[type=number]").first
+    field.fill(str(int(field.input_value()) + 1))
+    field.press("Enter")
+    expect(page.locator(".dg-node")).to_have_count(nodes + 1, **PYTHON)
+    assert stage.place()[0].startswith("tally/?")
+
+
+def test_opened_as_a_file_it_says_how_to_start_a_file_server(folder_page: Page, published, watch):
+    watch.allow("CORS|ERR_FAILED|Content Security Policy")  # the scripts that it cannot load
+    for file in ("index.html", "raft/index.html"):
+        folder_page.goto((published / file).as_uri())
+        expect(folder_page.get_by_role("heading")).to_have_text("This site needs a file server")
+        expect(folder_page.locator("main")).to_contain_text("python3 -m http.server")
+
+
+class PagesHost(Handler):
+    """As GitHub Pages: browsers may keep every file for ten minutes, and 404.html is used."""
+
+    def end_headers(self) -> None:
+        self.send_header("Cache-Control", "max-age=600")
+        super().end_headers()
+
+    def send_error(self, code: int, *_) -> None:
+        self.send_response(code)
+        self.send_header("Content-Type", "text/html")
+        self.end_headers()
+        self.wfile.write((self.server.folder / "404.html").read_bytes())
+
+
+def test_a_page_from_the_cache_notices_an_update_and_a_wrong_address_leads_home(
+    folder_page: Page, published: Path, tmp_path: Path, watch, request: pytest.FixtureRequest
+):
+    page, front = folder_page, tmp_path / "glossary/index.html"
+    (tmp_path / "static").symlink_to(published / "static")
+    shutil.copytree(published / "glossary", front.parent)
+    for name in ("404.html", "parley-version.txt"):
+        shutil.copy(published / name, tmp_path)
+    host = FileServer(tmp_path, "/moved/", PagesHost)
+    request.addfinalizer(host.stop)
+    watch.origins.add(f"127.0.0.1:{host.server_port}")
+    watch.allow("404")
+    page.goto(f"{host.url}glossary/")
+    page.goto(f"{host.url}no/such/page")
+    expect(page.get_by_role("link", name="All protocols")).to_have_attribute("href", host.url)
+
+    version = (tmp_path / "parley-version.txt").read_text().strip()
+    html = front.read_text("utf-8").replace(version, "abc").replace("<title>", "<title>New ")
+    front.write_text(html, "utf-8")
+    (tmp_path / "parley-version.txt").write_text("abc\n")
+    page.goto(f"{host.url}glossary/", wait_until="commit")
+    expect(page).to_have_title(re.compile("^New "))
+
+
+@pytest.mark.soak
+@pytest.mark.timeout(900)
+def test_every_stage_draws_its_last_preset_and_its_free_play_without_python(folder_page: Page):
+    page = folder_page
+    hold_python(page)
+    for about in map(describe, catalogue()):
+        for text in (about["presets"][-1]["query"], about["free_play"]):
+            page.goto(f"{text}&fbclid=1")
+            expect(page.locator("#loading")).to_be_hidden()
+            expect(page.locator("#python-wait")).to_be_hidden()
+
+
+@pytest.mark.soak
+@pytest.mark.timeout(300)
+def test_a_challenge_gives_hints_and_a_run_has_statistics(folder_page: Page):
+    page = folder_page
+    page.goto("challenges/")
+    page.locator('a[href*="two-phase-commit/"]').first.click()
+    page.get_by_role("button", name="Hint").click()
+    expect(page.get_by_role("list", name="Hints").locator("li")).to_have_count(1, **PYTHON)
+    page.goto("bully/")
+    choose(page, "[data-tab=tab-statistics]")
+    page.locator("#measure-body button[type=submit]").click()
+    expect(page.locator("#measure-body table").first).to_be_visible(**PYTHON)
+
+
+@pytest.mark.soak
+@pytest.mark.timeout(300)
+def test_an_embed_loads_python_for_a_fault_and_says_what_is_wrong_with_a_link(
+    folder_page: Page, folder: FileServer
+):
+    page = folder_page
+    page.goto(f"embed/{describe('byzantine-generals')['free_play']}#faults=1")
+    switch = page.get_by_role("switch", name="Traitor: Lieutenant 3")
+    expect(switch).to_be_visible()
+    assert not asked_for_python(folder)
+    switch.click()
+    expect(page.locator("#open-stage")).to_have_attribute("href", re.compile("traitor"), **PYTHON)
+    page.goto("embed/raft/?n=999")
+    expect(page.locator(".embed-problem")).to_contain_text("999", **PYTHON)
+    expect(page.locator("#embed")).to_be_hidden()
+    link = page.get_by_role("link", name="Open in Parley")
+    expect(link).to_have_attribute("href", f"{folder.url}raft/?n=999")
