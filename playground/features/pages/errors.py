@@ -31,7 +31,7 @@ def bad_request(request: HttpRequest, exception: Exception | None = None) -> Htt
     known = (
         f"Its address is {settings.BASE_URL}/."
         if settings.BASE_URL
-        else "It has no public address."
+        else "No public address is set."
     )
     hint = f"Do you run this server? {SET_ADDRESS}"
     return problem_page(400, "This server does not accept this address", known, hint, links=False)

@@ -19,7 +19,7 @@ const REASONS = new Map([
   [CLOSE_CODES.full, ["The server is full: as many people are here as it can serve.",
     "This page connects as soon as somebody leaves."]],
   [CLOSE_CODES.address, ["The server does not accept this address.",
-    "If you run it, use “parley serve --public ADDRESS”, or set PARLEY_BASE_URL and PARLEY_PROXY."]],
+    "If the server is yours, use “parley serve --public ADDRESS”, or set PARLEY_BASE_URL and PARLEY_PROXY."]],
 ]);
 
 /** Why, and what to do. @param {number} code of the close @returns {string[]} */
