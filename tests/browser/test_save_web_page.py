@@ -4,15 +4,15 @@ import gzip
 import json
 import re
 from base64 import b64decode
-from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
 
 from playground.features.web_page.saved_page import saved_page, subject_of
 from protocols import describe, parse, preset
+from tests.browser.conftest import PYTHON_START_MS
 from tests.browser.test_editor_page import TEMPLATE, opened, wait_for_run
-from tests.browser.test_share_and_import import drop
+from tests.browser.test_share_and_import import drop, saved
 from tests.browser.test_watched_file import FileServer
 from tests.support.browser.editor import write
 from tests.support.browser.lesson import begin, start_free_play
@@ -62,13 +62,13 @@ def test_the_browser_and_the_command_line_save_the_same_runs(person, kind):
     page = person(reduced_motion="reduce")
     Stage(page).open(LINKS[kind])
     html = save(page)
-    saved = data_of(html)
+    data = data_of(html)
     subject = subject_of(parse(LINKS[kind].partition("#")[0][1:]))
-    exported = saved_page(subject, saved["link"], changes=False, embed=False)
-    assert saved == data_of(exported)
-    assert len(saved["recordings"]) == (2 if kind in ("compared", "preset") else 1)
+    exported = saved_page(subject, data["link"], changes=False, embed=False)
+    assert data == data_of(exported)
+    assert len(data["recordings"]) == (2 if kind in ("compared", "preset") else 1)
     assert re.search("<title>.*?<", html)[0] == re.search("<title>.*?<", exported)[0]
-    assert '<img src="data:image/svg+xml;base64,' in html and "127.0.0.1" not in saved["link"]
+    assert '<img src="data:image/svg+xml;base64,' in html and "127.0.0.1" not in data["link"]
 
 
 def test_a_local_link_offers_the_file_which_plays_and_comes_back(page, watch, accessible, tmp_path):
@@ -124,7 +124,7 @@ def test_the_editor_gives_its_code_only_to_readers_who_may_change_the_run(python
     recording, whole = save(page, SMALL), save(page, CHANGES)
     picture = b64decode(re.search(r'<img src="data:[^,]*,([^"]+)', recording)[1]).decode()
     assert "source" not in data_of(recording) and "src=" not in picture + data_of(recording)["link"]
-    assert "<title>&lt;b&gt;Tally" in whole or "· &lt;b&gt;Tally" in whole
+    assert re.search("<title>[^<]*&lt;b&gt;Tally", whole)
 
     dropped_on_the_catalogue(page, recording)
     expect(page.get_by_role("alertdialog")).to_contain_text("saved without that code")
@@ -144,8 +144,8 @@ def test_the_editor_gives_its_code_only_to_readers_who_may_change_the_run(python
 
 
 @pytest.mark.soak
-def test_parley_with_a_file_gives_the_code_only_to_its_own_computer(
-    python_page, watch, statics, tmp_path: Path
+def test_a_file_with_the_name_of_a_library_protocol_is_not_taken_for_it(
+    python_page, watch, statics, tmp_path
 ):
     (tmp_path / "Raft.py").write_text(GOOD, "utf-8")
     server, page = FileServer(tmp_path / "Raft.py", statics), python_page
@@ -155,12 +155,43 @@ def test_parley_with_a_file_gives_the_code_only_to_its_own_computer(
             page.goto(server.url)
             expect(page.locator(".dg-arrow")).to_have_count(6)
             html = save(page, CHANGES)
-            address = server.url.replace("/raft/", "/watched-file/source")
-            assert page.request.get(address, headers={"Host": "a.localhost"}).status in (400, 403)
+            recording = save(page)
+            dropped_on_the_catalogue(page, recording, server.url.removesuffix("raft/"))
+            expect(page.locator(".dg-arrow")).to_have_count(6)
         finally:
             server.process.terminate()
         page.goto("about:blank")
-    watch.allow("ERR_CONNECTION|WebSocket connection to")
+    watch.allow("ERR_CONNECTION|WebSocket connection to|status of 404")
+    dropped_on_the_catalogue(page, recording)
+    expect(page.get_by_role("alertdialog")).to_contain_text("saved without that code")
     assert data_of(html)["source"] == {"main": "Raft.py", "files": {"Raft.py": GOOD}}
     wait_for_run(dropped_on_the_catalogue(page, html))
     expect(page.locator(".dg-arrow")).to_have_count(6)
+
+
+@pytest.mark.soak
+def test_a_published_folder_shares_and_saves_without_a_server(folder_page, folder):
+    page, (run, _, fragment) = folder_page, LINKS["compared"][1:].partition("#")
+    page.goto(f"{run}#{fragment}")
+    expect(page.locator("#scrubber")).to_have_value("6", timeout=PYTHON_START_MS)
+    choose(page, "#share")
+    link = page.input_value("#share-link")
+    expect(page.locator("#share-dialog")).not_to_contain_text(re.compile("QR|GIF|Short link"))
+    picture = saved(page, "Save PNG")[1]
+    assert link.startswith(folder.url + "two-phase-commit/?") and link.encode() in picture
+    page.evaluate("delete Navigator.prototype.clipboard")
+    page.get_by_role("button", name="Copy code").click()
+    expect(page.locator("textarea:focus")).to_have_value(re.compile(f'"{folder.url}embed/two-'))
+    page.keyboard.press("Escape")
+    html = save(page)
+    exported = saved_page(subject_of(parse(run)), link, changes=False, embed=False)
+    assert data_of(html) == data_of(exported)
+
+    from_server = f"https://parley.example{LINKS['compared']}".encode()
+    for name, content in [("run.html", html.encode()), ("run.png", picture), ("", from_server)]:
+        page.goto("./")
+        drop(page, name, content)
+        expect(page).to_have_url(re.compile(f"^{folder.url}two-phase-commit/.*crash:c@3#e=6"))
+
+    page.goto("tally/")
+    assert data_of(save(page))["edited"] and "source" in data_of(save(page, CHANGES))

@@ -6,6 +6,7 @@ from ipaddress import ip_address
 from typing import Any, Final
 from urllib.parse import urlsplit
 
+from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.template import Library
 from django.views.decorators.cache import never_cache
@@ -19,9 +20,10 @@ from protocols import Refused, Run, describe, errors, salvage
 
 register = Library()
 ONLY_THE_AUTHOR: Final = (
-    "Only the computer on which Parley runs gets the protocol’s code. "
-    "Open Parley there at 127.0.0.1, or save a page whose readers may not change the run."
+    "Parley gives the protocol’s code only to its own computer, and never while it has a public "
+    "address. Run “parley export FILE.py LINK --changes --output run.html” there."
 )
+PROXY_HEADERS: Final = ("Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto")
 
 
 @register.simple_tag
@@ -42,14 +44,21 @@ def state(request: HttpRequest) -> JsonResponse:
 def source(request: HttpRequest) -> HttpResponse:
     """`main` and `files` of the last good version, for a web page whose readers may change the run.
 
-    403 for other computers: a class may use this server, and the file may be a solution.
+    403 for all but the author: a class may use this server, and the file may be a solution.
     """
-    host = urlsplit(f"//{request.get_host()}").hostname or ""
-    if not (_is_loopback(host) and _is_loopback(request.META.get("REMOTE_ADDR", ""))):
+    if not _is_author(request):
         return HttpResponse(ONLY_THE_AUTHOR, "text/plain; charset=utf-8", status=403)
     if (current := own_source.current()) is None:
         raise Http404
     return JsonResponse({"main": current[0], "files": current[1]})
+
+
+def _is_author(request: HttpRequest) -> bool:
+    """A request through a tunnel can look exactly like one from this computer."""
+    if settings.BASE_URL or any(name in request.headers for name in PROXY_HEADERS):
+        return False
+    host = urlsplit(f"//{request.get_host()}").hostname or ""
+    return _is_loopback(host) and _is_loopback(request.META.get("REMOTE_ADDR", ""))
 
 
 def _is_loopback(host: str) -> bool:

@@ -57,7 +57,9 @@ async function pathOfSavedPage(link, page) {
   if (!slug) throw new Error("The link in this page is damaged. Open the page itself to play the run.");
   const { source, edited } = await codeOfSavedPage(page);
   if (source) return linkWithSource(link, source);
-  if (!edited && (await protocolNames()).has(slug)) return link;
+  // Only a protocol of the library has an editor's page. Any other is probably the author's file.
+  const isLibrarys = async () => await firstPage([{ host: "", path: `/${slug}/edit/` }], "") !== null;
+  if ((await protocolNames()).has(slug) && !(edited && await isLibrarys())) return link;
   throw new Error(`The run needs its author’s own code of the protocol “${slug}”. ${WITHOUT_CODE}`);
 }
 

@@ -1,8 +1,9 @@
 // Reads a run that was saved as a web page. playground/features/web_page/saved_page.py writes the format.
+import { fromBase64, gunzipped } from "../ui/packing.js";
 
 /** Browsers and minifiers that save the page again may change the quotes and the order of attributes. */
-const LINK_TAG =
-  /<meta\s(?:[^<>]*\s)?name=["']?parley-link["'\s](?:"[^"]*"|[^<>])*?>|<meta\s+content="[^"]*"\s+name=["']?parley-link["']?\s*\/?>/i;
+const META = /<meta\s(?:"[^"]{0,20000}"|[^<>"]){1,20000}>/gi;
+const NAME = /\sname=["']?parley-link["'\s/>]/i;
 const CONTENT = /\scontent=(?:"([^"]*)"|'([^']*)'|([^\s>]+))/i;
 const RUN_DATA = /<script\s[^<>]*\bid=["']?saved-run\b[^<>]*>([A-Za-z\d+/=\s]+)<\/script/i;
 /** Deflate makes a file up to a thousand times as large. */
@@ -11,7 +12,10 @@ const ENTITIES = new Map(Object.entries({ amp: "&", quot: '"', lt: "<", gt: ">",
 
 /** The link of a saved page, whatever other links the text has. @param {string} text @returns {string | undefined} */
 export function linkOfSavedPage(text) {
-  const value = CONTENT.exec(LINK_TAG.exec(unquoted(text))?.[0] ?? "")
+  const tag = unquoted(text)
+    .match(META)
+    ?.find((one) => NAME.test(one));
+  const value = CONTENT.exec(tag ?? "")
     ?.slice(1)
     .join("");
   return value?.replace(/&(?:#(x[\da-f]+|\d+)|(\w+));/gi, (whole, number, name) =>
@@ -39,9 +43,8 @@ export async function codeOfSavedPage(text) {
     },
   });
   try {
-    const bytes = Uint8Array.from(atob(RUN_DATA.exec(unquoted(text))?.[1] ?? ""), (letter) => letter.charCodeAt(0));
-    const data = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")).pipeThrough(limit);
-    const { source, edited } = await new Response(data).json();
+    const data = gunzipped(fromBase64(RUN_DATA.exec(unquoted(text))?.[1] ?? ""));
+    const { source, edited } = await new Response(data.body?.pipeThrough(limit)).json();
     return typeof source?.main === "string" && source.files ? { source } : { edited };
   } catch {
     return {};

@@ -3,8 +3,7 @@
 import { interventionsOf } from "../text/run-names.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
-/** @typedef {{until: number, count: number, digest: string, report: NonNullable<FrameTrace["report"]>}} End */
-/** @typedef {{header: NonNullable<FrameTrace["header"]>, events: unknown[], ends: End[]}} Recording */
+/** @typedef {import("../standalone/recording.js").Recording} Recording */
 
 const EXTENSION_TICKS = 20;
 /** Of a live run at normal speed. */
@@ -37,7 +36,8 @@ export function recordRun(wire, scenario, { signal, extend }) {
   function add({ header, keep, events, report, digest, until = 0 }) {
     recording.header = header ?? recording.header;
     recording.events.length = keep;
-    for (const event of events) recording.events.push(event);
+    // The first run on a connection has no earlier one to refer to.
+    for (const event of /** @type {Recording["events"]} */ (events)) recording.events.push(event);
     if (!report) return false;
     recording.ends.push({ until, count: recording.events.length, digest, report });
     if (!(extend && until > 0 && report.end?.reason === "horizon" && until < lastTick(recording))) return true;

@@ -1,7 +1,7 @@
 // "Save as a web page": asks for the form of the file, records the runs and saves it.
 import { localSource } from "../connection/local-source.js";
 import { request } from "../connection/request.js";
-import { splitUntil } from "../text/live-text.js";
+import { recordingKey } from "../standalone/recording.js";
 import { button, byId, el, fill, set, setText } from "../ui/dom.js";
 import { openModal, showProblem } from "../ui/modal.js";
 import { saveAs } from "../ui/save-file.js";
@@ -128,7 +128,7 @@ async function webPage(stage, moment, own, { changes, embed, signal, say }) {
   for (const text of runsToRecord(moment)) {
     // A connection that is "busy" does not change from polling to a WebSocket.
     const wire = stage.connect("", () => true);
-    recordings[splitUntil(text).scenario] = await recordRun(wire, text, { signal, extend: !moment.endsHere });
+    recordings[recordingKey(text)] = await recordRun(wire, text, { signal, extend: !moment.endsHere });
   }
   say("Drawing a picture for readers without JavaScript…");
   const link = linkOfPage(moment, recordings);
@@ -146,7 +146,8 @@ async function webPage(stage, moment, own, { changes, embed, signal, say }) {
 /** Only Python needs the code, so a recording does not give it away.
  * @param {OwnCode | undefined} own @param {boolean} changes @returns {Promise<import("./web-page.js").Contents["code"]>} */
 async function codeOf(own, changes) {
-  if (!own || !(changes || own.call)) return {};
+  if (!own) return {};
+  if (!changes && !own.call) return { edited: true };
   const source = await own.source();
   if (Object.keys(source.files).length === 0) return {}; // the editor has the library's code
   return changes ? { source } : { edited: true };

@@ -1,9 +1,11 @@
 // Puts a saved web page together, as playground/features/web_page/saved_page.py does for the command line.
 import { addressOf } from "../player/undo-history.js";
-import { joinUntil, splitUntil } from "../text/live-text.js";
+import { recordingKey } from "../standalone/recording.js";
+import { joinUntil } from "../text/live-text.js";
+import { gzipped, toBase64 } from "../ui/packing.js";
 import { escaped } from "./addresses.js";
 
-/** @typedef {import("./record-run.js").Recording} Recording */
+/** @typedef {import("../standalone/recording.js").Recording} Recording */
 /**
  * @typedef {object} Moment what the page opens with
  * @property {string} scenario with a live run's `until`
@@ -15,16 +17,14 @@ import { escaped } from "./addresses.js";
  */
 /**
  * @typedef {object} Contents
- * @property {Record<string, Recording>} recordings by the run's text without a live run's `until`
+ * @property {Record<string, Recording>} recordings by `recordingKey`
  * @property {string} picture an SVG file, or ""
  * @property {string} python the HTML that lets readers change the run, or ""
  * @property {{source?: import("../editor/package-files.js").Source, edited?: true}} code of an own protocol;
- *   `edited` without `source` tells Parley that the library's protocol of that name has another run
+ *   `edited` stands in place of `source`, so that Parley does not open the library's protocol of that name
  */
 
 const MARKER = /<!--parley:(head|picture|run|python)-->/g;
-/** `String.fromCharCode` takes only so many arguments. */
-const PIECE_BYTES = 8_192;
 
 /** The moment on the stage. Null if a class hides its future and the run cannot end at the playhead.
  * @param {import("../store.js").State} state @param {boolean} inClass @returns {Moment | null} */
@@ -44,14 +44,14 @@ export function runsToRecord({ scenario, other, description: { presets }, endsHe
   const preset = endsHere ? undefined : presets.find(({ query }) => query === scenario);
   const beside = presets.find(({ name }) => name === preset?.beside);
   const texts = [scenario, beside?.query, preset?.action?.query, other].flatMap((text) => text ?? []);
-  const keys = texts.map((text) => splitUntil(text).scenario);
+  const keys = texts.map(recordingKey);
   return texts.filter((_, index) => keys.indexOf(keys[index]) === index);
 }
 
 /** The run's link without a host, which would name the author's computer.
  * @param {Moment} moment @param {Contents["recordings"]} recordings */
 export function linkOfPage({ scenario, count, other, aim }, recordings) {
-  return addressOf(scenario, count, recordings[splitUntil(scenario).scenario].ends[0].digest, other, aim);
+  return addressOf(scenario, count, recordings[recordingKey(scenario)].ends[0].digest, other, aim);
 }
 
 /** @param {string} shell @param {Moment} moment @param {Contents} contents @returns {Promise<string>} */
@@ -64,24 +64,14 @@ export async function filledShell(shell, moment, { recordings, picture, python, 
   const data = { link, scenario, fragment, description, recordings, python: python !== "", ...code };
   const preset = description.presets.find(({ query }) => query === scenario);
   const title = escaped([preset?.title, description.title].filter(Boolean).join(" · "));
-  const packed = new Blob([JSON.stringify(data)]).stream().pipeThrough(new CompressionStream("gzip"));
   /** @type {Record<string, string>} */
   const parts = {
     head: `<meta name="parley-link" content="${escaped(link)}"><title>${title} · Parley</title>`,
     picture:
       picture &&
-      `<img src="data:image/svg+xml;base64,${await base64(picture)}" alt="A still picture of the run: ${title}">`,
-    run: `<script id="saved-run" type="application/octet-stream">${await base64(packed)}</script>`,
+      `<img src="data:image/svg+xml;base64,${await toBase64(picture)}" alt="A still picture of the run: ${title}">`,
+    run: `<script id="saved-run" type="application/octet-stream">${await toBase64(gzipped(JSON.stringify(data)))}</script>`,
     python,
   };
   return shell.replace(MARKER, (_, name) => parts[name]);
-}
-
-/** @param {BodyInit} content */
-async function base64(content) {
-  const bytes = new Uint8Array(await new Response(content).arrayBuffer());
-  let text = "";
-  for (let at = 0; at < bytes.length; at += PIECE_BYTES)
-    text += String.fromCharCode(...bytes.subarray(at, at + PIECE_BYTES));
-  return btoa(text);
 }

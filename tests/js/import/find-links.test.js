@@ -27,6 +27,10 @@ const TEXTS = {
   "a command": `parley run 'raft/${QUERY}'`,
   "a Windows shortcut": `[InternetShortcut]\r\nURL=${LINK}\r\n`,
   "the address of a picture": `https://parley.example/raft/run.png${QUERY}&theme=dark&ticks=1-9`,
+  "a link to a published folder": `https://parley.example/course/2026/parley${PATH}`,
+  "a folder with the name of a protocol": `https://parley.example/%7Eada/paxos${PATH}`,
+  "a folder's page with its file name": `https://parley.example/course/raft/index.html${QUERY}`,
+  "a folder's embed": `<iframe src="https://parley.example/course/embed${PATH}">`,
   "an embed": `<iframe src="https://parley.example/embed${PATH}">`,
   "the result of a search": JSON.stringify({ asked: { scenario: "raft/?n=5" }, finding: { found: { scenario: PATH.slice(1) } } }),
 };
@@ -34,6 +38,15 @@ const TEXTS = {
 for (const [name, text] of Object.entries(TEXTS)) {
   test(`the run is found in ${name}`, () => assert.equal(linksIn(text)[0].path, PATH));
 }
+
+test("a folder's links to the editor, a comparison and an exercise lose only the folder", () => {
+  const folder = "https://a.example/course/parley";
+  for (const path of ["/raft/edit/?n=3#src=1ab", "/new/#src=1ab", "/compare/raft/paxos/?n=3"]) {
+    assert.equal(linksIn(folder + path)[0].path, path);
+  }
+  assert.equal(pagesIn(`${folder}/exercises/own/#src=1ab`, "b.example")[0].path, "/exercises/own/#src=1ab");
+  assert.deepEqual(linksIn("https://a.example/papers/raft/"), []);
+});
 
 test("short links and comparisons keep their host and fragment", () => {
   assert.deepEqual(linksIn("http://10.0.0.2:8000/s/abc234."), [{ host: "10.0.0.2:8000", path: "/s/abc234" }]);

@@ -1,0 +1,28 @@
+// gzip and base64, in which pages without a server carry their runs and Python.
+
+/** `String.fromCharCode` takes only so many arguments. */
+const PIECE_BYTES = 8_192;
+
+/** Read it with `.json()` or `.blob()`, which reject if the data is damaged. @param {BlobPart} packed */
+export const gunzipped = (packed) =>
+  new Response(new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip")));
+
+/** @param {string} text */
+export const gzipped = (text) => new Blob([text]).stream().pipeThrough(new CompressionStream("gzip"));
+
+/** Throws if it is not base64. Not `fetch` of a data address, which a host's policy may forbid. @param {string} base64 */
+export function fromBase64(base64) {
+  const text = atob(base64);
+  const bytes = new Uint8Array(text.length);
+  for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);
+  return bytes;
+}
+
+/** @param {BodyInit} content a text is written as UTF-8 */
+export async function toBase64(content) {
+  const bytes = new Uint8Array(await new Response(content).arrayBuffer());
+  let text = "";
+  for (let at = 0; at < bytes.length; at += PIECE_BYTES)
+    text += String.fromCharCode(...bytes.subarray(at, at + PIECE_BYTES));
+  return btoa(text);
+}
