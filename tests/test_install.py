@@ -19,6 +19,7 @@ from scripts.local_servers import wait_for
 from tests.support.installed import PROJECT, Installation, build, run
 from tests.support.reference_client import whole, wire_events
 from tests.support.rooms.room_client import new_room
+from tests.support.saved_data import data_of
 from tests.support.serving import ROOT, once
 from tests.support.socket_client import LARGE, Page
 
@@ -66,6 +67,17 @@ def test_the_command_runs(installed: Installation):
     assert installed.parley("run", "raft", "--format", "url").startswith("/raft/?n=")
     drawn = installed.parley("run", "two-generals")
     assert "To run it again: parley run 'two-generals/?" in drawn
+
+
+def test_the_command_exports_web_pages_and_writes_nothing_else(installed: Installation):
+    before = set(installed.home.rglob("*"))
+    forms = {"run": [], "embed": ["--embed"], "python": ["--changes"]}
+    for name, options in forms.items():
+        said = installed.parley("export", "bully", "--output", f"{name}.html", *options)
+        assert said.startswith(f"Wrote {name}.html (")
+        data = data_of((installed.home / f"{name}.html").read_text("utf-8"))
+        assert (data["description"]["slug"], data["python"]) == ("bully", name == "python")
+    assert {one.stem for one in set(installed.home.rglob("*")) - before} == set(forms)
 
 
 @pytest.mark.real_server
