@@ -3,7 +3,8 @@
 Exit status: 0; 1 if a safety property was violated or a search found a violation; 2 with one line
 if the request is not possible; 3 if a search gave up; 4 if a protocol or the kernel has a bug.
 `list` names the protocols that it leaves out because of a mistake, and still returns 0.
-`lesson` returns 1 if a lesson has a mistake.
+`lesson` returns 1 if a lesson has a mistake. `check` returns 0 however many links are wrong, and 3
+if it could not decide a row.
 """
 
 from __future__ import annotations
@@ -23,13 +24,14 @@ from protocols import pictures
 from protocols.cli import run_output, search_output
 from protocols.cli.arguments import FILE_HELP, USAGE, read, scenario_text
 from protocols.cli.export_command import SaveWebPage, export
-from protocols.cli.job_arguments import job_of_options
+from protocols.cli.job_arguments import job_of_options, seconds_of
 from protocols.cli.measure_output import chart_of, comma_separated, semicolon_separated, table
 from protocols.cli.text_pages import catalogue_page, protocol_page, summary
 from protocols.jobs import Job, run_job
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.kernel.scenario.link_text import escape_markup, split_link
 from protocols.own_file.commands import create_files, run_command, with_file_loaded
+from protocols.own_file.loading import names_file, names_folder
 from protocols.own_file.prints import own_prints_on_standard_error
 from protocols.pictures.text_canvas import LETTERS, Row, plain_letters
 from protocols.pictures.text_diagram import draw
@@ -99,6 +101,8 @@ def _obey(words: list[str], program: str, save: SaveWebPage | None) -> int:
         return _new(plain, program)
     if command == "lesson":
         return _lesson(with_file_loaded(plain, needs_protocol=False))
+    if command == "check":
+        return _check(options, plain, program)
     options.run_command = run_command(program, plain)
     plain = with_file_loaded(plain, needs_protocol=command != "list")
     if command == "export":
@@ -142,6 +146,31 @@ def _lesson(files: list[str]) -> int:
         _write([Row(_printable(line)) for line in lines or [f"{file}: no mistakes"]])
         status |= bool(errors)
     return status
+
+
+def _check(options: argparse.Namespace, plain: list[str], program: str) -> int:
+    from protocols.homework.command import check_answers  # noqa: PLC0415 (only for this command)
+
+    if len(plain) < 2:
+        hint = f"It is written {USAGE['check']}. Put a link in quotes: a shell cuts it at the &."
+        raise protocols.Refused("Which file?" if plain else "Which challenge?", hint)
+    *named, answers = plain  # the answers are never loaded as a protocol, whatever their name
+    has_own = len(named) > 1 and (names_file(named[0]) or names_folder(named[0]))
+    own = named.pop(0) if has_own else None
+    challenge, *others = named
+    if others:
+        hint = f"It is written {USAGE['check']}. Give one file of answers."
+        raise protocols.Refused(f"“{others[0][:40]}” is too much.", hint)
+    summary, is_decided = check_answers(
+        challenge,
+        answers,
+        protocol_file=own,
+        output=options.output,
+        column=options.column,
+        table_format=options.format,
+        seconds=seconds_of(options.within),
+    )
+    return _complain(summary, 0 if is_decided else 3, program)
 
 
 def _list(options: argparse.Namespace, plain: list[str]) -> int:

@@ -35,6 +35,8 @@ USAGE: Final = {
     " [--format text|json|url]",
     "new": "new NAME",
     "lesson": "lesson [FILE.py] FILE …",
+    "check": "check [FILE.py] CHALLENGE FILE [--output FILE] [--column NAME]"
+    " [--format csv|csv-semicolon] [--within 10s]",
 }
 FORMATS: Final = {
     "run": ["text", "json", "url", "svg", "png", "gif", "mermaid"],
@@ -46,6 +48,12 @@ FORMATS: Final = {
 FILE_HELP: Final = (
     "For a protocol of your own, write FILE.py in place of SLUG, or before a link.\n"
     "The .zip that the editor downloads and its folder work too."
+)
+CHECK_HELP: Final = (
+    "Marks students' solutions of a challenge, and writes FILE again as CSV, with the marks.\n"
+    "CHALLENGE is its link, in quotes, or a name such as raft/split-vote.\n"
+    "FILE is a list of links, a course platform's CSV export, or - for standard input.\n"
+    "FILE.py is the protocol, if it is your own."
 )
 KEYS: Final = ("seed", "net", "loss", "fifo", "until", "live")
 WITHIN: Final = f"{DEFAULT_SECONDS}s"
@@ -74,6 +82,9 @@ def _parser(command: str, program: str) -> Parser:
     if command in ("new", "lesson"):
         parser.set_defaults(width=None)
         return parser
+    if command == "check":
+        _add_check_options(parser)
+        return parser
     formats = FORMATS.get(command, ["text", "json"])
     parser.add_argument("--format", choices=formats, default="text")
     parser.add_argument("--width", type=int, help="columns of the text (those of the terminal)")
@@ -100,6 +111,15 @@ def _parser(command: str, program: str) -> Parser:
             parser.add_argument(f"--{key}", metavar=key.upper())
         parser.add_argument("--do", metavar="INTERVENTION", nargs="+", action="extend", default=[])
     return parser
+
+
+def _add_check_options(parser: Parser) -> None:
+    parser.description = CHECK_HELP
+    parser.set_defaults(width=None)
+    parser.add_argument("--output", metavar="FILE", default=STANDARD_OUTPUT, help="for the marks")
+    parser.add_argument("--column", metavar="NAME", help="mark only this one; or its number")
+    parser.add_argument("--format", choices=("csv", "csv-semicolon"), help="(that of FILE)")
+    parser.add_argument("--within", metavar="TIME", default=WITHIN, help="CPU time for one run")
 
 
 def _add_picture_options(parser: Parser) -> None:
@@ -143,7 +163,8 @@ def read(command: str, words: list[str], program: str) -> tuple[argparse.Namespa
     parser = _parser(command, program)
     options, plain = parser.parse_known_args(words)
     options.command = command
-    unknown = next((word for word in plain if word.startswith("-") and word != "--"), None)
+    no_options = ("--", "-") if command == "check" else ("--",)
+    unknown = next((one for one in plain if one.startswith("-") and one not in no_options), None)
     if unknown is not None:
         known = ", ".join(key for key in parser._option_string_actions if key.startswith("--"))
         raise protocols.Refused(f"There is no option “{unknown[:40]}”.", f"Options: {known}.")

@@ -31,7 +31,7 @@ def read_task(label: str, link: RunLink, fragment: str, runs: Runs) -> LessonTas
     """Raises Refused if the task is solved already, or if the solution in its link is none."""
     start, changed = link.scenario, link.changed
     runs.after(link._replace(position=""))
-    allowed = _faults(link) + counted_faults(runs.of(start).report())
+    allowed = allowed_faults(link.faults, start) + counted_faults(runs.of(start).report())
     if not link.faults:
         allowed |= counted_faults(runs.of(changed).report())
     before, after = settings_of(start), settings_of(changed)
@@ -54,10 +54,11 @@ def read_task(label: str, link: RunLink, fragment: str, runs: Runs) -> LessonTas
     return task
 
 
-def _faults(link: RunLink) -> Counter[str]:
-    known = sorted(map(str, link.scenario.protocol.faults))
+def allowed_faults(text: str, scenario: Scenario) -> Counter[str]:
+    """Reads the value of `with`, such as `drop.1,crash.2`. Raises Malformed."""
+    known = sorted(map(str, scenario.protocol.faults))
     allowed = Counter[str]()
-    for part in filter(None, link.faults.split(",")):
+    for part in filter(None, text.split(",")):
         found = re.fullmatch(r"(\w+)(?:\.([0-9]))?", part)
         if not found or found[1] not in known:
             hint = f"Write with=KIND.COUNT (0 to 9); known: {', '.join(known)}."

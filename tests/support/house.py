@@ -29,6 +29,8 @@ NONDETERMINISTIC = {
 SYSTEM_IMPORTS = (
     ("protocols/__main__.py", "time"),
     ("protocols/browser/lab_jobs.py", "time"),
+    ("protocols/homework/command.py", "pathlib"),
+    ("protocols/homework/marking.py", "time"),
     ("protocols/lessons/tasks.py", "time"),
     ("protocols/lessons/checker.py", "pathlib"),
     ("protocols/pictures/raster.py", "pathlib"),

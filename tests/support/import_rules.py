@@ -83,6 +83,15 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.own_file": (*COMMON, "protocols.loader", "protocols"),
     "protocols.exercises": (*COMMON, *RUN, "protocols.kernel", "protocols"),
     "protocols.lessons": (*KERNEL, "protocols.analysis", "protocols.exercises", "protocols"),
+    "protocols.spreadsheet": (),
+    "protocols.homework": (
+        *KERNEL,
+        *JOBS,
+        "protocols.cli",
+        "protocols.lessons",
+        "protocols.own_file",
+        "protocols.spreadsheet",
+    ),
     "protocols.browser": (*COMMON, *JOBS, "protocols.pictures", "protocols.stage"),
     "protocols.__main__": (
         *KERNEL,
@@ -91,6 +100,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.pictures",
         "protocols.own_file",
         "protocols.lessons",
+        "protocols.homework",
     ),
 }
 
@@ -101,6 +111,7 @@ SERVER_MAY_IMPORT = (
     "protocols.cards",
     "protocols.exercises",
     "protocols.glossary",
+    "protocols.homework",
     "protocols.jobs",
     "protocols.lessons",
     "protocols.notebook",
@@ -108,6 +119,7 @@ SERVER_MAY_IMPORT = (
     "protocols.pictures",
     "protocols.playing",
     "protocols.reference",
+    "protocols.spreadsheet",
     "protocols.stage",
 )
 

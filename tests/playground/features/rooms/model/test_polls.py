@@ -14,8 +14,9 @@ from playground.features.rooms.model.frames import PlayheadSet, RoomCommand, Roo
 from playground.features.rooms.model.polls import RoomAsk, RoomPhase, RoomVote, check_vote
 from playground.features.rooms.model.state import RoomChange, RoomState, Seated, fold
 from playground.features.rooms.storage.votes import Result
-from playground.features.rooms.storage.votes_csv import HEAD, csv_table, text_cell
+from playground.features.rooms.storage.votes_csv import HEAD, csv_table
 from protocols import errors
+from protocols.spreadsheet import text_cell
 
 HOST = Seated(1, "host", 0)
 EMPTY = RoomState("bully/?n=5", revision=6)

@@ -1,0 +1,174 @@
+"""`check` reads the files that platforms and spreadsheets save, and writes one that they open."""
+
+import html
+import io
+import sys
+from urllib.parse import quote
+
+import pytest
+
+from protocols.__main__ import main
+from tests.support.changed_links import IN_ADDRESSES, wrapped
+
+START = "https://a.example/parley/two-generals/?variant=chain&r=3&k=1&a=attack&b=attack&seed=1"
+RULES = "#goal=agreement&with=drop.1,partition.1"
+CHALLENGE = START + RULES
+RIGHT = f"{START}&do=drop:a%7Eb.Ack{RULES}&e=9"
+WRONG = f"{START}&do=drop:b%7Ea.Ack{RULES}&e=9"
+ADDED = ["solved", "why", "faults", "run"]
+TABLE = [
+    ["Name", "Notes", "Notes", "Answer"],
+    ["Müller, Jörg", "a; b", 'said "no"\nand left', RIGHT],
+    ["Zoë", "", "", WRONG],
+    ["Ada", "", "", ""],
+]
+IN_CELLS = {
+    "sentence": f"I think it is this one: {RIGHT}. Thanks!",
+    "brackets": f"(see {START}&do=drop:a~b.Ack)",
+    "no spaces": f"链接是{RIGHT}谢谢",
+    "HTML": f'<p><a href="{html.escape(RIGHT)}">{START[:60]}...</a>&nbsp;</p>',
+    "HTML text": f"<p>{html.escape(RIGHT).replace('&amp;', '<wbr>&amp;')}<br></p>",
+    "Markdown": f"[my run]({RIGHT})",
+    "Outlook": f"https://safelinks.example/?url={quote(RIGHT, safe='')}&data=05%7C&reserved=0",
+    "Google": f"https://www.google.example/url?q={quote(RIGHT)}&sa=D&ust=1",
+    "Google Docs": f"https://google.example/url?q={quote(RIGHT, safe=':/')}&sa=D",
+    "encoded": quote(RIGHT, safe=""),
+    "wrapped": wrapped(RIGHT, 72),
+    "text below": f"{START}&do=drop:a~b.Ack\nThanks",
+    "no scheme": RIGHT.removeprefix("https://"),
+    "after the question": f"{CHALLENGE}\n{RIGHT}",
+    "pasted twice": RIGHT + RIGHT,
+    "two attempts": f"{RIGHT}, or {WRONG}",
+    "long": f"{'x' * 200_000} {'<a ' * 20_000} {'a,' * 50_000} {RIGHT}",
+} | {name: change(RIGHT) for name, change in IN_ADDRESSES.items()}
+
+
+def saved(rows, separator=",", end="\r\n"):
+    def cell(text):
+        return '"{}"'.format(text.replace('"', '""')) if set(text) & {separator, *'"\n'} else text
+
+    return "".join(separator.join(map(cell, row)) + end for row in rows)
+
+
+def solved(outcome):
+    return [one["solved"] for one in outcome.marks()]
+
+
+@pytest.mark.parametrize(
+    ("separator", "end", "encoding", "written"),
+    [
+        (",", "\n", "utf-8", "utf-8-sig"),
+        (",", "\r\n", "utf-8-sig", "utf-8-sig"),
+        (";", "\r\n", "cp1252", "cp1252"),
+        (";", "\r", "mac-roman", "mac-roman"),
+        ("\t", "\r\n", "utf-16", "utf-16"),
+        ("\t", "\n", "utf-16-be", "utf-16"),
+    ],
+)
+def test_the_result_has_the_form_of_the_input(check, separator, end, encoding, written):
+    outcome = check(CHALLENGE, saved(TABLE, separator, end).encode(encoding))
+    rows = outcome.rows(written, separator)
+    assert [row[:4] for row in rows] == TABLE and rows[0][4:] == ADDED
+    assert [row[4] for row in rows[1:]] == ["yes", "no", "no"]
+    assert outcome.content.startswith((b"\xef\xbb", b"\xff", b"\xfe")) == ("utf" in written)
+    assert outcome.said == "protocols: 1 of 3 solved, 1 not solved, 1 without a link.\n"
+
+
+def test_the_line_that_names_the_separator_stays(check):
+    outcome = check(CHALLENGE, "sep=;\r\n" + saved(TABLE, ";"))
+    assert outcome.content.startswith(b"sep=;\r\nName;Notes;Notes;Answer;solved;")
+
+
+def test_a_link_is_found_in_any_answer(check):
+    marks = check(CHALLENGE, list(IN_CELLS.values())).marks()
+    found = dict(zip(IN_CELLS, marks, strict=True))
+    assert {name: one["why"] for name, one in found.items() if one["solved"] != "yes"} == {}
+    assert "best of 2 links" in found["two attempts"]["why"]
+
+
+@pytest.mark.parametrize(
+    ("text", "names", "marks"),
+    [
+        (f"{RIGHT}\n\n{WRONG}\n\n", ["column 1"], ["yes", "", "no"]),
+        (f"Link\n{RIGHT}\n{html.escape(WRONG)}", ["Link"], ["yes", "no"]),
+        (f"I could not do it\n{RIGHT}\nHere, at last: {RIGHT}", ["column 1"], ["no", "yes", "yes"]),
+        (f"{CHALLENGE}\n{RIGHT}", ["column 1"], ["no", "yes"]),
+        (f"Ada,{RIGHT}\nBo,{WRONG}", ["column 1", "column 2"], ["yes", "no"]),
+        (f"Ada,\nBo,{RIGHT}", ["column 1", "column 2"], ["no", "yes"]),
+        (f"a@b.example,no idea\nc@d.example,{RIGHT}", ["column 1", "column 2"], ["no", "yes"]),
+        (f"Name,Link\nAda\nBo,{RIGHT},late\nCy", ["Name", "Link", ""], ["no", "yes", "no"]),
+        (f'Name,Link\n"Ada,{WRONG}\nBo,"{RIGHT}"', ["Name", "Link"], ["no", "yes"]),
+        (f'Name,"Solve {CHALLENGE}"\nAda,{RIGHT}', ["Name", f"Solve {CHALLENGE}"], ["yes"]),
+        (f"Q,A\nDo {CHALLENGE},{RIGHT}\nDo {CHALLENGE},-", ["Q", "A"], ["yes", "no"]),
+    ],
+)
+def test_lists_and_tables_with_and_without_a_header(check, text, names, marks):
+    outcome = check(CHALLENGE, text)
+    assert outcome.rows()[0] == [*names, *ADDED]
+    assert solved(outcome) == marks
+
+
+def test_a_comma_in_an_unquoted_link_does_not_end_its_cell(check):
+    link = (
+        "/raft/?n=3&do=cut:s1,s2/s3@5&do=request:s1:submit:a=1,b=2@3#goal=a,b&with=drop.1,crash.2"
+    )
+    rows = check(CHALLENGE, f"Name,Link,Mail\nAda,{link},ada@1.example").rows()
+    assert rows[1][:3] == ["Ada", link, "ada@1.example"]
+
+
+def test_a_title_above_the_header_is_not_marked(check):
+    rows = check(CHALLENGE, f"Week 3,,\n\nName,Link,solved\nAda,{RIGHT},").rows()
+    assert [row[3] for row in rows] == ["", "", "solved 2", "yes"]
+
+
+def test_cells_stay_text(check):
+    cells = ["007", "1234567890123456789", "=1+1", "+1", "@SUM(A1)", "-2+3", " =1", "\t=1", "1/3"]
+    once = check(CHALLENGE, [[RIGHT, *cells, "\0=1", "12"]])
+    assert once.rows()[1][2:-4] == [*(f"'{one}" for one in cells), "'=1", "12"]
+    assert check(CHALLENGE, once.content).rows()[1][:-8] == once.rows()[1][:-4]
+
+
+def test_a_column_with_the_teachers_solution_needs_a_choice(check):
+    rows = [["Name", "Response 1", "Right answer 1"], ["Ada", WRONG, RIGHT], ["Bo", "-", RIGHT]]
+    refused = check(CHALLENGE, saved(rows))
+    assert refused.status == 2 and "--column: 2 “Response 1”, 3 “Right answer 1”" in refused.said
+    for column in ("response 1", "2"):
+        assert solved(check(CHALLENGE, saved(rows), "--column", column)) == ["no", "no"]
+    assert "several columns" in check(CHALLENGE, saved(TABLE), "--column", "Notes").said
+
+
+@pytest.mark.parametrize(
+    ("content", "words"),
+    [
+        (b"PK\x03\x04\x14\x00", "save it as CSV"),
+        (b"\xd0\xcf\x11\xe0\xa1", "save it as CSV"),
+        (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "not a text file"),
+        (b"\xef\xbb\xbf\r\n", "is empty"),
+    ],
+)
+def test_another_kind_of_file_is_refused(check, content, words):
+    outcome = check(CHALLENGE, content)
+    assert (outcome.status, outcome.content) == (2, b"") and words in outcome.said
+
+
+def test_the_output_never_replaces_the_input(check, tmp_path):
+    (tmp_path / "other.csv").symlink_to(tmp_path / "answers.csv")
+    for name in ("answers.csv", "other.csv", "marks.xlsx"):
+        assert check(CHALLENGE, RIGHT, "--output", str(tmp_path / name)).status == 2
+        assert (tmp_path / "answers.csv").read_text() == RIGHT
+    options = ("--output", str(tmp_path / "marks.csv"), "--format", "csv-semicolon")
+    assert check(CHALLENGE, RIGHT, *options)[:2] == (0, b"")
+    assert ";yes;" in (tmp_path / "marks.csv").read_text("utf-8")
+
+
+def test_standard_input_and_a_terminal(monkeypatch, capsysbinary):
+    monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(f"\x1b[2J {RIGHT}".encode())))
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
+    assert main(["check", CHALLENGE, "-"]) == 0
+    shown = capsysbinary.readouterr().out
+    assert shown.startswith(b"column 1,") and b",yes," in shown and b"\x1b" not in shown
+
+
+def test_a_link_that_the_shell_has_cut_is_explained(capsys):
+    assert main(["check", START.partition("&")[0]]) == 2
+    assert "Put a link in quotes" in capsys.readouterr().err
