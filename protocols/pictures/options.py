@@ -13,6 +13,7 @@ from protocols.pictures.themes import THEMES
 
 ORIGIN: Final = re.compile(r"https?://[\w.:\[\]-]{1,260}", re.ASCII)
 VIEW_ID: Final = re.compile(r"[\w:-]{0,120}")
+CHALLENGE: Final = re.compile(r"goal=[\w.=,-]+(?:&with=[\w.,]+)?(?:&locked)?|", re.ASCII)
 RANGE: Final = "two whole numbers from 0, the smaller one first"
 
 
@@ -23,6 +24,7 @@ class PictureOptions:
     `ticks` is the first and the last tick to draw. `events=N` draws the first N events and reveals
     nothing later. `origin`, such as "https://parley.example", is for the footer and the link.
     `view` is the id of a state view, and `panels` are the ticks that a storyboard shows.
+    `challenge`, such as "goal=agreement&with=drop.1", is for the link.
     """
 
     theme: str = "light"
@@ -31,6 +33,7 @@ class PictureOptions:
     origin: str = ""
     view: str = ""
     panels: tuple[int, ...] = ()
+    challenge: str = ""
 
     def __post_init__(self) -> None:
         if self.theme not in tuple(THEMES):
@@ -45,11 +48,14 @@ class PictureOptions:
             raise _refusal("view", "the name of a state view", self.view)
         if not _are_counts(self.panels) or len(self.panels) > PANELS_MAX:
             raise _refusal("panels", f"a tuple of at most {PANELS_MAX} ticks", self.panels)
+        if not CHALLENGE.fullmatch(str(self.challenge)):
+            raise _refusal("challenge", "a text such as goal=agreement&with=drop.1", self.challenge)
 
     def link(self, scenario: Scenario) -> str:
         """The link that opens the run at the same event."""
-        playhead = "" if self.events is None else f"#e={self.events}"
-        return f"{self.origin}/{scenario.text}{playhead}"
+        playhead = "" if self.events is None else f"e={self.events}"
+        fragment = "&".join(filter(None, (self.challenge, playhead)))
+        return f"{self.origin}/{scenario.text}#{fragment}".removesuffix("#")
 
 
 def parse_ticks(text: str) -> tuple[int, int] | None:

@@ -1,16 +1,21 @@
 """Challenges: solved by hand, with hints, or set by a teacher; what is not allowed is told."""
 
+import html
 import re
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.support.browser.stage import Stage
+from protocols.__main__ import main
+from tests.support.browser.stage import Stage, choose
 
 CALM: dict[str, Any] = {"reduced_motion": "reduce", "viewport": {"width": 1440, "height": 900}}
 ALONE = "/two-generals/?r=3#goal=agreement&with=drop.1"
+RULES = "#goal=agreement&with=drop.1&e="
+HAND_IN = "Copy the link to hand in"
 DOUBT = "/two-phase-commit/?n=2#goal=everybody_learns&with=crash.1"
 
 
@@ -30,7 +35,26 @@ def lose(stage: Stage, name: str) -> None:
     stage.after(lambda: stage.action("drop").click())
 
 
-def test_a_challenge_is_solved_by_hand(page: Page, accessible: Callable[..., None]):
+def hand_in(page: Page, folder: Path) -> None:
+    """All that Share offers keeps the goal, and `check` accepts the copied link."""
+    page.context.grant_permissions(["clipboard-read", "clipboard-write"])
+    page.get_by_role("button", name=HAND_IN).click()
+    expect(page.locator("#toasts")).to_contain_text("Link copied")
+    link = page.evaluate("navigator.clipboard.readText()")
+    assert RULES in link
+    answers, marks = folder / "links.txt", folder / "marks.csv"
+    answers.write_text(link)
+    assert main(["check", ALONE, str(answers), "--output", str(marks)]) == 0
+    assert ",yes," in marks.read_text("utf-8")
+    choose(page, "#share")
+    expect(page.locator("#share-link")).to_have_value(re.compile(RULES))
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Save SVG picture").click()
+    assert RULES in html.unescape(download.value.path().read_text("utf-8"))
+    page.keyboard.press("Escape")
+
+
+def test_a_challenge_is_solved_by_hand(page: Page, accessible: Callable[..., None], tmp_path: Path):
     stage = Stage(page).open(ALONE)
     challenge, said = banner(page)
     expect(challenge).to_contain_text("dropped messages 0 of 1")
@@ -38,6 +62,7 @@ def test_a_challenge_is_solved_by_hand(page: Page, accessible: Callable[..., Non
     lose(stage, "b~a.Ack")
     expect(challenge).to_contain_text("dropped messages 1 of 1")
     expect(said).to_have_text("")
+    expect(page.get_by_role("button", name=HAND_IN)).to_be_hidden()
     stage.grasp("a~b.Attack")
     stage.after(stage.action("copy").click)
     expect(said).to_contain_text("Not allowed here: 1 extra copy, where none is allowed.")
@@ -46,6 +71,7 @@ def test_a_challenge_is_solved_by_hand(page: Page, accessible: Callable[..., Non
     lose(stage, "a~b.Ack")
     expect(said).to_have_text("Solved with 1 fault: no solution needs fewer.")
     accessible(page)
+    hand_in(page, tmp_path)
     page.reload()
     expect(page.locator("#challenges a[data-solved]")).to_have_text(
         "Make one general attack alone (solved)"

@@ -7,7 +7,8 @@ from typing import Final
 from urllib.parse import unquote_plus
 
 from playground.features.pages.protocol_list import description, first_scenario
-from protocols import errors, link_text, parse
+from protocols import Refused, errors, link_text, parse
+from protocols.homework.rules import RULE_KEYS, read_rules
 from protocols.pictures import PictureOptions, parse_panels, parse_ticks
 
 NUMBER: Final = "([0-9]{1,9})"
@@ -24,10 +25,11 @@ def read_picture_query(
     rest = []
     for piece in link_text.query_pieces(query, parameters):
         key, _, value = piece.partition("=")
-        if key in names and key not in parameters:
+        if key in (*names, *RULE_KEYS) and key not in parameters:
             given[key] = unquote_plus(value)
         else:
             rest.append(piece)
+    scenario = read_scenario(slug, "&".join(rest))
     events = _number("event", given["event"]) + 1 if "event" in given else None
     options = PictureOptions(
         theme=given.get("theme", "light"),
@@ -36,8 +38,9 @@ def read_picture_query(
         origin=origin,
         view=given.get("view", ""),
         panels=parse_panels(given.get("panels", "")),
+        challenge=_challenge(given, scenario),
     )
-    return read_scenario(slug, "&".join(rest)), options
+    return scenario, options
 
 
 def read_scenario(slug: str, query: str) -> str:
@@ -59,6 +62,14 @@ def read_qr_path(path: str) -> str:
 
 def _parameters(slug: str) -> list[str]:
     return [one["name"] for one in description(slug)["parameters"]]
+
+
+def _challenge(given: dict[str, str], scenario: str) -> str:
+    """The page also shows the run of a link whose challenge is invalid, so its picture does too."""
+    try:
+        return read_rules(given, parse(scenario)).fragment if "goal" in given else ""
+    except Refused:
+        return ""
 
 
 def _ticks(text: str) -> tuple[int, int]:

@@ -1,7 +1,8 @@
 """Turns the link of a run into the target of a short link, which contains no free text.
 
-A target is `/SLUG/?QUERY`, optionally with `#e=N`, `#vs=QUERY` or `#e=N&vs=QUERY`. Both queries are
-canonical, so they consist of numbers and of names that the protocol defines. So does N.
+A target is `/SLUG/?QUERY`, optionally with a challenge's rules, `e=N` and `vs=QUERY` behind a #.
+Both queries are canonical, so they consist of numbers and of names that the protocol defines. So do
+N and the rules.
 """
 
 from __future__ import annotations
@@ -13,12 +14,13 @@ from urllib.parse import parse_qsl
 from playground.features.pages.protocol_list import first_scenario
 from playground.infrastructure.simulator.simulation_thread import Pace, perform, simulate
 from protocols import Run, Scenario, errors, link_text, parse
+from protocols.homework.rules import RULE_KEYS, free_text_in, read_rules
 
 SIMULATION_MAX_S: Final = 2.0
 """seconds of simulation to check the random choices of one scenario"""
 AT_MESSAGE: Final = re.compile(r"(\w+)~(\w+)\.(\w+)(?:\.[0-9]{1,5})?(?:\*[0-9]{1,2})?(?::arrived)?")
-FRAGMENT_KEYS: Final = ("e", "b", "vs")
-"""Playhead, digest and comparison. The digest is not stored: it does not change what opens."""
+FRAGMENT_KEYS: Final = (*RULE_KEYS, "e", "b", "vs")
+"""The digest, `b`, is not stored: it does not change what opens."""
 
 
 async def canonical_target(link: str) -> str:
@@ -26,7 +28,8 @@ async def canonical_target(link: str) -> str:
     path, _, fragment = link.strip().partition("#")
     fields = _fragment_fields(fragment)
     scenario = await _without_unused_choices(_scenario(path))
-    parts = [f"e={_playhead(fields['e'], scenario)}"] if "e" in fields else []
+    parts = [_challenge(fields, scenario)] if fields.keys() & RULE_KEYS else []
+    parts += [f"e={_playhead(fields['e'], scenario)}"] if "e" in fields else []
     if query := fields.get("vs"):
         other = await _without_unused_choices(parse(f"{scenario.slug}/?{query}"))
         if other != scenario:
@@ -51,10 +54,19 @@ def _fragment_fields(fragment: str) -> dict[str, str]:
         if key not in FRAGMENT_KEYS:
             raise errors.Malformed(
                 f"A short link cannot store “{key[:40]}”.",
-                "It stores a run, the position in it (e) and a run to compare it with (vs).",
+                "It stores a run, the position in it (e), a run to compare it with (vs) "
+                "and a challenge (goal, with, locked).",
             )
         fields.setdefault(key, value)  # the stage also reads the first of two
     return fields
+
+
+def _challenge(fields: dict[str, str], scenario: Scenario) -> str:
+    rules = read_rules(fields, scenario)
+    if unknown := free_text_in(rules, scenario):
+        said = f"A short link cannot store the goal's value “{unknown[0][:40]}”."
+        raise errors.Malformed(said, "The protocol does not name it. Use the full link.")
+    return rules.fragment
 
 
 def _playhead(text: str, scenario: Scenario) -> str:

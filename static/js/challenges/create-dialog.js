@@ -6,6 +6,7 @@ import { faultsWord } from "../text/format.js";
 import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, fill, set } from "../ui/dom.js";
 import { copyText } from "../ui/clipboard.js";
+import { linkCopied } from "../ui/link-reach.js";
 
 /** @typedef {import("../types.js").PropertyLine} PropertyLine */
 
@@ -51,7 +52,7 @@ export function openCreateDialog({ store, origin, toast }) {
     el("p", { class: "muted small" }, "A person who opens the link sees the run without your faults, and has to cause the same violation."),
     form, el("div", { class: "measure-hands" },
       button({ class: "button button-main" }, async () => {
-        if (await copyText(written())) toast("Link copied.", { hint: "A person who opens it takes the challenge." });
+        if (await copyText(written())) toast(linkCopied(written()), { hint: "A person who opens it takes the challenge." });
         else /** @type {HTMLInputElement} */ (link).select();
       }, "Copy the link"),
       button({ class: "button" }, () => dialog.ownerDocument.defaultView?.open(written()), "Try it"),

@@ -6,10 +6,11 @@ import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 /** @typedef {import("./check-solution.js").Standing} Standing */
 /** @typedef {{text: string}} Step */
 /** @typedef {{head: string, title: string, text: string, asks: boolean, locked: boolean}} Task */
-/** @typedef {"hint" | "solution" | "impossible" | "again" | "leave"} Act */
+/** @typedef {"hint" | "solution" | "impossible" | "again" | "handIn" | "leave"} Act */
 
 const LABELS = /** @type {const} */ ({
   hint: "Hint", solution: "Show the solution", impossible: "It cannot be done", again: "Start again",
+  handIn: "Copy the link to hand in",
 });
 
 /** @param {{[act in Act]: () => void}} acts */
@@ -58,6 +59,7 @@ export function createChallengePanel(acts) {
       show(hands.solution, !locked);
       show(hands.impossible, asks);
       show(hands.again, false);
+      show(hands.handIn, false);
       show(leave, !locked);
       set(root, { "data-solved": null, "data-bad": null });
       show(root, true);
@@ -79,6 +81,8 @@ export function createChallengePanel(acts) {
       show(hands.again, on);
       set(hands.solution, { disabled: shown });
     },
+    /** @param {boolean} on whether the run on the stage is a solution */
+    offerHandIn: (on) => show(hands.handIn, on),
     /** @param {{title: string, link: string} | null} next */
     solved: (next) => {
       set(root, { "data-solved": true });

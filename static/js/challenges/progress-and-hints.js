@@ -10,6 +10,7 @@ import { createLabSocket } from "../connection/lab-socket.js";
 import { SEARCHED } from "../text/format.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { comparableStart } from "../text/run-names.js";
+import { copyText } from "../ui/clipboard.js";
 import { byId, set } from "../ui/dom.js";
 
 /** @typedef {import("./link.js").Challenge} Challenge */
@@ -37,15 +38,17 @@ const SECONDS = 10;
  * @param {(text: string) => void} stage.open shows another run
  * @param {(tab: string) => void} stage.openTab of the side panel
  * @param {{update: (view: {faults: string[] | null}) => void}} stage.diagram
+ * @param {() => string} stage.link to the run, with the challenge's rules
+ * @param {import("../ui/toast.js").Toast} stage.toast
  */
-export function createChallenge({ store, session, connect, open, openTab, diagram }) {
+export function createChallenge({ store, session, connect, open, openTab, diagram, link: linkToRun, toast }) {
   const { description } = store.get();
   const body = byId("stage").ownerDocument.body;
   /** @type {Held | null} */
   let held = null;
   /** @type {((answer: Answer) => void) | null} what waits for the search */
   let then = null;
-  const panel = createChallengePanel({ hint, solution, impossible, again, leave });
+  const panel = createChallengePanel({ hint, solution, impossible, again, handIn, leave });
   const lab = createLabSocket(connect, "c", {
     line: ({ finding }) => finding && learn(finding),
     said: (sentence) => held?.done || panel.say(sentence),
@@ -96,6 +99,7 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
     if (!held || !done || !header || !report) return undefined;
     if (away()) {
       panel.changed(true);
+      panel.offerHandIn(false);
       panel.say("The challenge needs its own parameters. Press “Start again”.", true);
       return store.set({ aim: "" });
     }
@@ -109,6 +113,7 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
     panel.changed(!sameRun(header.text, start), isShown);
     if (!isShown) held.shown = ""; // what is done from here on is one's own
     const rather = whyUnsolved(now, { shown: isShown, fresh });
+    panel.offerHandIn(rather === null);
     if (now.wrong.length > 0) openTab("tab-why");
     if (rather !== null) return panel.say(rather, now.wrong.length > 0);
     win();
@@ -176,6 +181,12 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
 
   function again() {
     if (held) open(held.start);
+  }
+
+  /** `parley check` reads the link without opening it, so a local address does no harm. */
+  async function handIn() {
+    if (await copyText(linkToRun())) toast("Link copied.", { hint: "It contains your solution. Paste it where you hand in your work." });
+    else byId("share").click(); // that dialog has a field to copy from
   }
 
   function leave() {

@@ -53,6 +53,22 @@ def test_options_alone_apply_to_the_first_preset(web: Client, query: str) -> Non
 
 
 @pytest.mark.parametrize(
+    ("rules", "fragment"),
+    [
+        (
+            "goal=agreement&with=drop.1,delay.2&locked=1",
+            "goal=agreement&with=drop.1,delay.2&locked&",
+        ),
+        ("goal=a.decision=hold", "goal=a.decision=hold&"),
+        ("goal=hello&with=drop.1", ""),
+    ],
+)
+def test_the_link_in_a_file_keeps_a_valid_challenge(web: Client, rules: str, fragment: str) -> None:
+    link = web.get(f"/two-generals/run.json?r=1&events=3&{rules}").json()["link"]
+    assert link.endswith(f"&seed=1#{fragment}e=3")
+
+
+@pytest.mark.parametrize(
     ("address", "status", "words"),
     [
         ("/rafft/run.svg", 404, "Known: raft"),

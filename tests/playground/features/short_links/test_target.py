@@ -26,6 +26,10 @@ PRESETS = [one["query"] for slug in catalogue() for one in describe(slug)["prese
             "/raft/?seed=2#vs=n=5%26do=choose:s1.hello:World&e=3",
             f"{RAFT}#e=3&vs=n=5%26t=12%26h=5%26logs=empty%26seed=1",
         ),
+        (
+            "/raft/?seed=2#e=3&locked&with=crash,drop.2&goal=split_vote,s1.role=leader",
+            f"{RAFT}#goal=split_vote,s1.role=leader&with=crash.1,drop.2&locked&e=3",
+        ),
         ("/byzantine-generals/", f"/{first_scenario('byzantine-generals')}"),
     ],
 )
@@ -45,6 +49,10 @@ async def test_the_target_is_canonical(link: str, expected: str):
         ("/raft/?note=hello", "note"),
         ("/raft/#hello", "hello"),
         ("/raft/#e=s1~s2.Hello", "Hello"),
+        ("/raft/#goal=hello", "hello"),
+        ("/raft/#goal=s1.role=hello", "hello"),
+        ("/raft/#goal=split_vote&with=hello.1", "hello"),
+        ("/raft/#locked", "no goal"),
         ("/raft/#e=-1", "e=-1"),
         ("/raft/#vs=logs=hello", "hello"),
     ],
