@@ -46,7 +46,7 @@ export const FOLDERS = {
   exercises: ["ui", "editor", "text"],
   lesson: ["ui", "connection", "editor"],
   "lesson-editor": ["ui", "lesson", "player", "panels", "text"],
-  import: ["ui", "connection", "editor", "lesson"],
+  import: ["ui", "connection", "editor", "exercises", "lesson"],
   room: [
     "ui",
     "connection",

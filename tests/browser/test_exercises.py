@@ -10,6 +10,11 @@ from protocols.exercises.worksheet import NAMES, worksheets
 from tests.support.exercises.answers import ANSWERS
 
 PASSED = "No counterexample found"
+DROP = """(target, [name, text]) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], name));
+    target.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
+}"""
 
 
 def handler(page):
@@ -33,7 +38,16 @@ def shared_link(page, which):
     return page.evaluate("navigator.clipboard.readText()")
 
 
-def test_a_student_corrects_a_handler_until_it_passes(python_page, accessible):
+def saved_answer(page, folder):
+    page.get_by_role("button", name="Share", exact=True).click()
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Save my answer").click()
+    file = folder / download.value.suggested_filename
+    download.value.save_as(file)
+    return file
+
+
+def test_a_student_corrects_a_handler_until_it_passes(python_page, accessible, tmp_path):
     page, answers = python_page, ANSWERS["count-the-votes"]
     page.goto("/exercises/count-the-votes/")
     assert check(page, "if vote.answer == NO:") == "Error in line 7"
@@ -55,9 +69,22 @@ def test_a_student_corrects_a_handler_until_it_passes(python_page, accessible):
     expect(page.locator("#next-exercise")).to_have_attribute(
         "href", "/exercises/raft-vote/?hints=0"
     )
+    file = saved_answer(page, tmp_path)
+    handler(page).press("Control+a")
+    page.keyboard.insert_text("forgotten")
+    handler(page).evaluate(DROP, [file.name, file.read_text("utf-8")])
+    expect(handler(page)).to_contain_text("self.log.append(self.decision)")
+    expect(handler(page)).not_to_contain_text("forgotten")
+    handler(page).press("Control+z")
+    expect(handler(page)).to_contain_text("forgotten")
+
     page.goto("/exercises/")
     expect(page.locator("[data-solved]")).to_have_text("8. Count the votes")
     accessible(page)
+    file.write_text(file.read_text("utf-8"), encoding="utf-8-sig", newline="\r\n")
+    page.locator("#own-file").set_input_files(file)
+    expect(handler(page)).to_contain_text("self.log.append(self.decision)")
+    assert page.url == link
 
 
 def test_a_teacher_changes_an_exercise_and_shares_it(python_page, tmp_path):
@@ -75,6 +102,11 @@ def test_a_teacher_changes_an_exercise_and_shares_it(python_page, tmp_path):
     expect(page.locator("#exercise-title")).to_have_text("<b>Week 1</b>")
     assert check(page, ANSWERS["answer-the-ping"].model) == PASSED
     assert shared_link(page, "with hints") == opened
+    answer = saved_answer(page, tmp_path)
+    handler(page).press("Control+a")
+    page.keyboard.press("Delete")
+    page.locator("#answer-file").set_input_files(answer)
+    expect(handler(page)).to_contain_text(ANSWERS["answer-the-ping"].model.strip().split("\n")[0])
     page.goto(opened[:-40])
     expect(page.locator("#verdict")).to_contain_text("incomplete or damaged")
 

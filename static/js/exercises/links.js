@@ -3,6 +3,7 @@ import { encodedSourceIn } from "../editor/source-link.js";
 import { fragmentOf } from "../text/link-text.js";
 import { copyText } from "../ui/clipboard.js";
 import { button, byId, el, set, show } from "../ui/dom.js";
+import { linkCopied } from "../ui/link-reach.js";
 import { openModal } from "../ui/modal.js";
 import { currentPath, siteOrigin } from "../ui/site.js";
 
@@ -23,7 +24,7 @@ export const writeLink = ({ path, hints, src }) => `${path}${hints ? "" : "?hint
 export function offerLinks(link, toast) {
   async function copy(/** @type {boolean} */ hints) {
     const address = siteOrigin() + writeLink({ ...link, hints });
-    if (await copyText(address)) toast("The link is copied. It does not contain your answer.");
+    if (await copyText(address)) toast(`${linkCopied(address)} It does not contain your answer.`);
     else showLink(address);
   }
   byId("share-with-hints").addEventListener("click", () => copy(true));

@@ -2,6 +2,7 @@
 import { request } from "../connection/request.js";
 import { linkWithSource, moduleName, ONE_PYTHON_FILE } from "../editor/link-with-source.js";
 import { encodeSource } from "../editor/source-link.js";
+import { openSavedAnswer } from "../exercises/saved-answer.js";
 import { lessonLinkIn } from "../lesson/link.js";
 import { rememberInTab } from "../ui/dom.js";
 import { showProblem } from "../ui/modal.js";
@@ -15,7 +16,7 @@ import { codeOfSavedPage, linkOfSavedPage } from "./saved-page.js";
 
 const FILE_MAX_MB = 50;
 const LINKS_TRIED_MAX = 8;
-const ALLOWED = "Parley opens the web pages and the PNG, GIF, SVG and JSON files that it wrote, a protocol in a .py or .zip file, a lesson in Markdown, and any text that contains a link to a run.";
+const ALLOWED = "Parley opens the web pages and the PNG, GIF, SVG and JSON files that it wrote, a protocol in a .py or .zip file, a saved answer to an exercise, a lesson in Markdown, and any text that contains a link to a run.";
 const LOST_LINK = "A screenshot has no link inside, and clipboards, chat programs and image editors remove it. Drop the original file.";
 const WITHOUT_CODE = "The page was saved without that code. Open the page itself to play the run, "
   + "or ask its author to save it with “Readers may change the run”.";
@@ -28,6 +29,7 @@ export async function openImported(files, texts, location) {
   if (files.length > 1) return refuseSeveral(files);
   const file = files.at(0);
   try {
+    if (file && isPython(file) && await openSavedAnswer(pythonText(await read(file)), location)) return;
     if (file && isPython(file)) return await openAddress(await pathOfPython(file), location);
     if (file && /\.zip$/i.test(file.name)) return await openAddress(await pathOfZip(file), location);
     const contents = [...(file ? [textOfFile(await read(file))] : []), ...texts];

@@ -4,11 +4,14 @@ import { INDENT, fileWith, lineInField } from "../exercises/answer-file.js";
 import { offerLinks, readLink, writeLink } from "../exercises/links.js";
 import { markSolved, rememberSolved, saveAnswer, savedAnswer } from "../exercises/progress.js";
 import { showChecks, showVerdict, verdictOf } from "../exercises/results.js";
+import { answerFileText, receiveAnswers } from "../exercises/saved-answer.js";
 import { offerHints, showTask } from "../exercises/task.js";
 import { showWholeProtocol } from "../exercises/whole-protocol.js";
+import { openChosenFile } from "../import/file-chooser.js";
 import { readSource } from "../own-protocol/editor-link.js";
 import { createSandboxStage } from "../own-protocol/sandbox-stage.js";
-import { byId, setText, show } from "../ui/dom.js";
+import { byId, inputById, setText, show } from "../ui/dom.js";
+import { saveAs } from "../ui/save-file.js";
 
 /** @typedef {import("../exercises/answer-file.js").Worksheet} Worksheet */
 /** @typedef {import("../sandbox/sandbox.js").Mistake} Mistake */
@@ -127,12 +130,35 @@ function startExercise(sheet, key) {
   showTask(sheet);
   offerHints(link.hints ? sheet.hints : []);
   reset("Write your Python below the grey lines, then check it.");
+  offerAnswerFiles(sheet, key, field);
   show(byId("exercise-actions"), true);
   byId("check").addEventListener("click", check);
   byId("whole-protocol").addEventListener("click", () => showWholeProtocol(sheet, field.text(), link.hints));
   byId("code-or-run").addEventListener("click", toggleCodeAndRun);
   if (matchMedia("(pointer: fine)").matches) field.focus(); // a phone's keyboard would cover the task
   void runAnswer().then((loaded) => loaded && prepareChecks(sheet));
+}
+
+/** @param {Worksheet} sheet @param {string} key @param {ReturnType<typeof createCodeField>} field */
+function offerAnswerFiles({ name, title, given }, key, field) {
+  const [save, open] = [byId("save-answer"), byId("open-answer")];
+  save.addEventListener("click", () => saveAs(`${name.replaceAll("-", "_")}_answer.py`,
+    answerFileText({ key, title, hints: link.hints, answer: field.text() }, given), "text/x-python"));
+  openChosenFile(open, inputById("answer-file"), location);
+  for (const item of [save, open]) show(item, true);
+  // The code field would insert the whole file where it was dropped.
+  byId("answer").addEventListener("drop", async (event) => {
+    const files = [...event.dataTransfer?.files ?? []];
+    if (!files.some((file) => /answer/i.test(file.name))) return;
+    event.preventDefault();
+    event.stopPropagation();
+    await (await import("../import/open.js")).openImported(files, [], location);
+  }, { capture: true });
+  receiveAnswers(key, (answer) => {
+    const replaces = !["", answer.trim()].includes(field.text().trim());
+    field.setText(answer);
+    stage.toast("Opened the saved answer.", { hint: replaces ? "Ctrl+Z in the code brings back the answer from before." : "" });
+  });
 }
 
 /** Starts the worker for checks while the student reads the task. If that fails, the first check
