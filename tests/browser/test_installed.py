@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.browser.conftest import PYTHON_START_MS, Watch, new_profile
+from tests.support.browser.saved_pages import offline_page
 from tests.support.browser.stage import Stage
 from tests.support.installed import PROJECT, Installation, build, run
 from tests.support.serving import ROOT
@@ -48,3 +49,8 @@ def test_the_stage_a_tour_and_the_editor_run(
             page.get_by_role("button", name="Download .zip").click()
         download.value.save_as(tmp_path / "bully.zip")
     assert installed.parley("run", tmp_path / "bully.zip", "--format", "url").startswith("/bully/")
+
+    installed.parley("export", tmp_path / "bully.zip", "--output", tmp_path / "run.html")
+    with offline_page(browser, watch, tmp_path) as page:
+        page.goto((tmp_path / "run.html").as_uri())
+        expect(page.locator(".dg-arrow").first).to_be_attached()

@@ -88,7 +88,7 @@ def _subject(scenario: Scenario, *, changes: bool) -> Subject:
         said = f"With changes=True the page needs the file of {protocol.__name__}."
         hint = "Write the protocol to a file (%%writefile), and load that with `use_file`."
         raise Refused(said, hint)
-    return Subject(scenario, describe_class(protocol), partial(parse_as, protocol))
+    return Subject(scenario, describe_class(protocol), partial(parse_as, protocol), is_own=True)
 
 
 def _has_link(protocol: type[Protocol]) -> bool:

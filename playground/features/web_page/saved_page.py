@@ -27,19 +27,21 @@ MARKER: Final = re.compile(r"<!--parley:(head|picture|run|python)-->")
 class Subject(NamedTuple):
     """A run, its protocol's `describe`, and a parser for other runs of that protocol.
 
-    `source` is the code of a protocol that is not in the library.
+    A protocol that is not the library's `is_own`, and has a `source` unless a cell defines it.
     """
 
     scenario: Scenario
     description: Mapping[str, Any]
     parse: Callable[[str], Scenario] = protocols.parse
+    is_own: bool = False
     source: Source | None = None
 
 
 def subject_of(scenario: Scenario) -> Subject:
     """For a protocol of the library or of the loaded file."""
-    source = loaded_source() if scenario.slug in protocols.own_slugs() else None
-    return Subject(scenario, protocols.describe(scenario.slug), source=source)
+    is_own = scenario.slug in protocols.own_slugs()
+    source = loaded_source() if is_own else None
+    return Subject(scenario, protocols.describe(scenario.slug), is_own=is_own, source=source)
 
 
 def saved_page(subject: Subject, link: str, *, changes: bool, embed: bool) -> str:
@@ -63,7 +65,7 @@ def saved_page(subject: Subject, link: str, *, changes: bool, embed: bool) -> st
         "description": subject.description,
         "recordings": recorded,
         "python": changes,
-    } | ({"source": subject.source._asdict()} if changes and subject.source else {})
+    } | _about_code(subject, changes=changes)
     parts = {
         "head": f'<meta name="parley-link" content="{escape(data["link"])}">'
         f"<title>{escape(title_of(subject))} · Parley</title>",
@@ -79,6 +81,13 @@ def title_of(subject: Subject) -> str:
     about, text = subject.description, subject.scenario.text
     presets = [one["title"] for one in about["presets"] if one["query"] == text]
     return " · ".join([*presets[:1], about["title"]])
+
+
+def _about_code(subject: Subject, *, changes: bool) -> dict[str, Any]:
+    """With `edited`, a page that is dropped on Parley does not open the library's protocol."""
+    if changes and subject.source:
+        return {"source": subject.source._asdict()}
+    return {"edited": True} if subject.is_own else {}
 
 
 def _compared(subject: Subject, query: str) -> Scenario:

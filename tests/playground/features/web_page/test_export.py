@@ -124,6 +124,7 @@ def test_own_code_is_only_in_a_page_that_may_be_changed(form: str, tmp_path: Pat
 
     page = exported(file)
     assert data_of(page)["description"]["title"] == "Lock"
+    assert data_of(page)["edited"]
     assert not re.search(f"private remark|{tmp_path.name}", page + unpacked(page))
 
     page = exported(file, "https://parley.example/new/?n=3#src=1abc&e=2", "--changes")

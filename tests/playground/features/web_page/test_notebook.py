@@ -124,6 +124,7 @@ def test_a_protocol_from_a_cell_is_shown_like_its_file(cell):
     query = "n=3&do=drop:server~c1.Done"
     from_cell = shown(counter, query)
     assert shown(counter)["scenario"] == from_cell["description"]["presets"][0]["query"]
+    assert from_cell["edited"]
     assert "Automatically" not in from_cell["description"]["subtitle"]
     with pytest.raises(protocols.Refused, match="writefile"):
         playground.show(counter, changes=True)
