@@ -150,19 +150,14 @@ def main() -> int:
         folder = options.folder or scratch / "site"
         if not options.folder:
             run_publish(folder).check_returncode()
-        megabytes = sum(one.stat().st_size for one in folder.rglob("*") if one.is_file()) / 1e6
+        size_mb = sum(one.stat().st_size for one in folder.rglob("*") if one.is_file()) / 1e6
         server = Site(static_root(scratch / "static"), scratch / "log")
         stack.callback(server.stop)
         host = FileServer(folder, handler=GzipHandler)
         stack.callback(host.stop)
         browser, roots = launched(stack.enter_context(sync_playwright())), [server.url, host.url]
         rows: list[Row] = [
-            (
-                "the folder",
-                f"{megabytes:.1f} MB",
-                f"< {FOLDER_MAX_MB} MB",
-                megabytes < FOLDER_MAX_MB,
-            ),
+            ("the folder", f"{size_mb:.1f} MB", f"< {FOLDER_MAX_MB} MB", size_mb < FOLDER_MAX_MB),
             *first_diagrams(browser, roots, options.turns),
             *changes(browser, roots, options.clicks),
         ]

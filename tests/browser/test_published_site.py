@@ -4,11 +4,12 @@ import re
 import shutil
 from collections.abc import Callable
 from pathlib import Path
+from urllib.parse import quote
 
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from protocols import catalogue, describe
+from protocols import catalogue, describe, parse
 from tests.support.browser.live import pause, reach_tick, tick
 from tests.support.browser.raft_lecture import give_raft_lecture
 from tests.support.browser.stage import Stage, choose, promised
@@ -19,7 +20,8 @@ PYTHON_FILES = "**/python/*.bin"
 WATCH_TICKS = """() => {
     window.ticks = [];
     const note = () => ticks.push(Number(place.textContent.match(/\\d+/)[0]));
-    new MutationObserver(note).observe(place, {childList: true, characterData: true, subtree: true});
+    const changes = { childList: true, characterData: true, subtree: true };
+    new MutationObserver(note).observe(place, changes);
 }"""
 
 
@@ -71,7 +73,6 @@ def test_the_front_page_filters_by_name_and_plays_its_demo_without_python(
     assert not asked_for_python(folder)
 
 
-@pytest.mark.timeout(400)
 def test_a_click_waits_for_python_and_then_the_raft_lecture_is_given(folder_page: Page):
     page, stage = folder_page, Stage(folder_page)
     page.set_viewport_size({"width": 1366, "height": 768})
@@ -80,6 +81,11 @@ def test_a_click_waits_for_python_and_then_the_raft_lecture_is_given(folder_page
     expect(page.locator("#place")).to_contain_text("running")
     page.keyboard.type(">>")
     reach_tick(page, 45)  # beyond the link's own last tick
+    pause(page)
+    grown, playhead = stage.place()[0], stage.at()
+    page.reload()
+    expect(stage.scrubber).to_have_value(str(playhead))
+    page.keyboard.press("k")
     page.get_by_role("button", name="Crash S2").click()
     expect(page.locator("#python-wait")).to_contain_text("Loading Python")
     clicked = tick(page)
@@ -90,12 +96,15 @@ def test_a_click_waits_for_python_and_then_the_raft_lecture_is_given(folder_page
     reach_tick(page, clicked + 5)
     assert min(page.evaluate("ticks")) >= clicked
     pause(page)
+    page.locator("#undo").click()
+    expect(stage.rows()).to_have_count(0)
+    stage.until(lambda: "&do=" not in page.url)
+    assert parse(stage.place()[0]).until >= parse(grown).until
 
     page.evaluate("sessionStorage.clear()")
     assert give_raft_lecture(page).rows().count() == 15
 
 
-@pytest.mark.timeout(300)
 def test_a_link_that_was_never_recorded_is_repaired_and_searched(folder_page: Page):
     page, text = folder_page, "byzantine-generals/?n=4&m=1&seed=77"
     page.goto(f"{text}&do=crash:nobody@3&utm_source=mail")
@@ -110,6 +119,21 @@ def test_a_link_that_was_never_recorded_is_repaired_and_searched(folder_page: Pa
     expect(page.locator(".attack h3")).to_have_text("Two traitors are enough.", **PYTHON)
     expect(page.locator("#narration")).to_contain_text("Broken:")
     shows(page, Stage(page).place()[0])
+    page.locator("#undo").click()
+    shows(page, text)
+
+
+def test_a_compared_run_and_a_challenge_open_without_python(folder_page: Page):
+    page, about = folder_page, describe("raft")
+    hold_python(page)
+    preset = next(one for one in about["presets"] if one["action"])
+    other = quote(preset["query"].partition("?")[2], safe="")
+    page.goto(f"{preset['action']['query']}#vs={other}")
+    expect(page.locator(".versions")).to_be_visible()
+    page.goto(about["challenges"][0]["link"])
+    expect(page.get_by_role("button", name="Hint")).to_be_visible()
+    expect(page.locator("#loading")).to_be_hidden()
+    expect(page.locator("#python-wait")).to_be_hidden()
 
 
 def test_a_teachers_protocol_is_recorded_and_runs_in_the_sandbox(folder_page: Page):
@@ -186,7 +210,6 @@ def test_every_stage_draws_its_last_preset_and_its_free_play_without_python(fold
 
 
 @pytest.mark.soak
-@pytest.mark.timeout(300)
 def test_a_challenge_gives_hints_and_a_run_has_statistics(folder_page: Page):
     page = folder_page
     page.goto("challenges/")
@@ -195,12 +218,12 @@ def test_a_challenge_gives_hints_and_a_run_has_statistics(folder_page: Page):
     expect(page.get_by_role("list", name="Hints").locator("li")).to_have_count(1, **PYTHON)
     page.goto("bully/")
     choose(page, "[data-tab=tab-statistics]")
-    page.locator("#measure-body button[type=submit]").click()
-    expect(page.locator("#measure-body table").first).to_be_visible(**PYTHON)
+    page.fill("#measure-seeds", "2")
+    page.press("#measure-seeds", "Enter")
+    expect(page.locator(".measure-chart .dot").first).to_be_visible(**PYTHON)
 
 
 @pytest.mark.soak
-@pytest.mark.timeout(300)
 def test_an_embed_loads_python_for_a_fault_and_says_what_is_wrong_with_a_link(
     folder_page: Page, folder: FileServer
 ):

@@ -7,6 +7,8 @@ import pytest
 
 SERVER_FIXTURES = {"browser", "shared_site", "own_site", "postgres_server", "redis"}
 SLOW_FIXTURES = {"statics", "published", "scale"}
+WITH_PUBLISHING_S = 600
+"""for a test of the published folder: any of them may be the first, and wait for its build"""
 
 # Both lists hold prefixes of test ids.
 SERVER_TESTS = (
@@ -60,6 +62,8 @@ def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
         fixtures = set(item.fixturenames)
         if fixtures & SERVER_FIXTURES or item.nodeid.startswith(SERVER_TESTS):
             item.add_marker(pytest.mark.real_server)
+        if "published" in fixtures:
+            item.add_marker(pytest.mark.timeout(WITH_PUBLISHING_S))
         if (
             fixtures & SLOW_FIXTURES
             or item.nodeid.startswith(SLOW_TESTS)

@@ -217,7 +217,5 @@ class Stage:
     def place(self) -> tuple[str, str]:
         """The address: the scenario and the fragment."""
         parts = urlsplit(self.page.url)
-        return (
-            f"{parts.path.removeprefix(SUB_PATH).lstrip('/')}?{unquote(parts.query)}",
-            parts.fragment,
-        )
+        path = parts.path.removeprefix(SUB_PATH).lstrip("/")
+        return f"{path}?{unquote(parts.query)}", parts.fragment

@@ -14,8 +14,6 @@ from protocols import Run, catalogue, describe, parse
 from tests.support.published import OWN_FILES, run_publish
 from tests.support.serving import ROOT
 
-pytestmark = pytest.mark.timeout(400)  # the first test waits for the folder
-
 BASE = "http://host.test/any/path/"
 SIZE_MAX_BYTES = 60_000_000
 
