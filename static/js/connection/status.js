@@ -3,6 +3,7 @@
 import { button, byId, el, fill, icon, show } from "../ui/dom.js";
 import { copyText } from "../ui/clipboard.js";
 import { CLOSE_CODES } from "../wire.js";
+import { localSource } from "./local-source.js";
 
 /** @typedef {import("../ui/toast.js").Toast} Toast */
 
@@ -83,11 +84,12 @@ export function createConnectionBanner(banner, retry, patience = 1_200) {
 function createFault(notice, toast) {
   return (/** @type {Fault} */ { sentence, scenario }) => {
     const line = `parley run '${scenario}'`;
+    const ours = !localSource()?.source;
     fill(notice,
-      el("div", {}, el("p", {}, el("strong", {}, "This is a bug in Parley. "), sentence),
-        el("p", {}, "This command reproduces it: ", el("code", {}, line)),
+      el("div", {}, el("p", {}, el("strong", {}, ours ? "This is a bug in Parley. " : "The protocol’s code has a problem. "), sentence),
+        ours && el("p", {}, "This command reproduces it: ", el("code", {}, line)),
         el("p", {}, "Undo your last change, or choose another scenario; the page still works.")),
-      button({ class: "button button-small" }, () => taken(line, toast), "Copy the command"),
+      ours && button({ class: "button button-small" }, () => taken(line, toast), "Copy the command"),
       button({ class: "button button-small button-icon button-quiet", "aria-label": "Dismiss" },
         () => show(notice, false), icon("close")));
     show(notice, true);
