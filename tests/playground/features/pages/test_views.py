@@ -18,6 +18,7 @@ from hypothesis import strategies as st
 from playground.features.pages import protocol_list, stage
 from playground.features.pages.link_repair import ATTEMPTS_MAX, nearest_scenario
 from playground.features.pages.protocol_list import first_scenario
+from playground.infrastructure.database.tables import Tables
 from protocols import Run, catalogue, parse
 
 ORDERS = "byzantine-generals"
@@ -63,7 +64,10 @@ def pages() -> list[str]:
 
 
 @pytest.mark.parametrize("address", pages())
-def test_every_answer_is_guarded_and_sets_no_cookie(address: str, web: Client) -> None:
+def test_every_answer_is_guarded_and_sets_no_cookie(
+    address: str, web: Client, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(Tables, "seen", True)  # for /readyz: this test has no database
     answer = web.get(address)
     assert answer.status_code < 500
     embed, picture = (
