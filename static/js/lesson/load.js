@@ -1,11 +1,13 @@
 // Asks the server to read a lesson's Markdown, and to solve a task.
 import { request, send } from "../connection/request.js";
+import { lacks } from "../ui/site.js";
 
 /** @typedef {import("../wire.js").LessonError} LessonError */
 
 /** A proxy refuses a large file before the server can answer with these sentences. */
 const TOO_LONG = "The file has more than 32,000 characters. Split the lesson.";
 const LONG_PICTURE = "This pasted picture makes the file too long. Delete it, or link to it.";
+const NEEDS_SERVER = "Only Parley’s server can read a lesson. Start it with “parley serve”.";
 
 /** @param {string | Blob} file @returns {Promise<LessonError>} */
 async function tooLong(file) {
@@ -30,7 +32,7 @@ export async function post(path, body, headers = {}) {
 }
 
 /** @param {string | Blob} markdown @returns {Promise<import("../wire.js").LessonFile>} */
-export const readLesson = (markdown) => post("/learn/read", markdown);
+export const readLesson = (markdown) => (lacks("server") ? Promise.reject(new Error(NEEDS_SERVER)) : post("/learn/read", markdown));
 
 /** @param {import("../wire.js").LessonTask} task @returns {Promise<import("../wire.js").SolutionStep[]>} */
 export const solveTask = async (task) => (await post("/learn/solve", task.link)).steps;

@@ -1,4 +1,5 @@
 // A stage whose protocol runs in this browser. Its page extends templates/sandbox-stage.html.
+import { loadRun } from "../branches/load-run.js";
 import { openConnection } from "../connection/transport.js";
 import { readOther } from "../player/opening-position.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
@@ -35,6 +36,8 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
   let loaded = false;
   /** Whether the newest source has failed to load, so that older code is running. */
   let outdated = false;
+  /** The last source that has loaded. @type {Source | undefined} */
+  let running;
   let requests = 0;
   let queue = Promise.resolve(false);
   /** @type {import("../types.js").Past | null} */
@@ -84,9 +87,10 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
       report(result.mistake);
       return false;
     }
+    running = source;
     const description = /** @type {import("../store.js").Description} */ (result.description);
     const state = store.get();
-    const current = sameRun(state.scenario, postponed.shown) ? postponed.wanted : joinUntil(state);
+    const current = sameRun(state.scenario, postponed.shown) ? postponed.wanted : loaded ? joinUntil(state) : stage.session.withSent();
     // A link names its run exactly, even if the library has that run as a preset.
     const wanted = text ?? scenarioAfterEdit(current, loaded ? state.description : null, description);
     const { scenario: possible, problems } = await nearest(wanted);
@@ -113,6 +117,18 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
     return queue;
   }
 
+  /** A run of the library's code, for a page without a server. Python has that code meanwhile, so no edit runs.
+   * @param {string} main @param {string} text */
+  function runOriginal(main, text) {
+    const past = queue.then(async () => {
+      const result = await sandbox.load({ main, files: {} });
+      if ("mistake" in result) throw new Error(result.mistake.sentence);
+      return loadRun("", text, { connect: () => sandbox.connect("") }).finally(() => running && sandbox.load(running));
+    });
+    queue = past.then(() => true, () => false);
+    return past;
+  }
+
   followDescription(stage, address);
   createDescribedForm(stage, nearest);
   store.watch(["scenario"], (state) => sameRun(state.scenario, postponed.shown) || show(byId("misfits"), false));
@@ -124,7 +140,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
     const stop = viewMistake(trace.events) ?? declarationMistake(trace.events);
     if (stop) onViewMistake?.(stop);
   });
-  return { stage, sandbox, run };
+  return { stage, sandbox, run, runOriginal };
 }
 
 /** @param {string[]} problems @param {() => void} onDismiss */

@@ -18,7 +18,7 @@ import { copyText } from "../ui/clipboard.js";
 import { byId, el, inputById, set, setText, show } from "../ui/dom.js";
 import { publicLink } from "../ui/public-link.js";
 import { saveAs } from "../ui/save-file.js";
-import { siteOrigin } from "../ui/site.js";
+import { lacks, siteOrigin } from "../ui/site.js";
 
 /** @typedef {import("../sandbox/sandbox.js").Source} Source */
 /** @typedef {import("../stage/create-stage.js").Stage} Stage */
@@ -65,7 +65,7 @@ function startEditor({ source, originals, isForeign }) {
     showCode(true);
     editor.goTo(file, line);
   });
-  const { stage, sandbox, run } = createSandboxStage({
+  const { stage, sandbox, run, runOriginal } = createSandboxStage({
     address: (...place) => saved.address(addressOf(...place)),
     scenario: saved.opened ? `${original.slug}/${location.search}` : scenarioAfterEdit(location.search, null, original),
     startsOnServer: inLibrary && !saved.opened, accumulatesEdits: inLibrary,
@@ -136,7 +136,8 @@ function startEditor({ source, originals, isForeign }) {
   stage.store.watch(["scenario", "until"], (state) => set(byId("editor-close"), { href: inLibrary ? `/${joinUntil({ ...state, scenario: originalScenario(state) })}` : "/" }));
   byId("share").addEventListener("click", share);
   byId("save-page").addEventListener("click", savePage);
-  byId("compare-original").addEventListener("click", () => compareWithOriginal(stage, sandbox));
+  byId("compare-original").addEventListener("click", () => compareWithOriginal(stage, sandbox,
+    (text) => (lacks("server") ? runOriginal(firstSource.main, text) : loadRun(siteOrigin(), text))));
   byId("download").addEventListener("click", () => download(editor.source(), originals).catch(() =>
     stage.toast("The page could not make the .zip.", { hint: "Check the connection and reload. The address keeps your code.", bad: true })));
   byId("code-or-run").addEventListener("click", () => showCode(byId("source-pane").dataset.shows !== "code"));
@@ -160,14 +161,15 @@ function originalScenario({ scenario, description }) {
 }
 
 /** The server runs the library's code; it receives only the scenario. @param {Stage} stage
- * @param {ReturnType<typeof createSandboxStage>["sandbox"]} sandbox */
-async function compareWithOriginal(stage, sandbox) {
+ * @param {ReturnType<typeof createSandboxStage>["sandbox"]} sandbox
+ * @param {(scenario: string) => Promise<import("../types.js").Past>} loadOriginal */
+async function compareWithOriginal(stage, sandbox, loadOriginal) {
   try {
     const state = stage.store.get();
     // Only runs with an end are compared.
     const { scenario } = state.trace.header?.live
       ? await sandbox.call("nearest", { scenario: joinUntil(state).replace("&live=1", "") }) : state;
-    const past = await loadRun(siteOrigin(), originalScenario({ ...state, scenario }));
+    const past = await loadOriginal(originalScenario({ ...state, scenario }));
     rerun(stage, stage.store.get().description, scenario, past);
     stage.openTab("tab-why");
   } catch (error) {

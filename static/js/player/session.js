@@ -97,6 +97,7 @@ export function createSession(parts, fragment) {
     /** @param {Refusal} [refusal] @param {{id: string}} [command] */
     refused: (refusal, command) => refused(session, refusal, command),
     opening: () => opening(session, withSent(joinUntil(parts.store.get()), session.sent.filter((one) => "revision" in one))),
+    withSent: () => withSent(joinUntil(parts.store.get()), session.sent),
     connected: () => connected(session),
   };
 }

@@ -3,7 +3,6 @@ import { extraInterventions, taskResult } from "../challenges/check-task.js";
 import { goalCount } from "../challenges/goal.js";
 import { isSolved } from "../exercises/progress.js";
 import { OWN, protocolOf, readPath, stepAddress } from "../lesson/link.js";
-import { solveTask } from "../lesson/load.js";
 import { createMarks } from "../lesson/marks.js";
 import { hasSettings, withSettings } from "../lesson/settings.js";
 import { asksForPartition, hidesQuiet, viewOfStep } from "../lesson/step-look.js";
@@ -20,7 +19,8 @@ import { drawAttempt, drawStep, namesShown, scrollToLatest } from "./panel.js";
 import { rememberStep } from "./progress.js";
 
 /** `fragment` carries an own lesson, and the options of an embed.
- * @typedef {{name: string, lesson: import("../wire.js").Lesson, fragment: string, embedded: boolean}} Tour */
+ * @typedef {{name: string, lesson: import("../wire.js").Lesson, fragment: string, embedded: boolean,
+ *   solve: typeof import("../lesson/load.js").solveTask}} Tour */
 /** @typedef {import("./attempt.js").Attempt} Attempt */
 /** @typedef {import("./attempt.js").Moment} Moment */
 
@@ -167,7 +167,7 @@ export function createTour(stage, tour, tab) {
 
   /** @param {import("../wire.js").LessonTask} task */
   async function showSolution(task) {
-    const request = solveTask(task).catch((/** @type {Error} */ error) => error);
+    const request = tour.solve(task).catch((/** @type {Error} */ error) => error);
     [solving, notice] = [request, "Searching for a solution… Next skips this task."];
     respond({});
     const solution = await request;
