@@ -15,6 +15,12 @@ from protocols.kernel.common.errors import Malformed
 from protocols.kernel.scenario.link_text import as_slug, query_pieces
 
 ORIGIN: Final = re.compile(r"(?:https?:)?//[^/?#]*|", re.IGNORECASE)
+PUBLISHED_FOLDER: Final = re.compile(
+    r"https?://[^/?#]*(?:/(?!compare/|embed/)[^/?#]+)+?"
+    r"(?=/exercises/[\w-]+/|/(?:embed/)?(?P<slug>[\w-]+)/\?(?:[^#]*&)?seed=)",
+    re.IGNORECASE,
+)
+"""what stands before an exercise or a run in a folder; every link that Share copies has a seed"""
 EXAMPLE_ORIGIN: Final = "https://parley.example"
 RUN_PATH: Final = re.compile(r"/?(?:embed/)?([\w-]+)/?(?=[?#]|$)")
 KEYS: Final = ("e", "vs", "goal", "with", "do", "set", "view", "quiet", "clocks")
@@ -42,7 +48,10 @@ class RunLink(NamedTuple):
 
 
 def split_origin(href: str) -> tuple[str, str]:
-    """`https://host` (empty in a relative link), and the rest."""
+    """`https://host` (empty in a relative link) with a published folder's path, and the rest."""
+    folder = PUBLISHED_FOLDER.match(href)
+    if folder and folder["slug"] in (None, *protocols.catalogue()):
+        return folder[0], href[folder.end() :]
     rest = ORIGIN.sub("", href, count=1)
     return href.removesuffix(rest), rest
 

@@ -56,6 +56,16 @@ def test_the_way_of_saving_does_not_change_the_lesson(variant):
     assert read_lesson(decode(SAVED[variant]))["lesson"] == read_lesson(EXAMPLE)["lesson"]
 
 
+def test_links_may_be_copied_from_a_published_folder():
+    lesson = (
+        "# T\n## S\n[Run]({0}/two-generals/?r=3&seed=1#e=5) [Write it.]({0}/exercises/raft-vote/)"
+    )
+    on_server = read_lesson(lesson.format(""))["lesson"]
+    assert read_lesson(lesson.format("https://school.example/2027/parley"))["lesson"] == on_server
+    other = "https://school.example/tools/dice/?seed=1"
+    assert step_with(f"[Dice]({other})")["text"][-1] == [{"text": "Dice", "href": other}]
+
+
 def test_the_example_of_the_documentation():
     text = (ROOT / "docs/lessons.md").read_text("utf-8").split("```markdown\n")[1].split("```")[0]
     first, second = read_lesson(text)["lesson"]["steps"]
