@@ -70,6 +70,11 @@ class TourCard(NamedTuple):
         """Whether the tour is about a failure of a real system."""
         return self.name in FAILURES
 
+    @property
+    def is_teachers(self) -> bool:
+        """Whether it is a lesson file that `parley publish` was given."""
+        return self.name not in TOURS
+
 
 def tour_markdown(name: str) -> str:
     """The file of one of `TOURS`."""

@@ -16,6 +16,7 @@ from playground.features.pages.page_cache import cached_page
 from playground.features.pages.protocol_list import first_scenario
 from playground.features.pages.stage import on_stage
 from playground.features.pages.tour_list import (
+    TourCard,
     failures_by_system,
     introduction_cards,
     tour_cards,
@@ -49,7 +50,10 @@ def tour(request: HttpRequest, name: str, step: int = 0, *, embedded: bool = Fal
     def context() -> dict[str, Any]:
         lesson = _lesson(name)
         following = dict(pairwise(tour_cards().values())).get(card)
-        return step_context(card, lesson, step, following) | {"embedded": embedded, "lesson": lesson}
+        return step_context(card, lesson, step, following) | {
+            "embedded": embedded,
+            "lesson": lesson,
+        }
 
     return cached_page(request, "tour.html", context, variant=f"{name}/{step} {embedded}")
 

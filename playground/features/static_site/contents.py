@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -10,9 +11,12 @@ from django.template.loader import render_to_string
 from playground.features.pages.catalogue.view import published_context
 from playground.features.sandbox.without_server import python_files
 from playground.features.static_site.assets import inline_text
+from playground.features.static_site.code_pages import add_code_pages
+from playground.features.static_site.lessons import read_tours
 from playground.features.static_site.licences import licences
 from playground.features.static_site.site import Site
 from playground.features.static_site.stages import add_stages
+from playground.features.static_site.tour_pages import add_tours
 from playground.features.web_page.views import PIECES
 from protocols.own_file.loading import Source
 
@@ -20,11 +24,17 @@ from protocols.own_file.loading import Source
 def site_files(lessons: Sequence[Path], source: Source | None) -> dict[str, bytes]:
     """By their paths in the folder. `source` is that of the own protocol, which is loaded.
 
+    Writes the warnings about lessons to standard error.
     Raises Refused for a lesson that cannot be published, and ProtocolMistake.
     """
+    tours = read_tours(lessons)
+    sys.stderr.writelines(f"Warning: {one}\n" for tour in tours for one in tour.warnings)
     site = Site(source)
     add_stages(site)
-    site.add_page("/", render_to_string("catalogue.html", published_context()))
+    add_tours(site, tours)
+    add_code_pages(site)
+    front_page = published_context() | {"tours": [tour.card for tour in tours]}
+    site.add_page("/", render_to_string("catalogue.html", front_page))
     site.add_page("/challenges/")
     site.add_page("/glossary/")
     site.add_file("/protocols.json")

@@ -39,11 +39,6 @@ class Tour(NamedTuple):
     warnings: tuple[str, ...] = ()
 
     @property
-    def is_teachers(self) -> bool:
-        """Whether it was read from a file that `publish` was given."""
-        return self.card.name not in TOURS
-
-    @property
     def runs(self) -> list[str]:
         """The scenarios that steps, answers, links and solutions show or compare with."""
         moments = (one for one in _objects_in([self.lesson, self.solutions]) if "versus" in one)
@@ -91,9 +86,11 @@ def _teachers_lesson(file: Path, name: str) -> Tour:
     lesson, steps = read["lesson"], read["lesson"]["steps"]
     solutions = _solutions(lesson)
     warnings = [*read["warnings"], *_unlink_server_pages(lesson)]
-    for step in steps:
-        if step["task"] and isinstance(why := solutions[step["task"]["link"]], str):
-            warnings.append({"line": step["line"], "sentence": why})
+    warnings += [
+        LessonError(line=step["line"], sentence=why)
+        for step in steps
+        if step["task"] and isinstance(why := solutions[step["task"]["link"]], str)
+    ]
     summary = plain_text(next(iter(lesson["introduction"]), []))
     card = TourCard(name, lesson["title"], summary, len(steps), steps[0]["moment"]["scenario"])
     return Tour(card, lesson, read["markdown"], solutions, _with_places(file, warnings))

@@ -13,7 +13,7 @@ from typing import Final
 
 from django.template.loader import render_to_string
 
-from playground.features.pages.tour_list import TourCard, failures_by_system, introduction_cards
+from playground.features.pages.tour_list import TourCard, failures_by_system
 from playground.features.pages.tours import step_context
 from playground.features.static_site.lessons import Tour
 from playground.features.static_site.site import Site, with_entry
@@ -30,9 +30,10 @@ NEEDS_SERVER: Final = {
 
 def add_tours(site: Site, tours: Sequence[Tour]) -> None:
     """The list, and each tour with its embed and with recordings of all its runs."""
-    lessons = [tour.card for tour in tours if tour.is_teachers]
-    library = [tour.card for tour in tours if not tour.is_teachers]
-    lists = {"lessons": lessons, "tours": introduction_cards(), "failures": failures_by_system()}
+    lessons = [tour.card for tour in tours if tour.card.is_teachers]
+    library = [tour.card for tour in tours if not tour.card.is_teachers]
+    introductions = [card for card in library if not card.is_failure]
+    lists = {"lessons": lessons, "tours": introductions, "failures": failures_by_system()}
     site.add_page("/learn/", render_to_string("tours.html", lists | {"without_server": True}))
     following = dict([*pairwise(lessons), *pairwise(library)])
     for tour in tours:

@@ -20,7 +20,11 @@ if (embedded) followEmbedOptions(window);
 request(`/learn/${name}/lesson.json`, { cache: "no-cache" }) // an update keeps the file's name
   .then((response) => response.json())
   .then(start, ({ message }) =>
-    showUnopened(document.body, message, button({ class: "button" }, () => location.reload(), "Try again")),
+    showUnopened(
+      document.body,
+      message,
+      button({ class: "button" }, () => location.reload(), "Try again"),
+    ),
   );
 
 /** @param {PublishedLesson} file */
@@ -48,7 +52,9 @@ function start({ lesson, solutions }) {
 function afterButtons({ steps }, recordings) {
   const sorted = (/** @type {string} */ text) => text.split(/[?&]/).sort().join("&");
   const paths = new Map(Object.entries(recordings).map(([key, path]) => [sorted(key), path]));
-  const keys = steps.flatMap(({ task }) => (task ? recordingKey(withSettings(task.start.scenario, task.parameters)) : []));
+  const keys = steps.flatMap(({ task }) =>
+    task ? recordingKey(withSettings(task.start.scenario, task.parameters)) : [],
+  );
   return Object.fromEntries(keys.map((key) => [key, paths.get(sorted(key))]).filter(([, path]) => path));
 }
 

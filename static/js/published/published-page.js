@@ -24,7 +24,8 @@ async function download(path) {
 
 /** If a download fails, Python simulates the run. @param {Published["recordings"]} paths
  * @returns {import("../standalone/recorded-wire.js").FindRecording} */
-export const finder = (paths) => async (key) => (Object.hasOwn(paths, key) ? download(paths[key]).catch(() => undefined) : undefined);
+export const finder = (paths) => async (key) =>
+  Object.hasOwn(paths, key) ? download(paths[key]).catch(() => undefined) : undefined;
 
 /** Call it before the page opens a connection.
  * @param {Published} [published] @param {(python: Python) => Python} [adapt] @returns {Python} not yet started */

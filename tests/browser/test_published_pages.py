@@ -1,0 +1,156 @@
+"""Tours, a teacher's lesson, exercises, the editor and the guide in a published folder."""
+
+import re
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from playground.features.pages.tour_list import TOURS, tour_markdown
+from protocols.lessons.reader import read_lesson
+from protocols.lessons.tasks import solution_steps
+from tests.browser.conftest import PYTHON_START_MS
+from tests.browser.test_editor_page import drop, wait_for_run
+from tests.browser.test_exercises import PASSED, check, shared_link
+from tests.browser.test_tours import LESSON, expect_moment, predict, press
+from tests.support.browser.editor import write
+from tests.support.browser.stage import Stage, choose
+from tests.support.exercises.answers import ANSWERS
+from tests.support.published import FileServer
+from tests.support.serving import ROOT
+from tests.support.variants import in_soak
+
+
+def has_loaded_python(folder: FileServer) -> bool:
+    return any("/python/" in path for path in folder.asked)
+
+
+def expect_step(page: Page, title: str) -> None:
+    expect(page.locator("#tour-heading")).to_have_text(title)
+    expect(page.locator("#diagram")).to_have_attribute("aria-busy", "false")
+
+
+@pytest.mark.parametrize(
+    "name", ["atomic-commit", *in_soak(*(one for one in TOURS if one != "atomic-commit"))]
+)
+def test_a_whole_tour_needs_no_python(folder_page, folder, name):
+    page, lesson = folder_page, read_lesson(tour_markdown(name))["lesson"]
+    page.emulate_media(reduced_motion="reduce")
+    page.goto("learn/")
+    page.get_by_role("link", name=lesson["title"]).click()
+    for number, step in enumerate(lesson["steps"], 1):
+        expect(page).to_have_url(f"{folder.url}learn/{name}/{number}/")
+        expect_step(page, step["title"])
+        expect_moment(page, step["moment"])
+        if step["question"]:
+            predict(page, step["question"], wrong_first=number % 2 == 0)
+        if task := step["task"]:
+            solution = solution_steps(task["link"])
+            if task["button"]:
+                page.locator("#tour-apply").click()
+                expect(page.locator("#tour-return")).not_to_be_empty()
+                page.locator("#tour-return button").click()
+            for change in solution:
+                page.locator("#tour-next").click()
+                expect_moment(page, change["moment"])
+        page.locator("#tour-next").click()
+    expect(page.locator(f"[data-tour={name}]")).to_contain_text("Take the tour again")
+    assert not has_loaded_python(folder)
+
+
+def test_a_teachers_lesson_with_an_own_protocol(folder_page, folder):
+    page, base = folder_page, f"{folder.url}learn/week-1/"
+    page.goto("learn/index.html")
+    page.get_by_role("link", name="Counting </script><b>once</b>").click()
+    expect_step(page, "A lost answer")
+    with page.expect_download() as download:
+        choose(page, "#tour-download")
+    assert "for the teacher" not in download.value.path().read_text("utf-8")
+    page.get_by_role("heading", level=1).click()
+    expect(page.locator("#tour-menu .drop-item:visible")).to_have_text(
+        ["Start again", "Download as Markdown", "Leave the tour and keep this run", "All tours"]
+    )
+
+    page.goto("learn/week-1/4/index.html")
+    expect_step(page, "Back again")
+    expect(page).to_have_url(f"{base}4/")
+    press(page, "Back")
+    expect_step(page, "Another protocol")
+    expect(page.get_by_role("link", name="this tour")).to_have_attribute(
+        "href", f"{folder.url}learn/raft-election/2/"
+    )
+    press(page, "Back")
+    expect_step(page, "The server crashes")
+    page.reload()
+    expect_step(page, "The server crashes")
+    expect(page).to_have_url(f"{base}2/")
+    assert not has_loaded_python(folder)
+
+    stage = Stage(page)
+    stage.seek(0)
+    stage.seize("server")
+    stage.action("crash").click()
+    expect(page.locator("#tour-reply")).to_contain_text("Solved.", timeout=PYTHON_START_MS)
+    page.go_back()
+    expect_step(page, "Another protocol")
+
+
+def test_an_embedded_step_and_a_dropped_lesson(folder_page, folder):
+    page = folder_page
+    page.goto("embed/learn/raft-election/3/#theme=dark")
+    expect(page.locator("#diagram")).to_have_attribute("aria-busy", "false")
+    expect(page).to_have_url(f"{folder.url}embed/learn/raft-election/3/#theme=dark")
+    expect(page.locator("html")).to_have_attribute("data-theme", "dark")
+    expect(page.locator("#open-tour")).to_have_attribute(
+        "href", re.compile(f"^{folder.url}learn/raft-election/3/")
+    )
+    page.goto("learn/")
+    expect(page.get_by_role("link", name="Edit my lesson")).to_be_hidden()
+    drop(page, "lesson.md", LESSON.encode())
+    expect(page.get_by_text("parley serve").filter(visible=True).last).to_be_visible()
+    expect(page.get_by_role("heading", name=re.compile("server|could not open"))).to_be_visible()
+
+
+def test_a_student_solves_an_exercise(folder_page, folder):
+    page, answers = folder_page, ANSWERS["count-the-votes"]
+    page.goto("exercises/")
+    page.get_by_role("link", name="Count the votes").click()
+    assert check(page, answers.wrong[0]) == "One crash and one restart break it"
+    assert check(page, answers.model) == PASSED
+    assert shared_link(page, "without hints") == f"{folder.url}exercises/count-the-votes/?hints=0"
+    page.locator("#next-exercise").click()
+    expect(page).to_have_url(f"{folder.url}exercises/raft-vote/")
+
+
+def test_the_editor_keeps_an_early_click_and_compares_an_edit(folder_page, folder):
+    page, stage, held = folder_page, Stage(folder_page), []
+    page.route("**/python/*", lambda route: held.append(route))  # noqa: PLW0108
+    page.goto("paxos/edit/")
+    stage.seize("a3")
+    stage.action("crash").click()
+    expect(page.locator("#source-status")).to_contain_text("Loading Python")
+    page.unroute("**/python/*")
+    wait_for_run(page)
+    expect(page).to_have_url(re.compile(f"^{folder.url}paxos/edit/.*crash:a3"))
+
+    rules = (ROOT / "protocols/library/paxos/rules.py").read_text("utf-8")
+    write(page, rules.replace("promise.ballot != self.ballot", "promise.ballot == self.ballot"))
+    expect(page.locator("#source-status")).to_contain_text("The edit changes this run")
+    edited = stage.scrubber.get_attribute("max")
+    page.reload()
+    wait_for_run(page)
+    page.locator("#compare-original").click()
+    expect(page.locator("#source-status")).to_contain_text("The edit changes this run")
+    expect(stage.scrubber).to_have_attribute("max", edited)
+    expect(page.locator("iframe")).to_have_count(1)
+
+
+@pytest.mark.soak
+def test_an_example_of_the_guide_runs_and_opens_in_the_editor(folder_page, folder):
+    page = folder_page
+    page.goto("write/")
+    example = page.locator(".example").first
+    example.locator("[type=submit]").click()
+    expect(example.locator("img:visible")).to_be_visible(timeout=PYTHON_START_MS)
+    page.goto(example.get_by_role("link").get_attribute("href"))
+    wait_for_run(page)
+    assert page.url.startswith(f"{folder.url}new/")
