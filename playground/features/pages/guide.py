@@ -7,7 +7,6 @@ import re
 from functools import cache
 from typing import Any, Final
 
-from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_safe
 
@@ -15,6 +14,7 @@ from playground.features.pages.markdown import render_markdown
 from playground.features.pages.page_cache import KNOWN_GZIP_LEVEL, cached_page, conditional_response
 from playground.features.sandbox import allows_sandbox
 from playground.infrastructure.body_store import Body, compressed
+from playground.infrastructure.config.folders import folders
 from protocols.reference import definitions
 
 TOPICS: Final = ("free-play", "state-views", "linearizability")
@@ -31,7 +31,7 @@ def guide_text() -> str:
     The server has no pages for the other documents, so a link to one becomes the file's name.
     """
     tutorial, reference, links, *topics = (
-        (settings.FOLDERS.files / "docs" / f"{name}.md").read_text("utf-8")
+        (folders().files / "docs" / f"{name}.md").read_text("utf-8")
         for name in ("writing-a-protocol", "protocol-reference", "links", *TOPICS)
     )
     # The page has its own title and table of contents.

@@ -19,7 +19,7 @@ from protocols.lessons.shapes import Lesson, LessonError, SolutionStep
 from protocols.lessons.spans import plain_text
 from protocols.lessons.tasks import solution_steps
 
-SEARCH_SECONDS: Final = 60.0
+SEARCH_SECONDS: Final = 30.0
 """for one task; longer than on the server, because no reader waits and none can try again"""
 NAME_MAX_CHARS: Final = 60
 SERVER_PAGE: Final = re.compile(r"/(?:compare|s|j|join|room|privacy|learn/own)/", re.IGNORECASE)
