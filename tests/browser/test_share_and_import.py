@@ -96,7 +96,7 @@ def test_all_that_the_dialog_writes_opens_the_same_run_on_the_catalogue(page, ac
 
 def test_a_link_to_a_private_network_says_so_and_keeps_its_qr_code(page):
     open_dialog(page, "http://192.168.1.20:8000")
-    expect(dialog(page)).to_contain_text("The link works only in this network.")
+    expect(dialog(page)).to_contain_text("Each link here works only in this network.")
     expect(page.get_by_alt_text("QR code")).to_be_visible()
 
 

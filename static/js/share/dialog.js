@@ -64,7 +64,8 @@ export async function openShareDialog(state, address, copying, ownFiles) {
   const dialog = openModal({ id: "share-dialog", class: "dialog share", "aria-labelledby": "share-title", closedby: "any" },
     el("div", { class: "share-head" },
       el("h2", { id: "share-title" }, "Share this run ",
-        !lacks("pages") && el("span", { "data-copied": copied }, copied ? "✓ Link copied" : "Press Ctrl+C to copy the link")),
+        !lacks("pages") && el("span", { "data-copied": copied }, copied ? "✓ Link copied" : "Press Ctrl+C to copy the link"),
+        !lacks("pages") && el("span", { class: "share-head-reach" }, reachWarning(link, "It"))),
       button({ class: "button button-icon", "aria-label": "Close" }, () => dialog.close(), icon("close"))),
     pictureColumn(shared, files),
     el("div", { class: "share-others" },
@@ -81,13 +82,14 @@ export async function openShareDialog(state, address, copying, ownFiles) {
   if (!copied) field.focus();
 }
 
-/** Says who cannot open the link, and offers the file. @param {string} link @param {() => void} close */
+/** Says who cannot open the link. If nobody else can, it offers the file. @param {string} link @param {() => void} close */
 function reachNote(link, close) {
   const savePage = () => {
     close();
     byId("save-page").click();
   };
-  return reachOf(link) !== "anywhere" && el("div", { class: "share-note share-reach" },
+  if (reachOf(link) === "network") return el("p", { class: "share-note share-network" }, reachWarning(link, "Each link here"));
+  return reachOf(link) === "computer" && el("div", { class: "share-note share-reach" },
     el("p", {}, el("strong", {}, reachWarning(link)), " To give the run to others, send it as a file."),
     button({ class: "button" }, savePage, "Save as a web page…"));
 }
@@ -168,7 +170,7 @@ function ownCodeRows(shared) {
   return [
     row("The link contains your code", `It has ${length} characters. If a chat program cuts it, send a saved picture as a file: `
       + "dropping that file on Parley opens the same code and run."),
-    textRow(shared), row("Not offered for edited code", NOT_OFFERED),
+    textRow(shared), !lacks("server") && row("Not offered for edited code", NOT_OFFERED),
   ];
 }
 
@@ -185,12 +187,12 @@ function serverRows(shared, field) {
 function embedRow({ state, link, buttons: { action, copy } }) {
   const faults = /** @type {HTMLInputElement} */ (el("input", { type: "checkbox" }));
   const code = async () => embedCode(new URL(link), { title: state.description.title, count: state.count, faults: faults.checked });
-  return row("Embed in your web page", el("div", {}, onlyWhere(link), el("label", { class: "switch" }, faults, "readers may add faults")),
+  return row("Embed in your web page", el("div", {}, onlyHere(link), el("label", { class: "switch" }, faults, "readers may add faults")),
     action("Copy code", "Copy code to embed", () => copy(code())));
 }
 
-/** The warning in the form of a row's detail, or "". @param {string} link */
-const onlyWhere = (link) => reachWarning(link, "").trim().slice(0, -1);
+/** For the detail of a row. @param {string} link */
+const onlyHere = (link) => reachOf(link) === "computer" && el("div", {}, "works only on this computer");
 
 /** The short link replaces the link in `field` and in the QR code.
  * @param {Shared} shared @param {HTMLInputElement} field */
@@ -207,7 +209,7 @@ function shortLinkRows({ link, name, buttons: { action, save, copy } }, field) {
   }
   drawQr();
   return [
-    row("Short link", el("div", {}, el("div", {}, onlyWhere(link)), "stored on this server permanently"), action("Create", "Create a short link", () => copy(shorten()))),
+    row("Short link", el("div", {}, onlyHere(link), "stored on this server permanently"), action("Create", "Create a short link", () => copy(shorten()))),
     reach !== "computer" && el("div", { class: "share-qr" }, ...qr.nodes,
       row("QR code", `opens this run on a phone${reach === "network" ? " in this network" : ""}`,
         action("Save QR code", "Save QR code", () => save(name("qr.png"), download(qrFile("png")))))),

@@ -44,7 +44,7 @@ export async function openWebPageDialog(stage, given) {
   await loadSheet(byId("share").dataset.sheet ?? "");
   const closing = new AbortController();
   const changes = option(
-    "Readers may change the run (10 MB)",
+    "Readers may change the run (10\u00a0MB)",
     `The file then contains Python${own ? " and the protocol’s code" : ""}, so readers can add faults and set parameters.`,
   );
   const embed = option("Small form for slides", "Only the diagram and its playback, to show in a frame.");
