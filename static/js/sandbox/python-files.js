@@ -1,6 +1,7 @@
 // Gets Python's files: from the server, from a published folder, or from the end of this page.
 // playground/features/sandbox/without_server.py packs them for the last two.
 import { request } from "../connection/request.js";
+import { fromBase64, gunzipped } from "../ui/packing.js";
 import { addressOfPath } from "../ui/site.js";
 
 /**
@@ -19,7 +20,9 @@ const GZIP_START = [0x1f, 0x8b];
 async function unpacked(file) {
   const start = new Uint8Array(await file.slice(0, GZIP_START.length).arrayBuffer());
   if (!GZIP_START.every((byte, at) => start[at] === byte)) return file;
-  return new Response(file.stream().pipeThrough(new DecompressionStream("gzip"))).blob().catch(() => new Blob());
+  return gunzipped(file)
+    .blob()
+    .catch(() => new Blob());
 }
 
 /** A network's filter may answer with its own page and status 200, and the browser may have kept
@@ -42,20 +45,12 @@ const fromFolder = (path, bytes) =>
     throw new Error(`The site has no file ${path}. It has probably been updated: reload the page.`);
   });
 
-/** Not `fetch` of a data address, which a host's policy may forbid. @param {string} base64 */
-function decoded(base64) {
-  const text = atob(base64);
-  const bytes = new Uint8Array(text.length);
-  for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);
-  return new Blob([bytes]);
-}
-
 /** @param {string} id @param {number} bytes */
 async function fromPage(id, bytes) {
   await new Promise((resolve) => setTimeout(resolve)); // the page may draw between two files
   let packed;
   try {
-    packed = decoded(document.getElementById(id)?.textContent ?? "");
+    packed = new Blob([fromBase64(document.getElementById(id)?.textContent ?? "")]);
   } catch {
     throw new Error(CUT_OFF);
   }
