@@ -20,12 +20,14 @@ export function createPython(notices, scenario, source) {
   /** @type {Promise<void> | undefined} */
   let starting;
   let isReady = false;
+  const readiness = new EventTarget();
 
   async function launch() {
     const loaded = source && (await sandbox.load(source));
     if (loaded && "mistake" in loaded) throw new Error(loaded.mistake.sentence);
     await sandbox.call("nearest", { scenario });
     isReady = true;
+    readiness.dispatchEvent(new Event("ready"));
   }
 
   /** After a failure, the next call tries again. */
@@ -61,6 +63,8 @@ export function createPython(notices, scenario, source) {
     source,
     call,
     connectStage,
+    /** Resolves when Python runs. It does not start Python. @type {Promise<unknown>} */
+    ready: new Promise((resolve) => readiness.addEventListener("ready", resolve)),
     connectLab: () => labWire(call),
     /** Resolves with whether Python runs. A failure is reported when somebody needs Python. */
     startInBackground: () =>

@@ -1,5 +1,6 @@
 // The stage's connection on a page without a server. Recordings answer as long as they can. The first command that
-// they cannot answer waits for Python, which then answers all later ones.
+// they cannot answer waits for Python, which then answers all later ones. If Python starts in the background, it takes
+// over as soon as it runs, so that the first click does not wait while it catches up.
 import { createLocalWire, refusalOf } from "../connection/local-wire.js";
 import { splitUntil } from "../text/live-text.js";
 import { asFinished, endOfLink, endReaching, frameFrom, openingFrame, recordingKey, textOf } from "./recording.js";
@@ -17,9 +18,10 @@ const CATCH_UP = "catch-up";
 /**
  * @param {FindRecording} find
  * @param {() => Promise<Wire>} [connectPython] resolves with an open connection; without it, changes are refused
+ * @param {Promise<unknown>} [pythonReady]
  * @returns {Wire}
  */
-export function recordedWire(find, connectPython) {
+export function recordedWire(find, connectPython, pythonReady) {
   /** @type {Shown | undefined} */
   let shown;
   let revision = 0;
@@ -46,7 +48,11 @@ export function recordedWire(find, connectPython) {
     if (waiting.length === 0 && (command.open ? await open(command) : extend(command))) return;
     if (!connectPython) throw ONLY_RECORDED;
     waiting.push(command);
-    if (isStarting) return;
+    startHandOver();
+  }
+
+  function startHandOver() {
+    if (isStarting || !connectPython || !isOpen()) return;
     isStarting = true;
     connectPython().then((started) => inTurn(() => handOver(started)), refuseWaiting);
   }
@@ -100,6 +106,7 @@ export function recordedWire(find, connectPython) {
     for (const command of waiting.splice(0)) started.send(JSON.stringify(command));
   }
 
+  void pythonReady?.then(() => inTurn(async () => shown && startHandOver()));
   return wire;
 }
 

@@ -6,7 +6,8 @@ import { recordedWire } from "./recorded-wire.js";
  * @param {import("./recorded-wire.js").FindRecording} find @param {import("./python.js").Python} [python] */
 export function replaceServer(find, python) {
   useLocalSource({
-    connect: (path) => (path === "lab/" && python ? python.connectLab() : recordedWire(find, python?.connectStage)),
+    connect: (path) =>
+      path === "lab/" && python ? python.connectLab() : recordedWire(find, python?.connectStage, python?.ready),
     call: python?.call,
     source: python?.source,
   });

@@ -23,11 +23,11 @@ const RECORDINGS = {
 };
 
 /** `say` sends a command, and returns the frames that came since the last call. */
-async function page({ withPython = true } = {}) {
+async function page({ withPython = true, ready = undefined } = {}) {
   const python = new Peer();
   const starts = [];
   const connectPython = () => new Promise((resolve, reject) => starts.push({ ready: () => resolve(python), reject }));
-  const wire = recordedWire(async (key) => RECORDINGS[key], withPython ? connectPython : undefined);
+  const wire = recordedWire(async (key) => RECORDINGS[key], withPython ? connectPython : undefined, ready);
   const frames = [];
   wire.addEventListener("message", ({ data }) => frames.push(JSON.parse(data)));
   const heard = () => settled().then(() => frames.splice(0));
@@ -119,4 +119,18 @@ test("if Python cannot start, the click is refused with the reason and the next 
   assert.deepEqual(await heard(), [{ refusal: { id: "c1", code: "Refused", sentence: "No WebAssembly.", hint: "" } }]);
   await say("c2", { add: "crash:a@1" });
   assert.equal(starts.length, 2);
+});
+
+test("Python that has started in the background catches up before the first click", async () => {
+  const { promise: ready, resolve } = Promise.withResolvers();
+  const { open, say, heard, python, starts } = await page({ ready });
+  await open("p/?one");
+  resolve();
+  await heard();
+  starts[0].ready();
+  await heard();
+  assert.equal(python.heard.pop().open.scenario, "p/?one");
+  python.say({ trace: { revision: 1, done: true, digest: "0/2" } });
+  assert.deepEqual(await say("c", { add: "crash:a@1" }), []);
+  assert.deepEqual(python.heard, [{ id: "c", add: "crash:a@1" }]);
 });
