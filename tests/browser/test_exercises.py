@@ -13,7 +13,8 @@ PASSED = "No counterexample found"
 DROP = """(target, [name, text]) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([text], name));
-    target.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
+    const how = {bubbles: true, cancelable: true, composed: true};
+    target.dispatchEvent(new DragEvent("drop", {dataTransfer, ...how}));
 }"""
 
 
@@ -21,11 +22,15 @@ def handler(page):
     return page.get_by_role("textbox", name="Your handler")
 
 
-def check(page, answer):
-    """Replaces the answer, checks it and returns the headline."""
+def write(page, answer):
     handler(page).press("Control+a")
     page.keyboard.press("Delete")
     page.keyboard.insert_text(answer)
+
+
+def check(page, answer):
+    """Replaces the answer, checks it and returns the headline."""
+    write(page, answer)
     page.get_by_role("button", name="Check my handler").click()
     return page.locator("#verdict h3").inner_text()
 
@@ -70,13 +75,11 @@ def test_a_student_corrects_a_handler_until_it_passes(python_page, accessible, t
         "href", "/exercises/raft-vote/?hints=0"
     )
     file = saved_answer(page, tmp_path)
-    handler(page).press("Control+a")
-    page.keyboard.insert_text("forgotten")
+    write(page, "forgotten")
     handler(page).evaluate(DROP, [file.name, file.read_text("utf-8")])
     expect(handler(page)).to_contain_text("self.log.append(self.decision)")
     expect(handler(page)).not_to_contain_text("forgotten")
-    handler(page).press("Control+z")
-    expect(handler(page)).to_contain_text("forgotten")
+    write(page, "forgotten")
 
     page.goto("/exercises/")
     expect(page.locator("[data-solved]")).to_have_text("8. Count the votes")
@@ -85,6 +88,8 @@ def test_a_student_corrects_a_handler_until_it_passes(python_page, accessible, t
     page.locator("#own-file").set_input_files(file)
     expect(handler(page)).to_contain_text("self.log.append(self.decision)")
     assert page.url == link
+    handler(page).press("Control+z")
+    expect(handler(page)).to_contain_text("forgotten")
 
 
 def test_a_teacher_changes_an_exercise_and_shares_it(python_page, tmp_path):
@@ -103,12 +108,25 @@ def test_a_teacher_changes_an_exercise_and_shares_it(python_page, tmp_path):
     assert check(page, ANSWERS["answer-the-ping"].model) == PASSED
     assert shared_link(page, "with hints") == opened
     answer = saved_answer(page, tmp_path)
-    handler(page).press("Control+a")
-    page.keyboard.press("Delete")
+    write(page, "forgotten")
     page.locator("#answer-file").set_input_files(answer)
     expect(handler(page)).to_contain_text(ANSWERS["answer-the-ping"].model.strip().split("\n")[0])
     page.goto(opened[:-40])
     expect(page.locator("#verdict")).to_contain_text("incomplete or damaged")
+
+
+@pytest.mark.soak
+def test_an_answer_is_saved_and_opened_in_a_published_folder(folder_page, tmp_path):
+    page = folder_page
+    page.goto("exercises/lamport-clock/")
+    write(page, "self.kept = 1")
+    file = saved_answer(page, tmp_path)
+    write(page, "forgotten")
+    page.goto("exercises/raft-vote/")
+    handler(page).wait_for()
+    page.locator("#answer-file").set_input_files(file)
+    expect(handler(page)).to_contain_text("self.kept = 1")
+    assert page.url.endswith("/course/parley/exercises/lamport-clock/")
 
 
 @pytest.mark.soak
