@@ -27,8 +27,10 @@ WATCH_TICKS = """() => {
 
 def shows(page: Page, text: str) -> None:
     """The page has this run, with the digest that CPython gives it."""
-    digest = promised(text).digest()[:8]
-    expect(page).to_have_url(re.compile(f"[#&]b={digest}"), **PYTHON)
+    run, stage = promised(text), Stage(page)
+    expect(stage.scrubber).to_have_attribute("max", str(len(run.events)), **PYTHON)
+    stage.seek(1)  # the address has a digest only with a position
+    expect(page).to_have_url(re.compile(f"#e=1&b={run.digest()[:8]}"))
 
 
 def asked_for_python(folder: FileServer) -> bool:

@@ -4,9 +4,11 @@ import subprocess
 import sys
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from threading import Thread
 
-from tests.support.serving import ROOT, require_current_bundles
+from tests.support.installed import PROJECT, Installation, build
+from tests.support.serving import ROOT
 
 SUB_PATH = "/course/parley/"
 OWN_FILES = Path(__file__).parent / "published_files"
@@ -19,9 +21,13 @@ def run_publish(*arguments: str | Path, cwd: Path = ROOT) -> subprocess.Complete
 
 
 def publish_for_tests(folder: Path) -> None:
-    require_current_bundles()
-    done = run_publish(folder, *sorted(OWN_FILES.glob("*.md")), *OWN_FILES.glob("*.py"))
-    assert (done.returncode, done.stderr) == (0, "")
+    """By an installed Parley: from a wheel, outside the checkout and without Node."""
+    with TemporaryDirectory() as name:
+        build(dist := Path(name) / "dist")
+        installed = Installation(Path(name), next(dist.glob("*.whl")), PROJECT["dependencies"])
+        own = (*sorted(OWN_FILES.glob("*.md")), *OWN_FILES.glob("*.py"))
+        installed.parley("publish", folder, *own)
+        assert not any(installed.home.iterdir()), "publish wrote outside its folder"
 
 
 class Handler(SimpleHTTPRequestHandler):

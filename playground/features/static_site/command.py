@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import sys
 from argparse import ArgumentParser
@@ -12,11 +13,14 @@ from typing import Final
 
 from playground.features.static_site.folder import own_files, write_folder
 from protocols import Refused, errors, own_slugs, own_warnings, use_source
+from protocols.own_file.commands import run_command
 from protocols.own_file.loading import Source, existing_file, names_file, names_folder, read_source
 from protocols.own_file.watchdog import start_watchdog
 
 USAGE: Final = "publish FOLDER [LESSON.md ...] [PROTOCOL.py]"
 LESSON_SUFFIXES: Final = (".md", ".markdown", ".txt")
+GC_OBJECTS: Final = 100_000
+"""between two collections. Simulations make many objects and hardly any cycles."""
 REFUSED, MISTAKE, INTERRUPTED = 2, 4, 130
 """exit statuses, as in the other commands"""
 
@@ -30,7 +34,8 @@ def main(arguments: Sequence[str], program: str) -> int:
         is_mistake = isinstance(refused.__cause__, errors.ProtocolMistake)
         status, sentence = MISTAKE if is_mistake else REFUSED, str(refused)
     except errors.ProtocolMistake as mistake:
-        status, sentence = MISTAKE, mistake.sentence
+        run = f" To see it again: {run_command(program, options.files)} '{mistake.scenario}'"
+        status, sentence = MISTAKE, mistake.sentence + (run if mistake.scenario else "")
     except OSError as error:
         place = error.filename2 or error.filename or options.folder
         status, sentence = REFUSED, f"“{place}”: {error.strerror}. Correct this and publish again."
@@ -73,6 +78,9 @@ def _publish(name: str, words: list[str]) -> None:
     own_files(folder)  # refuses before the long work
     lessons = [_lesson_file(word) for word in words if _names_lesson(word)]
     source = _load_protocol([word for word in words if not _names_lesson(word)])
+    sys.stdout.write("Recording the runs and writing the pages. This takes about a minute.\n")
+    sys.stdout.flush()
+    gc.set_threshold(GC_OBJECTS)
     files = _site_files(lessons, source)
     for path in write_folder(folder, files):
         sys.stderr.write(

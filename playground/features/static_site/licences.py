@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from importlib.metadata import distribution
+from importlib.resources import files
 from typing import Final
 
 from playground.features.static_site.assets import STATIC
@@ -10,6 +11,7 @@ from playground.infrastructure.config.folders import folders
 
 LIBRARIES: Final = {"codemirror": "CodeMirror", "fflate": "fflate", "pyodide": "Pyodide and Python"}
 """by their folders in static/vendor/; htmx needs the server"""
+FONT_LICENCE: Final = files("protocols") / "kernel/graphics/fonts/LICENSE"
 
 
 def licences() -> str:
@@ -18,6 +20,7 @@ def licences() -> str:
         name: (STATIC / "vendor" / folder / "LICENSE").read_text("utf-8")
         for folder, name in LIBRARIES.items()
     }
+    texts["DejaVu Sans (the widths of its letters)"] = FONT_LICENCE.read_text("utf-8")
     return "\n\n".join(f"===== {name} =====\n\n{text.strip()}\n" for name, text in texts.items())
 
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from playground.features.pages.first_frame import first_frame
 from playground.features.pages.protocol_list import description
 from playground.features.static_site.site import Site
-from protocols import catalogue, link_text
+from protocols import catalogue, link_text, own_slugs
 
 
 def add_stages(site: Site) -> None:
     """With recordings of all runs that the page itself offers."""
-    for slug in catalogue():
+    for slug in dict.fromkeys((*own_slugs(), *catalogue())):  # a mistake shows at once
         about, runs = description(slug), offered_runs(slug)
         data = {"trackingKey": link_text.TRACKING_KEY.pattern}
         site.add_page(f"/embed/{slug}/", runs=runs, entry="js/pages/published-embed.js", data=data)

@@ -3,6 +3,7 @@ import { request } from "../connection/request.js";
 import { createPython } from "../standalone/python.js";
 import { replaceServer } from "../standalone/replace-server.js";
 import { byId } from "../ui/dom.js";
+import { gunzipped } from "../ui/packing.js";
 
 /** @typedef {import("../standalone/recording.js").Recording} Recording */
 /** @typedef {import("../standalone/python.js").Python} Python */
@@ -18,8 +19,8 @@ export const readPublished = () => JSON.parse(byId("published").textContent ?? "
 
 /** @param {string} path @returns {Promise<Recording>} */
 async function download(path) {
-  const packed = await (await request(path)).blob();
-  return new Response(packed.stream().pipeThrough(new DecompressionStream("gzip"))).json();
+  const response = await request(path);
+  return gunzipped(await response.blob()).json();
 }
 
 /** If a download fails, Python simulates the run. @param {Published["recordings"]} paths

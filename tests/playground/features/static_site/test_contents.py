@@ -94,6 +94,7 @@ def test_it_is_small_and_has_nothing_of_the_server_or_of_this_machine(files: dic
     for path, content in files.items():
         plain = gzip.decompress(content) if path.startswith("static/runs/") else content
         assert str(ROOT).encode() not in plain, path
+        assert b"site-packages/p" not in plain, path
         assert b"sourceMappingURL" not in plain, path
 
 
