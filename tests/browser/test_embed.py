@@ -209,3 +209,17 @@ def test_the_embed_page_is_accessible(page: Page, accessible: Callable[..., None
     page.goto("/embed/two-phase-commit/#faults=1")
     expect(page.locator(".dg-node").first).to_be_visible()
     accessible(page)
+
+
+def test_page_down_goes_to_the_slides_after_a_click_in_the_frame(host: Host, page: Page) -> None:
+    frame = host(f"/embed/{RUN}#e=3")
+    page.evaluate("""() => {
+        window.heard = [];
+        addEventListener("message", ({data}) => heard.push(JSON.parse(data).args[0]));
+        addEventListener("keydown", ({keyCode}) => heard.push(keyCode));
+    }""")
+    frame.locator("#step-on").click()
+    page.keyboard.press("PageDown")
+    page.wait_for_function("heard.length === 1")
+    page.keyboard.press("PageUp")
+    page.wait_for_function("heard.join() === '34,33'")

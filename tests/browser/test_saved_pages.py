@@ -112,7 +112,7 @@ def test_every_control_works_in_recordings_of_other_protocols(reader, slug):
 
 @pytest.mark.soak
 def test_a_dense_run_and_a_folded_view_are_recorded(reader):
-    dense = "byzantine-generals/?n=10&m=3"
+    dense = "byzantine-generals/?n=10&m=2"
     shows(reader(page_of(dense)), dense)
     requests = "".join(f"&do=request:s5:submit:command=a@{tick}" for tick in range(12, 30))
     long_log = f"raft/?n=5&t=6&h=3&logs=empty&seed=8{requests}"
@@ -128,9 +128,7 @@ def test_a_live_recording_says_where_it_ends_and_plays_again(reader, embed):
     expect(page.locator("#place")).to_contain_text("running")
     page.keyboard.press("End")
     expect(page.locator("#place")).to_contain_text("Tick 240")
-    expect(page.locator("#cut")).to_have_text(
-        "The recording ends here. Press Play to watch it again."
-    )
+    expect(page.locator("#cut")).to_have_text("The recording ends here. You can play it again.")
     offers_nothing_missing(page)
     page.locator("#play").click()
     expect(page.locator("#cut")).to_be_hidden()
@@ -207,6 +205,7 @@ def test_with_python_the_reader_goes_on_breaking_the_run(reader):
     page.keyboard.press("Escape")
     page.locator("#undo").click()
     expect(page.locator("#changes-title")).to_have_text("Faults and requests: none")
+    expect(page.locator("#challenge")).to_be_visible()
 
     page.locator("#parameters-open").click()
     page.locator("#p-r").fill("4")

@@ -16,7 +16,7 @@ void openSavedRun(({ scenario, description, fragment, recordings }, python) => {
   // The address of a file can have no other path or query.
   const history = memoryHistory(
     () => true,
-    (state) => stage.session.back(state, ""),
+    (state, place) => stage.session.back(state, place),
   );
   const withoutKeys = python || Object.keys(recordings).length > 1 ? [] : KEYS_FOR_TWO_RUNS;
   const stage = createStage({ scenario, description, fragment, history, withoutKeys });

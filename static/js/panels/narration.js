@@ -155,7 +155,7 @@ function drawLiveLimit(state, startAgain) {
   const notice = byId("cut");
   const limit = isAtEnd(state) ? limitOf(state.trace) : undefined;
   show(notice, state.full || limit !== undefined);
-  const text = limit === "recording" ? "The recording ends here. Press Play to watch it again."
+  const text = limit === "recording" ? "The recording ends here. You can play it again."
     : limit ? `This run has stopped after ${state.trace.events.length.toLocaleString("en")} events: ${LIMITS.get(limit) ?? limit}. `
     : "This run has reached the limit of what a link can hold. ";
   if (notice.hidden || notice.textContent?.startsWith(text)) return;

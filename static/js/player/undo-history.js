@@ -150,26 +150,28 @@ export function createHistory(browser, text, stepped, address = addressOf) {
 }
 
 /** @param {() => boolean} may whether one may go now
- * @param {(state: any) => void} moved told after going to another entry */
+ * @param {(state: any, fragment: string) => void} moved told after going to another entry */
 export function memoryHistory(may, moved) {
-  /** @type {any[]} */
-  const entries = [null];
+  /** @type {{state: any, fragment: string}[]} */
+  const entries = [{ state: null, fragment: "" }];
   let at = 0;
+  /** @param {any} state @param {string} [_title] @param {string | URL | null} [address] */
+  const entry = (state, _title, address) => ({ state, fragment: /#.*/.exec(String(address))?.[0] ?? "" });
 
   /** @param {number} by */
   function go(by) {
     if (at + by < 0 || at + by >= entries.length || !may()) return;
     at += by;
-    moved(entries[at]);
+    moved(entries[at].state, entries[at].fragment);
   }
 
   return {
-    get state() { return entries[at]; },
-    pushState: (/** @type {any} */ state) => {
-      entries.splice(at + 1, Infinity, state);
+    get state() { return entries[at].state; },
+    pushState: (/** @type {Parameters<typeof entry>} */ ...given) => {
+      entries.splice(at + 1, Infinity, entry(...given));
       at += 1;
     },
-    replaceState: (/** @type {any} */ state) => void (entries[at] = state),
+    replaceState: (/** @type {Parameters<typeof entry>} */ ...given) => void (entries[at] = entry(...given)),
     back: () => go(-1),
     forward: () => go(1),
   };

@@ -3,6 +3,7 @@ import { createPython } from "../standalone/python.js";
 import { replaceServer } from "../standalone/replace-server.js";
 import { fragmentOf } from "../text/link-text.js";
 import { byId, set, setText } from "../ui/dom.js";
+import { fromBase64, gunzipped } from "../ui/packing.js";
 import { onlyRecorded } from "./only-recorded.js";
 
 /**
@@ -24,7 +25,8 @@ export async function openSavedRun(start) {
   const root = document.documentElement;
   try {
     showControls();
-    const saved = await unpacked(byId("saved-run").textContent ?? "");
+    /** @type {SavedRun} */
+    const saved = await gunzipped(fromBase64(byId("saved-run").textContent ?? "")).json();
     const python = saved.python ? createPython(byId("notices"), saved.scenario, saved.source) : undefined;
     root.dataset.lacks = python ? "server pages" : "server pages python";
     const recordings = new Map(Object.entries(saved.recordings));
@@ -42,13 +44,6 @@ function showControls() {
   const template = /** @type {HTMLTemplateElement} */ (byId("saved-controls"));
   while (template.previousElementSibling !== byId("saved-picture")) template.previousSibling?.remove();
   template.before(template.content.cloneNode(true));
-}
-
-/** @param {string} text base64 of gzipped JSON @returns {Promise<SavedRun>} */
-function unpacked(text) {
-  const bytes = Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
-  const stream = /** @type {ReadableStream} */ (new Response(bytes).body);
-  return new Response(stream.pipeThrough(new DecompressionStream("gzip"))).json();
 }
 
 /** Of two fields with one name the first counts, so the file's own address can choose another moment or theme.

@@ -11,13 +11,14 @@ from playground.features.web_page.saved_page import saved_page, subject_of
 from protocols import describe, parse
 from tests.browser.conftest import PATIENCE_MS, Watch
 
+OPENERS = ("", "#compare-open", ".bar-more", "[data-menu=view-menu]", "#tab-why", "#sheet-open")
 NEXT_CONTROL = """(pressed) => {
     const kindOf = (one) => one.id || [one.closest("[id]")?.id, one.localName, one.classList[0],
         one.dataset.menu, one.dataset.opens, one.dataset.tab, one.dataset.drawer,
         one.dataset.key?.split(" ")[0].replace(/\\d+/, "")].join(" ");
     const controls = "button, a[href], summary, input[type=checkbox], [role=button]";
-    const isOn = ":disabled, [aria-current], [aria-selected=true], "
-        + ":is(.versions, .present-switch) [aria-pressed=true], #skip";
+    const isOn = ":disabled, [aria-current], [aria-selected=true], #skip, "
+        + ":is(.versions, .present-switch) [aria-pressed=true]";
     const within = document.querySelector("dialog[open], .drop-menu:not([hidden])") ?? document;
     for (const one of within.querySelectorAll(controls)) {
         if (pressed.includes(kindOf(one)) || one.matches(isOn)) continue;
@@ -32,8 +33,9 @@ NEXT_CONTROL = """(pressed) => {
 }"""
 LOOK = """() => {
     const copy = document.body.cloneNode(true);
-    for (const one of copy.querySelectorAll("script, template, .bar .drop, #view-menu")) one.remove();
-    const boxes = [...document.querySelectorAll(":checked")].map(({id}) => id);
+    for (const one of copy.querySelectorAll("script, template, .drop")) one.remove();
+    const boxes = [...document.querySelectorAll(":checked, [aria-pressed=true]")]
+        .map(({id}) => id);
     return [copy.outerHTML, boxes, document.documentElement.dataset.theme].join();
 }"""
 
@@ -75,7 +77,7 @@ def press_every_control(page: Page) -> set[str]:
     has_new = True
     while has_new:
         count = len(pressed)
-        for opener in ("", "[data-menu=more-menu]", "[data-menu=view-menu]", "#tab-why"):
+        for opener in OPENERS:
             while _press_next(page, pressed, opener):
                 pass
             page.keyboard.press("Escape")
@@ -84,6 +86,8 @@ def press_every_control(page: Page) -> set[str]:
 
 
 def _press_next(page: Page, pressed: list[str], opener: str) -> bool:
+    if page.locator("#definition").is_visible():
+        page.keyboard.press("Escape")
     is_open = page.locator("dialog[open], .drop-menu:not([hidden])").count() > 0
     if not is_open:
         page.evaluate("""() => {
