@@ -20,6 +20,7 @@ from playground.features.web_page.recorded_runs import recording_key, recordings
 from playground.features.web_page.shell import shell
 from protocols import Refused, Run, Scenario, pictures
 from protocols.own_file.loading import Source, loaded_source
+from protocols.stage import Recording
 
 MARKER: Final = re.compile(r"<!--parley:(head|picture|run|python)-->")
 
@@ -55,7 +56,8 @@ def saved_page(subject: Subject, link: str, *, changes: bool, embed: bool) -> st
         runs.append(_compared(subject, fields["vs"]))
         fields["vs"] = runs[-1].query
     recorded = recordings(runs)
-    if not recorded[recording_key(scenario)]["ends"][0]["digest"].startswith(fields.get("b", "")):
+    recording = recorded[recording_key(scenario)]
+    if not recording["ends"][0]["digest"].startswith(fields.get("b", "")):
         del fields["b"]  # readers would be told of a difference that only the author can judge
     fragment = write_fragment(fields)
     data = {
@@ -69,7 +71,7 @@ def saved_page(subject: Subject, link: str, *, changes: bool, embed: bool) -> st
     parts = {
         "head": f'<meta name="parley-link" content="{escape(data["link"])}">'
         f"<title>{escape(title_of(subject))} · Parley</title>",
-        "picture": _picture(subject, fields.get("e", "")),
+        "picture": _picture(subject, _opening_count(subject, recording, fields.get("e", ""))),
         "run": f'<script id="saved-run" type="application/octet-stream">{_packed(data)}</script>',
         "python": inline_python() if changes else "",
     }
@@ -98,9 +100,23 @@ def _compared(subject: Subject, query: str) -> Scenario:
         raise Refused(said, refused.hint) from refused
 
 
-def _picture(subject: Subject, position: str) -> str:
+def _opening_count(subject: Subject, recording: Recording, position: str) -> int | None:
+    """About where the page opens: at `#e=N`, else at the end of the preset's tick or of that of
+    the first violation. None stands for the end of the run.
+    """
+    if re.fullmatch("[0-9]{1,9}", position):
+        return int(position)
+    events = recording["events"][: recording["ends"][0]["count"]]
+    presets = (
+        one for one in subject.description["presets"] if one["query"] == subject.scenario.text
+    )
+    ticks = [one["at"] for one in presets if one["at"]]
+    ticks += [one["at"] for one in events if one["kind"] == "property-violated"]
+    return sum(one["at"] <= ticks[0] for one in events) if ticks else None
+
+
+def _picture(subject: Subject, events: int | None) -> str:
     """A slide, because it shows one moment and so does not grow with the run."""
-    events = int(position) if re.fullmatch("[0-9]{1,9}", position) else None
     run, options = Run(subject.scenario), pictures.PictureOptions(events=events)
     address = b64encode(pictures.slide_svg(run, options).encode()).decode()
     words = escape(f"A still picture of the run: {title_of(subject)}")

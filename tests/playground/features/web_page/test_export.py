@@ -4,6 +4,7 @@ import re
 import shutil
 import subprocess
 import sys
+from base64 import b64decode
 from collections.abc import Iterator
 from pathlib import Path
 from urllib.parse import quote
@@ -111,6 +112,16 @@ def test_the_still_picture_does_not_grow_with_the_run():
     pages = [exported(f"raft/?n=3&live=1&until={until}") for until in (100, 1000)]
     short, long = (len(re.search('<img src="data:image/svg[^>]*', one)[0]) for one in pages)
     assert long < 2 * short
+
+
+@pytest.mark.parametrize("fragment", ["", "#e=5", "#e=0", "#e=99999"])
+def test_the_still_picture_shows_the_moment_at_which_the_page_opens(fragment: str):
+    scenario = protocols.preset("raft", "forgotten-vote")
+    events = protocols.Run(scenario).finish().events
+    violation = next(one for one in events if one.kind == "property-violated")
+    last = events[: int(fragment[3:]) or 1][-1] if fragment else violation
+    picture = re.search('<img src="data:image/svg.*?,(.*?)"', exported(scenario.text + fragment))
+    assert f"Raft, tick {last.at}." in b64decode(picture[1]).decode()
 
 
 @pytest.mark.parametrize("form", ["my lock.py", "my_lock", "my_lock.zip"])
