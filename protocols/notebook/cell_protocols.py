@@ -1,4 +1,4 @@
-"""Protocols that no link names, because their class is defined in a notebook's cell or a script."""
+"""Protocols that no link names, because a notebook's cell defines or imports their class."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from typing import Any
 
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import Refused
+from protocols.kernel.common.source_modules import OWN_PACKAGE
 from protocols.kernel.declaration_checks import check
 from protocols.kernel.own_protocols import complete_class
 from protocols.kernel.reporting.free_play import first_scenario
@@ -18,13 +19,11 @@ from protocols.kernel.scenario.scenario import Scenario
 
 
 def scenario_of(protocol: type[Protocol], query: str) -> Scenario:
-    """The scenario of that query, or without one the protocol's first. Raises Refused.
+    """The scenario of that query, or without one the protocol's first.
 
-    A class from a cell gets the defaults of an own file. Raises Misdeclared for a mistake in it.
+    Raises Refused, and Misdeclared for a mistake in the class.
     """
-    if protocol.__module__ == "__main__":
-        complete_class(protocol)
-        check(protocol, protocol.compare)
+    _prepare(protocol)
     if not query_pieces(query, [one.name for one in protocol.parameters]):
         return first_scenario(protocol)
     return parse_as(protocol, f"{protocol.slug()}/?{query}")
@@ -36,13 +35,21 @@ def parse_as(protocol: type[Protocol], text: str) -> Scenario:
 
 
 def describe_class(protocol: type[Protocol]) -> dict[str, Any]:
-    """`protocols.describe` for a class. Raises Refused if its module has been unloaded."""
-    if protocol.__module__ not in sys.modules:
-        said = f"The file that defines {protocol.__name__} is no longer loaded."
-        raise Refused(said, "Load it again, and parse the link again.")
+    """`protocols.describe` for a class. Raises like `scenario_of`."""
+    _prepare(protocol)
     about = describe(protocol, lambda _: protocol)
     if protocol.__module__ != "__main__":
         return about
     # The docstring of a notebook's module is IPython's own.
     subtitle, sections = essay(cleandoc(protocol.__doc__ or ""))
     return about | {"subtitle": subtitle, "essay": sections, "sources": []}
+
+
+def _prepare(protocol: type[Protocol]) -> None:
+    """A class that Parley has not loaded gets the defaults and the checks of an own file."""
+    if protocol.__module__ not in sys.modules:
+        said = f"The file that defines {protocol.__name__} is no longer loaded."
+        raise Refused(said, "Load it again, and parse the link again.")
+    if protocol.__module__.partition(".")[0] not in ("protocols", OWN_PACKAGE):
+        complete_class(protocol)
+        check(protocol, protocol.compare)

@@ -93,7 +93,7 @@ def _subject(scenario: Scenario, *, changes: bool) -> Subject:
 
 def _has_link(protocol: type[Protocol]) -> bool:
     try:
-        return protocol.__module__ != "__main__" and protocols.get(protocol.slug()) is protocol
+        return protocols.get(protocol.slug()) is protocol
     except Refused:
         return False
 

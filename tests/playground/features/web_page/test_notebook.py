@@ -6,6 +6,7 @@ import re
 import subprocess
 import sys
 from html import escape
+from importlib import import_module
 from types import ModuleType, SimpleNamespace
 
 import pytest
@@ -135,6 +136,14 @@ def test_a_protocol_from_a_cell_is_shown_like_its_file(cell):
         protocols.forget_source()
     assert from_cell["recordings"] == from_file["recordings"]
     assert from_file["source"]["main"] == "counter.py"
+
+
+def test_an_imported_class_and_its_scenario_are_shown(tmp_path, monkeypatch: pytest.MonkeyPatch):
+    (tmp_path / "imported_counter.py").write_text(protocol_text("counter"), "utf-8")
+    monkeypatch.syspath_prepend(tmp_path)
+    counter = import_module("imported_counter").Counter
+    scenario = protocols.Scenario(counter(n=1), 1, counter.network, counter.horizon, ())
+    assert shown(scenario) == shown(counter, "n=1")
 
 
 def test_a_variant_in_a_cell_keeps_the_properties_and_may_be_run_again(cell):
