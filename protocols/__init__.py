@@ -167,5 +167,5 @@ def _notebook_line(shown: Any, printer: Any, _is_cycle: bool) -> None:
 # pictures and no explanations.
 Run._repr_svg_ = _notebook_picture  # type: ignore[attr-defined]
 for _kind in (Scenario, Exploration, Finding, Found, Progress, Wandering):
-    _kind._repr_html_ = _notebook_html  # type: ignore[attr-defined]
-    _kind._repr_pretty_ = _notebook_line  # type: ignore[attr-defined]
+    _kind._repr_html_ = _notebook_html  # type: ignore[union-attr]
+    _kind._repr_pretty_ = _notebook_line  # type: ignore[union-attr]

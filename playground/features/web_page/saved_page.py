@@ -60,8 +60,9 @@ def saved_page(subject: Subject, link: str, *, changes: bool, embed: bool) -> st
     if not recording["ends"][0]["digest"].startswith(fields.get("b", "")):
         del fields["b"]  # readers would be told of a difference that only the author can judge
     fragment = write_fragment(fields)
+    own_link = f"/{protocols.link_text.escape_markup(scenario.text)}{fragment}"
     data = {
-        "link": f"/{protocols.link_text.escape_markup(scenario.text)}{fragment}",
+        "link": own_link,
         "scenario": scenario.text,
         "fragment": fragment,
         "description": subject.description,
@@ -69,7 +70,7 @@ def saved_page(subject: Subject, link: str, *, changes: bool, embed: bool) -> st
         "python": changes,
     } | _about_code(subject, changes=changes)
     parts = {
-        "head": f'<meta name="parley-link" content="{escape(data["link"])}">'
+        "head": f'<meta name="parley-link" content="{escape(own_link)}">'
         f"<title>{escape(title_of(subject))} · Parley</title>",
         "picture": _picture(subject, _opening_count(subject, recording, fields.get("e", ""))),
         "run": f'<script id="saved-run" type="application/octet-stream">{_packed(data)}</script>',
