@@ -52,6 +52,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.stage": (*KERNEL, *RUN),
     "protocols.pictures": (*KERNEL, *RUN),
     "protocols.glossary": (),
+    "protocols.link_fragment": ("protocols.kernel.scenario",),
     "protocols.services": ("protocols.kernel",),
     "protocols.library": ("protocols.kernel", "protocols.services"),
     "protocols.explain": (*KERNEL, *RUN),
@@ -86,6 +87,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.spreadsheet": (),
     "protocols.homework": (
         *KERNEL,
+        "protocols.link_fragment",
         *JOBS,
         "protocols.cli",
         "protocols.lessons",
@@ -114,6 +116,7 @@ SERVER_MAY_IMPORT = (
     "protocols.homework",
     "protocols.jobs",
     "protocols.lessons",
+    "protocols.link_fragment",
     "protocols.notebook",
     "protocols.own_file",
     "protocols.pictures",

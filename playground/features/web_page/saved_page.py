@@ -12,17 +12,20 @@ from base64 import b64encode
 from collections.abc import Callable, Mapping
 from html import escape
 from typing import Any, Final, NamedTuple
+from urllib.parse import quote
 
 import protocols
 from playground.features.sandbox.without_server import inline_python
-from playground.features.web_page.link_fragment import read_fragment, write_fragment
 from playground.features.web_page.recorded_runs import recording_key, recordings, runs_to_record
 from playground.features.web_page.shell import shell
 from protocols import Refused, Run, Scenario, pictures
+from protocols.link_fragment import fragment_fields
 from protocols.own_file.loading import Source, loaded_source
 from protocols.stage import Recording
 
 MARKER: Final = re.compile(r"<!--parley:(head|picture|run|python)-->")
+KEPT_KEYS: Final = ("goal", "with", "locked", "e", "b", "vs", "faults", "compact", "theme")
+"""of a link's fragment; the others may hold code, or the secret of a room's host"""
 
 
 class Subject(NamedTuple):
@@ -50,7 +53,8 @@ def saved_page(subject: Subject, link: str, *, changes: bool, embed: bool) -> st
 
     With `changes` the page has Python and the protocol's source, and otherwise neither.
     """
-    scenario, fields = subject.scenario, read_fragment(link)
+    scenario = subject.scenario
+    fields = {key: value for key, value in fragment_fields(link).items() if key in KEPT_KEYS}
     runs = runs_to_record(scenario, subject.description, subject.parse)
     if fields.get("vs"):
         runs.append(_compared(subject, fields["vs"]))
@@ -59,7 +63,7 @@ def saved_page(subject: Subject, link: str, *, changes: bool, embed: bool) -> st
     recording = recorded[recording_key(scenario)]
     if not recording["ends"][0]["digest"].startswith(fields.get("b", "")):
         del fields["b"]  # readers would be told of a difference that only the author can judge
-    fragment = write_fragment(fields)
+    fragment = _fragment(fields)
     own_link = f"/{protocols.link_text.escape_markup(scenario.text)}{fragment}"
     data = {
         "link": own_link,
@@ -84,6 +88,13 @@ def title_of(subject: Subject) -> str:
     about, text = subject.description, subject.scenario.text
     presets = [one["title"] for one in about["presets"] if one["query"] == text]
     return " · ".join([*presets[:1], about["title"]])
+
+
+def _fragment(fields: Mapping[str, str]) -> str:
+    parts = (
+        f"{key}={quote(value, safe='~:@,/=*')}" if value else key for key, value in fields.items()
+    )
+    return f"#{'&'.join(parts)}" if fields else ""
 
 
 def _about_code(subject: Subject, *, changes: bool) -> dict[str, Any]:
