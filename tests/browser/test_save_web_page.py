@@ -103,7 +103,7 @@ def test_a_class_that_hides_the_future_gets_no_file_with_it(profile):
     host = begin(profile).host.page
     choose(host, "#future")
     choose(host, "#save-page")
-    expect(host.get_by_role("alertdialog")).to_contain_text("does not see the rest of this run")
+    expect(host.get_by_role("alertdialog")).to_contain_text("does not see all of this run")
 
     host = profile(reduced_motion="reduce").new_page()
     start_free_play(host, "Raft")
@@ -139,8 +139,10 @@ def test_the_editor_gives_its_code_only_to_readers_who_may_change_the_run(python
     text = page.input_value("#share-link")
     with page.expect_download() as download:
         page.get_by_role("button", name="Save PNG").click()
-    assert text.startswith("/new/?") and "#src=" in text
-    assert text.encode() in download.value.path().read_bytes()
+    assert text.startswith("new/?") and text.encode() in download.value.path().read_bytes()
+    page.goto("/")
+    drop(page, "", f"I changed it: {text}".encode())
+    expect(page).to_have_url(re.compile(r"/new/\?.*#src=\w+&e=4"))
 
 
 @pytest.mark.soak

@@ -39,7 +39,8 @@ async function linkToShare(address, slug) {
   if (!lacks("pages")) return publicLink(address);
   const path = `/${slug}/${address.slice(address.indexOf("?"))}`;
   const source = localSource()?.source;
-  return source ? linkWithSource(path, source).catch(() => path) : path;
+  const link = source ? await linkWithSource(path, source).catch(() => path) : path;
+  return link.slice(1); // chat programs take a first slash for a command
 }
 
 /** @param {State} state @param {string} address of this run at this event
@@ -49,7 +50,7 @@ export async function openShareDialog(state, address, copying, ownFiles) {
   const sheet = byId("share").dataset.sheet; // a saved web page has all its styles
   const [copied, link] = await Promise.all([copying, linkToShare(address, state.description.slug), sheet && loadSheet(sheet)]);
   const files = ownFiles ?? filesOf(link, joinUntil(state));
-  const [title, subject] = lacks("pages") ? ["The run as text", "text"] : ["Link", "link"];
+  const [title, subject] = lacks("pages") ? ["Text to paste into Parley", "text"] : ["Link", "link"];
   const notice = el("div", { class: "share-notice", role: "alert" });
   // While the stage hides the future, the picture must not show it.
   /** @type {PictureOptions} */
@@ -65,7 +66,7 @@ export async function openShareDialog(state, address, copying, ownFiles) {
     el("div", { class: "share-head" },
       el("h2", { id: "share-title" }, "Share this run ",
         !lacks("pages") && el("span", { "data-copied": copied }, copied ? "✓ Link copied" : "Press Ctrl+C to copy the link"),
-        !lacks("pages") && el("span", { class: "share-head-reach" }, reachWarning(link, "It"))),
+        !lacks("pages") && el("span", { class: "share-head-reach" }, reachWarning(link))),
       button({ class: "button button-icon", "aria-label": "Close" }, () => dialog.close(), icon("close"))),
     pictureColumn(shared, files),
     el("div", { class: "share-others" },

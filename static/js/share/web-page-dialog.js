@@ -28,11 +28,9 @@ import { filledShell, linkOfPage, momentOf, runsToRecord } from "./web-page.js";
  */
 /** @typedef {{changes: boolean, embed: boolean, signal: AbortSignal, say: (sentence: string) => void}} Order */
 
-const HIDDEN = [
-  "This run cannot be saved yet",
-  "The class does not see the rest of this run, and a web page would show it. " +
-    "Save a picture of this moment, or wait until the host shows the future.",
-];
+const HIDDEN =
+  "The class does not see all of this run, and a web page would show it. " +
+  "Save a picture of this moment, or wait until the host shows the future and no question or game is open.";
 
 /** @param {Stage} stage @param {OwnCode} [given] */
 export async function openWebPageDialog(stage, given) {
@@ -40,7 +38,7 @@ export async function openWebPageDialog(stage, given) {
   const own = given ?? (published && { source: async () => published });
   const now = () => momentOf(stage.store.get(), stage.inRoom.code !== "");
   const first = now();
-  if (!first) return showProblem(HIDDEN[0], HIDDEN[1]);
+  if (!first) return showProblem("This run cannot be saved yet", HIDDEN);
   await loadSheet(byId("share").dataset.sheet ?? "");
   const closing = new AbortController();
   const changes = option(

@@ -26,9 +26,12 @@ import { escaped } from "./addresses.js";
 
 const MARKER = /<!--parley:(head|picture|run|python)-->/g;
 
-/** The moment on the stage. Null if a class hides its future and the run cannot end at the playhead.
+/** The moment on the stage. Null during a class's question or game, and if a class hides the future
+ * of a run that cannot end at the playhead.
  * @param {import("../store.js").State} state @param {boolean} inClass @returns {Moment | null} */
-export function momentOf({ scenario, until, count, trace, whatif, aim, description, spoilers }, inClass) {
+export function momentOf(state, inClass) {
+  const { scenario, until, count, trace, whatif, aim, description, spoilers, hidesSituation } = state;
+  if (inClass && hidesSituation) return null;
   const moment = { scenario: joinUntil({ scenario, until }), count, other: whatif.other, aim, description };
   if (spoilers || !inClass) return { ...moment, endsHere: false };
   // Only a live run is a prefix of its longer self. It can end only with a whole tick.
