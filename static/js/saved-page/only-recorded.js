@@ -2,7 +2,16 @@
 import { readOther } from "../player/opening-position.js";
 import { recordingKey, textOf } from "../standalone/recording.js";
 
-/** @typedef {import("./saved-run.js").SavedRun} SavedRun */
+/**
+ * @typedef {object} SavedRun
+ * @property {string} link as its author had it
+ * @property {string} scenario
+ * @property {string} fragment
+ * @property {import("../store.js").Description} description
+ * @property {Record<string, import("../standalone/recording.js").Recording>} recordings by `recordingKey`
+ * @property {import("../sandbox/sandbox.js").Source} [source] of a protocol that is not in the library
+ * @property {boolean} python whether the page ends with Python
+ */
 
 /** The fields of a challenge and of the embed's faults. */
 const CHANGES = /(?<=[#&])(?:goal|with|locked|faults)\b[^&]*/g;

@@ -6,16 +6,7 @@ import { byId, set, setText } from "../ui/dom.js";
 import { fromBase64, gunzipped } from "../ui/packing.js";
 import { onlyRecorded } from "./only-recorded.js";
 
-/**
- * @typedef {object} SavedRun
- * @property {string} link as its author had it
- * @property {string} scenario
- * @property {string} fragment
- * @property {import("../store.js").Description} description
- * @property {Record<string, import("../standalone/recording.js").Recording>} recordings by `recordingKey`
- * @property {import("../sandbox/sandbox.js").Source} [source] of a protocol that is not in the library
- * @property {boolean} python whether the page ends with Python
- */
+/** @typedef {import("./only-recorded.js").SavedRun} SavedRun */
 /** @typedef {import("../standalone/python.js").Python} Python */
 
 const UNREADABLE = "This is only a picture of the run. The file is damaged, or this browser is too old to play it.";

@@ -9,8 +9,8 @@ from playwright.sync_api import Browser, Page, expect
 
 from playground.features.web_page.saved_page import saved_page, subject_of
 from protocols import describe, parse
-from tests.browser.conftest import PATIENCE_MS, Watch
 
+PATIENCE_MS = 10_000
 OPENERS = ("", "#compare-open", ".bar-more", "[data-menu=view-menu]", "#tab-why", "#sheet-open")
 NEXT_CONTROL = """(pressed) => {
     const kindOf = (one) => one.id || [one.closest("[id]")?.id, one.localName, one.classList[0],
@@ -50,7 +50,7 @@ def page_of(link: str, *, changes: bool = False, embed: bool = False) -> str:
 
 
 @contextmanager
-def offline_page(browser: Browser, watch: Watch, folder: Path, **options: Any) -> Iterator[Page]:
+def offline_page(browser: Browser, watch: Any, folder: Path, **options: Any) -> Iterator[Page]:
     """A request for anything but an HTML file of `folder` fails the test."""
     context = browser.new_context(offline=True, **options)
     context.set_default_timeout(PATIENCE_MS)
