@@ -149,7 +149,7 @@ def test_an_example_of_the_guide_runs_and_opens_in_the_editor(folder_page, folde
     page = folder_page
     page.goto("write/")
     example = page.locator(".example").first
-    example.locator("[type=submit]").click()
+    example.get_by_role("button", name="Run").click()
     expect(example.locator("img:visible")).to_be_visible(timeout=PYTHON_START_MS)
     page.goto(example.get_by_role("link").get_attribute("href"))
     wait_for_run(page)
