@@ -149,7 +149,7 @@ def _lesson(files: list[str]) -> int:
 
 
 def _check(options: argparse.Namespace, plain: list[str], program: str) -> int:
-    from protocols.homework.command import check_answers  # noqa: PLC0415 (only for this command)
+    from protocols.cli.check_command import check_answers  # noqa: PLC0415 (only for this command)
 
     if len(plain) < 2:
         hint = f"It is written {USAGE['check']}. Put a link in quotes: a shell cuts it at the &."

@@ -12,6 +12,7 @@ from typing import Final, NamedTuple
 from urllib.parse import unquote
 
 from protocols.kernel.scenario.link_text import ENCODINGS_MAX, as_slug
+from protocols.link_fragment import FRAGMENT_START, fragment_fields
 
 ENTITY: Final = re.compile(r"&(?:\w{2,8}|#\d{1,6}|#x[0-9a-f]{1,5});", re.IGNORECASE)
 """only with its semicolon: HTML would read `&regeneration=1` as `®eneration=1`"""
@@ -25,7 +26,6 @@ ENCODED_LINK: Final = re.compile(r"https?%(?:25)*3A(?:/|%(?:25)*2F)[^\s&<>\"]*",
 """as mail filters put a link into the query of their own"""
 GOOGLE_REDIRECT: Final = re.compile(r"/url\?q=(https?://[^\s&<>\"]*)[^\s<>\"]*")
 QUERY_OR_FRAGMENT: Final = re.compile(r"[?#]|%3F|%23", re.IGNORECASE)
-FRAGMENT: Final = re.compile(r"#|%(?:25)*23(?=(?:goal|with|src|vs|e)\b)")
 PAGE_END: Final = re.compile(r"(?:/edit)?(?:/index\.html|/(?:run|slide)\.\w+)?/?$", re.IGNORECASE)
 SHORT: Final = re.compile(r"//[^/]+(?:\S*/s/|/(?=\w*[A-Z0-9]))[A-Za-z0-9]{4,32}\W*$")
 """Parley's own, or that of a service such as bit.ly, whose id is no word"""
@@ -47,11 +47,11 @@ def links_in(text: str) -> list[Link]:
 
 def read_link(address: str) -> Link:
     """Any host and any path may stand before the protocol's name."""
-    located, *fragment = FRAGMENT.split(address, maxsplit=1)
+    located = FRAGMENT_START.split(address, maxsplit=1)[0]
     place, *query = QUERY_OR_FRAGMENT.split(located, maxsplit=1)
     slug = as_slug(PAGE_END.sub("", place.rstrip(".,;:!)]'")).rpartition("/")[2])
     is_short = bool(SHORT.search(place)) and (not query or "/s/" in place)
-    return Link(slug, "".join(query), _fields("".join(fragment)), is_short)
+    return Link(slug, "".join(query), fragment_fields(address), is_short)
 
 
 def _plain(text: str) -> str:
@@ -73,14 +73,3 @@ def _addresses(text: str) -> Iterator[str]:
     for word in WORD.findall(spaced):
         if "://" in word or re.search(r"[\w/](?:\?|%3F)\w+(?:=|%3D)|/#goal=", word, re.IGNORECASE):
             yield word
-
-
-def _fields(fragment: str) -> dict[str, str]:
-    """As `fragmentOf` in static/js/text/link-text.js; of two equal keys, the first counts."""
-    for _ in range(ENCODINGS_MAX):
-        fragment = unquote(fragment)
-    fields: dict[str, str] = {}
-    for part in re.split("&(?:amp;)*", fragment):
-        key, _, value = re.split("[?#]", part)[0].rstrip(".,;:!)]>*_'\"`\u2019 ").partition("=")
-        fields.setdefault(key, value)
-    return fields

@@ -12,7 +12,7 @@ from protocols import Refused
 from protocols.homework.link_search import Link, links_in
 from protocols.homework.marking import Mark, Marker, Solved
 
-PERSONAL: Final = re.compile(r"\d{3,}|[^\s@]+@[^\s@]+\.\w+")
+PERSONAL: Final = re.compile(r"\d{4,}|[^\s@]+@[^\s@]+\.\w+")
 """a student's number or mail address, which no header has"""
 LIST_HEADER_MAX_WORDS: Final = 3
 NAMES_SHOWN_MAX: Final = 30

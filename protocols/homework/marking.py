@@ -5,6 +5,7 @@ The rules are those of the page (static/js/challenges/check-solution.js); a test
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from enum import StrEnum
@@ -17,6 +18,7 @@ from protocols.analysis.solve_challenge import asked, counted_faults
 from protocols.homework.assignment import Assignment, scenario_of, slug_of
 from protocols.homework.link_search import Link
 from protocols.homework.linked_code import texts_in
+from protocols.homework.rules import RULE_KEYS
 from protocols.kernel.authoring.fault import ALL_FAULTS, WORDS
 from protocols.kernel.authoring.mutation import MUTATION
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
@@ -76,8 +78,11 @@ class Marker:
         return "seed" in link.query or bool(link.fields.get("goal") or link.fields.get("src"))
 
     def is_start(self, link: Link) -> bool:
-        """Whether it is the challenge's own link, which a question's text may contain."""
-        start = self._assignment.start
+        """Whether it is the link to this challenge or another, as a question's text may have."""
+        start, goal = self._assignment.start, self._assignment.rules.goal
+        is_other = (slug_of(link), link.fields.get("goal")) != (start.slug, goal)
+        if is_other and "goal" in link.fields and link.fields.keys() <= set(RULE_KEYS):
+            return not re.search("do=(?!request)", link.query)
         try:
             return slug_of(link) == start.slug and scenario_of(link, start.slug) == start
         except Refused:

@@ -71,7 +71,7 @@ def read_table(content: bytes, name: str) -> Table:
         rows.pop()
     if not rows:
         raise Refused(f"{name} is empty.", "It needs one link in each line, or a CSV table.")
-    # Excel reads UTF-8 only after a byte order mark, but ignores the line `sep=` after one.
+    # Excel reads UTF-8 only after a byte order mark. A file with `sep=` keeps its beginning.
     has_mark = has_mark or (encoding != LEGACY_ENCODING and not named)
     if separator == NO_SEPARATOR:  # Excel splits a file in UTF-16 only at tabs
         separator = "\t" if encoding.startswith("utf-16") else ","

@@ -15,6 +15,7 @@ RULES = "#goal=agreement&with=drop.1,partition.1"
 CHALLENGE = START + RULES
 RIGHT = f"{START}&do=drop:a%7Eb.Ack{RULES}&e=9"
 WRONG = f"{START}&do=drop:b%7Ea.Ack{RULES}&e=9"
+OTHER = "https://a.example/raft/?n=3&seed=1#goal=split_vote"
 ADDED = ["solved", "why", "faults", "run"]
 TABLE = [
     ["Name", "Notes", "Notes", "Answer"],
@@ -99,6 +100,7 @@ def test_a_link_is_found_in_any_answer(check):
         (f"Name,Link\nAda\nBo,{RIGHT},late\nCy", ["Name", "Link", ""], ["no", "yes", "no"]),
         (f'Name,Link\n"Ada,{WRONG}\nBo,"{RIGHT}"', ["Name", "Link"], ["no", "yes"]),
         (f'Name,"Solve {CHALLENGE}"\nAda,{RIGHT}', ["Name", f"Solve {CHALLENGE}"], ["yes"]),
+        (f"Q,Do {OTHER},100\n{RIGHT},,0", ["Q", f"Do {OTHER}", "100"], ["yes"]),
         (f"Q,A\nDo {CHALLENGE},{RIGHT}\nDo {CHALLENGE},-", ["Q", "A"], ["yes", "no"]),
     ],
 )

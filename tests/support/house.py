@@ -29,7 +29,7 @@ NONDETERMINISTIC = {
 SYSTEM_IMPORTS = (
     ("protocols/__main__.py", "time"),
     ("protocols/browser/lab_jobs.py", "time"),
-    ("protocols/homework/command.py", "pathlib"),
+    ("protocols/cli/check_command.py", "pathlib"),
     ("protocols/homework/marking.py", "time"),
     ("protocols/lessons/tasks.py", "time"),
     ("protocols/lessons/checker.py", "pathlib"),

@@ -78,7 +78,6 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.pictures",
     ),
     "protocols.analysis": (*KERNEL, *RUN, "protocols.explain", "protocols"),
-    "protocols.cli": (*KERNEL, *RUN, *JOBS, "protocols.pictures"),
     "protocols.reference": ("protocols.kernel", "protocols.services"),
     "protocols.jobs": (*KERNEL, "protocols.analysis", "protocols"),
     "protocols.own_file": (*COMMON, "protocols.loader", "protocols"),
@@ -89,10 +88,16 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         *KERNEL,
         "protocols.link_fragment",
         *JOBS,
-        "protocols.cli",
         "protocols.lessons",
-        "protocols.own_file",
         "protocols.spreadsheet",
+    ),
+    "protocols.cli": (
+        *KERNEL,
+        *RUN,
+        *JOBS,
+        "protocols.pictures",
+        "protocols.homework",
+        "protocols.own_file",
     ),
     "protocols.browser": (*COMMON, *JOBS, "protocols.pictures", "protocols.stage"),
     "protocols.__main__": (
@@ -102,7 +107,6 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.pictures",
         "protocols.own_file",
         "protocols.lessons",
-        "protocols.homework",
     ),
 }
 

@@ -7,6 +7,7 @@ import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, fill, set } from "../ui/dom.js";
 import { copyText } from "../ui/clipboard.js";
 import { linkCopied } from "../ui/link-reach.js";
+import { publicLink } from "../ui/public-link.js";
 
 /** @typedef {import("../types.js").PropertyLine} PropertyLine */
 
@@ -44,7 +45,8 @@ export function openCreateDialog({ store, origin, toast }) {
     return origin + `/${start}#${aim}`;
   }
 
-  const write = () => set(link, { value: written() });
+  const shared = () => publicLink(written());
+  const write = () => set(link, { value: shared() });
   form.addEventListener("input", write);
   form.addEventListener("submit", (event) => event.preventDefault());
   dialog.addEventListener("close", () => dialog.remove());
@@ -52,7 +54,7 @@ export function openCreateDialog({ store, origin, toast }) {
     el("p", { class: "muted small" }, "A person who opens the link sees the run without your faults, and has to cause the same violation."),
     form, el("div", { class: "measure-hands" },
       button({ class: "button button-main" }, async () => {
-        if (await copyText(written())) toast(linkCopied(written()), { hint: "A person who opens it takes the challenge." });
+        if (await copyText(shared())) toast(linkCopied(shared()), { hint: "A person who opens it takes the challenge." });
         else /** @type {HTMLInputElement} */ (link).select();
       }, "Copy the link"),
       button({ class: "button" }, () => dialog.ownerDocument.defaultView?.open(written()), "Try it"),

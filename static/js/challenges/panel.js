@@ -10,7 +10,6 @@ import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
 const LABELS = /** @type {const} */ ({
   hint: "Hint", solution: "Show the solution", impossible: "It cannot be done", again: "Start again",
-  handIn: "Copy the link to hand in",
 });
 
 /** @param {{[act in Act]: () => void}} acts */
@@ -28,12 +27,13 @@ export function createChallengePanel(acts) {
   const hands = /** @type {{[act in keyof typeof LABELS]: HTMLElement}} */ (Object.fromEntries(
     Object.entries(LABELS).map(([act, label]) =>
       [act, button({ class: "button button-small" }, acts[/** @type {Act} */ (act)], label)])));
+  const handIn = button({ class: "button button-small challenge-hand-in" }, acts.handIn, "Copy the link to hand in");
   const leave = button({ class: "button button-small button-icon button-quiet", "aria-label": "Leave the challenge" },
     acts.leave, icon("close"));
   fill(root, icon("flag", "challenge-flag"), parts.head, leave,
     el("div", { class: "challenge-say" }, parts.title, parts.text, parts.budget),
     el("div", { class: "challenge-hands" }, ...Object.values(hands)),
-    el("div", { class: "challenge-say" }, parts.status, parts.steps, parts.next));
+    el("div", { class: "challenge-say" }, parts.status, handIn, parts.steps, parts.next));
 
   /** @param {Challenge} challenge @param {Standing} standing @param {string[]} free */
   function count({ allowed }, { used }, free) {
@@ -59,7 +59,8 @@ export function createChallengePanel(acts) {
       show(hands.solution, !locked);
       show(hands.impossible, asks);
       show(hands.again, false);
-      show(hands.handIn, false);
+      show(handIn, false);
+      show(parts.text, true);
       show(leave, !locked);
       set(root, { "data-solved": null, "data-bad": null });
       show(root, true);
@@ -82,7 +83,12 @@ export function createChallengePanel(acts) {
       set(hands.solution, { disabled: shown });
     },
     /** @param {boolean} on whether the run on the stage is a solution */
-    offerHandIn: (on) => show(hands.handIn, on),
+    offerHandIn: (on) => {
+      const isNew = on && handIn.hidden;
+      show(handIn, on);
+      show(parts.text, !on); // in a low window, the task would push the result out of sight
+      if (isNew) root.ownerDocument.defaultView?.requestAnimationFrame(() => handIn.scrollIntoView({ block: "nearest" }));
+    },
     /** @param {{title: string, link: string} | null} next */
     solved: (next) => {
       set(root, { "data-solved": true });

@@ -12,6 +12,7 @@ import { joinUntil, sameRun } from "../text/live-text.js";
 import { comparableStart } from "../text/run-names.js";
 import { copyText } from "../ui/clipboard.js";
 import { byId, set } from "../ui/dom.js";
+import { publicLink } from "../ui/public-link.js";
 
 /** @typedef {import("./link.js").Challenge} Challenge */
 /** @typedef {import("../connection/lab-socket.js").Finding & {clean: number}} Answer */
@@ -185,7 +186,7 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
 
   /** `parley check` reads the link without opening it, so a local address does no harm. */
   async function handIn() {
-    if (await copyText(linkToRun())) toast("Link copied.", { hint: "It contains your solution. Paste it where you hand in your work." });
+    if (await copyText(publicLink(linkToRun()))) toast("Link copied.", { hint: "It contains your solution. Paste it where you hand in your work." });
     else byId("share").click(); // that dialog has a field to copy from
   }
 

@@ -5,6 +5,7 @@ import { copyText } from "../ui/clipboard.js";
 import { button, byId, el, set, show } from "../ui/dom.js";
 import { linkCopied } from "../ui/link-reach.js";
 import { openModal } from "../ui/modal.js";
+import { publicLink } from "../ui/public-link.js";
 import { currentPath, siteOrigin } from "../ui/site.js";
 
 /** @typedef {{path: string, hints: boolean, src: string}} Link */
@@ -23,7 +24,7 @@ export const writeLink = ({ path, hints, src }) => `${path}${hints ? "" : "?hint
  * @param {Link} link @param {(sentence: string) => void} toast */
 export function offerLinks(link, toast) {
   async function copy(/** @type {boolean} */ hints) {
-    const address = siteOrigin() + writeLink({ ...link, hints });
+    const address = publicLink(siteOrigin() + writeLink({ ...link, hints }));
     if (await copyText(address)) toast(`${linkCopied(address)} It does not contain your answer.`);
     else showLink(address);
   }
