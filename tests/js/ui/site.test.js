@@ -35,7 +35,9 @@ for (const folder of ["", "/course/parley", "/raft", "/learn/x/1", "/Verteilte%2
   });
 }
 
-const SERVER_ONLY = /^(room\/|pages\/(join|watched-\w+)\.js|connection\/long-polling\.js|ui\/site\.js)/;
+const SERVER_ONLY = /^(room\/|pages\/(join|watched-\w+)\.js|connection\/long-polling\.js)/;
+/** The two inline scripts of a folder can import nothing. */
+const FIND_THE_ROOT = /^(ui\/site|pages\/published-(check|not-found))\.js/;
 /** A call may get a path only through `addressOfPath`, or in a variable named `address`. */
 const RAW_FORMS = [
   /location\.(origin|pathname)\b|\b(origin|pathname)\b[^=\n]*\} = (\w+\.)?location\b/,
@@ -46,7 +48,7 @@ const RAW_FORMS = [
 
 test("no script assumes that Parley lies at the root of its host", () => {
   const raw = readdirSync(SCRIPTS, { recursive: true })
-    .filter((name) => name.endsWith(".js") && !SERVER_ONLY.test(name))
+    .filter((name) => name.endsWith(".js") && !SERVER_ONLY.test(name) && !FIND_THE_ROOT.test(name))
     .flatMap((name) =>
       readFileSync(new URL(name, SCRIPTS), "utf8")
         .split("\n")
