@@ -87,7 +87,7 @@ export function createChallengePanel(acts) {
       const isNew = on && handIn.hidden;
       show(handIn, on);
       show(parts.text, !on); // in a low window, the task would push the result out of sight
-      if (isNew) root.ownerDocument.defaultView?.requestAnimationFrame(() => handIn.scrollIntoView({ block: "nearest" }));
+      if (isNew) queueMicrotask(() => handIn.scrollIntoView({ block: "nearest" })); // once the result is written
     },
     /** @param {{title: string, link: string} | null} next */
     solved: (next) => {
