@@ -135,6 +135,23 @@ def test_a_live_recording_says_where_it_ends_and_plays_again(reader, embed):
     expect(page.locator("#place")).to_contain_text("running")
 
 
+@pytest.mark.soak
+def test_a_live_recording_is_compared_also_after_it_has_played_on(reader):
+    original = "n=5&t=6&h=3&logs=empty&seed=8&live=1&until=30"
+    link = f"raft/?{original.replace('30', '45')}&do=crash:s5@12"
+    page = reader(page_of(f"{link}#e=20&vs={original.replace('&', '%26')}"))
+    expect(page.locator("#place")).to_contain_text("paused")
+    page.keyboard.type("s")  # a live run hides its future, and with it the comparison
+    expect(page.locator("#whatif")).to_be_visible()
+    page.keyboard.type(">>>k")
+    expect(page.locator("#place")).to_contain_text(re.compile(r"Tick \d{3}"), timeout=60_000)
+    page.keyboard.type("kgg")
+    expect(page.locator("#whatif")).to_be_visible()
+    page.keyboard.type("b")
+    expect(page.locator("#changes-title")).to_have_text("Faults and requests: none")
+    expect(page.locator("#toasts")).to_be_empty()
+
+
 def test_a_link_s_comparison_is_shown_also_after_the_browser_saved_the_page_again(reader):
     changed = f"{COMMIT}&do=crash:c@3"
     page = reader(page_of(f"{changed}#e=5&vs=seed=77"), "#e=9")

@@ -95,7 +95,7 @@ def _press_next(page: Page, pressed: list[str], opener: str) -> bool:
             scrubber.dispatchEvent(new Event("input", {bubbles: true}));
         }""")
         if opener and page.locator(opener).is_visible():
-            page.locator(opener).click()
+            page.locator(opener).dispatch_event("click")  # the side panel may cover it
     if not (found := page.evaluate(NEXT_CONTROL, pressed)):
         return False
     kind, x, y = found
