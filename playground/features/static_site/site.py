@@ -32,6 +32,7 @@ _VERSION_MARK: Final = '<html data-version=""'
 _CHARSET: Final = '<meta charset="utf-8">'
 _STYLE, _CHECK = "css/published.css", "js/pages/published-check.js"
 _SERVER_FRAME: Final = re.compile(r'<template id="sandbox-frame">.*?</template>', re.DOTALL)
+_JSON: Final = re.compile(r'<script id="([\w-]+)" type="application/json">(.*?)</script>')
 _FIRST_MODULE: Final = re.compile(r'<link rel="modulepreload"|<script type="module"')
 
 
@@ -101,7 +102,7 @@ class Site:
         html = html.replace("<html", f"{_VERSION_MARK} {attributes}", 1)
         html = html.replace(_CHARSET, _CHARSET + _policy(), 1)
         html = html.replace("</head>", f"{_inline_parts()}</head>", 1)
-        self._pages[file] = html.replace("</body>", f"{end}</body>", 1)
+        self._pages[file] = _compact(html.replace("</body>", f"{end}</body>", 1))
 
     def files(self) -> dict[str, bytes]:
         """The whole folder, by relative paths. A file comes after all files that it loads."""
@@ -138,6 +139,15 @@ class Site:
         file = f"static/runs/{sha256(content).hexdigest()[:12]}.bin"
         self._files[file] = gzip.compress(content, GZIP_LEVEL, mtime=0)
         return key, f"/{file}"
+
+
+def _compact(html: str) -> str:
+    """Without the spaces in the page's JSON, which would add megabytes to the folder."""
+    return _JSON.sub(lambda found: json_script(json.loads(found[2]), found[1], _Compact), html)
+
+
+class _Compact(json.JSONEncoder):
+    item_separator, key_separator = ",", ":"
 
 
 @cache

@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+import re
+from typing import Final
+
 from playground.features.pages.first_frame import first_frame
 from playground.features.pages.protocol_list import description
-from playground.features.static_site.site import Site
+from playground.features.static_site.site import Site, served
 from protocols import catalogue, link_text, own_slugs
+
+_FIRST_FRAME: Final = re.compile(r'<script id="forerun".*?</script>')
 
 
 def add_stages(site: Site) -> None:
@@ -13,7 +18,9 @@ def add_stages(site: Site) -> None:
     for slug in dict.fromkeys((*own_slugs(), *catalogue())):  # a mistake shows at once
         about, runs = description(slug), offered_runs(slug)
         data = {"trackingKey": link_text.TRACKING_KEY.pattern}
-        site.add_page(f"/embed/{slug}/", runs=runs, entry="js/pages/published-embed.js", data=data)
+        embed = _FIRST_FRAME.sub("", served(f"/embed/{slug}/").decode())  # most show another run
+        entry = "js/pages/published-embed.js"
+        site.add_page(f"/embed/{slug}/", embed, runs=runs, entry=entry, data=data)
         # The page has its first run's first frame already. The catalogue links to this run.
         free_play = {"freePlay": first_frame(about["free_play"])}
         entry = "js/pages/published-stage.js"
