@@ -67,7 +67,7 @@ def first_visit(browser: Browser, *, on_wifi: bool = False) -> Iterator[tuple[Pa
         page.set_default_timeout(PYTHON_MS)
         cdp, load = page.context.new_cdp_session(page), Load()
         cdp.send("Network.enable")
-        cdp.send("Network.setAcceptedEncodings", {"encodings": ["gzip"]})
+        cdp.send("Network.setExtraHTTPHeaders", {"headers": {"Accept-Encoding": "gzip"}})
         if on_wifi:
             cdp.send("Network.emulateNetworkConditions", WIFI)
         cdp.on("Network.responseReceived", load.answered)
