@@ -1,5 +1,6 @@
-"""One journey in Firefox and in WebKitGTK. `./dev soak` installs them, and Selenium."""
+"""Journeys in Firefox and in WebKitGTK. `./dev soak` installs them, and Selenium."""
 
+import re
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
@@ -7,11 +8,20 @@ from shutil import which
 
 import pytest
 
+from tests.support.browser.misbehaving_protocols import ATTEMPTS
+from tests.support.published import FileServer
+from tests.support.saved_pages import exported
 from tests.support.serving import Site
 
-pytestmark = pytest.mark.soak
+pytestmark = [
+    pytest.mark.soak,
+    pytest.mark.timeout(600),
+    pytest.mark.filterwarnings("ignore:setting remote_server_addr"),  # within Selenium's WebKitGTK
+]
 
 PATIENCE_SECONDS = 30
+PYTHON_START_SECONDS = 180
+LIVE_RAFT = "raft/?n=3&live=1"
 # Firefox must talk only to the test's server, whose address needs no DNS.
 FIREFOX_PREFERENCES = {
     "network.dns.disabled": True,
@@ -63,25 +73,39 @@ def program(name: str) -> str:
     return which(name) or pytest.fail(f"{name} is not on the PATH; ./dev soak installs it")
 
 
-@pytest.mark.filterwarnings("ignore:setting remote_server_addr")  # within Selenium's WebKitGTK
-@pytest.mark.parametrize("name", ["firefox", "webkit"])
-def test_a_visitor_changes_the_front_pages_run_and_plays_raft(
-    name: str, site: Site, request: pytest.FixtureRequest
-):
-    from selenium.common import StaleElementReferenceException
-    from selenium.webdriver.support.wait import WebDriverWait
+class Visitor:
+    """A browser's `driver`, and ways to wait for its page."""
 
-    driver = request.getfixturevalue(name)
-    wait = WebDriverWait(driver, PATIENCE_SECONDS, 0.1, [StaleElementReferenceException])
+    def __init__(self, driver) -> None:
+        self.driver = driver
 
-    def find(selector: str, text: str = ""):
-        def first_match(_):
-            found = driver.find_elements("css selector", selector)
+    def until(self, is_true, problem: str = "", seconds: int = PATIENCE_SECONDS):
+        from selenium.common import StaleElementReferenceException
+        from selenium.webdriver.support.wait import WebDriverWait
+
+        wait = WebDriverWait(self.driver, seconds, 0.1, [StaleElementReferenceException])
+        return wait.until(lambda _: is_true(), problem)
+
+    def find(self, selector: str, text: str = "", seconds: int = PATIENCE_SECONDS):
+        def first_match():
+            found = self.driver.find_elements("css selector", selector)
             return next((one for one in found if text in one.get_property("textContent")), None)
 
-        return wait.until(first_match, f"found no {selector} with “{text}”")
+        return self.until(first_match, f"found no {selector} with “{text}”", seconds)
 
+    def tick(self) -> int:
+        return int(re.findall(r"\d+", self.find("#place", "ick").get_property("textContent"))[0])
+
+
+@pytest.fixture(params=["firefox", "webkit"])
+def visitor(request: pytest.FixtureRequest) -> Visitor:
+    driver = request.getfixturevalue(request.param)
     driver.set_window_size(1400, 900)
+    return Visitor(driver)
+
+
+def test_a_visitor_changes_the_front_pages_run_and_plays_raft(visitor: Visitor, site: Site):
+    driver, find = visitor.driver, visitor.find
     driver.get(site.url)
     driver.switch_to.frame(find("#demo iframe"))
     find('.node-control[data-node="3"]').click()
@@ -98,7 +122,7 @@ def test_a_visitor_changes_the_front_pages_run_and_plays_raft(
     find("#usual-request", "to S")  # the others have elected a new leader
     assert "do=crash" in driver.current_url
     find("#undo").click()
-    wait.until(lambda _: "do=crash" not in driver.current_url)
+    visitor.until(lambda: "do=crash" not in driver.current_url)
     assert "do=request" in driver.current_url
 
     driver.get(f"{site.url}raft/")
@@ -106,3 +130,51 @@ def test_a_visitor_changes_the_front_pages_run_and_plays_raft(
     find("#actions button")
     assert find(".term").value_of_css_property("text-decoration-line") == "underline"
     assert find(".dg text").value_of_css_property("-webkit-user-select") == "none"
+
+
+def crash_and_undo(visitor: Visitor) -> None:
+    """The click comes while Python starts. Undo leaves the playhead where it is."""
+    control = '#diagram .node-control[data-node="s2"]'
+    visitor.until(lambda: visitor.tick() >= 5)
+    visitor.find(control, "Crash").click()
+    visitor.find(control, "Restart", PYTHON_START_SECONDS)
+    before = visitor.tick()
+    visitor.find("#undo").click()
+    visitor.find(control, "Crash")
+    assert visitor.tick() >= before
+
+
+def check_the_sandbox(visitor: Visitor, server: FileServer) -> None:
+    driver = visitor.driver
+    driver.switch_to.frame(visitor.find("iframe[title=Sandbox]"))
+    script = f"({ATTEMPTS})(arguments[0]).then(arguments[1])"
+    assert driver.execute_async_script(script, server.url) == []
+    assert not [path for path in server.asked if "healthz" in path or "/ws/" in path]
+
+
+@pytest.mark.parametrize("options", [(), ("--embed",)], ids=str)
+def test_a_recording_plays_from_the_disk(visitor: Visitor, tmp_path: Path, options):
+    visitor.driver.get(exported(tmp_path / "run.html", LIVE_RAFT, *options).as_uri())
+    visitor.find(".dg-node", "leader")
+    visitor.find(".dg-arrow")
+    assert not visitor.find("#saved-picture").is_displayed()
+    controls = visitor.driver.find_elements("css selector", ".node-control")
+    assert not [one for one in controls if one.is_displayed()]
+
+
+def test_a_file_with_python_takes_a_change(visitor: Visitor, tmp_path: Path):
+    visitor.driver.get(exported(tmp_path / "run.html", LIVE_RAFT, "--changes").as_uri())
+    crash_and_undo(visitor)
+    server = FileServer(tmp_path)
+    try:
+        check_the_sandbox(visitor, server)
+    finally:
+        server.stop()
+
+
+def test_a_folder_under_a_sub_path_takes_a_change(visitor: Visitor, folder: FileServer):
+    visitor.driver.get(folder.url)
+    visitor.find(".family a", "Raft").click()
+    crash_and_undo(visitor)
+    assert visitor.driver.current_url.startswith(f"{folder.url}raft/?")
+    check_the_sandbox(visitor, folder)

@@ -14,6 +14,7 @@ from tests.support.browser.misbehaving_protocols import (
     MAIN,
     MISBEHAVIOUR,
     TEMPLATE,
+    reached_from,
     shared_link,
     source_of,
     with_handler,
@@ -222,15 +223,7 @@ def test_forged_links_and_javascript_in_the_frame_reach_nothing(sandbox, site, w
     forged += "s.describe = lambda slug: real(slug) | {'slug': '/elsewhere'}\n"
     load(sandbox, source_of(TEMPLATE + forged))
     assert "slug is not a valid name" in load(sandbox, source_of(TEMPLATE))["mistake"]["sentence"]
-    tries = """async (site) => (await Promise.allSettled([
-        async () => localStorage.length,
-        async () => indexedDB.open("parley-sandbox"),
-        async () => parent.document.title,
-        () => fetch(`${site}/healthz`, { mode: "no-cors" }),
-        () => new Promise((onopen, onerror) =>
-            Object.assign(new WebSocket(`${site.replace("http", "ws")}/ws/`), { onopen, onerror })),
-    ].map((attempt) => attempt()))).map(({ status }) => status)"""
-    assert sandbox.frames[1].evaluate(tries, site.url) == ["rejected"] * 5
+    assert reached_from(sandbox.frames[1], site.url) == []
 
 
 @pytest.mark.soak

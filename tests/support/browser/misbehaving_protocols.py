@@ -2,7 +2,7 @@
 
 from textwrap import indent
 
-from playwright.sync_api import Page
+from playwright.sync_api import Frame, Page
 
 from protocols.own_file.template import protocol_text
 
@@ -31,6 +31,23 @@ MISBEHAVIOUR = {
     ),
     "exit": ("import os\nos._exit(1)", "Python crashed"),
 }
+ATTEMPTS = """async (url) => {
+    const attempts = {
+        localStorage: async () => localStorage.length,
+        indexedDB: async () => indexedDB.open("parley-sandbox"),
+        page: async () => parent.document.title,
+        fetch: () => fetch(`${url}healthz`, { mode: "no-cors" }),
+        socket: () => new Promise((onopen, onerror) =>
+            Object.assign(new WebSocket(`${url.replace("http", "ws")}ws/`), { onopen, onerror })),
+    };
+    const results = await Promise.allSettled(Object.values(attempts).map((attempt) => attempt()));
+    return Object.keys(attempts).filter((_, at) => results[at].status === "fulfilled");
+}"""
+
+
+def reached_from(frame: Frame, url: str) -> list[str]:
+    """What JavaScript in the sandbox's frame can use. `url` is that of the test's own server."""
+    return frame.evaluate(ATTEMPTS, url.removesuffix("/") + "/")
 
 
 def source_of(text: str) -> dict:

@@ -118,3 +118,19 @@ class Counter(Protocol):
             "Drop the second answer too.",
         ),
     )  # fmt: skip
+
+
+MARKUP = (
+    "</title></script><!--parley:run--><img id=injected src=x>\"'$&\\1</body><!--<script>\u2028."
+)
+
+
+class Markup(Counter):
+    """</title></script><!--parley:python--><img id=injected src=x>"'$&</head><!--<script>"""
+
+    title = MARKUP
+    presets = (Preset("markup", MARKUP, "n=1", MARKUP, MARKUP),)
+
+    def seats(self) -> list[Seat]:
+        """Pages and pictures show the titles."""
+        return [Seat("server", Server, MARKUP), Seat("c1", Client, MARKUP)]
