@@ -15,7 +15,7 @@ from hashlib import sha256
 from html import escape
 from typing import Final, Literal, NamedTuple
 
-from playground.features.sandbox.archive import GZIP_LEVEL, archive
+from playground.features.sandbox.archive import GZIP_LEVEL, PACKAGE, archive
 from playground.features.sandbox.frame_page import (
     PYODIDE,
     digest_of,
@@ -95,4 +95,6 @@ def _parts() -> tuple[_Part, ...]:
 
 
 def _licences() -> str:
-    return (pyodide_folder() / "LICENSE").read_text("utf-8")
+    python = (pyodide_folder() / "LICENSE").read_text("utf-8")
+    font = (PACKAGE / "kernel/graphics/fonts/LICENSE").read_text("utf-8")
+    return f"{python}\n\nParley's pictures use the letter widths of this font:\n\n{font}"
