@@ -116,7 +116,8 @@ export function createComparison(parts) {
     if (past && real !== null) memory.keep(real, past);
     if (store.get().whatif.other !== text) return;
     if (real === text) settle();
-    else if (text === original) announce(shown, real);
+    // A recording of a live run may end at another tick than was asked for.
+    else if (text === original || (real && sameRun(text, original))) announce(shown, real);
     else change({ other: null });
   }
 

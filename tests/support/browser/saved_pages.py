@@ -23,6 +23,7 @@ NEXT_CONTROL = """(pressed) => {
     for (const one of within.querySelectorAll(controls)) {
         if (pressed.includes(kindOf(one)) || one.matches(isOn)) continue;
         if (!one.checkVisibility({visibilityProperty: true}) || one.matches(".dg-arrow")) continue;
+        if (one.dataset.key === "led" && causality.ariaPressed === "true") continue;
         if (one.matches("form[method=dialog] > button") && within.querySelector("input")
             && !pressed.includes("remote")) continue;
         if (!one.closest("#diagram")) one.scrollIntoView({block: "nearest", behavior: "instant"});
