@@ -82,12 +82,13 @@ def test_a_click_waits_for_python_and_then_the_raft_lecture_is_given(folder_page
     page.goto(describe("raft")["free_play"])
     expect(page.locator("#place")).to_contain_text("running")
     page.keyboard.type(">>")
-    reach_tick(page, 45)  # beyond the link's own last tick
+    reach_tick(page, 35)
     pause(page)
     grown, playhead = stage.place()[0], stage.at()
     page.reload()
     expect(stage.scrubber).to_have_value(str(playhead))
-    page.keyboard.press("k")
+    page.keyboard.type("k>>")
+    reach_tick(page, parse(grown).until + 5)  # Python must catch up with more than the link
     page.get_by_role("button", name="Crash S2").click()
     expect(page.locator("#python-wait")).to_contain_text("Loading Python")
     clicked = tick(page)

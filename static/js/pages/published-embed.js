@@ -10,8 +10,13 @@ set(byId("open-stage"), { href: link });
 /** As on the server: the text around the frame would not describe the nearest valid run. @param {string[]} problems */
 function showProblems(problems) {
   show(embed, false);
-  embed.after(el("main", { class: "embed-problem" },
-    el("h1", {}, "This link does not describe a run"),
-    el("p", {}, problems.join(" ")),
-    el("p", {}, el("a", { href: link, target: "_blank", rel: "noopener" }, "Open in Parley"))));
+  embed.after(
+    el(
+      "main",
+      { class: "embed-problem" },
+      el("h1", {}, "This link does not describe a run"),
+      el("p", {}, problems.join(" ")),
+      el("p", {}, el("a", { href: link, target: "_blank", rel: "noopener" }, "Open in Parley")),
+    ),
+  );
 }

@@ -16,8 +16,22 @@ if (!savesData) firstDiagram.observe(byId("loading"), { attributeFilter: ["hidde
 /** @param {string[]} problems */
 function showProblems(problems) {
   const sentences = ` ${problems.join(" ")} You see the closest run that is possible.`;
-  const dismiss = el("button", { class: "button button-small button-icon button-quiet", type: "button", "data-dismiss": true, "aria-label": "Dismiss" },
-    /** @type {Element} */ (byId("setup-close").firstElementChild?.cloneNode(true)));
-  byId("notices").prepend(el("div", { class: "notice notice-bad", role: "alert" },
-    el("p", {}, el("strong", {}, "This link does not describe a run."), sentences), dismiss));
+  const dismiss = el(
+    "button",
+    {
+      class: "button button-small button-icon button-quiet",
+      type: "button",
+      "data-dismiss": true,
+      "aria-label": "Dismiss",
+    },
+    /** @type {Element} */ (byId("setup-close").firstElementChild?.cloneNode(true)),
+  );
+  byId("notices").prepend(
+    el(
+      "div",
+      { class: "notice notice-bad", role: "alert" },
+      el("p", {}, el("strong", {}, "This link does not describe a run."), sentences),
+      dismiss,
+    ),
+  );
 }

@@ -2,7 +2,12 @@
 import { byId, el, setText } from "../ui/dom.js";
 
 /** In lower case and without accents. @param {string} text */
-const wordsOf = (text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().split(/[^\p{L}\p{N}]+/u);
+const wordsOf = (text) =>
+  text
+    .normalize("NFKD")
+    .replace(/\p{M}/gu, "")
+    .toLowerCase()
+    .split(/[^\p{L}\p{N}]+/u);
 
 /** “multipaxos” also finds “Multi-Paxos”, but “ring” does not find “ordering”.
  * @param {HTMLElement} card @param {string[]} typed */
@@ -24,9 +29,12 @@ export function filtered(unfiltered, search) {
   const found = cards.filter((card) => (!family || card.dataset.family === family) && hasWords(card, wordsOf(query)));
   const within = family ? ` in ${family}` : "";
   if (found.length === 0) {
-    const nothing = el("section", { class: "found", id: "nothing" },
+    const nothing = el(
+      "section",
+      { class: "found", id: "nothing" },
       el("h2", {}, `No protocol matches “${query}”${within}`),
-      el("p", { class: "searches" }, "Try another word, or choose a protocol below."));
+      el("p", { class: "searches" }, "Try another word, or choose a protocol below."),
+    );
     return [nothing, ...unfiltered];
   }
   section.querySelector(".cards")?.replaceChildren(...found);

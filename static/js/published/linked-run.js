@@ -1,7 +1,7 @@
 // The stage and the embed of a published folder are one page for all links. This finds the run of the page's address.
 import { recordingKey } from "../standalone/recording.js";
 import { joinUntil, splitUntil } from "../text/live-text.js";
-import { readPublished, useRecordingsAndPython } from "./published-page.js";
+import { readPublished, requestEarly, useRecordingsAndPython } from "./published-page.js";
 
 /** @typedef {import("../standalone/python.js").Python} Python */
 /** @typedef {(problems: string[]) => void} OnProblems */
@@ -21,10 +21,13 @@ function queryPieces(trackingKey) {
   const { parameters } = JSON.parse(document.getElementById("description")?.textContent ?? "{}");
   const isParameter = (/** @type {string} */ key) => parameters.some((/** @type {any} */ { name }) => name === key);
   const tracking = new RegExp(`^(?:${trackingKey})$`, "i");
-  return location.search.slice(1).split("&").filter((piece) => {
-    const [key] = piece.split("=");
-    return piece !== "" && (isParameter(key) || !tracking.test(key));
-  });
+  return location.search
+    .slice(1)
+    .split("&")
+    .filter((piece) => {
+      const [key] = piece.split("=");
+      return piece !== "" && (isParameter(key) || !tracking.test(key));
+    });
 }
 
 /** Python whose connections open the nearest valid run in place of the link's.
@@ -68,5 +71,6 @@ export function useLinkedRun(main, onProblems) {
   const link = recorded ?? typed;
   main.dataset.scenario = link;
   if (link !== first) replaceFirstFrame(main, link === freePlay?.header.text ? freePlay : null);
+  if (recorded && !document.getElementById("forerun")) requestEarly(recordings[recordingKey(recorded)]);
   return useRecordingsAndPython(published, (python) => repairing(python, link, onProblems));
 }

@@ -17,9 +17,21 @@ import { gunzipped } from "../ui/packing.js";
 /** With whatever `add_page` got as `data`. @returns {Published & Record<string, any>} */
 export const readPublished = () => JSON.parse(byId("published").textContent ?? "{}");
 
+/** By their paths. @type {Map<string, Promise<Response>>} */
+const earlyRequests = new Map();
+
+/** Lets a recording travel while the page is put together. @param {string} path */
+export function requestEarly(path) {
+  const response = request(path);
+  response.catch(() => {}); // `download` hears of it
+  earlyRequests.set(path, response);
+}
+
 /** @param {string} path @returns {Promise<Recording>} */
 async function download(path) {
-  const response = await request(path);
+  const early = earlyRequests.get(path);
+  earlyRequests.delete(path);
+  const response = await (early ?? request(path));
   return gunzipped(await response.blob()).json();
 }
 
