@@ -1,5 +1,6 @@
 """The catalogue, the stages and the embeds of a published folder, under a sub-path."""
 
+import os
 import re
 import shutil
 from collections.abc import Callable
@@ -184,6 +185,8 @@ def test_a_page_from_the_cache_notices_an_update_and_a_wrong_address_leads_home(
     shutil.copytree(published / "glossary", front.parent)
     for name in ("404.html", "parley-version.txt"):
         shutil.copy(published / name, tmp_path)
+    for file in (front, tmp_path / "parley-version.txt"):
+        os.utime(file, (1e9, 1e9))  # Last-Modified counts whole seconds
     host = FileServer(tmp_path, "/moved/", PagesHost)
     request.addfinalizer(host.stop)
     watch.origins.add(f"127.0.0.1:{host.server_port}")

@@ -47,7 +47,9 @@ def asset_files(names: Iterable[str]) -> dict[str, bytes]:
 
 def inline_text(source: str) -> str:
     """The bundle of a style sheet, or of a script that imports nothing, to stand in a page."""
-    return _SOURCE_MAP.sub("", bundle_text(source)).strip()
+    text = bundle_text(source)
+    assert not _IMPORT.search(text), f"{source} shares a module with another script"
+    return _SOURCE_MAP.sub("", text).strip()
 
 
 @cache

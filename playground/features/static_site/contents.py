@@ -10,11 +10,10 @@ from django.template.loader import render_to_string
 
 from playground.features.pages.catalogue.view import published_context
 from playground.features.sandbox.without_server import python_files
-from playground.features.static_site.assets import inline_text
 from playground.features.static_site.code_pages import add_code_pages
 from playground.features.static_site.lessons import read_tours
 from playground.features.static_site.licences import licences
-from playground.features.static_site.site import Site
+from playground.features.static_site.site import Site, inline_parts
 from playground.features.static_site.stages import add_stages
 from playground.features.static_site.tour_pages import add_tours
 from playground.features.web_page.views import PIECES
@@ -50,5 +49,4 @@ def site_files(lessons: Sequence[Path], source: Source | None) -> dict[str, byte
 
 def _not_found() -> str:
     """Hosts show this page at any address, so it can load nothing by a relative one."""
-    script = inline_text("js/pages/published-not-found.js")
-    return render_to_string("static-site/404.html", {"script": script})
+    return render_to_string("static-site/404.html", {"style_and_script": inline_parts()})

@@ -14,6 +14,7 @@ from urllib.parse import urlsplit
 from django.http import HttpRequest, QueryDict
 from django.urls import resolve
 from django.utils.html import json_script
+from django.utils.safestring import SafeString
 
 from playground.features.pages.page_cache import RENDER_ONCE
 from playground.features.sandbox.frame_page import digest_of, script_sources
@@ -101,7 +102,7 @@ class Site:
         attributes = f'data-root="{way_to_root(file)}" data-lacks="server"'
         html = html.replace("<html", f"{_VERSION_MARK} {attributes}", 1)
         html = html.replace(_CHARSET, _CHARSET + _policy(), 1)
-        html = html.replace("</head>", f"{_inline_parts()}</head>", 1)
+        html = html.replace("</head>", f"{inline_parts()}</head>", 1)
         self._pages[file] = _compact(html.replace("</body>", f"{end}</body>", 1))
 
     def files(self) -> dict[str, bytes]:
@@ -151,11 +152,10 @@ class _Compact(json.JSONEncoder):
 
 
 @cache
-def _inline_parts() -> str:
-    """Inline, because a browser loads no module for a page that was opened as a file."""
-    return (
-        f'<style>{inline_text(_STYLE)}</style><script type="module">{inline_text(_CHECK)}</script>'
-    )
+def inline_parts() -> SafeString:
+    """For every page. Inline, because a browser loads no module for a page that is a local file."""
+    style, script = inline_text(_STYLE), inline_text(_CHECK)
+    return SafeString(f'<style>{style}</style><script type="module">{script}</script>')
 
 
 @cache

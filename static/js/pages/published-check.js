@@ -1,22 +1,51 @@
-// Stands inline in every page of a published folder, so it must import nothing. It deals with the two cases in which
-// the page's other scripts cannot load.
+// Stands inline in every page of a published folder, for the cases in which no other script can load. So it must
+// share no module with another script.
+import { versionAt } from "../connection/published-version.js";
 
-const NEEDS_FILE_SERVER = `<main class="needs-file-server"><h1>This site needs a file server</h1>
-<p>Browsers do not run its scripts from a folder. Upload the folder to a web host. Or open a terminal in the folder, run</p>
-<p><code>python3 -m http.server --bind 127.0.0.1</code></p>
-<p>and open <a href="http://127.0.0.1:8000/">http://127.0.0.1:8000/</a>.</p></main>`;
+const { root, version } = document.documentElement.dataset;
 
-/** A page from the browser's cache may name files that an update has deleted. A reload asks the host again. */
-async function reloadIfOutdated() {
-  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
-  if (navigation?.type === "reload") return;
-  const { root, version } = document.documentElement.dataset;
-  const response = await fetch(`${root}parley-version.txt`, { cache: "no-cache" });
-  const current = (await response.text()).trim();
-  if (/^[0-9a-f]+$/.test(current) && current !== version) location.reload();
+/** @param {string} tag @param {(Node | string)[]} children */
+function element(tag, ...children) {
+  const made = document.createElement(tag);
+  made.append(...children);
+  return made;
 }
 
-if (location.protocol === "file:") {
+function askForFileServer() {
+  const note = element(
+    "main",
+    element("h1", "This site needs a file server"),
+    element(
+      "p",
+      "Browsers do not run its scripts from disk. Upload the folder to a web host. Or open a terminal in the folder, run",
+    ),
+    element("p", element("code", "python3 -m http.server --bind 127.0.0.1")),
+    element("p", "and open the address that this command prints."),
+  );
+  note.className = "site-note";
   document.body.className = "";
-  document.body.innerHTML = NEEDS_FILE_SERVER;
-} else reloadIfOutdated().catch(() => {}); // offline, the page works as far as the cache has it
+  document.body.replaceChildren(note);
+}
+
+/** A page from the browser's cache may name files that an update has deleted. A reload asks the host again.
+ * @param {string} folder */
+async function reloadIfOutdated(folder) {
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+  if (navigation?.type === "reload") return;
+  const current = await versionAt(folder);
+  if (current && current !== version) location.reload();
+}
+
+/** A host shows 404.html at any address, so that page looks for the folder in each directory above. */
+async function linkToFolder() {
+  for (const parts = location.pathname.split("/").slice(0, -1); parts.length > 0; parts.pop()) {
+    const href = new URL(location.href);
+    Object.assign(href, { pathname: `${parts.join("/")}/`, search: "", hash: "" });
+    if (!(await versionAt(href.href))) continue;
+    Object.assign(document.getElementById("home") ?? {}, { href, hidden: false });
+    return;
+  }
+}
+
+if (location.protocol === "file:") askForFileServer();
+else void (root ? reloadIfOutdated(root) : linkToFolder());

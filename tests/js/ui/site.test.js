@@ -36,8 +36,8 @@ for (const folder of ["", "/course/parley", "/raft", "/learn/x/1", "/Verteilte%2
 }
 
 const SERVER_ONLY = /^(room\/|pages\/(join|watched-\w+)\.js|connection\/long-polling\.js)/;
-/** The two inline scripts of a folder can import nothing. */
-const FIND_THE_ROOT = /^(ui\/site|pages\/published-(check|not-found))\.js/;
+/** The inline script of a folder can share no module with the others. */
+const FIND_THE_ROOT = /^(ui\/site|pages\/published-check|connection\/published-version)\.js/;
 /** A call may get a path only through `addressOfPath`, or in a variable named `address`. */
 const RAW_FORMS = [
   /location\.(origin|pathname)\b|\b(origin|pathname)\b[^=\n]*\} = (\w+\.)?location\b/,
