@@ -140,7 +140,9 @@ def test_a_compared_run_and_a_challenge_open_without_python(folder_page: Page):
     expect(page.locator("#python-wait")).to_be_hidden()
 
 
-def test_a_teachers_protocol_is_recorded_and_runs_in_the_sandbox(folder_page: Page):
+def test_a_teachers_protocol_is_recorded_runs_in_the_sandbox_and_is_saved_with_python(
+    folder_page: Page, tmp_path: Path
+):
     page, stage = folder_page, Stage(folder_page)
     release = hold_python(page)
     page.goto("tally/")
@@ -153,6 +155,18 @@ def test_a_teachers_protocol_is_recorded_and_runs_in_the_sandbox(folder_page: Pa
     field.press("Enter")
     expect(page.locator(".dg-node")).to_have_count(nodes + 1, **PYTHON)
     assert stage.place()[0].startswith("tally/?")
+
+    choose(page, "#save-page")
+    page.get_by_label("Readers may change the run").check()
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Save", exact=True).click()
+    download.value.save_as(file := tmp_path / "tally.html")
+    page.goto(file.as_uri())
+    expect(page.locator(".dg-node")).to_have_count(nodes + 1)
+    page.locator("#parameters-open").click()
+    field.fill(str(int(field.input_value()) + 1))
+    field.press("Enter")
+    expect(page.locator(".dg-node")).to_have_count(nodes + 2, **PYTHON)
 
 
 def test_opened_as_a_file_it_says_how_to_start_a_file_server(folder_page: Page, published, watch):

@@ -10,6 +10,7 @@ from __future__ import annotations
 import gzip
 import json
 from base64 import b64encode
+from collections.abc import Callable
 from functools import cache
 from hashlib import sha256
 from html import escape
@@ -49,11 +50,22 @@ class _Part(NamedTuple):
 @cache
 def inline_python() -> str:
     """HTML for the end of a file: the licences, the frame's template and Python, about 10 MB."""
+    return _end_of_file(lambda part: b64encode(part.gzipped).decode())
+
+
+def inline_python_by_paths() -> str:
+    """`inline_python` for a published folder, with "@/PATH" in place of each of `python_files`.
+
+    static/js/share/web-page-dialog.js puts them in, so the folder has Python only once.
+    """
+    return _end_of_file(lambda part: f"@/{part.path}")
+
+
+def _end_of_file(content: Callable[[_Part], str]) -> str:
     licences = f'<pre id="python-licences" hidden>{escape(_licences(), quote=False)}</pre>'
     template = _template("page", {part.key: part.element_id for part in _parts()})
     parts = (
-        f'<script id="{part.element_id}" type="application/octet-stream">'
-        f"{b64encode(part.gzipped).decode()}</script>"
+        f'<script id="{part.element_id}" type="application/octet-stream">{content(part)}</script>'
         for part in _parts()
     )
     return "\n".join((licences, template, *parts))

@@ -9,7 +9,7 @@ from pathlib import Path
 from django.template.loader import render_to_string
 
 from playground.features.pages.catalogue.view import published_context
-from playground.features.sandbox.without_server import python_files
+from playground.features.sandbox.without_server import inline_python_by_paths, python_files
 from playground.features.static_site.code_pages import add_code_pages
 from playground.features.static_site.lessons import read_tours
 from playground.features.static_site.licences import licences
@@ -39,7 +39,7 @@ def site_files(lessons: Sequence[Path], source: Source | None) -> dict[str, byte
     site.add_file("/protocols.json")
     for path, content in python_files().items():
         site.add_file(path, content)
-    for name, text in PIECES.items():
+    for name, text in (PIECES | {"python": inline_python_by_paths}).items():
         site.add_file(f"/web-page/{name}.txt", text().encode())
     site.add_file("/licences.txt", licences().encode("utf-8-sig"))  # hosts name no encoding
     site.add_file("/404.html", _not_found().encode())

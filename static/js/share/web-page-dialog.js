@@ -4,6 +4,7 @@ import { request } from "../connection/request.js";
 import { recordingKey } from "../standalone/recording.js";
 import { button, byId, el, fill, set, setText } from "../ui/dom.js";
 import { openModal, showProblem } from "../ui/modal.js";
+import { toBase64 } from "../ui/packing.js";
 import { saveAs } from "../ui/save-file.js";
 import { loadSheet } from "../ui/style-sheet.js";
 import { filesOf } from "./files.js";
@@ -116,6 +117,13 @@ function option(label, detail) {
 /** @param {string} name */
 const piece = async (name) => (await request(`/web-page/${name}.txt`)).text();
 
+/** A published folder gives only the paths of Python's files, because it has them already. */
+async function pythonPiece() {
+  const textsAndPaths = (await piece("python")).split(/(?<=>)@(\/python\/[\w.]+)(?=<\/script>)/);
+  const filled = textsAndPaths.map(async (one, at) => (at % 2 ? toBase64(await (await request(one)).blob()) : one));
+  return (await Promise.all(filled)).join("");
+}
+
 /** @param {Stage} stage @param {Moment} moment @param {OwnCode | undefined} own @param {Order} order */
 async function webPage(stage, moment, own, { changes, embed, signal, say }) {
   say("Recording the run…");
@@ -138,7 +146,7 @@ async function webPage(stage, moment, own, { changes, embed, signal, say }) {
     () => "",
   ); // the page plays without it
   if (changes) say("Adding Python (10 MB)…");
-  return filledShell(shell, moment, { recordings, picture, code, python: changes ? await piece("python") : "" });
+  return filledShell(shell, moment, { recordings, picture, code, python: changes ? await pythonPiece() : "" });
 }
 
 /** Only Python needs the code, so a recording does not give it away.
