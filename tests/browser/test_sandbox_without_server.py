@@ -72,7 +72,7 @@ def crash_a_node(page: Page | Frame) -> None:
 
 
 def wait_for_the_crash(page: Page | Frame) -> None:
-    page.locator("#diagram .node-control", has_text="Restart").wait_for()
+    page.locator(".dg-node", has_text="down").wait_for()
 
 
 def sandbox_frame(page: Page) -> Frame:
