@@ -1,3 +1,3 @@
 //# allFunctionsCalledOnLoad
-import{b as a,c as b}from"./shared-336b67fb.content-hash.js";import"./shared-42a7c8d3.content-hash.js";import"./shared-9be65243.content-hash.js";import"./shared-56c63e6a.content-hash.js";import"./shared-e4471f3b.content-hash.js";import"./shared-3af527b6.content-hash.js";import"./shared-39015114.content-hash.js";export{b as linkedPath,a as openImported};
+import{b as a,c as b}from"./shared-336b67fb.content-hash.js";import"./shared-5dd1c41a.content-hash.js";import"./shared-dd507251.content-hash.js";import"./shared-42a7c8d3.content-hash.js";import"./shared-87f4bc4a.content-hash.js";import"./shared-9be65243.content-hash.js";import"./shared-56c63e6a.content-hash.js";import"./shared-e4471f3b.content-hash.js";import"./shared-c51dce99.content-hash.js";import"./shared-3af527b6.content-hash.js";import"./shared-39015114.content-hash.js";export{b as linkedPath,a as openImported};
 //# sourceMappingURL=import-open.content-hash.js.map

@@ -1,3 +1,3 @@
 //# allFunctionsCalledOnLoad
-var r=async()=>!1;function n(s){r=s}async function t(s,e){if(await r(s))return;let a=s.startsWith(`${e.pathname}${e.search}#`);e.assign(s),a&&e.reload()}export{n as a,t as b};
+import{B as r,D as t}from"./shared-39015114.content-hash.js";var a=async()=>!1;function f(s){a=s}async function i(s,e){if(await a(s))return;let n=s.startsWith(`${t(e)}${e.search}#`);e.assign(r(s)),n&&e.reload()}export{f as a,i as b};
 //# sourceMappingURL=shared-42a7c8d3.content-hash.js.map

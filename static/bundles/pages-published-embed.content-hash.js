@@ -1,0 +1,3 @@
+//# allFunctionsCalledOnLoad
+import{a as m}from"./shared-df99c937.content-hash.js";import"./shared-c9aec194.content-hash.js";import"./shared-8f97574c.content-hash.js";import"./shared-be476bbf.content-hash.js";import"./shared-87f4bc4a.content-hash.js";import"./shared-e4471f3b.content-hash.js";import{F as e,I as t,J as o,Q as i}from"./shared-39015114.content-hash.js";var r=e("embed");m(r,s);var p=`/${r.dataset.scenario}`;t(e("open-stage"),{href:p});function s(n){i(r,!1),r.after(o("main",{class:"embed-problem"},o("h1",{},"This link does not describe a run"),o("p",{},n.join(" ")),o("p",{},o("a",{href:p,target:"_blank",rel:"noopener"},"Open in Parley"))))}
+//# sourceMappingURL=pages-published-embed.content-hash.js.map
