@@ -13,8 +13,9 @@ from typing import Any, Final
 from protocols import Refused, parse
 from protocols.analysis import measurement, search
 from protocols.analysis.goals import short_form, with_goal
-from protocols.analysis.search_setting import fault_bounds, setting_for
+from protocols.analysis.search_setting import fault_bounds, setting_for, widened_setting
 from protocols.analysis.shortest_violation import shrunk
+from protocols.kernel.common.errors import Malformed
 from protocols.kernel.search.mutation_setting import without_faults
 
 __all__ = ["DEFAULT_SECONDS", "DEFAULT_SEEDS", "Find", "Job", "Measure", "Shrink", "run_job"]
@@ -41,7 +42,7 @@ class Find:
     """Searches for a run that violates one of the properties; `Search` explains the fields.
 
     Without `properties` or `faults`, `setting_for` chooses them. With `fair`, a property may be
-    any goal.
+    any goal. With `widen` the search may change the scenario, and `widened_setting` chooses.
     """
 
     scenario: str
@@ -52,6 +53,7 @@ class Find:
     unlike: tuple[str, ...] = ()
     first: bool = False
     fair: bool = False
+    widen: bool = False
 
 
 @dataclass(frozen=True)
@@ -92,7 +94,12 @@ def run_job(job: Job, clock: search.Clock) -> Iterator[dict[str, Any]]:
 
 def _search(job: Find) -> search.Search:
     scenario = parse(job.scenario).with_ending()
-    usual = setting_for(scenario)
+    if job.widen and job.fair:
+        said = "A search cannot be both fair and widened."
+        raise Malformed(
+            said, "A challenge fixes its requests and parameters. Leave out one of the two."
+        )
+    usual = widened_setting(scenario) if job.widen else setting_for(scenario)
     if not (job.properties or usual.properties):
         said = "This protocol has no property that a run could violate."
         raise Refused(said, "Add a method with @safety or @liveness.")
@@ -102,13 +109,15 @@ def _search(job: Find) -> search.Search:
         start = reduce(with_goal, properties, without_faults(scenario))
     return search.Search(
         start,
-        usual.faults if job.faults is None else fault_bounds(job.faults),
+        usual.faults if job.faults is None else fault_bounds(job.faults, widen=job.widen),
         properties or usual.properties,
         float(job.seconds),
         job.fewer_than,
         tuple(map(parse, job.unlike)),
         job.first,
         job.fair,
+        job.widen,
+        is_bounded=job.faults is not None,
     )
 
 
@@ -132,6 +141,7 @@ def job_of_page(command: Mapping[str, Any]) -> Job | None:
             fewer_than=wanted.get("fewer"),
             unlike=tuple(parse(one).text for one in wanted.get("unlike", ())),
             fair=bool(wanted.get("fair")),
+            widen=bool(wanted.get("widen")),
         )
     if wanted := command.get("shrink"):
         return Shrink(parse(wanted["scenario"]).text, wanted.get("property", ""))

@@ -4,19 +4,21 @@
 
 - `asked`, once and first: `scenario` (where the search starts), `faults` (how many of each kind
   may happen), `properties` (the search tries to violate any of them), `fewer_than` (faults of all
-  kinds, or null), `seconds` (the limit);
+  kinds, or null), `seconds` (the limit), `widen`;
 - `progress`, about four times a second: `method` (walks, macro-steps, exhaustive), `seconds` since
   the beginning, `walks`, `moves` (steps tried), `rate` (moves a second, lately), `states`
   (different configurations), `depth` (steps of the longest run so far), `clean` (proven: no
   violation exists with fewer faults than this), `best` (the smallest attack so far, or null);
 - `finding`, once and last: `seconds` to `clean` as above, and `verdict` (found, none, gave up),
   `said` (the verdict as a sentence), `minimal` (proven: there is no smaller attack), `bound`
-  (where it gave up, or ""), `found` (an attack, or null).
+  (where it gave up, or ""), `found` (an attack, or null), `offer` (if a deliberate bug was not
+  found: `scenario` and `title` of the preset that shows it; else null).
 
 An attack is a violation that was found: `scenario` (the shrunk run, a link), `property` (the
 violated one), `faults` and `steps` (as the search counts them: where delays are unbounded, a late
 message is no fault), and `told`, its explanation: sentences, each with `text` and `seq` (the
 number of its event; -1: none). The first says how many faults it takes, the last what is violated.
+`changed` says what a widened search has changed in the scenario, or is empty.
 """
 
 from __future__ import annotations
@@ -25,6 +27,7 @@ from collections.abc import Callable, Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
 import protocols
+from protocols.analysis.search_scope import changes, offered_preset, tried_as_given, tried_widened
 from protocols.analysis.shortest_violation import explained
 from protocols.analysis.solve_challenge import shrink_within, solution
 from protocols.explain.search_verdict import said
@@ -53,7 +56,8 @@ class Search(NamedTuple):
 
     `fewer_than` bounds the faults of all kinds together; `unlike` are known runs. `first`: stop at
     the first violation. `fair`: search as a challenge must be solved, with all requests of the
-    scenario and no faults beyond the bounds.
+    scenario and no faults beyond the bounds. `widen`: the search may change the scenario; unless
+    `is_bounded`, it then chooses the faults itself, and `faults` only stands for the tolerated ones.
     """
 
     scenario: protocols.Scenario
@@ -64,6 +68,8 @@ class Search(NamedTuple):
     unlike: tuple[protocols.Scenario, ...] = ()
     first: bool = False
     fair: bool = False
+    widen: bool = False
+    is_bounded: bool = True
 
 
 def lines_of(search: Search, clock: Clock) -> Iterator[Line]:
@@ -81,14 +87,17 @@ def lines_of(search: Search, clock: Clock) -> Iterator[Line]:
         if text not in known:
             stop = until(clock, SHORTENING)
             fair = solution(found, search.scenario) if search.fair else None
-            known[text] = fair or explained(found, search.faults, stop)
+            attack = fair or explained(found, search.faults, stop)
+            known[text] = attack and attack | {"changed": _changed(search, attack)}
         return known[text]
 
     for one in _done(search, until(clock, search.seconds)):
         now = clock()
         if isinstance(one, protocols.Finding):
             finding = _finding(one, told_of(one.found), now - begun)
+            finding["offer"] = None if finding["found"] else offered_preset(search.scenario)
             if not finding["found"]:
+                finding["said"] += f" {_tried(search)}" if not search.fair else ""
                 finding["said"] += _only_safety(search) + _same_clocks(search)
             if one.verdict == "none":
                 finding["said"] += _nothing_allowed(search)
@@ -111,7 +120,7 @@ def _done(
 ) -> Iterator[protocols.Progress | protocols.Finding]:
     return protocols.find(
         search.scenario,
-        search.faults,
+        search.faults if search.is_bounded or not search.widen else None,
         properties=search.properties,
         fewer_than=search.fewer_than,
         unlike=search.unlike,
@@ -120,7 +129,18 @@ def _done(
         prove=not search.first,
         shorten=shrink_within(search.scenario, search.faults) if search.fair else shrink_found,
         stop=stop,
+        widen=search.widen,
     )
+
+
+def _changed(search: Search, attack: Attack) -> str:
+    return changes(search.scenario, protocols.parse(attack["scenario"])) if search.widen else ""
+
+
+def _tried(search: Search) -> str:
+    if search.widen:
+        return tried_widened(search.scenario, search.faults if search.is_bounded else None)
+    return tried_as_given(search.scenario)
 
 
 def _asked(search: Search) -> dict[str, Any]:
@@ -130,6 +150,7 @@ def _asked(search: Search) -> dict[str, Any]:
         "properties": list(search.properties),
         "fewer_than": search.fewer_than,
         "seconds": search.seconds,
+        "widen": search.widen,
     }
 
 

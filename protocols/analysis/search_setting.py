@@ -16,15 +16,13 @@ from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.errors import Malformed, Refused
 from protocols.kernel.reporting.free_play import first_scenario
-from protocols.kernel.search.mutation_setting import Setting, without_faults
+from protocols.kernel.search.find import WIDENED_ONLY
+from protocols.kernel.search.mutation_setting import Setting, tolerated_faults, without_faults
 
-TRAITOR, CRASH, RECOVER = protocols.Fault.TRAITOR, protocols.Fault.CRASH, protocols.Fault.RECOVER
-POWER_LOSS, EMPTY_DISK = protocols.HardwareFault.POWER_LOSS, protocols.HardwareFault.EMPTY_DISK
-KINDS: Final = tuple(str(one) for one in (*COUNTED, TRAITOR))
+KINDS: Final = tuple(str(one) for one in (*COUNTED, protocols.Fault.TRAITOR))
+WIDENED_KINDS: Final = (*KINDS, *map(str, WIDENED_ONLY))
 FAULTS_MAX: Final = 9
 """faults of one kind that a search may be asked for"""
-PROMISED_MAX: Final = 2
-"""default limit on the faults of one kind: each further fault takes ten times as long"""
 
 
 def setting_for(scenario: protocols.Scenario) -> Setting:
@@ -42,11 +40,19 @@ def setting_for(scenario: protocols.Scenario) -> Setting:
             return Setting(with_requests(scenario), tolerated_faults(scenario.protocol), breaks)
         alone = scenario == protocols.parse(f"{scenario.slug}/?mutation={mutation}")
         return shown if alone else shown._replace(scenario=with_requests(scenario))
+    return widened_setting(scenario)._replace(scenario=with_requests(scenario))
+
+
+def widened_setting(scenario: protocols.Scenario) -> Setting:
+    """Where a widened search starts. Unlike `setting_for`, it reads no preset."""
+    protocol = scenario.protocol
     safety, liveness = (
-        tuple(one.name for one in scenario.protocol.properties if one.nature is nature)
+        tuple(one.name for one in protocol.properties if one.nature is nature)
         for nature in (Nature.SAFETY, Nature.LIVENESS)
     )
-    return Setting(with_requests(scenario), tolerated_faults(scenario.protocol), safety or liveness)
+    bug = protocol.mutations.get(protocol.mutation)
+    properties = bug.breaks if bug else safety or liveness
+    return Setting(without_faults(scenario), tolerated_faults(protocol), properties)
 
 
 def with_requests(scenario: protocols.Scenario) -> protocols.Scenario:
@@ -64,24 +70,10 @@ def with_requests(scenario: protocols.Scenario) -> protocols.Scenario:
     return scenario
 
 
-def tolerated_faults(protocol: protocols.Protocol) -> Counter[protocols.AnyFault]:
-    """The faults that the protocol tolerates, as bounds of a search."""
-    budget, found = protocol.tolerates(), Counter[protocols.AnyFault]()
-    menu = protocol.faults - ({EMPTY_DISK} if protocol.rounds() else set())
-    of_nodes = (TRAITOR, POWER_LOSS, CRASH, EMPTY_DISK)
-    counted = next((one for one in of_nodes if one in budget.counting & menu), None)
-    if counted:
-        found[counted] = min(budget.nodes, PROMISED_MAX)
-    restarts = counted in (CRASH, POWER_LOSS) or POWER_LOSS in budget.free & menu
-    free = budget.free & menu - (set() if restarts else {RECOVER})
-    found.update(one for one in COUNTED if one in free)
-    return +found
-
-
-def fault_bounds(faults: Mapping[str, int]) -> Counter[protocols.AnyFault]:
+def fault_bounds(faults: Mapping[str, int], *, widen: bool = False) -> Counter[protocols.AnyFault]:
     """The bounds above 0, by kind of fault. Raises Malformed with what is allowed."""
     for name, count in faults.items():
-        if name not in KINDS or not 0 <= count <= FAULTS_MAX:
+        if name not in (WIDENED_KINDS if widen else KINDS) or not 0 <= count <= FAULTS_MAX:
             raise no_bound(f"{name}={count}")
     return +Counter({ALL_FAULTS[name]: count for name, count in faults.items()})
 
@@ -91,4 +83,6 @@ def no_bound(text: str) -> Malformed:
     hint = f"Write drop=2,crash=1 (0 to {FAULTS_MAX}): {', '.join(KINDS)}."
     if text.partition("=")[0] == protocols.HardwareFault.CLOCK:
         return Malformed("A search does not vary the speed of clocks.", hint)
+    if text.partition("=")[0] in WIDENED_ONLY:
+        hint = f"With --widen, write partition=1,pause=2 (0 to {FAULTS_MAX})."
     return Malformed(f"“{text[:40]}” is no bound of faults.", hint)

@@ -155,6 +155,9 @@ def _add_bounds(parser: Parser, several: dict[str, Any]) -> None:
         parser.add_argument(f"--{name}", metavar=value, help=meaning)
     parser.add_argument("--first", action="store_true", help="do not look for a smaller one")
     parser.add_argument("--fair", action="store_true", help="as a challenge is solved")
+    parser.add_argument(
+        "--widen", action="store_true", help="also add requests, use fewer nodes, vary parameters"
+    )
     parser.add_argument("--another", metavar="LINK", help="unlike this, found before", **several)
 
 

@@ -8,7 +8,7 @@ from typing import Final
 
 import protocols
 from protocols.analysis.measurement import allowed_seeds, no_formula, wrong_seeds
-from protocols.analysis.search_setting import FAULTS_MAX, KINDS, no_bound
+from protocols.analysis.search_setting import FAULTS_MAX, WIDENED_KINDS, no_bound
 from protocols.cli.arguments import scenario_text
 from protocols.jobs import Find, Job, Measure, Shrink
 from protocols.kernel.common.errors import Malformed
@@ -36,6 +36,7 @@ def job_of_options(options: argparse.Namespace, plain: list[str]) -> Job:
         unlike=tuple(options.another),
         first=options.first,
         fair=options.fair,
+        widen=options.widen,
     )
 
 
@@ -60,7 +61,9 @@ def faults_of(text: str) -> dict[str, int]:
     found = {}
     for part in [] if text in ("", "none") else text.split(","):
         name, _, count = part.partition("=")
-        if name not in KINDS or not re.fullmatch(f"[0-{FAULTS_MAX}]", count or "1", re.ASCII):
+        if name not in WIDENED_KINDS or not re.fullmatch(
+            f"[0-{FAULTS_MAX}]", count or "1", re.ASCII
+        ):
             raise no_bound(part)
         found[name] = int(count or "1")
     return found

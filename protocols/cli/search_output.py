@@ -27,15 +27,20 @@ def page(asked: dict[str, Any], finding: dict[str, Any], width: int, run: str) -
     bounds = [f"{kind} {count}" for kind, count in asked["faults"].items()] or ["none"]
     if at_will(protocols.parse(asked["scenario"])):
         bounds.append("besides changes of timing")
+    if asked["widen"]:
+        bounds.append("widened")
     yield Row(f"Searched: {asked['scenario']}", "faint")
     yield Row(
         f"Properties: {', '.join(asked['properties'])}. Faults: {', '.join(bounds)}.", "faint"
     )
     found = finding["found"]
     tone = {"found": "bad", "none": "good", "gave up": "warn"}[finding["verdict"]]
-    yield Row(finding["said"], tone)
+    yield from paragraph(finding["said"], width, 0, tone)
     if found:
+        yield from paragraph(found["changed"], width, 0) if found["changed"] else ()
         yield from story_page(found, width, run)
+    elif not asked["widen"] and finding["offer"]:
+        yield Row("With --widen, the search also adds requests and varies parameters.", "faint")
     counts = f"{finding['walks']} random walks, {finding['states']:,} states"
     yield Row(f"{counts}, {finding['moves']:,} steps in {finding['seconds']} s", "faint")
 

@@ -21,6 +21,7 @@ METHODS = (
     "protocols.kernel.search.exhaustive",
     "protocols.kernel.search.random_walk",
     "protocols.kernel.search.macro_steps",
+    "protocols.kernel.search.guided",
 )
 KERNEL = (*SEARCH, *METHODS, *VIEWS, "protocols.kernel.search", "protocols.kernel.reporting")
 RUN = ("protocols.kernel.declaration_checks", "protocols.kernel.run", "protocols.kernel.measure")
@@ -41,6 +42,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.search.exhaustive": SEARCH,
     "protocols.kernel.search.random_walk": SEARCH,
     "protocols.kernel.search.macro_steps": SEARCH,
+    "protocols.kernel.search.guided": (*SEARCH, "protocols.kernel.search.random_walk"),
     "protocols.kernel.search": (*SEARCH, *METHODS),
     "protocols.kernel.declaration_checks": (*AUTHORING, "protocols.kernel.scenario"),
     "protocols.kernel.own_protocols": (*AUTHORING, "protocols.kernel.declaration_checks"),

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from fractions import Fraction
 from typing import Any, Final, NamedTuple, cast
 
-from protocols.kernel.common.errors import BadParameter
+from protocols.kernel.common.errors import BadParameter, Misdeclared
+from protocols.kernel.common.wording import quoted
 
 DECIMAL_PLACES_MAX: Final = 6
 RESERVED: Final = frozenset({"seed", "net", "loss", "fifo", "until", "do"})
@@ -15,7 +17,7 @@ class Parameter(NamedTuple):
     """One parameter: `type` is int, choice, switch (on or off) or decimal (0 … 1, kept as text).
 
     `added`: the protocol got it after links were shared. Links leave out its default value, so that
-    they keep their text.
+    they keep their text. `varied`: the values that a widened search tries besides the scenario's.
     """
 
     name: str
@@ -27,6 +29,7 @@ class Parameter(NamedTuple):
     choices: tuple[str, ...] = ()
     help: str = ""
     added: bool = False
+    varied: tuple[Any, ...] = ()
 
     def parse(self, text: str) -> Any:
         """The value written as `text`; raises BadParameter naming what is allowed and what came."""
@@ -47,20 +50,44 @@ class Parameter(NamedTuple):
 
 
 def param(
-    default: int, *, lo: int, hi: int, label: str = "", help: str = "", added: bool = False
+    default: int,
+    *,
+    lo: int,
+    hi: int,
+    label: str = "",
+    help: str = "",
+    added: bool = False,
+    varied: tuple[int, ...] = (),
 ) -> int:
-    """A whole number from lo to hi."""
-    return cast(int, Parameter("", label, "int", default, lo, hi, (), help, added))
+    """A whole number from lo to hi. A widened search also tries the values in `varied`."""
+    values = _varied(varied, range(lo, hi + 1), f"whole numbers from {lo} to {hi}")
+    return cast(int, Parameter("", label, "int", default, lo, hi, (), help, added, values))
 
 
-def choice(*choices: str, label: str = "", help: str = "", added: bool = False) -> str:
-    """One of several words; the first is the default."""
-    return cast(str, Parameter("", label, "choice", choices[0], None, None, choices, help, added))
+def choice(
+    *choices: str,
+    label: str = "",
+    help: str = "",
+    added: bool = False,
+    varied: tuple[str, ...] = (),
+) -> str:
+    """One of several words; the first is the default. A widened search also tries `varied`."""
+    values = _varied(varied, choices, "the parameter's choices")
+    made = Parameter("", label, "choice", choices[0], None, None, choices, help, added, values)
+    return cast(str, made)
 
 
-def switch(default: bool, *, label: str = "", help: str = "", added: bool = False) -> bool:
-    """On (1) or off (0)."""
-    return cast(bool, Parameter("", label, "switch", default, None, None, (), help, added))
+def switch(
+    default: bool,
+    *,
+    label: str = "",
+    help: str = "",
+    added: bool = False,
+    varied: tuple[bool, ...] = (),
+) -> bool:
+    """On (1) or off (0). A widened search also tries the values in `varied`."""
+    values = _varied(varied, (False, True), "True and False")
+    return cast(bool, Parameter("", label, "switch", default, None, None, (), help, added, values))
 
 
 def decimal(default: str, *, label: str = "", help: str = "", added: bool = False) -> str:
@@ -68,6 +95,12 @@ def decimal(default: str, *, label: str = "", help: str = "", added: bool = Fals
     machines.
     """
     return cast(str, Parameter("", label, "decimal", default, 0, 1, (), help, added))
+
+
+def _varied(given: object, allowed: Container[object], words: str) -> tuple[Any, ...]:
+    if isinstance(given, tuple | list) and all(one in allowed for one in given):
+        return tuple(given)
+    raise Misdeclared(f"`varied` must be a tuple of {words}, not {quoted(given)}.")
 
 
 def whole_number(name: str, text: str, lo: int, hi: int | None) -> int:

@@ -133,7 +133,8 @@ def _parameter(one: Parameter, protocol: type[Protocol]) -> dict[str, Any]:
     """`labels`: the texts of choices that are not shown as they are written."""
     labels = {name: bug.label for name, bug in protocol.mutations.items()}
     labels = labels if one.name == MUTATION else {}
-    return {**one._asdict(), "choices": list(one.choices), "labels": labels}
+    shown = {key: value for key, value in one._asdict().items() if key != "varied"}
+    return {**shown, "choices": list(one.choices), "labels": labels}
 
 
 def _strategy(one: Strategy) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import Final, Literal, NamedTuple
 
-from protocols.kernel.authoring.fault import AnyFault
+from protocols.kernel.authoring.fault import AnyFault, Fault
 from protocols.kernel.authoring.property import Judge, View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.scenario.scenario import Scenario
@@ -24,7 +24,9 @@ from protocols.kernel.search.counterexample.counterexample import (
 )
 from protocols.kernel.search.counterexample.shrink import Shorten, shrink, shrink_found, violates
 from protocols.kernel.search.exhaustive.search import STATES_MAX, Exploration, Verdict, exploring
+from protocols.kernel.search.guided.search import guided_runs
 from protocols.kernel.search.macro_steps.to_scenario import search_macro_steps
+from protocols.kernel.search.mutation_setting import tolerated_faults
 from protocols.kernel.search.random_walk.walk import WALKS, wandering
 
 Method = Literal["walks", "macro-steps", "exhaustive"]
@@ -35,6 +37,9 @@ TURNS: Final = 8
 WALKS_EACH: Final = 25
 """walks of one turn"""
 STEPS_MAX: Final = 10_000
+GUIDED_RUNS_MAX: Final = 1_000_000
+WIDENED_ONLY: Final = (Fault.PARTITION, Fault.PAUSE)
+"""the faults whose number only a widened search can bound"""
 
 
 @dataclass(frozen=True)
@@ -100,6 +105,7 @@ def find(
     prove: bool = True,
     shorten: Shorten = shrink_found,
     stop: Callable[[], bool] = lambda: False,
+    widen: bool = False,
 ) -> Iterator[Progress | Finding]:
     """Searches for a run of the scenario that violates one of its properties; yields a `Finding`
     last.
@@ -109,12 +115,19 @@ def find(
     at the first violation. `shorten` removes from a run what its violation does not need, or
     returns None to skip it. The search ends when the generator is closed, or when `stop` returns
     True.
+
+    With `widen` the search may also add requests, use fewer nodes, and change the seed and the
+    parameters that are declared as `varied`. `faults` may then bound partitions and pauses, and is
+    by default all that the protocol tolerates. It ends at the first violation, or else gives up.
     """
     scenario = scenario.with_ending()
     names = tuple(
         scenario.protocol.properties[i].name for i in property_numbers(scenario, properties)
     )
     wanted = Wanted(fewer_than, frozenset(_fingerprint_of(one, names) for one in unlike))
+    if widen:
+        yield from _widened(scenario, faults, names, wanted, seed, stop)
+        return
     query = Query(scenario, faults or {}, names, wanted, shorten)
     search = exploring(
         scenario, faults, properties=names, states_max=states_max, steps_max=steps_max,
@@ -140,6 +153,38 @@ def find(
         far = yield from _quick_turn(ways, far)
     finding = _finding(came, far)
     yield _without_proof(finding, partial.bound) if partial else finding
+
+
+def _widened(
+    scenario: Scenario,
+    faults: Mapping[AnyFault, int] | None,
+    names: tuple[str, ...],
+    wanted: Wanted,
+    seed: int,
+    stop: Callable[[], bool],
+) -> Iterator[Progress | Finding]:
+    """First the nearest configurations of the scenario itself, then the guided search."""
+    bounds = tolerated_faults(scenario.protocol) if faults is None else faults
+    counted = {kind: most for kind, most in bounds.items() if kind not in WIDENED_ONLY}
+    for came in exploring(
+        scenario, counted, properties=names, states_max=SMALL,
+        fewer_than=wanted.fewer_than, wanted=wanted.accepts,
+    ):  # fmt: skip
+        far = Progress("exhaustive", came.unique, came.generated, 0, came.depth, 0, came.found)
+        yield far
+        if came.unique > SMALL or stop():
+            break
+    turns = guided_runs(scenario, faults, property_numbers(scenario, names), seed, stop)
+    while not far.best and not stop() and far.walks < GUIDED_RUNS_MAX:
+        found, runs, events = next(turns)
+        best = found if found and wanted.accepts(found) else None
+        far = far._replace(method="walks", moves=came.generated + events, walks=runs, best=best)
+        yield far
+    bound = "time" if far.walks < GUIDED_RUNS_MAX else f"{GUIDED_RUNS_MAX} runs"
+    if far.best:
+        yield Finding("found", far.best, False, "", *far[1:6])
+    else:
+        yield Finding("gave up", None, False, bound, *far[1:6])
 
 
 def _finding(came: Exploration, far: Progress) -> Finding:

@@ -131,7 +131,9 @@ class BenOr(Protocol):
     messages = (Report, Proposal, Decided)
     own_strategies = (always_minority,)
 
-    n: int = param(3, lo=3, hi=9, label="Nodes", help="The number of nodes that must agree.")
+    n: int = param(
+        3, lo=3, hi=9, label="Nodes", help="The number of nodes that must agree.", varied=(4,)
+    )
     f: int = param(
         1, lo=0, hi=4, label="Faults tolerated (f)",
         help="At most this many nodes may fail, so each node waits for all nodes except this many.",
@@ -139,7 +141,7 @@ class BenOr(Protocol):
     ones: int = param(
         1, lo=0, hi=9, label="Nodes with value 1 at the start",
         help="The last nodes, this many of them, begin with value 1; all other nodes begin with "
-            "value 0.",
+            "value 0.", varied=(2,),
     )  # fmt: skip
     against: str = choice(
         CRASHES, LIES, label="Kind of faults",

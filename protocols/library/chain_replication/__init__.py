@@ -153,9 +153,14 @@ class ChainReplication(Protocol):
     accidents = accidents_of("chain-replication")
 
     n: int = param(
-        3, lo=1, hi=SERVERS_MAX, label="Servers", help="The number of servers in the chain."
+        3,
+        lo=1,
+        hi=SERVERS_MAX,
+        label="Servers",
+        help="The number of servers in the chain.",
+        varied=(4,),
     )
-    clients: int = param(1, lo=1, hi=2, label="Clients", help="The number of clients.")
+    clients: int = param(1, lo=1, hi=2, label="Clients", help="The number of clients.", varied=(2,))
     beat: int = param(10, lo=2, hi=30, label="Heartbeat interval",
         help="A server waits this many ticks between two heartbeats to the master.")  # fmt: skip
     patience: int = param(13, lo=3, hi=60, label="Heartbeat timeout",

@@ -117,7 +117,7 @@ class Crdt(Protocol):
 
     data: str = choice(G_COUNTER, PN_COUNTER, OR_SET, label="Data type",
         help="The g-counter only counts up, the pn-counter also counts down, and the or-set is a "
-        "set of items.",
+        "set of items.", varied=(PN_COUNTER, OR_SET),
     )  # fmt: skip
     n: int = param(3, lo=2, hi=5, label="Replicas", help="The number of replicas.")
     start: str = choice(

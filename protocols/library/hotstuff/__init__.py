@@ -166,7 +166,7 @@ class HotStuff(Protocol):
     )  # fmt: skip
     views: int = param(
         6, lo=4, hi=14, label="Views",
-        help="Without “Go on and catch up”, the run ends after this many views."
+        help="Without “Go on and catch up”, the run ends after this many views.", varied=(8,)
     )  # fmt: skip
     patience: int = param(
         4, lo=3, hi=60, label="View timeout",
@@ -183,7 +183,7 @@ class HotStuff(Protocol):
     )  # fmt: skip
     endless: bool = switch(
         False, label="Go on and catch up", added=True,
-        help="The replicas take commands, have no last view, and catch up after a fault.",
+        help="The replicas take commands, have no last view, and catch up after a fault.", varied=(False,),
     )  # fmt: skip
 
     @property

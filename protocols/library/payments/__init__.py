@@ -147,6 +147,7 @@ class Payments(ServiceCalls):
         label="Idempotency keys",
         help="The gateway and the providers recognise a repeated request by its key and do not "
         "charge again.",
+        varied=(True,),
     )
     record: bool = switch(
         True,
@@ -166,6 +167,7 @@ class Payments(ServiceCalls):
         False,
         label="Webhooks",
         help="Providers report every change of a charge to the gateway without being asked.",
+        varied=(True,),
     )
     schedulers: int = param(
         0,
@@ -182,7 +184,10 @@ class Payments(ServiceCalls):
         help="Each client or scheduler requests this many payments, one after the other.",
     )
     declined: bool = switch(
-        False, label="Card declined", help="The bank declines every charge at both providers."
+        False,
+        label="Card declined",
+        help="The bank declines every charge at both providers.",
+        varied=(True,),
     )
     errors: int = param(
         0,

@@ -110,7 +110,7 @@ class QuorumStore(Protocol):
     w: int = param(2, lo=1, hi=7, label="Write quorum (W)",
         help="A write ends when this many servers have stored the value.")  # fmt: skip
     r: int = param(2, lo=1, hi=7, label="Read quorum (R)",
-        help="A read ends when this many servers have answered.")  # fmt: skip
+        help="A read ends when this many servers have answered.", varied=(2,))  # fmt: skip
     retry: int = param(0, lo=0, hi=90, label="Retry timeout", added=True,
         help="The client repeats its request after this many ticks without enough answers; with 0 "
         "it never does.")  # fmt: skip

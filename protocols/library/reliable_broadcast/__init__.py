@@ -116,7 +116,14 @@ class ReliableBroadcast(Protocol):
     messages = (Init, Echo, Ready)
     own_strategies = (starts_only, never_ready)
 
-    n: int = param(4, lo=4, hi=10, label="Nodes", help="The number of nodes, including the sender.")
+    n: int = param(
+        4,
+        lo=4,
+        hi=10,
+        label="Nodes",
+        help="The number of nodes, including the sender.",
+        varied=(5, 7),
+    )
     f: int = param(
         1, lo=0, hi=3, label="Faults tolerated (f)",
         help="At most this many nodes may be traitors or crash: fewer than a third of all nodes.",

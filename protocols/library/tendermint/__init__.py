@@ -141,11 +141,11 @@ class Tendermint(Protocol):
     )  # fmt: skip
     last: int = param(
         4, lo=0, hi=9, label="Last round",
-        help="Without “Go on and catch up”, the validators give up after this round.",
+        help="Without “Go on and catch up”, the validators give up after this round.", varied=(2,),
     )  # fmt: skip
     endless: bool = switch(
         False, label="Go on and catch up", added=True,
-        help="The validators decide one height after another, and send lost votes again.",
+        help="The validators decide one height after another, and send lost votes again.", varied=(False,),
     )  # fmt: skip
     distinct: bool = switch(
         False, label="Distinct block names", added=True,

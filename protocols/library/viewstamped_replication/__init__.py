@@ -168,7 +168,12 @@ class ViewstampedReplication(Protocol):
         3, lo=3, hi=7, label="Replicas", help="2f + 1 replicas tolerate f crashed replicas."
     )
     clients: int = param(
-        1, lo=1, hi=3, label="Clients", help="Each client has at most one request on its way."
+        1,
+        lo=1,
+        hi=3,
+        label="Clients",
+        help="Each client has at most one request on its way.",
+        varied=(2,),
     )
     t: int = param(
         12, lo=5, hi=60, label="View timeout",

@@ -135,11 +135,11 @@ class _Walk:
         written = [one for dice in self._biased for one in dice.interventions]
         return with_interventions(
             self.scenario,
-            [*_with_lies_written_out(self.scenario.do, self.simulation.events), *written],
+            [*with_lies_written_out(self.scenario.do, self.simulation.events), *written],
         )
 
 
-def _with_lies_written_out(
+def with_lies_written_out(
     done: tuple[Intervention, ...], events: list[Event]
 ) -> Iterator[Intervention]:
     """The interventions with the random lies of traitors written out, message by message."""

@@ -1,0 +1,63 @@
+"""Which faults a run of the guided search may have."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final, NamedTuple
+
+from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.search.counterexample.shrink import AT_WILL
+
+ANY: Final = 1_000
+"""faults of a kind that has no bound"""
+UNTOLERATED_MAX: Final = 3
+"""faults of each kind that the protocol does not tolerate, in the runs that have such faults"""
+
+
+class Allowance(NamedTuple):
+    """At most `most` faults of each kind. Those in `counting` hit at most `nodes` nodes that are
+    not `exempt`. A message takes at most `delay` ticks; None: any time.
+    """
+
+    most: Mapping[AnyFault, int]
+    delay: int | None
+    counting: frozenset[AnyFault] = frozenset()
+    nodes: int = 0
+    exempt: frozenset[str] = frozenset()
+
+
+def tolerated(protocol: Protocol) -> Allowance:
+    """All that the protocol tolerates. A deliberate bug does not change it."""
+    budget = protocol.tolerates()
+    most = dict.fromkeys((budget.free | budget.counting) & _searched(protocol), ANY)
+    return Allowance(most, _delay(protocol), budget.counting, budget.nodes, budget.exempt)
+
+
+def bounded(protocol: Protocol, faults: Mapping[AnyFault, int]) -> Allowance:
+    """These faults, and the changes of timing that the protocol tolerates."""
+    most = {**dict.fromkeys(AT_WILL & protocol.tolerates().free, ANY), **faults}
+    searched = _searched(protocol)
+    return Allowance({kind: n for kind, n in most.items() if kind in searched}, _delay(protocol))
+
+
+def beyond_tolerance(protocol: Protocol) -> Allowance:
+    """A few of every fault. A violation then counts only if a deliberate bug is its cause."""
+    free = protocol.tolerates().free
+    most = {kind: ANY if kind in free else UNTOLERATED_MAX for kind in _searched(protocol)}
+    if Fault.TRAITOR in most:
+        most[Fault.TRAITOR] = max(protocol.tolerates().nodes, 1)
+    return Allowance(most, None if Fault.DELAY in protocol.faults else 0)
+
+
+def _searched(protocol: Protocol) -> frozenset[AnyFault]:
+    return protocol.faults - {HardwareFault.CLOCK, Fault.OVERTAKE, Fault.DELAY}
+
+
+def _delay(protocol: Protocol) -> int | None:
+    budget = protocol.tolerates()
+    if Fault.DELAY not in protocol.faults:
+        return 0
+    if Fault.DELAY in budget.free:
+        return None
+    return 0 if protocol.rounds() else budget.delay

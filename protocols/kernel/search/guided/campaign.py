@@ -1,0 +1,151 @@
+"""The guided search in one variant of a scenario.
+
+For each feature it keeps the shortest run that has shown it. A stretch continues one of these with
+random requests and faults, so rare situations are not lost but become starting points.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final, NamedTuple
+
+from protocols.kernel.authoring.property import Nature
+from protocols.kernel.common.limits import ticks_max
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.search.guided.allowance import Allowance
+from protocols.kernel.search.guided.disturbances import Actions, MessageFaults, declared_requests
+from protocols.kernel.search.guided.novelty import ObservedMachine
+from protocols.kernel.search.guided.steered_run import Checkpoint, SteeredRun
+from protocols.kernel.search.random_walk.random_stream import RandomStream
+
+SEEDS: Final = 1_000
+FRESH_PERCENT: Final = 20
+"""stretches that start at the beginning"""
+REMARKABLE_PERCENT: Final = 70
+"""of the others, those that start at a remarkable feature"""
+CONTESTANTS: Final = 4
+"""random features, of which the one with the fewest stretches is chosen"""
+ACTIONS: Final = (2, 4, 8)
+"""actions of a stretch"""
+GAPS: Final = (2, 5, 10)
+"""the most ticks between two actions of a stretch; ticks without events do not count"""
+CALM_TICKS: Final = (5, 15, 30)
+"""ticks after the last action"""
+LIVENESS_TICKS: Final = 300
+"""ticks after the last action within which a run must end for liveness to be judged"""
+EVENTS_MAX: Final = 1_500
+"""events of a run from which on it is not continued"""
+INTERVENTIONS_MAX: Final = 120
+INTERVENTION_EVENTS: Final = 10
+"""events that an intervention counts as, when the lengths of runs are compared"""
+
+
+class Suspect(NamedTuple):
+    """A live scenario that seems to violate the property with this number."""
+
+    scenario: Scenario
+    number: int
+
+
+class Campaign:
+    """`events` counts all that it has simulated."""
+
+    def __init__(self, scenario: Scenario, wanted: list[int], allowance: Allowance) -> None:
+        """Looks for violations of the properties with these numbers."""
+        self._scenario = scenario._replace(live=True, until=ticks_max)
+        self._wanted, self._allowance = wanted, allowance
+        self._machine = ObservedMachine(scenario.protocol, wanted)
+        natures = self._machine.natures()
+        self._liveness = [number for number in wanted if natures[number] is Nature.LIVENESS]
+        self._requests = declared_requests(scenario.protocol)
+        self._shortest: dict[int, tuple[int, Checkpoint]] = {}
+        self._starts: dict[int, int] = {}
+        self._remarkable: list[int] = []
+        self._others: list[int] = []
+        self.events = 0
+
+    def stretch(self, stream: RandomStream) -> Suspect | None:
+        """Simulates one stretch."""
+        start = self._start(stream)
+        run = SteeredRun(self._scenario, self._machine, self._allowance, start)
+        faults = run.live.delays = MessageFaults(run, stream)
+        actions = Actions(run, self._requests, stream)
+        if start.world is None:
+            actions.turn_traitors()
+        broken = None
+        for is_going in self._disturbed(run, actions, stream):
+            broken = self._broken(run)
+            if broken is not None or len(run.done) > INTERVENTIONS_MAX:
+                break
+            if is_going:
+                self._keep(run)
+        else:
+            faults.fates.clear()
+            broken = self._calm(run, actions, stream)
+        self.events += len(run.live.events)
+        return None if broken is None else Suspect(run.as_scenario(), broken)
+
+    def _start(self, stream: RandomStream) -> Checkpoint:
+        is_remarkable = stream.happens(REMARKABLE_PERCENT) or not self._others
+        features = self._remarkable if is_remarkable else self._others
+        if not features or stream.happens(FRESH_PERCENT):
+            seed = self._scenario.seed if stream.happens(25) else stream.below(SEEDS)
+            return Checkpoint(seed, self._scenario.do if stream.happens(50) else ())
+        chosen = min(
+            (stream.choice(features) for _ in range(CONTESTANTS)), key=self._starts.__getitem__
+        )
+        self._starts[chosen] += 1
+        return self._shortest[chosen][1]
+
+    def _disturbed(self, run: SteeredRun, actions: Actions, stream: RandomStream) -> Iterator[bool]:
+        """Acts and simulates. Yields after each tick, and False where nothing more happens."""
+        gap = stream.choice(GAPS)
+        for number in range(stream.choice(ACTIONS)):
+            if number or stream.happens(60):
+                actions.act()
+                self._machine.forget_steps()
+            for _ in range(1 + stream.below(gap)):
+                yield (is_going := run.advance())
+                if not is_going:
+                    break
+
+    def _calm(self, run: SteeredRun, actions: Actions, stream: RandomStream) -> int | None:
+        """Lets the run go on without faults; returns a property that is violated then."""
+        world = run.world
+        if self._liveness or stream.happens(50):
+            actions.repair(restarts_percent=stream.choice((0, 100)))
+        due, began = self._scenario.protocol.due_within(), world.now
+        ticks = stream.choice(CALM_TICKS)
+        for tick in range(LIVENESS_TICKS if self._liveness else ticks):
+            is_going = run.advance()
+            if (broken := self._broken(run)) is not None or not is_going:
+                return broken
+            if tick < ticks:
+                self._keep(run)
+                continue
+            pending = [number for number in self._liveness if world.verdicts[number] is not None]
+            if not pending or (due is not None and world.now - began > due):
+                return next(iter(pending), None)
+        return None
+
+    def _broken(self, run: SteeredRun) -> int | None:
+        """Under a partition, a run that stands still is not judged: the partition may end."""
+        world = run.world
+        if world.broken and (world.cut or world.held):
+            for number in self._liveness:
+                world.broken.pop(number, None)
+        return next(iter(world.broken), None)
+
+    def _keep(self, run: SteeredRun) -> None:
+        """Keeps the run for each feature of its last tick that it is the shortest run of."""
+        length = run.events + INTERVENTION_EVENTS * len(run.done)
+        shortest, kept = self._shortest, None
+        for feature in self._machine.take_features(run.world.states):
+            known = shortest.get(feature)
+            if (known is not None and known[0] <= length) or run.events > EVENTS_MAX:
+                continue
+            kept = shortest[feature] = kept or (length, run.checkpoint())
+            if known is None:
+                self._starts[feature] = 0
+                is_remarkable = self._machine.is_remarkable[feature]
+                (self._remarkable if is_remarkable else self._others).append(feature)

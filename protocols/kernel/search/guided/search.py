@@ -1,0 +1,143 @@
+"""Divides the guided search among the variants of a scenario, and confirms what it finds."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterator, Mapping
+from itertools import count
+from typing import Final
+
+from protocols.kernel.authoring.fault import AnyFault, counted_nodes
+from protocols.kernel.authoring.mutation import NONE
+from protocols.kernel.authoring.property import Nature
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.errors import Refused
+from protocols.kernel.scenario.intervention import Intervention
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.scenario.validation import legal
+from protocols.kernel.search.counterexample.counterexample import Found, replayed
+from protocols.kernel.search.counterexample.shrink import shrink, violates, with_interventions
+from protocols.kernel.search.guided.allowance import beyond_tolerance, bounded, tolerated
+from protocols.kernel.search.guided.campaign import Campaign, Suspect
+from protocols.kernel.search.guided.disturbances import REQUESTS_MAX
+from protocols.kernel.search.guided.variants import Variants, changed
+from protocols.kernel.search.random_walk.random_stream import RandomStream
+from protocols.kernel.search.random_walk.walk import Wandering, with_lies_written_out
+from protocols.kernel.simulation.simulation import Simulation, simulate
+
+TURN_EVENTS: Final = 2_000
+"""events that a variant simulates before the next one is drawn"""
+KEPT_EVENTS: Final = 1_500_000
+"""events after which all campaigns start anew, which bounds their memory"""
+BEYOND_PERCENT: Final = 15
+"""with a deliberate bug: turns that also use faults that the protocol does not tolerate"""
+SLACK_TICKS: Final = 20
+"""ticks by which shrinking may move a violation back"""
+
+
+def guided_runs(
+    scenario: Scenario,
+    faults: Mapping[AnyFault, int] | None,
+    wanted: list[int],
+    seed: int,
+    stop: Callable[[], bool],
+) -> Iterator[Wandering]:
+    """Endless turns, each with the violation that it found. `stop` ends only the shrinking.
+
+    Without `faults`, the runs have those that the protocol tolerates.
+    """
+    variants, stream = Variants(scenario.protocol), RandomStream(seed, "guided")
+    campaigns: dict[Hashable, Campaign] = {}
+    has_bug = scenario.protocol.mutation != NONE
+    runs = events = 0
+    for _ in count():
+        if sum(one.events for one in campaigns.values()) > KEPT_EVENTS:
+            campaigns.clear()
+        protocol = variants.draw(stream)
+        is_beyond = faults is None and has_bug and stream.happens(BEYOND_PERCENT)
+        variant = scenario._replace(protocol=protocol)
+        key = (*variant.values.values(), is_beyond)
+        if key not in campaigns:
+            usual = tolerated(protocol) if faults is None else bounded(protocol, faults)
+            start = variant._replace(do=tuple(_first_requests(scenario, protocol)))
+            allowance = beyond_tolerance(protocol) if is_beyond else usual
+            campaigns[key] = Campaign(start, wanted, allowance)
+        campaign, found = campaigns[key], None
+        before, turn = campaign.events, 0
+        while found is None and campaign.events - before + turn * 20 < TURN_EVENTS:
+            suspect = campaign.stretch(stream)
+            turn += 1
+            if suspect:
+                must_be_tolerated = faults is None and not has_bug
+                found = _confirmed(suspect, scenario, must_be_tolerated, stop)
+                turn += 10
+        runs, events = runs + turn, events + campaign.events - before
+        yield Wandering(found, runs, events)
+
+
+def _first_requests(scenario: Scenario, protocol: Protocol) -> Iterator[Intervention]:
+    """The first of the scenario's own interventions that the variant accepts."""
+    for one in sorted(scenario.do, key=lambda one: getattr(one, "at", 0))[: REQUESTS_MAX // 2]:
+        try:
+            yield legal(protocol, one)
+        except Refused:
+            continue
+
+
+def _confirmed(
+    suspect: Suspect, given: Scenario, must_be_tolerated: bool, stop: Callable[[], bool]
+) -> Found | None:
+    """The violation in a short run that ends, if an ordinary simulation shows it."""
+    live = suspect.scenario
+    violated = live.protocol.properties[suspect.number]
+    name, last = violated.name, live.until
+    ending = live._replace(live=False, until=max(live.protocol.horizon, last + SLACK_TICKS))
+    # Safety needs no end, and a live run that stops soon after the violation is much faster.
+    tried = (
+        ending if violated.nature is Nature.LIVENESS else live._replace(until=last + SLACK_TICKS)
+    )
+    if not _shows(tried, name):
+        return None
+    try:
+        tried = with_interventions(tried, with_lies_written_out(tried.do, list(simulate(tried))))
+        short = shrink(tried, name, stop=stop, sparing=True)
+    except Refused:  # too long for a link
+        return None
+    short = short._replace(live=False, until=ending.until)
+    if not _shows(short, name):
+        return None
+    short = _closest_to(given, short, name)
+    return replayed(short, name) if not must_be_tolerated or _is_tolerated(short, name) else None
+
+
+def _shows(scenario: Scenario, name: str) -> bool:
+    """Whether the run violates the property, and does not without its deliberate bug."""
+    has_bug = scenario.protocol.mutation != NONE
+    return not (has_bug and violates(scenario.mended(), name)) and violates(scenario, name)
+
+
+def _closest_to(given: Scenario, found: Scenario, name: str) -> Scenario:
+    """With the given seed and parameters where the violation allows it, but not with more nodes."""
+    for other in ({"seed": given.seed}, {"until": found.protocol.horizon}):
+        tried = found._replace(**other)  # type: ignore[arg-type]
+        found = tried if tried != found and _shows(tried, name) else found
+    for parameter, value in given.values.items():
+        is_other = found.values[parameter] != value
+        protocol = changed(found.protocol, {parameter: value}) if is_other else None
+        if protocol is None or len(protocol.places) > len(found.protocol.places):
+            continue
+        try:
+            tried = found._replace(protocol=protocol).doing(found.do)
+        except Refused:
+            continue
+        found = tried if _shows(tried, name) else found
+    return found
+
+
+def _is_tolerated(scenario: Scenario, name: str) -> bool:
+    """Whether the protocol tolerates the faults until the violation."""
+    number = [one.name for one in scenario.protocol.properties].index(name)
+    simulation = Simulation(scenario)
+    world, budget = simulation.live.world, scenario.protocol.tolerates()._replace(nothing="")
+    while number not in world.broken and simulation.advance():
+        pass
+    return not budget.broken(world.used, sorted(counted_nodes(budget, world.hits)))
