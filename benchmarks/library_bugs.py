@@ -17,6 +17,7 @@ import protocols
 from protocols import Run, Scenario
 from protocols.jobs import Find, run_job
 from protocols.kernel.reporting.free_play import free_play_scenario
+from protocols.kernel.search.guided.variants import changed
 
 
 def with_bugs(wanted: list[str]) -> Iterator[Scenario]:
@@ -25,7 +26,10 @@ def with_bugs(wanted: list[str]) -> Iterator[Scenario]:
         protocol = type(protocols.parse(f"{slug}/").protocol)
         free_play = free_play_scenario(protocol)
         for bug in [only] if only else protocol.mutations:
-            yield free_play._replace(protocol=protocol(**free_play.values | {"mutation": bug}))
+            # A protocol may refuse a bug that belongs to another value of a parameter.
+            others = [{one.name: value} for one in protocol.parameters for value in one.varied]
+            made = (changed(free_play.protocol, {"mutation": bug, **one}) for one in ({}, *others))
+            yield free_play._replace(protocol=next(filter(None, made)))
 
 
 def is_violated(scenario: Scenario, name: str) -> bool:

@@ -123,7 +123,7 @@ class Lease(Protocol):
         help="A client works on its change for this many ticks before it writes.",
     )  # fmt: skip
     retry: int = param(
-        0, lo=0, hi=90, label="Client timeout", added=True,
+        0, lo=0, hi=90, label="Client timeout", added=True, varied=(0,),
         help="A client repeats its lock request or its write after this many ticks without an "
              "answer; with 0, it never does.",
     )  # fmt: skip

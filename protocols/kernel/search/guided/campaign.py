@@ -9,11 +9,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
+from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.limits import ticks_max
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.search.guided.allowance import Allowance
-from protocols.kernel.search.guided.disturbances import Actions, MessageFaults, declared_requests
+from protocols.kernel.search.guided.disturbances import Actions, declared_requests
+from protocols.kernel.search.guided.message_faults import Lies, MessageFaults
 from protocols.kernel.search.guided.novelty import ObservedMachine
 from protocols.kernel.search.guided.steered_run import Checkpoint, SteeredRun
 from protocols.kernel.search.random_walk.random_stream import RandomStream
@@ -25,11 +27,11 @@ REMARKABLE_PERCENT: Final = 70
 """of the others, those that start at a remarkable feature"""
 CONTESTANTS: Final = 4
 """random features, of which the one with the fewest stretches is chosen"""
-ACTIONS: Final = (2, 4, 8)
+ACTIONS: Final = (1, 2, 3, 6)
 """actions of a stretch"""
-GAPS: Final = (2, 5, 10)
+GAPS: Final = (1, 3, 6, 10)
 """the most ticks between two actions of a stretch; ticks without events do not count"""
-CALM_TICKS: Final = (5, 15, 30)
+CALM_TICKS: Final = (4, 4, 10, 25)
 """ticks after the last action"""
 LIVENESS_TICKS: Final = 300
 """ticks after the last action within which a run must end for liveness to be judged"""
@@ -69,6 +71,8 @@ class Campaign:
         start = self._start(stream)
         run = SteeredRun(self._scenario, self._machine, self._allowance, start)
         faults = run.live.delays = MessageFaults(run, stream)
+        if run.allows(Fault.TRAITOR):
+            run.live.schedule = run.live.schedule._replace(says=Lies(run, stream))
         actions = Actions(run, self._requests, stream)
         if start.world is None:
             actions.turn_traitors()
@@ -80,7 +84,7 @@ class Campaign:
             if is_going:
                 self._keep(run)
         else:
-            faults.fates.clear()
+            faults.end()
             broken = self._calm(run, actions, stream)
         self.events += len(run.live.events)
         return None if broken is None else Suspect(run.as_scenario(), broken)
@@ -101,7 +105,7 @@ class Campaign:
         """Acts and simulates. Yields after each tick, and False where nothing more happens."""
         gap = stream.choice(GAPS)
         for number in range(stream.choice(ACTIONS)):
-            if number or stream.happens(60):
+            if number or stream.happens(75):
                 actions.act()
                 self._machine.forget_steps()
             for _ in range(1 + stream.below(gap)):
@@ -140,11 +144,11 @@ class Campaign:
         """Keeps the run for each feature of its last tick that it is the shortest run of."""
         length = run.events + INTERVENTION_EVENTS * len(run.done)
         shortest, kept = self._shortest, None
-        for feature in self._machine.take_features(run.world.states):
+        for node, feature in self._machine.take_features(run.world.states):
             known = shortest.get(feature)
             if (known is not None and known[0] <= length) or run.events > EVENTS_MAX:
                 continue
-            kept = shortest[feature] = kept or (length, run.checkpoint())
+            kept = shortest[feature] = kept or (length, run.checkpoint(node))
             if known is None:
                 self._starts[feature] = 0
                 is_remarkable = self._machine.is_remarkable[feature]

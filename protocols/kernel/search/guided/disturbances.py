@@ -12,8 +12,7 @@ from typing import Final
 from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault
 from protocols.kernel.authoring.handler import Requested
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.authoring.strategy import person, random
-from protocols.kernel.common.randomness import KeyedRandom
+from protocols.kernel.authoring.strategy import person
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.validation import choices
 from protocols.kernel.search.guided.steered_run import SteeredRun
@@ -25,8 +24,8 @@ REQUEST_TRIALS: Final = 6
 """random requests that are tried until one has an effect"""
 WEIGHTS: Final = (0, 0, 1, 2, 4)
 """how often a stretch uses a kind of action, relative to the others"""
-RATES: Final = (0, 0, 0, 0, 3, 10, 30)
-"""percentages of a stretch's messages that have a kind of fault"""
+FOCUS_PERCENT: Final = 50
+"""actions that are about the node that has just done something new"""
 SPANS: Final = (2, 6, 15, 40)
 """the longest delay or pause of a stretch, in ticks"""
 STOPS: Final[Mapping[AnyFault, type[do.Crash | do.PowerLoss]]] = {
@@ -45,6 +44,18 @@ def declared_requests(protocol: Protocol) -> Requests:
             if all((args := choices(place, name)).values()):
                 found.setdefault(name, []).append((node, args))
     return found
+
+
+def random_arguments(
+    declared: Mapping[str, tuple[str, ...]], made: int, stream: RandomStream
+) -> do.Args:
+    """For the request after `made` others. Mostly the next value: equal ones hide violations."""
+    args = []
+    for name, values in declared.items():
+        is_next = stream.happens(80 if len(values) > REQUESTS_MAX else 40)
+        number = made if is_next else stream.below(min(len(values), REQUESTS_MAX))
+        args.append((name, values[number % len(values)]))
+    return tuple(args)
 
 
 class Actions:
@@ -90,13 +101,22 @@ class Actions:
         """Some nodes become traitors, at the beginning of the run."""
         run, stream = self._run, self._stream
         strategies = list(run.live.scenario.protocol.strategies())
-        left = list(self._nodes)
-        while left and run.allows(Fault.TRAITOR) and stream.happens(70):
-            node = left.pop(stream.below(len(left)))
-            strategy = stream.choice(strategies)
-            if run.allows(Fault.TRAITOR, node):
-                chosen = random.__name__ if strategy == person.__name__ else strategy
-                run.plan(do.Traitor(node, chosen, 0))
+        roles: dict[type, list[str]] = {}
+        for node, place in run.live.places.items():
+            roles.setdefault(place.seat.role, []).append(node)
+        traitors: set[str] = set()
+        for _ in self._nodes:
+            if not run.allows(Fault.TRAITOR) or not stream.happens(75):
+                return
+            node = stream.choice(stream.choice(list(roles.values())))
+            if node not in traitors and run.allows(Fault.TRAITOR, node):
+                traitors.add(node)
+                strategy = person.__name__ if stream.happens(50) else stream.choice(strategies)
+                run.plan(do.Traitor(node, strategy, 0))
+
+    def _one_of(self, nodes: list[str]) -> str:
+        is_focused = self._run.focus in nodes and self._stream.happens(FOCUS_PERCENT)
+        return self._run.focus if is_focused else self._stream.choice(nodes)
 
     def _running(self) -> list[str]:
         world = self._run.world
@@ -112,18 +132,12 @@ class Actions:
                 return
 
     def _random_requests(self) -> Iterator[do.Request]:
-        """Mostly with the next value of each argument: equal values could hide a violation."""
         run, stream = self._run, self._stream
         for _ in range(REQUEST_TRIALS):
             name = stream.choice(list(self._requests))
             node, declared = stream.choice(self._requests[name])
-            made = run.counts[do.Request]
-            args = []
-            for key, values in declared.items():
-                is_next = len(values) > REQUESTS_MAX and stream.happens(80)
-                number = made if is_next else stream.below(min(len(values), REQUESTS_MAX))
-                args.append((key, values[number]))
-            yield do.Request(node, name, tuple(args), run.world.now + 1)
+            args = random_arguments(declared, run.counts[do.Request], stream)
+            yield do.Request(node, name, args, run.world.now + 1)
 
     def _has_effect(self, one: do.Request) -> bool:
         run = self._run
@@ -148,18 +162,18 @@ class Actions:
         nodes = [node for node in self._running() if run.allows(fault, node)]
         if not nodes:
             return
-        node = self._stream.choice(nodes)
+        node = self._one_of(nodes)
         run.plan(STOPS[fault](node, tick, ""))
-        if self._stream.happens(40) and run.allows(Fault.RECOVER, node):
+        if self._stream.happens(60) and run.allows(Fault.RECOVER, node):
             run.plan(do.Recover(node, tick + self._stream.below(2)))
 
     def _wipe(self) -> None:
-        run, node = self._run, self._stream.choice(self._nodes)
+        run, node = self._run, self._one_of(self._nodes)
         if run.allows(HardwareFault.EMPTY_DISK, node):
             run.plan(do.Wipe(node, run.world.now + 1))
 
     def _pause(self) -> None:
-        run, node = self._run, self._stream.choice(self._nodes)
+        run, node = self._run, self._one_of(self._nodes)
         if node in self._running() and run.allows(Fault.PAUSE, node):
             tick = run.world.now + 1
             run.plan(do.Pause(node, tick, tick + 1 + self._stream.below(self._span)))
@@ -167,7 +181,7 @@ class Actions:
     def _partition(self) -> None:
         """One node or a random group is cut off, in both directions or in one."""
         run, stream, tick = self._run, self._stream, self._run.world.now + 1
-        group = [stream.choice(self._nodes)]
+        group = [self._one_of(self._nodes)]
         if stream.happens(40):
             group = [node for node in self._nodes if node in group or stream.happens(35)]
         rest = [node for node in self._nodes if node not in group]
@@ -178,48 +192,6 @@ class Actions:
         sides = (tuple(group), tuple(rest))
         kind = do.Hold if run.allowance.delay is None and stream.happens(20) else do.Cut
         run.plan(kind(sides[:: stream.choice((1, -1))], stream.happens(20), tick))
-
-
-class MessageFaults(KeyedRandom):
-    """The usual delays. The simulation asks for one as it sends a message, so its fault is chosen
-    here: it is dropped, delayed or duplicated, or its sender stops right after it.
-    """
-
-    def __init__(self, run: SteeredRun, stream: RandomStream) -> None:
-        """Chooses the rates of this stretch."""
-        super().__init__(run.live.seed, "delay")
-        self._run, self._stream = run, stream
-        self._span = stream.choice(SPANS)
-        kinds = [kind for kind in (Fault.DROP, Fault.DUPLICATE, *STOPS) if run.allows(kind)]
-        kinds += [Fault.DELAY] if run.allowance.delay != 0 else []
-        rates = {kind: stream.choice(RATES) // (3 if kind in STOPS else 1) for kind in kinds}
-        self.fates = [kind for kind, percent in rates.items() for _ in range(percent)]
-        """each kind of fault once for each percent of the messages"""
-
-    def between(self, lo: int, hi: int, rest: str) -> int:
-        """The usual delay of the message `rest`."""
-        usual = super().between(lo, hi, rest)
-        if "*" in rest:
-            self._delay(rest, usual)
-        elif self.fates and (number := self._stream.below(100)) < len(self.fates):
-            self._inject(self.fates[number], rest, usual)
-        return usual
-
-    def _inject(self, fault: AnyFault, name: str, usual: int) -> None:
-        run, sender = self._run, name.partition("~")[0]
-        if fault is Fault.DELAY:
-            self._delay(name, usual)
-        elif fault in STOPS and run.allows(fault, sender):
-            run.change_message(STOPS[fault](sender, 0, name))
-        elif fault not in STOPS and run.allows(fault):
-            run.change_message(do.Drop(name) if fault is Fault.DROP else do.Copy(name, 1))
-
-    def _delay(self, name: str, usual: int) -> None:
-        longest = self._run.allowance.delay
-        ticks = 1 + self._stream.below(self._span)
-        ticks = ticks if longest is None else min(ticks, longest - usual)
-        if ticks > 0:
-            self._run.change_message(do.Delay(name, ticks))
 
 
 def _first(_node: str, _name: str, options: tuple[Hashable, ...]) -> Hashable:

@@ -11,7 +11,7 @@ from collections.abc import Collection, Hashable, Iterator
 from itertools import combinations
 from typing import Any, Final
 
-from protocols.kernel.authoring.handler import Received, Requested, Stimulus, TimedOut
+from protocols.kernel.authoring.handler import Received, Recovered, Requested, Stimulus, TimedOut
 from protocols.kernel.authoring.node import Send
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.values import FrozenList
@@ -44,7 +44,7 @@ class ObservedMachine(StateMachine):
             for node, role in self._roles.items()
         }
         self._features: dict[Feature, int] = {}
-        self._parts: set[Hashable] = set()
+        self._parts: dict[Hashable, set[Hashable]] = {}
         self._of_steps: dict[int, tuple[Step, int]] = {}
         self._of_pairs: dict[tuple[int, int], int] = {}
         self._steps_taken: list[tuple[str, int]] = []
@@ -63,7 +63,7 @@ class ObservedMachine(StateMachine):
     def step(self, node: str, state: int, stimulus: Stimulus, toss: TossCoin) -> Step | None:
         """The step, whose feature is kept for `take_features`."""
         step = super().step(node, state, stimulus, toss)
-        if step is not None and step.state != state:
+        if step is not None and (step.state != state or type(stimulus) is Recovered):
             known = self._of_steps.get(id(step))
             if known is None:  # the step is kept too, so that no other gets its id
                 feature = self._number(self._step_feature(node, state, stimulus, step))
@@ -71,17 +71,17 @@ class ObservedMachine(StateMachine):
             self._steps_taken.append((node, known[1]))
         return step
 
-    def take_features(self, states: dict[str, int]) -> Iterator[int]:
-        """The numbers of the features of the steps since the last call, and of their nodes now."""
+    def take_features(self, states: dict[str, int]) -> Iterator[tuple[str, int]]:
+        """For each step since the last call: its node, with each feature of the step and the node."""
         taken, self._steps_taken = self._steps_taken, []
         for node, feature in taken:
-            yield feature
+            yield node, feature
             for peer in self._peers[node]:
                 pair = (states[node], states[peer])
                 if pair not in self._of_pairs:
                     both = map(self._relation, *map(self.state, pair))
                     self._of_pairs[pair] = self._number((self._roles[node], *both))
-                yield self._of_pairs[pair]
+                yield node, self._of_pairs[pair]
 
     def forget_steps(self) -> None:
         """The steps since the last `take_features` were only trials."""
@@ -91,10 +91,12 @@ class ObservedMachine(StateMachine):
         number = self._features.setdefault(feature, len(self._features))
         if number == len(self.is_remarkable):
             subject, *comparisons = feature
-            known = len(self._parts)
-            self._parts.add(subject)
-            self._parts.update((subject, two) for two in combinations(enumerate(comparisons), 2))
-            self.is_remarkable.append(len(self._parts) > known)
+            parts = self._parts.setdefault(subject, set())
+            known = len(parts)
+            differences = [one for one in enumerate(comparisons) if one[1] is not None]
+            parts.update([(), *differences])
+            parts.update(combinations(differences, 2))
+            self.is_remarkable.append(len(parts) > known)
         return number
 
     def _step_feature(self, node: str, state: int, stimulus: Stimulus, step: Step) -> Feature:

@@ -20,6 +20,7 @@ from protocols.kernel.search.guided.allowance import beyond_tolerance, bounded, 
 from protocols.kernel.search.guided.campaign import Campaign, Suspect
 from protocols.kernel.search.guided.disturbances import REQUESTS_MAX
 from protocols.kernel.search.guided.variants import Variants, changed
+from protocols.kernel.search.guided.with_requests import macro_step_turns
 from protocols.kernel.search.random_walk.random_stream import RandomStream
 from protocols.kernel.search.random_walk.walk import Wandering, with_lies_written_out
 from protocols.kernel.simulation.simulation import Simulation, simulate
@@ -28,6 +29,8 @@ TURN_EVENTS: Final = 2_000
 """events that a variant simulates before the next one is drawn"""
 KEPT_EVENTS: Final = 1_500_000
 """events after which all campaigns start anew, which bounds their memory"""
+MACRO_STEPS_EVERY: Final = 12
+"""turns of random runs for each turn of the search by macro-steps"""
 BEYOND_PERCENT: Final = 15
 """with a deliberate bug: turns that also use faults that the protocol does not tolerate"""
 SLACK_TICKS: Final = 20
@@ -49,7 +52,12 @@ def guided_runs(
     campaigns: dict[Hashable, Campaign] = {}
     has_bug = scenario.protocol.mutation != NONE
     runs = events = 0
-    for _ in count():
+    names = tuple(scenario.protocol.properties[number].name for number in wanted)
+    macro_steps = macro_step_turns(scenario, variants, faults, names, stream)
+    must_be_tolerated = faults is None and not has_bug
+    for number in count(1):
+        if number % MACRO_STEPS_EVERY == 0 and (found := next(macro_steps)):
+            yield Wandering(_polished(found.scenario, found.name, scenario, must_be_tolerated), runs, events)
         if sum(one.events for one in campaigns.values()) > KEPT_EVENTS:
             campaigns.clear()
         protocol = variants.draw(stream)
@@ -67,7 +75,6 @@ def guided_runs(
             suspect = campaign.stretch(stream)
             turn += 1
             if suspect:
-                must_be_tolerated = faults is None and not has_bug
                 found = _confirmed(suspect, scenario, must_be_tolerated, stop)
                 turn += 10
         runs, events = runs + turn, events + campaign.events - before
@@ -105,6 +112,10 @@ def _confirmed(
     short = short._replace(live=False, until=ending.until)
     if not _shows(short, name):
         return None
+    return _polished(short, name, given, must_be_tolerated)
+
+
+def _polished(short: Scenario, name: str, given: Scenario, must_be_tolerated: bool) -> Found | None:
     short = _closest_to(given, short, name)
     return replayed(short, name) if not must_be_tolerated or _is_tolerated(short, name) else None
 

@@ -25,12 +25,16 @@ from protocols.kernel.simulation.world_state import Pair, World
 
 
 class Checkpoint(NamedTuple):
-    """A run between two ticks; without a world, before the first. `events` counts those so far."""
+    """A run between two ticks; without a world, before the first. `events` counts those so far.
+
+    `focus` is the node that has just done something new.
+    """
 
     seed: int
     done: tuple[Intervention, ...] = ()
     world: World | None = None
     events: int = 0
+    focus: str = ""
 
 
 class SteeredRun:
@@ -46,6 +50,7 @@ class SteeredRun:
         self.live = self._simulation.live
         self.world = self.live.world
         self.allowance = allowance
+        self.focus = start.focus
         self.done: list[Intervention] = []
         self.counts: Counter[type] = Counter()
         self._used: Counter[AnyFault] = Counter()
@@ -57,9 +62,9 @@ class SteeredRun:
         """How many events there were since the beginning of the run."""
         return self._earlier_events + len(self.live.events)
 
-    def checkpoint(self) -> Checkpoint:
+    def checkpoint(self, focus: str) -> Checkpoint:
         """The run as it is now."""
-        return Checkpoint(self.live.seed, tuple(self.done), self.world.copy(), self.events)
+        return Checkpoint(self.live.seed, tuple(self.done), self.world.copy(), self.events, focus)
 
     def as_scenario(self) -> Scenario:
         """The live scenario that has this run."""
@@ -102,6 +107,10 @@ class SteeredRun:
             case _:
                 planned.crashes_after[one.after] = one
 
+    def record_lie(self, one: do.Say) -> None:
+        """Adds a traitor's lie in the message that is being sent."""
+        self.done.append(one)
+
     def fire(self, timer: Pair) -> None:
         """Lets a timer that is set, and was not moved before, fire at the next tick."""
         world, (node, name) = self.world, timer
@@ -117,7 +126,7 @@ class SteeredRun:
         self.done += added
         for one in added:
             self.counts[type(one)] += 1
-            fault = None if type(one) is do.Heal else MENU.get(do.kind_of(one))
+            fault = None if type(one) in (do.Heal, do.Say) else MENU.get(do.kind_of(one))
             if fault is None:
                 continue
             self._used[fault] += 1

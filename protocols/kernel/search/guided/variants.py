@@ -11,10 +11,10 @@ from protocols.kernel.search.random_walk.random_stream import RandomStream
 
 SMALLER_MAX: Final = 6
 """values of a number of nodes that are tried below the scenario's, the smallest ones"""
-SMALLEST_PERCENT: Final = 50
-"""how often a number of nodes is the smallest with which the protocol still tolerates a fault"""
-KEPT_PERCENT: Final = 40
-"""how often another parameter has the scenario's value"""
+MAIN_PERCENT: Final = 35
+"""how often the main variant is drawn"""
+KEPT_PERCENT: Final = 45
+"""how often a parameter of another variant has its value in the main one"""
 DRAWS_MAX: Final = 20
 """draws until the protocol accepts the values together"""
 
@@ -23,10 +23,12 @@ class Variants:
     """The protocol of a scenario with other parameters."""
 
     def __init__(self, protocol: Protocol) -> None:
-        """`options` has all values of each parameter that may change, the scenario's first."""
-        self.given = protocol
+        """`options` has all values of each parameter that may change.
+
+        `main` has the fewest nodes that still tolerate a fault, and two of each kind for a race.
+        """
+        self.given = self.main = protocol
         self.options: dict[str, tuple[Any, ...]] = {}
-        self._smallest: dict[str, int] = {}
         for one in protocol.parameters:
             value = getattr(protocol, one.name)
             lowest = one.lo or 0
@@ -35,25 +37,23 @@ class Variants:
             options = tuple(dict.fromkeys((value, *smaller, *one.varied)))
             if len(options) > 1:
                 self.options[one.name] = options
-            if smaller:
-                needed = min(protocol.tolerates().nodes, 1)
-                robust = (n for n, made in smaller.items() if made.tolerates().nodes >= needed)
-                self._smallest[one.name] = next(robust, value)
+            needed = min(protocol.tolerates().nodes, 1)
+            enough = [n for n, made in smaller.items() if n > 1 and made.tolerates().nodes >= needed]
+            if enough:
+                self.main = changed(self.main, {one.name: enough[0]}) or self.main
 
     def draw(self, stream: RandomStream) -> Protocol:
-        """A random variant; often a small one, whose runs are the fastest."""
-        for _ in range(DRAWS_MAX):
+        """A random variant."""
+        for _ in range(0 if stream.happens(MAIN_PERCENT) else DRAWS_MAX):
             values = {name: self._value(name, stream) for name in self.options}
             if made := changed(self.given, values):
                 return made
-        return self.given
+        return self.main
 
     def _value(self, name: str, stream: RandomStream) -> Any:
-        options = self.options[name]
-        if name in self._smallest:
-            small = stream.happens(SMALLEST_PERCENT)
-            return self._smallest[name] if small else stream.choice(options)
-        return options[0] if stream.happens(KEPT_PERCENT) else stream.choice(options[1:])
+        main = getattr(self.main, name)
+        others = [value for value in self.options[name] if value != main]
+        return main if stream.happens(KEPT_PERCENT) else stream.choice(others)
 
     def _with_fewer_nodes(self, name: str, value: int) -> Protocol | None:
         made = changed(self.given, {name: value})
