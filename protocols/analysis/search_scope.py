@@ -12,7 +12,7 @@ from protocols.kernel.authoring.mutation import MUTATION, NONE
 from protocols.kernel.authoring.parameter import Parameter
 from protocols.kernel.common.wording import listed, quantity
 from protocols.kernel.scenario.intervention import Request
-from protocols.kernel.search.guided.allowance import beyond_tolerance, bounded, tolerated
+from protocols.kernel.search.guided.allowance import allowance_of
 from protocols.kernel.search.guided.disturbances import REQUESTS_MAX, declared_requests
 from protocols.kernel.search.guided.variants import Variants
 
@@ -37,18 +37,17 @@ def tried_as_given(scenario: protocols.Scenario) -> str:
 def tried_widened(scenario: protocols.Scenario, faults: Mapping[AnyFault, int] | None) -> str:
     """What the runs of a widened search may have had, and what none of them had."""
     protocol = scenario.protocol
-    usual = tolerated if protocol.mutation == NONE else beyond_tolerance
-    allowance = usual(protocol) if faults is None else bounded(protocol, faults)
+    allowance = allowance_of(protocol, faults, is_beyond=protocol.mutation != NONE)
     used = [PLURALS[kind] for kind in in_order(allowance.most) if allowance.most[kind]]
     used += [] if allowance.delay == 0 else [PLURALS["late"]]
     used[:0] = [f"up to {REQUESTS_MAX} requests"] if declared_requests(protocol) else []
-    options = Variants(protocol).options
+    options = Variants(protocol, faults).options
     varied = [
         f"{one.label} {listed((_value(one, value) for value in sorted(options[one.name])), 'or')}"
         for one in protocol.parameters
         if one.name in options
     ]
-    unused = beyond_tolerance(protocol).most.keys() - allowance.most.keys()
+    unused = allowance_of(protocol, None, is_beyond=True).most.keys() - allowance.most.keys()
     left_out = [PLURALS[kind] for kind in in_order(unused)]
     sentences = [f"It tried random runs with {listed(used or ['other seeds'])}."]
     sentences += [f"It varied: {'; '.join(varied)}."] if varied else []

@@ -15,6 +15,7 @@ from typing import Final, Literal, NamedTuple
 from protocols.kernel.authoring.fault import AnyFault, Fault
 from protocols.kernel.authoring.property import Judge, View
 from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.garbage import uncollected
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.search.counterexample.counterexample import (
     Fingerprint,
@@ -174,7 +175,9 @@ def _widened(
         yield far
         if came.unique > SMALL or stop():
             break
-    turns = guided_runs(scenario, faults, property_numbers(scenario, names), seed, stop)
+    turns = uncollected(
+        guided_runs(scenario, faults, property_numbers(scenario, names), seed, stop)
+    )
     while not far.best and not stop() and far.walks < GUIDED_RUNS_MAX:
         found, runs, events = next(turns)
         best = found if found and wanted.accepts(found) else None

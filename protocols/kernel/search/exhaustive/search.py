@@ -7,13 +7,13 @@ It never says that a protocol is correct.
 
 from __future__ import annotations
 
-import gc
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
 from itertools import pairwise
 from typing import Final, Literal, NamedTuple
 
 from protocols.kernel.authoring.fault import AnyFault
+from protocols.kernel.common.garbage import uncollected
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.search.counterexample.counterexample import Found
 from protocols.kernel.search.counterexample.shrink import Shorten, shrink_found
@@ -115,7 +115,7 @@ def exploring(
 
     if timeouts_max is None and _endless(scenario):
         return _deepening(search, limits)
-    return _uncollected(search(timeouts_max).run(*limits))
+    return uncollected(search(timeouts_max).run(*limits))
 
 
 def _endless(scenario: Scenario) -> bool:
@@ -129,7 +129,7 @@ def _deepening(search: Callable[[int], _Search], limits: Limits) -> Iterator[Exp
     done: int | None = None
     while True:
         one = search(most)
-        for came in _uncollected(one.run(*limits)):
+        for came in uncollected(one.run(*limits)):
             said = came._replace(unique=unique + came.unique, generated=generated + came.generated)
             if one.exhausted and one.space.fault_counts.short:
                 break
@@ -143,24 +143,6 @@ def _deepening(search: Callable[[int], _Search], limits: Limits) -> Iterator[Exp
             return
         unique, generated = said.unique, said.generated
         done, most = most, most + 1 + most // 3
-
-
-def _uncollected(search: Iterator[Exploration]) -> Iterator[Exploration]:
-    """Runs the search without the garbage collector, which takes a quarter of the time.
-
-    Configurations are never part of a reference cycle.
-    """
-    while True:
-        on = gc.isenabled()
-        gc.disable()
-        try:
-            came = next(search, None)
-        finally:
-            if on:
-                gc.enable()
-        if came is None:
-            return
-        yield came
 
 
 class _Search:

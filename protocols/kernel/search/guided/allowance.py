@@ -27,21 +27,30 @@ class Allowance(NamedTuple):
     exempt: frozenset[str] = frozenset()
 
 
-def tolerated(protocol: Protocol) -> Allowance:
+def allowance_of(
+    protocol: Protocol, faults: Mapping[AnyFault, int] | None, *, is_beyond: bool
+) -> Allowance:
+    """These faults if they are given; else the tolerated ones, or also a few of all others."""
+    if faults is not None:
+        return _bounded(protocol, faults)
+    return _beyond_tolerance(protocol) if is_beyond else _tolerated(protocol)
+
+
+def _tolerated(protocol: Protocol) -> Allowance:
     """All that the protocol tolerates. A deliberate bug does not change it."""
     budget = protocol.tolerates()
     most = dict.fromkeys((budget.free | budget.counting) & _searched(protocol), ANY)
     return Allowance(most, _delay(protocol), budget.counting, budget.nodes, budget.exempt)
 
 
-def bounded(protocol: Protocol, faults: Mapping[AnyFault, int]) -> Allowance:
+def _bounded(protocol: Protocol, faults: Mapping[AnyFault, int]) -> Allowance:
     """These faults, and the changes of timing that the protocol tolerates."""
     most = {**dict.fromkeys(AT_WILL & protocol.tolerates().free, ANY), **faults}
     searched = _searched(protocol)
     return Allowance({kind: n for kind, n in most.items() if kind in searched}, _delay(protocol))
 
 
-def beyond_tolerance(protocol: Protocol) -> Allowance:
+def _beyond_tolerance(protocol: Protocol) -> Allowance:
     """A few of every fault. A violation then counts only if a deliberate bug is its cause."""
     free = protocol.tolerates().free
     most = {kind: ANY if kind in free else UNTOLERATED_MAX for kind in _searched(protocol)}

@@ -25,8 +25,8 @@ FRESH_PERCENT: Final = 20
 """stretches that start at the beginning"""
 REMARKABLE_PERCENT: Final = 70
 """of the others, those that start at a remarkable feature"""
-CONTESTANTS: Final = 4
-"""random features, of which the one with the fewest stretches is chosen"""
+CONTESTANTS: Final = (2, 4, 12)
+"""random features, of which the one with the least effort so far is chosen"""
 ACTIONS: Final = (1, 2, 3, 6)
 """actions of a stretch"""
 GAPS: Final = (1, 3, 6, 10)
@@ -66,6 +66,11 @@ class Campaign:
         self._others: list[int] = []
         self.events = 0
 
+    @property
+    def features(self) -> int:
+        """How many different features its runs have shown."""
+        return len(self._shortest)
+
     def stretch(self, stream: RandomStream) -> Suspect | None:
         """Simulates one stretch."""
         start = self._start(stream)
@@ -96,10 +101,15 @@ class Campaign:
             seed = self._scenario.seed if stream.happens(25) else stream.below(SEEDS)
             return Checkpoint(seed, self._scenario.do if stream.happens(50) else ())
         chosen = min(
-            (stream.choice(features) for _ in range(CONTESTANTS)), key=self._starts.__getitem__
+            (stream.choice(features) for _ in range(stream.choice(CONTESTANTS))), key=self._effort
         )
         self._starts[chosen] += 1
         return self._shortest[chosen][1]
+
+    def _effort(self, feature: int) -> int:
+        """Short runs get more stretches: they have used up fewer requests and faults."""
+        length, _ = self._shortest[feature]
+        return (1 + self._starts[feature]) * length**2
 
     def _disturbed(self, run: SteeredRun, actions: Actions, stream: RandomStream) -> Iterator[bool]:
         """Acts and simulates. Yields after each tick, and False where nothing more happens."""

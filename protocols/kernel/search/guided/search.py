@@ -9,14 +9,13 @@ from typing import Final
 from protocols.kernel.authoring.fault import AnyFault, counted_nodes
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.authoring.property import Nature
-from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import Refused
 from protocols.kernel.scenario.intervention import Intervention
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import legal
 from protocols.kernel.search.counterexample.counterexample import Found, replayed
 from protocols.kernel.search.counterexample.shrink import shrink, violates, with_interventions
-from protocols.kernel.search.guided.allowance import beyond_tolerance, bounded, tolerated
+from protocols.kernel.search.guided.allowance import allowance_of
 from protocols.kernel.search.guided.campaign import Campaign, Suspect
 from protocols.kernel.search.guided.disturbances import REQUESTS_MAX
 from protocols.kernel.search.guided.variants import Variants, changed
@@ -25,11 +24,12 @@ from protocols.kernel.search.random_walk.random_stream import RandomStream
 from protocols.kernel.search.random_walk.walk import Wandering, with_lies_written_out
 from protocols.kernel.simulation.simulation import Simulation, simulate
 
-TURN_EVENTS: Final = 2_000
-"""events that a variant simulates before the next one is drawn"""
-KEPT_EVENTS: Final = 1_500_000
+STRETCHES: Final = 20
+"""stretches of a turn"""
+STRETCHES_EXHAUSTED: Final = 4
+KEPT_EVENTS: Final = 600_000
 """events after which all campaigns start anew, which bounds their memory"""
-MACRO_STEPS_EVERY: Final = 12
+MACRO_STEPS_EVERY: Final = 7
 """turns of random runs for each turn of the search by macro-steps"""
 BEYOND_PERCENT: Final = 15
 """with a deliberate bug: turns that also use faults that the protocol does not tolerate"""
@@ -48,52 +48,72 @@ def guided_runs(
 
     Without `faults`, the runs have those that the protocol tolerates.
     """
-    variants, stream = Variants(scenario.protocol), RandomStream(seed, "guided")
-    campaigns: dict[Hashable, Campaign] = {}
-    has_bug = scenario.protocol.mutation != NONE
-    runs = events = 0
+    variants, stream = Variants(scenario.protocol, faults), RandomStream(seed, "guided")
     names = tuple(scenario.protocol.properties[number].name for number in wanted)
     macro_steps = macro_step_turns(scenario, variants, faults, names, stream)
-    must_be_tolerated = faults is None and not has_bug
+    campaigns = _Campaigns(scenario, variants, faults, wanted)
+    must_be_tolerated = faults is None and scenario.protocol.mutation == NONE
     for number in count(1):
-        if number % MACRO_STEPS_EVERY == 0 and (found := next(macro_steps)):
-            yield Wandering(_polished(found.scenario, found.name, scenario, must_be_tolerated), runs, events)
-        if sum(one.events for one in campaigns.values()) > KEPT_EVENTS:
-            campaigns.clear()
-        protocol = variants.draw(stream)
-        is_beyond = faults is None and has_bug and stream.happens(BEYOND_PERCENT)
-        variant = scenario._replace(protocol=protocol)
+        short = None
+        if number % MACRO_STEPS_EVERY:
+            suspects = campaigns.turn(stream)
+            short = next(filter(None, (_shrunk(one, stop) for one in suspects)), None)
+        elif found := next(macro_steps):
+            short = found.scenario, found.name
+        found = short and _confirmed(*short, scenario, must_be_tolerated=must_be_tolerated)
+        yield Wandering(found, campaigns.runs, campaigns.events)
+
+
+class _Campaigns:
+    """One campaign for each variant. `runs` and `events` count what all of them have simulated."""
+
+    def __init__(
+        self,
+        scenario: Scenario,
+        variants: Variants,
+        faults: Mapping[AnyFault, int] | None,
+        wanted: list[int],
+    ) -> None:
+        self._scenario, self._variants = scenario, variants
+        self._faults, self._wanted = faults, wanted
+        self._known: dict[Hashable, Campaign] = {}
+        self._exhausted: set[Hashable] = set()
+        self.runs = self.events = 0
+
+    def turn(self, stream: RandomStream) -> Iterator[Suspect]:
+        """Some stretches in a random variant; fewer if its last turn has shown little new."""
+        if sum(one.events for one in self._known.values()) > KEPT_EVENTS:
+            self._known.clear()
+        variant = self._scenario._replace(protocol=self._variants.draw(stream))
+        may_go_beyond = self._faults is None and variant.protocol.mutation != NONE
+        is_beyond = may_go_beyond and stream.happens(BEYOND_PERCENT)
         key = (*variant.values.values(), is_beyond)
-        if key not in campaigns:
-            usual = tolerated(protocol) if faults is None else bounded(protocol, faults)
-            start = variant._replace(do=tuple(_first_requests(scenario, protocol)))
-            allowance = beyond_tolerance(protocol) if is_beyond else usual
-            campaigns[key] = Campaign(start, wanted, allowance)
-        campaign, found = campaigns[key], None
-        before, turn = campaign.events, 0
-        while found is None and campaign.events - before + turn * 20 < TURN_EVENTS:
+        if key not in self._known:
+            start = variant._replace(do=tuple(_first_requests(variant)))
+            allowance = allowance_of(variant.protocol, self._faults, is_beyond=is_beyond)
+            self._known[key] = Campaign(start, self._wanted, allowance)
+        campaign = self._known[key]
+        features = campaign.features
+        for _ in range(STRETCHES_EXHAUSTED if key in self._exhausted else STRETCHES):
+            before = campaign.events
             suspect = campaign.stretch(stream)
-            turn += 1
+            self.runs, self.events = self.runs + 1, self.events + campaign.events - before
             if suspect:
-                found = _confirmed(suspect, scenario, must_be_tolerated, stop)
-                turn += 10
-        runs, events = runs + turn, events + campaign.events - before
-        yield Wandering(found, runs, events)
+                yield suspect
+        (self._exhausted.add if campaign.features == features else self._exhausted.discard)(key)
 
 
-def _first_requests(scenario: Scenario, protocol: Protocol) -> Iterator[Intervention]:
+def _first_requests(scenario: Scenario) -> Iterator[Intervention]:
     """The first of the scenario's own interventions that the variant accepts."""
     for one in sorted(scenario.do, key=lambda one: getattr(one, "at", 0))[: REQUESTS_MAX // 2]:
         try:
-            yield legal(protocol, one)
+            yield legal(scenario.protocol, one)
         except Refused:
             continue
 
 
-def _confirmed(
-    suspect: Suspect, given: Scenario, must_be_tolerated: bool, stop: Callable[[], bool]
-) -> Found | None:
-    """The violation in a short run that ends, if an ordinary simulation shows it."""
+def _shrunk(suspect: Suspect, stop: Callable[[], bool]) -> tuple[Scenario, str] | None:
+    """A short run that ends and shows the violation, if there is one, and the property's name."""
     live = suspect.scenario
     violated = live.protocol.properties[suspect.number]
     name, last = violated.name, live.until
@@ -110,12 +130,12 @@ def _confirmed(
     except Refused:  # too long for a link
         return None
     short = short._replace(live=False, until=ending.until)
-    if not _shows(short, name):
-        return None
-    return _polished(short, name, given, must_be_tolerated)
+    return (short, name) if _shows(short, name) else None
 
 
-def _polished(short: Scenario, name: str, given: Scenario, must_be_tolerated: bool) -> Found | None:
+def _confirmed(
+    short: Scenario, name: str, given: Scenario, *, must_be_tolerated: bool
+) -> Found | None:
     short = _closest_to(given, short, name)
     return replayed(short, name) if not must_be_tolerated or _is_tolerated(short, name) else None
 

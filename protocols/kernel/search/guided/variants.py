@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from protocols.kernel.authoring.fault import AnyFault
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import Refused
 from protocols.kernel.search.random_walk.random_stream import RandomStream
@@ -22,12 +23,16 @@ DRAWS_MAX: Final = 20
 class Variants:
     """The protocol of a scenario with other parameters."""
 
-    def __init__(self, protocol: Protocol) -> None:
+    def __init__(self, protocol: Protocol, faults: Mapping[AnyFault, int] | None) -> None:
         """`options` has all values of each parameter that may change.
 
         `main` has the fewest nodes that still tolerate a fault, and two of each kind for a race.
+        No variant tolerates fewer of `faults` than the protocol, or it would fail for that reason.
         """
         self.given = self.main = protocol
+        budget = protocol.tolerates()
+        asked = sum(most for kind, most in (faults or {}).items() if kind in budget.counting)
+        self._tolerated_min = min(budget.nodes, asked)
         self.options: dict[str, tuple[Any, ...]] = {}
         for one in protocol.parameters:
             value = getattr(protocol, one.name)
@@ -37,8 +42,10 @@ class Variants:
             options = tuple(dict.fromkeys((value, *smaller, *one.varied)))
             if len(options) > 1:
                 self.options[one.name] = options
-            needed = min(protocol.tolerates().nodes, 1)
-            enough = [n for n, made in smaller.items() if n > 1 and made.tolerates().nodes >= needed]
+            needed = min(budget.nodes, 1)
+            enough = [
+                n for n, made in smaller.items() if n > 1 and made.tolerates().nodes >= needed
+            ]
             if enough:
                 self.main = changed(self.main, {one.name: enough[0]}) or self.main
 
@@ -46,7 +53,7 @@ class Variants:
         """A random variant."""
         for _ in range(0 if stream.happens(MAIN_PERCENT) else DRAWS_MAX):
             values = {name: self._value(name, stream) for name in self.options}
-            if made := changed(self.given, values):
+            if made := self._changed(values):
                 return made
         return self.main
 
@@ -55,8 +62,12 @@ class Variants:
         others = [value for value in self.options[name] if value != main]
         return main if stream.happens(KEPT_PERCENT) else stream.choice(others)
 
+    def _changed(self, values: Mapping[str, Any]) -> Protocol | None:
+        made = changed(self.given, values)
+        return made if made and made.tolerates().nodes >= self._tolerated_min else None
+
     def _with_fewer_nodes(self, name: str, value: int) -> Protocol | None:
-        made = changed(self.given, {name: value})
+        made = self._changed({name: value})
         return made if made and 1 < len(made.places) < len(self.given.places) else None
 
 

@@ -19,7 +19,7 @@ from protocols.kernel.search.macro_steps.to_scenario import search_macro_steps
 from protocols.kernel.search.mutation_setting import tolerated_faults
 from protocols.kernel.search.random_walk.random_stream import RandomStream
 
-TURNS_FIRST: Final = 3
+TURNS_FIRST: Final = 5
 """turns of the first variant; each further one gets one more"""
 REQUESTS: Final = (2, 3, 3)
 """how many requests a variant gets"""
@@ -35,11 +35,11 @@ def macro_step_turns(
     """Endless turns, each with the violation that it found."""
     turns = TURNS_FIRST
     while True:
-        protocol = variants.main if turns == TURNS_FIRST else variants.draw(stream)
+        protocol = variants.main if turns <= TURNS_FIRST + 1 else variants.draw(stream)
         variant = scenario._replace(protocol=protocol).doing(_requests(protocol, stream))
         bounds = tolerated_faults(protocol) if faults is None else faults
         # Partitions stand in for most crashes, and each kind of fault multiplies the positions.
-        kept = (Fault.DUPLICATE,) if turns % 2 else tuple(bounds)
+        kept = tuple(bounds) if turns % 2 else (Fault.DUPLICATE,)
         some = {kind: min(bounds[kind], 1) for kind in kept if kind in bounds}
         for came in islice(search_macro_steps(variant, some, names, shrink_found), turns):
             yield came.found
