@@ -4,6 +4,10 @@ fails.
 Each fault is followed by its consequence: the first event on the way to the violation that does not
 happen without the fault. To find it, the run is repeated without that fault; all other random
 numbers stay the same. Shrink a scenario first, so that only necessary faults are left.
+
+The story also has the step in which a rule was broken. With a deliberate bug, that is a step which
+differs without the bug. Otherwise nothing says what is correct, and the story has the last steps
+that led to the violation.
 """
 
 from __future__ import annotations
@@ -11,6 +15,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
+from protocols.explain.deviations import deviations
 from protocols.explain.faults import ShownFault, enough, random_losses, sentences, shown_fault
 from protocols.kernel.authoring.property import Nature, Property
 from protocols.kernel.common.errors import NotEnabled
@@ -22,7 +27,9 @@ from protocols.kernel.simulation.event import Event
 
 TELLING: Final = ("message-delivered", "timer-fired", "node-recovered", "round-started")
 NOTHING: Final = "No fault is needed"
+WITHOUT: Final = "Without the bug"
 WAITING_MAX: Final = 3  # nodes of which it is told what they wait for
+LEADING_MAX: Final = 2  # steps that are told because they may have broken a rule
 
 
 class Moment(NamedTuple):
@@ -53,7 +60,12 @@ def narrate(run: Run, name: str) -> tuple[Moment, ...]:
             told |= {seq: run.tell(seq) for seq in _consequence(run.events, honest, found, others)}
     if broken.nature is not Nature.LIVENESS:
         told |= {seq: _reasoned(run, seq) for seq in clash}
+    by_bug = _steps_with_bug(run, end, honest, lying)
+    if not by_bug and broken.nature is Nature.SAFETY:
+        told |= {seq: _reasoned(run, seq) for seq in _leading(run.events, honest, clash)}
+    told |= {seq: _reasoned(run, seq) for seq in by_bug}
     told |= sentences(faults, run)
+    told |= {seq: f"{told[seq]} {WITHOUT}: {text}" for seq, text in by_bug.items() if text}
     return (
         *_takes(run, faults),
         *(Moment(told[seq], seq) for seq in sorted(told)),
@@ -107,6 +119,43 @@ def _consequence(
         if seq > found.seq and event.kind in TELLING and new:
             yield seq
             return
+
+
+def _steps_with_bug(run: Run, end: int, past: list[int], lying: set[str]) -> dict[int, str]:
+    """The first and the last step that the deliberate bug changes, with the sentence without it.
+
+    Visible steps on the way to the violation are preferred. A step that omits a message is not on
+    that way, so the others count too.
+    """
+    protocol = run.scenario.protocol
+    if protocol.mutation not in protocol.mutations:
+        return {}
+    found = [one for one in deviations(run, end) if run.events[one.seq].node not in lying]
+    on_the_way = set(past)
+    ranks = [(one.is_visible, one.seq in on_the_way) for one in found]
+    best = max(ranks, default=None)
+    steps = [one for one, rank in zip(found, ranks, strict=True) if rank == best]
+    return {one.seq: one.instead for one in steps[:1] + steps[-1:]}
+
+
+def _leading(events: list[Event], past: list[int], clash: list[int]) -> list[int]:
+    """The last steps before the violation in which a node changed its state and sent a message.
+
+    One step for each node. Nodes that have influenced all contradicting events come first, such as
+    a server that has voted for both leaders.
+    """
+    if not clash:
+        return []
+    known = clocks(events[: clash[-1] + 1])
+    causes = {event.cause for event in events if event.kind == "message-sent"}
+    last = {
+        str(event.node): seq
+        for seq in past
+        if (event := events[seq]).state and event.name in causes and event.kind != "node-started"
+        if seq not in clash and happened_before(known[seq], known[clash[-1]])
+    }
+    ranked = sorted((all(node in known[one] for one in clash), seq) for node, seq in last.items())
+    return [seq for _, seq in ranked[-LEADING_MAX:]]
 
 
 def _reasoned(run: Run, seq: int) -> str:

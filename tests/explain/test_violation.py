@@ -94,3 +94,47 @@ def lost_one(text, seed):
 def test_only_a_violation_can_be_told():
     with pytest.raises(errors.NotEnabled, match="does not violate agreement"):
         narrate(Run(parse(TWO_PHASE)).finish(), "agreement")
+
+
+def story_of_preset(slug, name):
+    run = Run(protocols.preset(slug, name)).finish()
+    broken = next(one for one in run.report()["properties"] if one["status"] == "violated")
+    return [one.text for one in narrate(run, broken["name"])]
+
+
+@pytest.mark.parametrize(
+    ("slug", "name", "step", "instead"),
+    [
+        # The restart loses the vote silently, and the second vote shows it.
+        ("raft", "forgotten-vote", "S2 votes for S3", "S2 refuses to vote for S3 in term 1."),
+        ("paxos", "ignores-accepted", "P2 proposes value y", "P2 proposes value x in ballot 2."),
+        # The step is a fault too.
+        ("raft", "cut-log", "S2 deletes entry 1b", "S2 already has the entries that S1 sends."),
+        # The step tosses a coin only without the bug.
+        ("ben-or", "unsure-counts", "Node 0 decides “unsure”", "Node 0 sets its estimate"),
+        # No message leads from the step to the violation.
+        ("ring-election", "beaten-is-silent", "Node 1 does not forward", "Node 1 sends a reply"),
+        # The step has the same sentence without the bug, but other messages.
+        ("chain-replication", "hands-on-once", "S1 learns that the chain", "S1 sends “"),
+    ],
+)
+def test_the_step_that_the_bug_changes_is_told(slug, name, step, instead):
+    parts = [one.partition(" Without the bug: ") for one in story_of_preset(slug, name)]
+    assert any(step in did and would.startswith(instead) for did, _, would in parts)
+
+
+def test_of_many_steps_that_the_bug_changes_two_are_told():
+    told = story_of_preset("ring-election", "forwards-lower")
+    assert sum("Without the bug" in one for one in told) == 2
+
+
+def test_without_a_deliberate_bug_the_steps_that_lead_to_the_violation_are_told():
+    told = story_of_preset("chain-replication", "false-alarm")
+    assert not any("Without the bug" in one for one in told)
+    assert "S2 applies C1's update b and replies to C1." in told
+
+
+def test_a_run_with_a_violation_does_not_end_with_its_goal():
+    scenario = protocols.preset("raft", "forgotten-vote")
+    assert Run(scenario).finish().texts[-1] == "The run ends. It has violated “Election safety”."
+    assert Run(scenario.mended()).finish().texts[-1].endswith("has reached its goal.")
