@@ -119,6 +119,10 @@ class Run:
         event, scenario = self.events[number], self.scenario
         if is_only_pending(scenario.protocol, event, is_live=scenario.live):
             event = event._replace(kind="property-pending")
+        if event.kind == "run-ended" and dict(event.more)["reason"] == "goal":
+            violated = (_of(one) for one in self.events if one.kind == "property-violated")
+            if name := next(violated, ""):
+                return self._narrator.end_after_violation(name)
         return self._narrator.tell(event)
 
     @property

@@ -80,6 +80,10 @@ class EventNarrator:
                 limit = f"The run was cut short ({more['reason']})."
                 return ENDED.get(more["reason"], limit)
 
+    def end_after_violation(self, name: str) -> str:
+        """For a run that ends at its goal: to say so would suggest that all went well."""
+        return f"The run ends. It has violated “{self._properties[name].title}”."
+
     def _authors(self, event: Event) -> str:
         """An author writes one sentence for all restarts, so it does not mention an empty disk."""
         if event.kind == "node-recovered" and event.more:

@@ -152,9 +152,11 @@ function ending(marks) {
   const idle = !marks.events.some(({ kind }) => BUSY.has(kind));
   const ends = `The run ends at tick ${event.at}`;
   const why = ENDINGS[reason] ?? reason.replace("limit:", "it reached the limit on ");
+  const failed = reason === "goal" && marks.events.some(({ kind }) => kind === "property-violated");
+  const full = failed ? `${ends}. It has violated a property.` : `${ends}: ${why}.`;
   const mayAct = !marks.settings.recorded;
   const texts = marks.live && reason === "quiescence" ? [`Nothing more happens${mayAct ? " until you act" : ""}.`]
-    : idle && mayAct ? ["Select a node to make a request."] : [`${ends}: ${why}.`, `${ends}.`];
+    : idle && mayAct ? ["Select a node to make a request."] : [full, `${ends}.`];
   const y = marks.scale.y[seq];
   return [{ key: "end", kind: "end", seq, xs: [], ...caption(marks, texts, y + 22), y0: y, y1: y }];
 }

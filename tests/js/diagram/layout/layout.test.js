@@ -183,6 +183,11 @@ test("a run that waits to be asked for something says so, any other how it ended
   assert.equal(ended(sent("1~2.Ask", 0)).text, "The run ends at tick 4: the protocol has reached its goal.");
 });
 
+test("a run with a violation does not say that it has reached its goal", () => {
+  const violation = { kind: "property-violated", at: 2, node: null, property: "agreement", reason: "They differ." };
+  assert.equal(ended(sent("1~2.Ask", 0), violation).text, "The run ends at tick 4. It has violated a property.");
+});
+
 test("the words at the end stand below what is still on its way", () => {
   const { marks, words } = ended(sent("1~2.Ask", 0));
   assert.ok(words.y - words.h / 2 > marks.byKey.get("message 1~2.Ask").way.y1);
