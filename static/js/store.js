@@ -21,6 +21,7 @@
  * @property {import("./run/state.js").State} now the state after them
  * @property {number} tick now; in a live run it may be between two events
  * @property {boolean} playing also while a live run waits for the user
+ * @property {boolean} pausedIdle a live run has paused by itself, because the user did nothing
  * @property {boolean} full the link has reached a limit
  * @property {number} speed
  * @property {Selection | null} selection

@@ -219,3 +219,28 @@ def test_an_action_at_the_end_makes_a_scenario_longer(person: Callable[..., Page
         assert tick(page) == 24
     else:
         assert leader(page)
+
+
+def test_a_run_pauses_after_five_minutes_without_an_action_unless_it_waits(page: Page):
+    place, notice = page.locator("#place"), page.locator("#cut[role=status]")
+    page.clock.install()
+    page.goto(RAFT)
+    expect(place).to_contain_text("running")
+    for button in ("#play", "#usual-request"):
+        page.clock.fast_forward("04:00")
+        expect(place).to_contain_text("running")
+        page.clock.fast_forward("01:00")
+        expect(place).to_contain_text("paused")
+        expect(notice).to_be_visible()
+        expect(notice).to_have_text(
+            "The run is paused after five minutes without an action. Press Play to continue."
+        )
+        page.locator(button).click()
+        expect(place).to_contain_text("running")
+        expect(notice).to_be_hidden()
+
+    play(page, "/byzantine-generals/?live=1")
+    expect(place).to_contain_text("waiting")
+    page.clock.fast_forward("05:00")
+    expect(place).to_contain_text("waiting")
+    expect(notice).to_be_hidden()

@@ -28,7 +28,8 @@ from tests.support.short_link_client import shorten
 
 HIDDEN_TAB = Path(__file__).parents[1] / "support" / "browser" / "hidden-tab.js"
 STILL = {"reduced_motion": "reduce"}
-LECTURE_S = 300
+LECTURE_S = 240
+"""less than the five minutes after which a projector stops extending the run"""
 PASTE = """text => {
   const clipboardData = new DataTransfer();
   clipboardData.setData("text/plain", text);
@@ -127,7 +128,7 @@ def test_a_class_plays_with_a_hidden_host_and_follows_to_another_protocol(profil
 
 @pytest.mark.soak
 @pytest.mark.timeout(3 * LECTURE_S)
-def test_the_same_for_five_minutes(profile: Profile):
+def test_the_same_for_four_minutes(profile: Profile):
     give_lecture(profile, "1", LECTURE_S)
 
 

@@ -57,7 +57,7 @@ export function createNarration(store, startAgain) {
   store.watch(["playing"], ({ playing }) => {
     byId("narration").setAttribute("aria-live", playing ? "off" : "polite");
   });
-  store.watch(["trace", "count", "full"], (state) => (isLive(state.trace) ? drawLiveLimit(state, startAgain) : drawCut(state)));
+  store.watch(["trace", "count", "full", "pausedIdle"], (state) => (isLive(state.trace) ? drawLiveStop(state, startAgain) : drawCut(state)));
 }
 
 /** What happened, without the word that its tag already says. @param {WireEvent} event */
@@ -150,16 +150,17 @@ const LIMITS = new Map([
   ["in_flight_max", "too many messages were on their way at once"],
 ]);
 
-/** @param {State} state @param {() => void} [startAgain] */
-function drawLiveLimit(state, startAgain) {
+/** Why a live run has stopped by itself. @param {State} state @param {() => void} [startAgain] */
+function drawLiveStop(state, startAgain) {
   const notice = byId("cut");
   const limit = isAtEnd(state) ? limitOf(state.trace) : undefined;
-  show(notice, state.full || limit !== undefined);
-  const text = limit === "recording" ? "The recording ends here. You can play it again."
+  show(notice, state.pausedIdle || state.full || limit !== undefined);
+  const text = state.pausedIdle ? "The run is paused after five minutes without an action. Press Play to continue."
+    : limit === "recording" ? "The recording ends here. You can play it again."
     : limit ? `This run has stopped after ${state.trace.events.length.toLocaleString("en")} events: ${LIMITS.get(limit) ?? limit}. `
     : "This run has reached the limit of what a link can hold. ";
   if (notice.hidden || notice.textContent?.startsWith(text)) return;
-  fill(notice, text, startAgain && !lacks("python") && button({ class: "button button-small" }, startAgain, "Start again"));
+  fill(notice, text, startAgain && !state.pausedIdle && !lacks("python") && button({ class: "button button-small" }, startAgain, "Start again"));
 }
 
 /** A run that met a limit says so: what is seen is its beginning.

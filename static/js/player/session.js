@@ -3,6 +3,7 @@
 import { nextTick } from "../interventions/intervention.js";
 import { hasEffectArrived, tickOf } from "./after-change.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
+import { createIdlePause } from "./idle-pause.js";
 import { AHEAD_TICKS, goesOn, isLive, playbackOptions, sameSettings, untilNeeded } from "./live.js";
 import { scenariosBetween, takeArrived, withSent } from "./sent-changes.js";
 import { withChanges } from "./undo-history.js";
@@ -72,6 +73,12 @@ export function createSession(parts, fragment) {
   // If playback went on until the server answers, an action would take effect in the past.
   parts.playback.holdAt(() => Math.min(...session.sent.map(({ tick = Infinity }) => tick)));
   parts.store.watch(["playing"], () => writeAddressSoon(session));
+  const idle = createIdlePause(parts.store, {
+    // A hidden page does not play. If a hidden host paused, the class would go back to the host's old playhead.
+    mayPause: () => isLive(session.trace) && !isAtEnd(parts.store.get()) && !session.follows && !parts.isHidden(),
+    pause: parts.playback.pause,
+    resume: () => (session.plays = true),
+  });
   return {
     hear: (/** @type {FrameTrace} */ frame) => takeFrames(session, frame),
     moved: (/** @type {number} */ count, fraction = 0) => playheadMoved(session, count, fraction),
@@ -88,10 +95,16 @@ export function createSession(parts, fragment) {
     follow: (/** @type {Trace} */ trace, /** @type {Beginning | null} */ beginning) =>
       showRoomsRun(session, trace, beginning),
     own: () => stopFollowing(session),
-    rerun: (/** @type {string} */ text) => rerun(session, text),
+    rerun: (/** @type {string} */ text) => {
+      idle.acted();
+      rerun(session, text);
+    },
     noted: () => writeAddressSoon(session),
     writeAddress: () => writeAddress(session),
-    visibilityChanged: () => visibilityChanged(session),
+    visibilityChanged: () => {
+      idle.restart();
+      visibilityChanged(session);
+    },
     flip: (/** @type {string} */ text) => flip(session, text),
     understood: (/** @type {{id: string, revision: number}} */ ack) => acknowledged(session, ack),
     /** @param {Refusal} [refusal] @param {{id: string}} [command] */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { untilNeeded } from "../../../static/js/player/live.js";
-import { extensionNeeded } from "../../../static/js/room/projector/extend-run.js";
+import { createHostWatch, extensionNeeded } from "../../../static/js/room/projector/extend-run.js";
 
 const scenario = "x/?seed=1&live=1&do=crash:1@3";
 /** One event in each tick, so a count is a tick. @type {any} */
@@ -24,4 +24,17 @@ test("a projector asks for the same extension as a host, but later", () => {
 test("a projector does not extend a room that is paused or has been extended", () => {
   assert.equal(extensionNeeded({ trace, count: 40, speed: 1 }, room(40, false)), null);
   assert.equal(extensionNeeded({ trace, count: 40, speed: 1 }, room(60)), null);
+});
+
+test("a projector extends a run for five minutes after the host's page has last changed it", () => {
+  const host = createHostWatch();
+  const isAwayAfterChange = (minute) => host.isAway({ at: minute }, minute * 60_000);
+  const extend = (minute) => {
+    host.asked();
+    return isAwayAfterChange(minute);
+  };
+  assert.equal(isAwayAfterChange(10), false);
+  assert.deepEqual([11, 14, 15].map(extend), [false, false, true]);
+  assert.equal(isAwayAfterChange(20), false);
+  assert.deepEqual([24, 25].map(extend), [false, true]);
 });

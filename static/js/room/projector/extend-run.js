@@ -1,4 +1,5 @@
 // Keeps a live run going while no host's page extends it, for example because its tab is hidden.
+import { IDLE_MAX_MS } from "../../player/idle-pause.js";
 import { AHEAD_TICKS, untilNeeded } from "../../player/live.js";
 import { joinUntil } from "../../text/live-text.js";
 import { byId } from "../../ui/dom.js";
@@ -18,16 +19,39 @@ export function extensionNeeded({ trace, count, speed }, room) {
   return until !== null && left < (AHEAD_TICKS * Math.max(speed, 1)) / 2 ? joinUntil({ ...room, until }) : null;
 }
 
+/** A hidden host's page does not pause an idle run, so the projector must stop extending it. */
+export function createHostWatch() {
+  let [changedAt, heardAt, isOwn] = [NaN, 0, false];
+  return {
+    /** The room's next change is taken for the projector's own. */
+    asked: () => {
+      isOwn = true;
+    },
+    /** Whether only this projector has moved the room's playhead for too long.
+     * @param {{at: number}} playhead the room's @param {number} now milliseconds */
+    isAway: ({ at }, now) => {
+      if (at !== changedAt) {
+        if (!isOwn) heardAt = now;
+        [changedAt, isOwn] = [at, false];
+      }
+      return now - heardAt >= IDLE_MAX_MS;
+    },
+  };
+}
+
 /** @param {Omit<import("../types.js").Parts, "reins">} parts */
 export function extendRunForHost({ stage: { store, playback }, place, socket }) {
   const page = byId("stage").ownerDocument;
+  const host = createHostWatch();
   let askedAt = -Infinity;
   setInterval(() => {
     const mayAsk = place.me?.role !== "viewer" && place.link === "open" && !place.over;
     if (!mayAsk || !place.state || !playback.playing || page.hidden) return;
+    if (host.isAway(place.state.playhead, performance.now())) return;
     const scenario = extensionNeeded(store.get(), place.state);
     if (!scenario || performance.now() - askedAt < AGAIN_MS) return;
     askedAt = performance.now();
+    host.asked();
     socket.command({ extend: { scenario, count: playback.count, fraction: playback.fraction } });
   }, LOOK_MS);
 }
