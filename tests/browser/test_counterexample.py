@@ -4,6 +4,12 @@ from collections.abc import Callable
 
 from playwright.sync_api import BrowserContext, Page, expect
 
+from tests.support.browser.stage import Stage
+
+WIDEN = "Also try more requests, fewer nodes and other parameters"
+SEARCH_MS = 40_000
+"""milliseconds to wait for a search of ten seconds on a busy machine"""
+
 
 def test_an_attack_is_found_opened_and_shared(
     profile: Callable[..., BrowserContext], accessible: Callable[[Page], None]
@@ -17,6 +23,7 @@ def test_an_attack_is_found_opened_and_shared(
         page.locator("#attack-body [role=status]"),
     )
 
+    page.get_by_label(WIDEN).uncheck()
     page.get_by_label("traitors").fill("1")
     find.click()
     expect(status).to_contain_text("No counterexample exists within these bounds")
@@ -55,3 +62,48 @@ def test_a_search_is_stopped_and_a_run_is_shrunk(profile: Callable[..., BrowserC
     expect(page.locator("#attack-body [role=status]")).to_contain_text("steps a second")
     page.get_by_role("button", name="Stop", exact=True).click()
     expect(page.get_by_role("button", name="Start the search")).to_be_enabled()
+
+
+def test_a_bug_is_found_from_free_play_and_the_card_says_what_was_changed(
+    profile: Callable[..., BrowserContext], accessible: Callable[[Page], None]
+):
+    page = profile(reduced_motion="reduce").new_page()
+    stage = Stage(page)
+    page.goto("/")
+    page.locator('.families a[href^="/paxos/"]').first.click()
+    expect(page.locator("#place")).to_have_text("Tick 0, paused")
+    stage.settle()
+    page.locator("#tab-counterexample").click()
+    page.locator("#parameters-open").click()
+    stage.after(lambda: page.locator("#p-mutation").select_option("ignores-accepted"))
+    page.locator("#setup-close").click()
+    free_play = stage.text()
+    expect(page.locator("#attack-bounds option:checked")).to_have_text("as this bug needs")
+    expect(page.get_by_label(WIDEN)).to_be_checked()
+    page.get_by_role("button", name="Start the search").click()
+    card = page.locator(".attack")
+    expect(card.locator(".attack-changed")).to_contain_text("The search ", timeout=SEARCH_MS)
+    expect(page.locator("#narration")).to_contain_text("Broken:")
+    expect(card.locator(".attack-moment").first).to_be_visible()
+    accessible(page)
+
+    page.locator("#undo").click()
+    expect(page.locator("body")).to_have_attribute("data-live", "")
+    assert stage.text() == free_play
+    card.get_by_role("button", name="Open this run").click()
+    expect(page.locator("#narration")).to_contain_text("Broken:")
+
+
+def test_only_a_widened_search_has_partitions_and_a_challenge_is_never_widened(page: Page):
+    page.goto("/three-phase-commit/")
+    page.locator("#tab-counterexample").click()
+    partitions = page.locator("#attack-body").get_by_label("network partitions")
+    expect(partitions).to_be_visible()
+    page.get_by_label(WIDEN).uncheck()
+    expect(partitions).to_be_hidden()
+
+    page.goto("/two-generals/?r=1&seed=1#goal=agreement&with=drop.1")
+    page.locator("#tab-counterexample").click()
+    expect(page.get_by_label(WIDEN)).to_be_hidden()
+    page.get_by_role("button", name="Start the search").click()
+    expect(page.locator(".attack")).to_contain_text("No counterexample has fewer faults")

@@ -37,7 +37,8 @@ class Seeking(Struct, forbid_unknown_fields=True, frozen=True):
 
     `faults` limits the number of each kind (without it: as many as the protocol claims to
     tolerate), `fewer` that of all together. `unlike` are runs found before, which are not wanted
-    again. With `fair`, `property` may be any goal of a challenge.
+    again. With `fair`, `property` may be any goal of a challenge. With `widen`, the search may
+    add requests, use fewer nodes and vary parameters; `faults` may name `partition` and `pause`.
     """
 
     scenario: Text
@@ -49,6 +50,7 @@ class Seeking(Struct, forbid_unknown_fields=True, frozen=True):
         default_factory=list
     )
     fair: bool = False
+    widen: bool = False
 
 
 class Shrinking(Struct, forbid_unknown_fields=True, frozen=True):

@@ -1,7 +1,8 @@
 // The form of the search for a counterexample: the property to violate, how many faults of each kind
-// the search may use, and for how long it searches; and how far a search has come, in words.
+// the search may use, whether it may change the scenario, and for how long it searches; and how far a
+// search has come, in words.
 import { faultsWord, plural, SEARCHED } from "../text/format.js";
-import { button, byId, el, fill, inputById, show } from "../ui/dom.js";
+import { button, byId, el, fill, inputById, set, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("../types.js").PropertyLine} PropertyLine */
 
@@ -9,18 +10,24 @@ import { button, byId, el, fill, inputById, show } from "../ui/dom.js";
 
 const SECONDS = [5, 10, 30, 60];
 const MOST = 9;
+/** The faults that only a widened search can use. */
+const WIDENED = ["partition", "pause"];
 
-/** @param {PropertyLine[]} properties @param {{kind: string, label: string, value: number}[]} offers
- * @param {boolean} mutated broken on purpose: it is known what shows that */
-export function createAttackForm(properties, offers, mutated) {
+/** @param {PropertyLine[]} properties @param {{kind: string, label: string, value: number}[]} offers */
+export function createAttackForm(properties, offers) {
   const goals = properties.filter(({ type }) => type !== "witness").map((one) => ({
     value: one.name, words: one.title,
   }));
   const times = SECONDS.map((one) => ({ value: `${one}`, words: `${one} seconds` }));
-  const bounds = offers.map(({ kind, label, value }) => el("label", {}, label,
-    el("input", { type: "number", class: "field", name: kind, min: 0, max: MOST, value })));
-  const faults = el("fieldset", { class: "attack-faults", hidden: mutated },
-    el("legend", { class: "visually-hidden" }, "At most"), ...bounds);
+  const bounds = offers.map(({ kind, label, value }) => {
+    const input = /** @type {HTMLInputElement} */ (
+      el("input", { type: "number", class: "field", name: kind, min: 0, max: MOST, value }));
+    return { kind, input, row: el("label", {}, label, input) };
+  });
+  const faults = el("fieldset", { class: "attack-faults" },
+    el("legend", { class: "visually-hidden" }, "At most"), ...bounds.map(({ row }) => row));
+  const widen = el("label", { class: "attack-widen" }, el("input", { type: "checkbox", id: "attack-widen", checked: true }),
+    "Also try more requests, fewer nodes and other parameters");
   const find = el("button", { type: "submit", class: "button button-small button-main" }, "Start the search");
   const stop = button({ class: "button button-small", hidden: true }, () => undefined, "Stop");
   const progress = el("progress", { hidden: true, "aria-label": "Searching" });
@@ -30,17 +37,45 @@ export function createAttackForm(properties, offers, mutated) {
     el("h3", { class: "over" }, "The current run"),
     el("p", { class: "small muted" }, "This run breaks a property, and perhaps not all of its changes are needed for that."), shrink);
   const form = el("form", { class: "measure-form attack-form" },
-    select("attack-goal", "Property to break", [{ value: "", words: mutated ? "what this bug breaks" : "any safety property" }, ...goals]),
-    select("attack-bounds", "Faults", [
-      { value: "own", words: "at most these:" },
-      { value: "", words: mutated ? "as this bug needs" : "all it tolerates" },
-    ], mutated ? "" : "own"), faults,
-    select("attack-seconds", "Time limit", times, "10"),
+    select("attack-goal", "Property to break", [{ value: "", words: "" }, ...goals]),
+    select("attack-bounds", "Faults", [{ value: "own", words: "at most these:" }, { value: "", words: "" }]), faults,
+    select("attack-seconds", "Time limit", times, "10"), widen,
     el("div", { class: "measure-hands" }, find, stop), progress, status);
   const results = el("div", { class: "attack-results" });
   fill(byId("attack-body"), form, results, own);
-  byId("attack-bounds").addEventListener("change", () => show(faults, inputById("attack-bounds").value === "own"));
-  return { form, find, stop, progress, status, shrink, own, results, kinds: offers.map(({ kind }) => kind) };
+  const parts = { form, find, stop, progress, status, shrink, own, results, faults, bounds, widen };
+  form.addEventListener("change", () => showBounds(parts));
+  return parts;
+}
+
+/** A deliberate bug declares what it breaks, so the form then leaves the choices to the search.
+ * @param {Parts} parts @param {boolean} mutated */
+export function setMutated(parts, mutated) {
+  const usual = (/** @type {string} */ id) => /** @type {HTMLElement} */ (byId(id).querySelector('[value=""]'));
+  setText(usual("attack-goal"), mutated ? "what this bug breaks" : "any safety property");
+  setText(usual("attack-bounds"), mutated ? "as this bug needs" : "all it tolerates");
+  inputById("attack-bounds").value = mutated ? "" : "own";
+  showBounds(parts);
+}
+
+/** @param {Parts} parts @param {boolean} allowed */
+export function allowWidening(parts, allowed) {
+  show(parts.widen, allowed);
+  showBounds(parts);
+}
+
+/** @param {{widen: HTMLElement}} parts */
+const isWidened = ({ widen }) => !widen.hidden && inputById("attack-widen").checked;
+
+/** @param {{faults: HTMLElement, widen: HTMLElement, bounds: {kind: string, input: HTMLElement, row: HTMLElement}[]}} parts */
+function showBounds(parts) {
+  const own = inputById("attack-bounds").value === "own";
+  show(parts.faults, own);
+  for (const { kind, input, row } of parts.bounds) {
+    const used = own && (isWidened(parts) || !WIDENED.includes(kind));
+    show(row, used);
+    set(input, { disabled: !used }); // a wrong number in a hidden field must not block the form
+  }
 }
 
 /** @param {string} id @param {string} label @param {{value: string, words: string}[]} options
@@ -50,13 +85,13 @@ const select = (id, label, options, chosen) => el("label", {}, label,
     el("option", { value, selected: value === chosen }, words))));
 
 /** The question as the form has it. @param {Parts} parts */
-export function readForm({ form, kinds }) {
-  const count = (/** @type {string} */ kind) => Number(
-    /** @type {HTMLInputElement} */ (form.querySelector(`[name="${kind}"]`)).value) || 0;
+export function readForm(parts) {
+  const counts = parts.bounds.filter(({ input }) => !input.disabled).map(({ kind, input }) => [kind, Number(input.value) || 0]);
   return {
     property: inputById("attack-goal").value,
-    ...(inputById("attack-bounds").value && { faults: Object.fromEntries(kinds.map((kind) => [kind, count(kind)])) }),
+    ...(inputById("attack-bounds").value && { faults: Object.fromEntries(counts) }),
     seconds: Number(inputById("attack-seconds").value),
+    widen: isWidened(parts),
   };
 }
 
@@ -75,7 +110,8 @@ export const shrunkText = ({ before, after }) => (after < before
 export function faultChoices(menu, tolerated) {
   const lying = menu.includes("traitor");
   const first = lying ? ["traitor"] : ["drop", "crash", "timer"];
-  return SEARCHED.filter((kind) => menu.includes(kind)).map((kind) => ({
+  const limited = WIDENED.filter((kind) => tolerated[kind] !== "any");
+  return [...SEARCHED, ...limited].filter((kind) => menu.includes(kind)).map((kind) => ({
     kind, label: faultsWord(kind),
     value: !first.includes(kind) ? 0 : lying ? Number(tolerated.traitor ?? 0) + 1 : 1,
   }));

@@ -1,7 +1,9 @@
-// The tab that searches for a counterexample: the fewest faults that violate a property. The result
+// The tab that searches for a counterexample: a run that violates a property. The result
 // is a scenario like any other. The server searches in another process, so the stage keeps working.
 import { createLabSocket } from "../connection/lab-socket.js";
-import { createAttackForm, faultChoices, progressText, readForm, shrunkText } from "./counterexample-form.js";
+import {
+  allowWidening, createAttackForm, faultChoices, progressText, readForm, setMutated, shrunkText,
+} from "./counterexample-form.js";
 import { joinUntil } from "../text/live-text.js";
 import { button, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
@@ -14,6 +16,10 @@ import { button, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
 const MINIMAL = "No counterexample has fewer faults: the search has tried all such runs.";
 
+/** A challenge, a lesson or an exercise is about its own scenario, so the search must keep that.
+ * @param {{aim: string, offersActions: boolean}} state */
+const mayWiden = ({ aim, offersActions }) => offersActions && aim === "";
+
 /**
  * @param {import("../challenges/create-dialog.js").Stage & {open: (text: string) => void,
  *   connect: import("../connection/lab-socket.js").Connect,
@@ -22,11 +28,14 @@ const MINIMAL = "No counterexample has fewer faults: the search has tried all su
 export function createAttack(stage) {
   const { store, connect, open, seek } = stage;
   let searched = store.get().description;
+  let mutated = Boolean(store.get().trace.header?.mutation);
   let parts = createForm();
   /** @type {Card[]} what this question came to, the newest first */
   let cards = [];
   /** @type {Attack | null} one that there may be a smaller one to */
   let best = null;
+  /** @type {import("../connection/lab-socket.js").Offer | null} */
+  let offer = null;
   /** @type {{[word: string]: any}} the question */
   let asked = {};
   let ended = "";
@@ -44,6 +53,7 @@ export function createAttack(stage) {
       if (progress.best?.scenario !== best?.scenario) draw((best = progress.best));
     } else if (finding) {
       ended = finding.said;
+      offer = cards.length ? null : finding.offer ?? null;
       keep(finding.found, finding.minimal);
     } else if (shrunk) {
       ended = shrunkText(shrunk);
@@ -86,7 +96,14 @@ export function createAttack(stage) {
   /** @param {Attack | null} [passing] found, while a smaller one is looked for */
   function draw(passing = best) {
     const shown = passing ? [{ found: passing, minimal: false }, ...cards] : cards;
-    fill(parts.results, ...shown.map((card) => cardOf(card, passing ? [] : questions(card))));
+    fill(parts.results, ...shown.map((card) => cardOf(card, passing ? [] : questions(card))), offer && offerOf(offer));
+  }
+
+  /** @param {import("../connection/lab-socket.js").Offer} preset */
+  function offerOf({ scenario, title }) {
+    return el("div", { class: "attack-offer" },
+      el("p", { class: "small muted" }, "A prepared scenario shows this bug."),
+      button({ class: "button button-small", "data-key": "offer" }, () => open(scenario), `Open “${title}”`));
   }
 
   /** What can still be asked of the last attack. @param {Card} card */
@@ -111,6 +128,7 @@ export function createAttack(stage) {
       here && seq >= 0 ? button({ class: "attack-moment" }, () => seek(seq + 1), text) : text);
     return el("article", { class: "attack" },
       el("h3", {}, icon("broken"), first.text),
+      found.changed ? el("p", { class: "small attack-changed" }, found.changed) : null,
       minimal && found.faults > 0 && el("p", { class: "small muted" }, MINIMAL),
       el("div", { class: "measure-hands" }, !here && button(
         { class: "button button-small button-main" }, () => open(found.scenario), "Open this run"),
@@ -121,10 +139,12 @@ export function createAttack(stage) {
   function createForm() {
     const { description, trace } = store.get();
     const offers = faultChoices(description.menu, trace.report?.budget.tolerated ?? {});
-    const created = createAttackForm(description.properties, offers, Boolean(trace.header?.mutation));
+    const created = createAttackForm(description.properties, offers);
+    setMutated(created, mutated);
+    allowWidening(created, mayWiden(store.get()));
     created.form.addEventListener("submit", (event) => {
       event.preventDefault();
-      cards = [];
+      [cards, offer] = [[], null];
       asked = { scenario: joinUntil(store.get()), ...readForm(parts) };
       draw();
       again({});
@@ -143,11 +163,16 @@ export function createAttack(stage) {
     if (description === searched) return;
     const [before, now] = [searched, description].map(({ menu, properties }) => JSON.stringify([menu, properties]));
     if (before !== now) parts = createForm();
-    [searched, cards, best] = [description, [], null];
+    [searched, cards, best, offer] = [description, [], null, null];
     lab.stop();
     rest("");
   });
+  store.watch(["aim", "offersActions"], (state) => allowWidening(parts, mayWiden(state)));
   store.watch(["trace"], ({ trace: { header, report } }) => {
+    if (header && Boolean(header.mutation) !== mutated) {
+      [mutated, offer] = [!mutated, null];
+      setMutated(parts, mutated);
+    }
     const broken = report?.properties.some(({ status }) => status === "violated") ?? false;
     show(parts.own, broken && (header?.do.length ?? 0) > 1);
     draw();

@@ -1,4 +1,5 @@
 // The row that searches the edited code for a counterexample, with the faults that it should tolerate.
+// The search is widened, because nobody has written a scenario that shows a new mistake.
 import { createLabSocket } from "../connection/lab-socket.js";
 import { bestCount } from "../player/opening-position.js";
 import { joinUntil } from "../text/live-text.js";
@@ -7,6 +8,7 @@ import { button, byId, el, fill, set } from "../ui/dom.js";
 /** For all safety properties together, and then for each liveness property. */
 const [SAFETY_SECONDS, LIVENESS_SECONDS] = [10, 3];
 const INVITATION = "The search tries the faults that this protocol should tolerate.";
+const NOTHING_FOUND = "The search checked all properties in some of the runs with tolerated faults.";
 
 /** @param {import("../stage/create-stage.js").Stage} stage
  * @param {() => Promise<boolean>} loadEdits resolves to whether the code in the editor has loaded */
@@ -15,7 +17,6 @@ export function createSearchRow({ store, connect, open, seek, openTab }, loadEdi
   let [started, clock] = [0, 0];
   /** The properties that are still to be searched. @type {string[]} */
   let remaining = [];
-  let triedEveryRun = true;
   const seconds = () => (performance.now() - started) / 1000;
   const lab = createLabSocket(connect, "e", {
     line: hear, said: () => {}, over: (sentence) => (sentence ? end("The search failed", sentence) : searchNext()),
@@ -27,24 +28,23 @@ export function createSearchRow({ store, connect, open, seek, openTab }, loadEdi
     const found = finding?.found ?? progress?.best;
     if (found) {
       if (!finding) lab.stop();
-      end(`Counterexample found in ${seconds().toFixed(1)} s`, found.told[0].text, true);
+      end(`Counterexample found in ${seconds().toFixed(1)} s`, `${found.told[0].text} ${found.changed ?? ""}`.trim(), true);
       const { scenario, trace } = store.get();
       if (found.scenario === scenario) seek(bestCount(trace.events));
       else open(found.scenario);
-    } else if (finding) triedEveryRun &&= finding.verdict === "none";
+    }
   }
 
   function searchNext() {
     if (!clock) return;
     const next = remaining.shift();
     if (next) return search(next, LIVENESS_SECONDS);
-    end(`No counterexample found in ${Math.ceil(seconds())} s`,
-      `The search checked all properties in ${triedEveryRun ? "every run" : "some of the runs"} with a few tolerated faults.`);
+    end(`No counterexample found in ${Math.ceil(seconds())} s`, NOTHING_FOUND);
   }
 
   /** @param {string} property empty for all safety properties @param {number} limit in seconds */
   function search(property, limit) {
-    lab.start({ find: { scenario: joinUntil(store.get()), property, seconds: limit } });
+    lab.start({ find: { scenario: joinUntil(store.get()), property, seconds: limit, widen: true } });
   }
 
   async function start() {
@@ -56,7 +56,6 @@ export function createSearchRow({ store, connect, open, seek, openTab }, loadEdi
     clock = setInterval(tick, 1000);
     tick();
     remaining = store.get().description.properties.filter(({ type }) => type === "liveness").map(({ name }) => name);
-    triedEveryRun = true;
     return search("", SAFETY_SECONDS);
   }
 

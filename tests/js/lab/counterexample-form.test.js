@@ -8,7 +8,12 @@ const values = (menu, tolerated = {}) =>
 
 test("what is offered first is one traitor too many, else one of each common mishap", () => {
   assert.deepEqual(values(["drop", "traitor"], { traitor: 1 }), { traitor: 2, drop: 0 });
-  assert.deepEqual(values(["partition", "drop", "crash", "recover"]), { drop: 1, crash: 1, recover: 0 });
+  assert.deepEqual(values(["delay", "drop", "crash", "recover"]), { drop: 1, crash: 1, recover: 0 });
+});
+
+test("partitions and pauses are offered unless the protocol tolerates any number of them", () => {
+  assert.deepEqual(values(["partition", "pause"], { partition: 0, pause: 1 }), { partition: 0, pause: 0 });
+  assert.deepEqual(values(["partition", "drop"], { partition: "any" }), { drop: 1 });
 });
 
 test("how far a search is, is said in what it has seen and what it has proven", () => {
