@@ -107,3 +107,16 @@ def test_only_a_widened_search_has_partitions_and_a_challenge_is_never_widened(p
     expect(page.get_by_label(WIDEN)).to_be_hidden()
     page.get_by_role("button", name="Start the search").click()
     expect(page.locator(".attack")).to_contain_text("No counterexample has fewer faults")
+
+
+def test_a_bug_that_is_not_found_comes_with_its_prepared_scenario(page: Page):
+    page.goto("/paxos/?mutation=ignores-accepted&proposers=1&do=request:p1:propose:value=x@0")
+    page.locator("#tab-counterexample").click()
+    page.get_by_label(WIDEN).uncheck()
+    page.locator("#attack-bounds").select_option("own")
+    page.get_by_label("Time limit").select_option("5")
+    for count in page.locator(".attack-faults input:visible").all():
+        count.fill("0")
+    page.get_by_role("button", name="Start the search").click()
+    page.locator(".attack-offer").get_by_role("button", name="Open").click(timeout=SEARCH_MS)
+    expect(page.locator("#narration")).to_contain_text("Broken:")

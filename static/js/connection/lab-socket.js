@@ -10,7 +10,7 @@ import { createReconnectingSocket } from "./reconnecting-socket.js";
  * @property {Moment[]} told
  * @property {number} faults
  * @property {number} steps
- * @property {string} [changed] a sentence: the requests and parameters that a widened search changed
+ * @property {string} changed a sentence: the requests and parameters that a widened search changed
  * @typedef {object} Progress
  * @property {"walks" | "macro-steps" | "exhaustive"} method
  * @property {number} seconds since the beginning
@@ -24,7 +24,7 @@ import { createReconnectingSocket } from "./reconnecting-socket.js";
  * @property {string} said the verdict as a sentence
  * @property {boolean} minimal proven: there is no smaller attack
  * @property {Attack | null} found
- * @property {Offer | null} [offer] if a widened search found nothing for a deliberate bug
+ * @property {Offer | null} offer if the search found nothing for a deliberate bug
  * @typedef {{scenario: string, title: string}} Offer the preset that was written for that bug
  * @typedef {{before: number, after: number, left_out: string[], scenario: string, told: Moment[]}} Shrunk
  */

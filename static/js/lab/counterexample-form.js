@@ -52,7 +52,7 @@ export function createAttackForm(properties, offers) {
  * @param {Parts} parts @param {boolean} mutated */
 export function setMutated(parts, mutated) {
   const usual = (/** @type {string} */ id) => /** @type {HTMLElement} */ (byId(id).querySelector('[value=""]'));
-  setText(usual("attack-goal"), mutated ? "what this bug breaks" : "any safety property");
+  setText(usual("attack-goal"), mutated ? "what the bug breaks" : "any safety property");
   setText(usual("attack-bounds"), mutated ? "as this bug needs" : "all it tolerates");
   inputById("attack-bounds").value = mutated ? "" : "own";
   showBounds(parts);

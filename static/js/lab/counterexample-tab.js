@@ -53,7 +53,7 @@ export function createAttack(stage) {
       if (progress.best?.scenario !== best?.scenario) draw((best = progress.best));
     } else if (finding) {
       ended = finding.said;
-      offer = cards.length ? null : finding.offer ?? null;
+      offer = cards.length === 0 && mayWiden(store.get()) ? finding.offer : null;
       keep(finding.found, finding.minimal);
     } else if (shrunk) {
       ended = shrunkText(shrunk);
@@ -63,7 +63,7 @@ export function createAttack(stage) {
 
   /** @param {Attack | null} found @param {boolean} minimal */
   function keep(found, minimal) {
-    if (found) cards = [{ found, minimal }, ...cards];
+    if (found) cards = [{ found, minimal }, ...cards.filter((one) => one.found.scenario !== found.scenario)];
     draw((best = null));
     if (!found) return;
     open(found.scenario);
@@ -128,7 +128,7 @@ export function createAttack(stage) {
       here && seq >= 0 ? button({ class: "attack-moment" }, () => seek(seq + 1), text) : text);
     return el("article", { class: "attack" },
       el("h3", {}, icon("broken"), first.text),
-      found.changed ? el("p", { class: "small attack-changed" }, found.changed) : null,
+      found.changed !== "" && el("p", { class: "small attack-changed" }, found.changed),
       minimal && found.faults > 0 && el("p", { class: "small muted" }, MINIMAL),
       el("div", { class: "measure-hands" }, !here && button(
         { class: "button button-small button-main" }, () => open(found.scenario), "Open this run"),

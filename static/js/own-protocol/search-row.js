@@ -8,7 +8,7 @@ import { button, byId, el, fill, set } from "../ui/dom.js";
 /** For all safety properties together, and then for each liveness property. */
 const [SAFETY_SECONDS, LIVENESS_SECONDS] = [10, 3];
 const INVITATION = "The search tries the faults that this protocol should tolerate.";
-const NOTHING_FOUND = "The search checked all properties in some of the runs with tolerated faults.";
+const LIVENESS_KEPT = "Further searches found no violation of liveness either.";
 
 /** @param {import("../stage/create-stage.js").Stage} stage
  * @param {() => Promise<boolean>} loadEdits resolves to whether the code in the editor has loaded */
@@ -17,6 +17,8 @@ export function createSearchRow({ store, connect, open, seek, openTab }, loadEdi
   let [started, clock] = [0, 0];
   /** The properties that are still to be searched. @type {string[]} */
   let remaining = [];
+  /** What each search that found nothing has tried. @type {string[]} */
+  let tried = [];
   const seconds = () => (performance.now() - started) / 1000;
   const lab = createLabSocket(connect, "e", {
     line: hear, said: () => {}, over: (sentence) => (sentence ? end("The search failed", sentence) : searchNext()),
@@ -28,18 +30,18 @@ export function createSearchRow({ store, connect, open, seek, openTab }, loadEdi
     const found = finding?.found ?? progress?.best;
     if (found) {
       if (!finding) lab.stop();
-      end(`Counterexample found in ${seconds().toFixed(1)} s`, `${found.told[0].text} ${found.changed ?? ""}`.trim(), true);
+      end(`Counterexample found in ${seconds().toFixed(1)} s`, `${found.told[0].text} ${found.changed}`.trim(), true);
       const { scenario, trace } = store.get();
       if (found.scenario === scenario) seek(bestCount(trace.events));
       else open(found.scenario);
-    }
+    } else if (finding) tried.push(finding.said);
   }
 
   function searchNext() {
     if (!clock) return;
     const next = remaining.shift();
     if (next) return search(next, LIVENESS_SECONDS);
-    end(`No counterexample found in ${Math.ceil(seconds())} s`, NOTHING_FOUND);
+    end(`No counterexample found in ${Math.ceil(seconds())} s`, tried.length > 1 ? `${tried[0]} ${LIVENESS_KEPT}` : tried[0]);
   }
 
   /** @param {string} property empty for all safety properties @param {number} limit in seconds */
@@ -56,6 +58,7 @@ export function createSearchRow({ store, connect, open, seek, openTab }, loadEdi
     clock = setInterval(tick, 1000);
     tick();
     remaining = store.get().description.properties.filter(({ type }) => type === "liveness").map(({ name }) => name);
+    tried = [];
     return search("", SAFETY_SECONDS);
   }
 
