@@ -130,6 +130,9 @@ def test_half_as_majority_elects_two_leaders_and_the_pictures_show_them(python_p
     page.locator("#source-search").get_by_role("button", name="Find a counterexample").click()
     page.get_by_text("Counterexample found").wait_for()
     accessible(page)
+    # The widened search may break another property, with other parameters.
+    page.locator("#undo").click()
+    page.locator("#narration", has_text="both elected").wait_for()
     choose(page, "#share")
     link = page.input_value("#share-link")
     assert b'width="1280" height="720"' in saved(page, "Save SVG")[1]
