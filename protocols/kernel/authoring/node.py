@@ -14,7 +14,7 @@ from protocols.kernel.authoring.handler import Handlers, collect
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.common.errors import Misdeclared
-from protocols.kernel.common.values import freeze, thaw
+from protocols.kernel.common.values import freeze, new_tuple, thaw
 
 P = TypeVar("P")
 T = TypeVar("T")
@@ -248,7 +248,8 @@ class Node(Generic[P]):
     @property
     def others(self) -> tuple[str, ...]:
         """The ids of all other nodes, in order."""
-        return tuple(other for other in self.everyone if other != self.id)
+        me = self.id
+        return tuple([other for other in self.everyone if other != me])
 
     @property
     def above(self) -> tuple[str, ...]:
@@ -265,15 +266,17 @@ class Node(Generic[P]):
     ) -> None:
         """Sends to one node or to several, in the given order; a node cannot send to itself."""
         reason, source = (why.why, why.rule) if isinstance(why, Explanation) else (why, rule)
-        listed = cast(Any, self.protocol).messages
-        if type(message) not in listed:
+        protocol: Any = self.protocol
+        if type(message) not in protocol.messages:
             raise ValueError(_unlisted(message, type(self.protocol).__name__))
+        sender, titles = self.id, self.titles
         for receiver in (to,) if isinstance(to, str) else to:
-            if receiver == self.id or receiver not in self.titles:
-                why_not = "itself" if receiver == self.id else f"{receiver!r}, which is no node"
-                raise ValueError(f"node {self.id} cannot send a message to {why_not}")
-            channel = f"{self.id}~{receiver}.{message.kind}"
-            self._desk().effects.append(Send(receiver, message, channel, reason, source))
+            if receiver == sender or receiver not in titles:
+                why_not = "itself" if receiver == sender else f"{receiver!r}, which is no node"
+                raise ValueError(f"node {sender} cannot send a message to {why_not}")
+            channel = f"{sender}~{receiver}.{message.kind}"
+            send = new_tuple(Send, (receiver, message, channel, reason, source))
+            self._desk().effects.append(send)
 
     def broadcast(self, message: Message, why: str | Explanation = "", rule: str = "") -> None:
         """Sends to all other nodes."""
@@ -283,7 +286,7 @@ class Node(Generic[P]):
         """Sets the timer to fire after `lo` ticks, or after a random lo … hi."""
         if name not in self.handlers.timers or lo < 1:
             raise ValueError(_no_timer(type(self), name) or f"{lo} ticks are too few for a timer")
-        self._desk().effects.append(SetTimer(name, lo, max(lo, hi), why))
+        self._desk().effects.append(new_tuple(SetTimer, (name, lo, max(lo, hi), why, 0)))
 
     def set_chance(self, name: str, odds: int, why: str = "") -> None:
         """Sets the timer to fire at random: in each tick from now on with a chance of 1 in `odds`.

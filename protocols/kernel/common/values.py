@@ -8,9 +8,10 @@ from __future__ import annotations
 
 import json
 from bisect import insort
-from collections.abc import Hashable
+from collections.abc import Collection, Hashable, Iterable
 from functools import lru_cache
-from itertools import chain
+from itertools import chain, compress, count, islice, takewhile
+from operator import is_, is_not, itemgetter
 from typing import Any, Final
 
 
@@ -31,6 +32,10 @@ class FrozenDict(tuple[Any, ...]):
 new_tuple: Final = tuple.__new__
 CONTAINERS: Final = (tuple, frozenset)
 ATOMS: Final = frozenset({str, int, bool, type(None)})
+_ATOMS_AND_TUPLE: Final = ATOMS | {tuple}
+_SHORT_ITEMS: Final = 8  # so few are weighed faster than compared
+_key: Final = itemgetter(0)
+_item: Final = itemgetter(1)
 canonical_json: Final = json.JSONEncoder(
     sort_keys=True, separators=(",", ":"), ensure_ascii=False, check_circular=False
 ).encode
@@ -56,14 +61,15 @@ def freeze(value: Any) -> Any:
     if kind in ATOMS:
         return value
     if kind is tuple:
-        return value if ATOMS.issuperset(map(type, value)) else tuple(map(freeze, value))
+        return value if _are_constant(value) else tuple(map(freeze, value))
     if isinstance(value, list):
-        return FrozenList(value if ATOMS.issuperset(map(type, value)) else map(freeze, value))
+        return FrozenList(value if _are_constant(value) else map(freeze, value))
     if isinstance(value, dict):
         pairs = ((freeze(key), freeze(item)) for key, item in value.items())
         return FrozenDict(sorted(pairs, key=_by_key))
     if isinstance(value, (set, frozenset)):
-        return frozenset(map(freeze, value))
+        # Item by item in both cases, because a copy of the whole set may iterate in another order.
+        return frozenset(iter(value) if _are_constant(value) else map(freeze, value))
     if isinstance(value, (tuple, str, int)):
         return value
     raise TypeError(
@@ -71,22 +77,43 @@ def freeze(value: Any) -> Any:
     )
 
 
+def _are_constant(values: Collection[Any]) -> bool:
+    """Whether these are only atoms and tuples of them, which are the same frozen and thawed."""
+    while not ATOMS.issuperset(map(type, values)):
+        if not _ATOMS_AND_TUPLE.issuperset(map(type, values)):
+            return False
+        values = list(chain.from_iterable([one for one in values if type(one) is tuple]))
+    return True
+
+
 def freeze_again(value: Any, old: Any) -> Any:
     """The same as `freeze(value)`, but faster where `value` was thawed from `old` and has hardly
-    changed.
+    changed. The result shares the unchanged items of `old`, which also saves memory.
     """
-    if type(old) is not FrozenDict or type(value) is not dict:
-        return freeze(value)
-    held = dict(old)
-    differing = [(k, v) for k, v in value.items() if k not in held or held[k] is not v]
-    held.update((freeze(key), freeze(item)) for key, item in differing)
-    if len(held) != len(value):  # something was taken out
-        return freeze(value)
-    pairs = list(held.items())
-    kept = pairs[: len(old)]
-    for pair in pairs[len(old) :]:
-        insort(kept, pair, key=_by_key)
-    return FrozenDict(kept) if differing else old
+    kind = type(value)
+    if kind is list and type(old) is FrozenList:
+        added = len(value) - len(old)
+        if added >= 0 and all(map(is_, value, old)):
+            return FrozenList(old + freeze(value[-added:])) if added else old
+    elif kind is dict and type(old) is FrozenDict:
+        has_old_keys = len(value) >= len(old) and all(map(is_, value, map(_key, old)))
+        if has_old_keys:
+            return _dict_again(value, old)
+    return freeze(value)
+
+
+def _dict_again(value: dict[Any, Any], old: FrozenDict) -> FrozenDict:
+    """`value` begins with the keys of `old`, in their order."""
+    pairs, items = list(old), list(value.values())
+    changed = len(value) > len(old)
+    for place in compress(count(), map(is_not, items, map(_item, old))):
+        key, was = pairs[place]
+        item = freeze_again(items[place], was)
+        if item is not was:
+            pairs[place], changed = (key, item), True
+    for key, item in islice(value.items(), len(old), None):
+        insort(pairs, (freeze(key), freeze(item)), key=_by_key)
+    return FrozenDict(pairs) if changed else old
 
 
 def _by_key(pair: tuple[Hashable, Hashable]) -> tuple[Any, ...]:
@@ -99,24 +126,48 @@ def thaw(value: Any) -> Any:
     if kind in ATOMS:
         return value
     if kind is FrozenList:
-        return list(value if ATOMS.issuperset(map(type, value)) else map(thaw, value))
+        return list(value if _are_constant(value) else map(thaw, value))
     if kind is FrozenDict:
-        made = dict(value)
-        if ATOMS.issuperset(map(type, made.values())):
-            return made
-        return {key: thaw(item) for key, item in value}
+        return _thawed_dict(dict(value))
     if kind is frozenset:
         return set(value)
-    return tuple(map(thaw, value)) if kind is tuple else value
+    return tuple(map(thaw, value)) if kind is tuple and not _are_constant(value) else value
+
+
+def _thawed_dict(made: dict[Any, Any]) -> dict[Any, Any]:
+    items = made.values()
+    if _are_constant(items):
+        return made
+    # Lists by key, such as the voters for each proposal, need no call of `thaw` for each list.
+    flat = set(map(type, items)) == {FrozenList} and _are_constant([*chain.from_iterable(items)])
+    return dict(zip(made, map(list, items) if flat else map(thaw, items), strict=True))
 
 
 def weight(value: Any) -> int:
     """How many single values a frozen value holds, containers included: a measure of its memory."""
-    count, layer = 1, [value]
-    while inner := [one for one in layer if type(one) not in ATOMS and isinstance(one, CONTAINERS)]:
-        layer = list(chain.from_iterable(inner))
-        count += len(layer)
-    return count
+    if not isinstance(value, CONTAINERS):
+        return 1
+    layer: Collection[Any] = value
+    total = 1 + len(layer)
+    while not ATOMS.issuperset(map(type, layer)):
+        layer = list(chain.from_iterable([one for one in layer if isinstance(one, CONTAINERS)]))
+        total += len(layer)
+    return total
+
+
+def weight_gain(old: Any, new: Any) -> int:
+    """`weight(new) - weight(old)`, without weighing the items that both begin or end with."""
+    if isinstance(old, tuple) and isinstance(new, tuple) and len(old) > _SHORT_ITEMS:
+        first = _count_shared(old, new)
+        old, new = old[first:], new[first:]
+        last = _count_shared(reversed(old), reversed(new))
+        old, new = old[: len(old) - last], new[: len(new) - last]
+    return weight(new) - weight(old)
+
+
+def _count_shared(one: Iterable[Any], other: Iterable[Any]) -> int:
+    """How many of the first items are the same objects in both."""
+    return sum(takewhile(bool, map(is_, one, other)))
 
 
 def plain(value: Any) -> Any:

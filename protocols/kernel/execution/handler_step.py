@@ -19,11 +19,12 @@ from protocols.kernel.authoring.handler import (
     Stimulus,
     TimedOut,
 )
+from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node import Desk, Effect, Node, State
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.common.author_lines import first_line, line_of_change
 from protocols.kernel.common.errors import ProtocolMistake
-from protocols.kernel.common.values import freeze_again, spoken
+from protocols.kernel.common.values import ATOMS, freeze_again, new_tuple, spoken
 
 
 class Outcome(NamedTuple):
@@ -52,24 +53,28 @@ def run_handler(
     method(node, *args)
     after, changed = _refrozen(node, state, method)
     said = desk.said or _narration(method, place, stimulus, after)
-    return Outcome(after, changed, tuple(desk.effects), desk.why, desk.rule, said)
+    return new_tuple(Outcome, (after, changed, tuple(desk.effects), desk.why, desk.rule, said))
 
 
 def _refrozen(
     node: Node[Any], state: State, method: Callable[..., None]
 ) -> tuple[State, tuple[tuple[str, Hashable], ...]]:
     """The state after a handler, and the changed fields; only fields that it read are compared."""
-    after, changed = list(state), []
-    for number, field in enumerate(node.fields):
-        if field.name in node.__dict__:
+    after, changed, held = list(state), [], node.__dict__
+    for name, number in node.field_numbers.items():
+        old = state[number]
+        new = held.get(name, old)
+        if new is old:
+            continue
+        if type(new) not in ATOMS:
             try:
-                new = freeze_again(node.__dict__[field.name], state[number])
+                new = freeze_again(new, old)
             except TypeError as error:
-                place = line_of_change(field.name, method, type(node))
-                raise ProtocolMistake(f"The field `{field.name}`: {error}.", *place) from error
-            if new != state[number]:
-                after[number] = new
-                changed.append((field.name, new))
+                place = line_of_change(name, method, type(node))
+                raise ProtocolMistake(f"The field `{name}`: {error}.", *place) from error
+        if new is not old and new != old:
+            after[number] = new
+            changed.append((name, new))
     return (tuple(after), tuple(changed)) if changed else (state, ())
 
 
@@ -113,14 +118,16 @@ def _narration(method: Callable[..., None], place: Place, stimulus: Stimulus, st
     """
     template, names = _template(method)
     numbers = place.seat.role.field_numbers
-    heard = dict(stimulus.message.pairs()) if isinstance(stimulus, Received) else {}
+    heard = _positions(type(stimulus.message)) if isinstance(stimulus, Received) else {}
     said: dict[str, str] = {}
     for name in names:
         if name == "self":
             said[name] = place.seat.title
         elif name == "sender" and isinstance(stimulus, Received):
             said[name] = place.titles[stimulus.sender]
-        elif name in numbers and name not in heard:
+        elif name in heard and isinstance(stimulus, Received):
+            said[name] = spoken(stimulus.message[heard[name]])
+        elif name in numbers:
             said[name] = spoken(state[numbers[name]])
         else:
             try:
@@ -134,11 +141,9 @@ def _narration(method: Callable[..., None], place: Place, stimulus: Stimulus, st
 
 
 def _word(stimulus: Stimulus, name: str) -> Hashable:
-    """What a docstring may quote of the event: a message's field, an argument, the round."""
+    """What a docstring may quote of another event than a message: an argument, the round."""
     words: dict[str, Hashable] = {}
-    if isinstance(stimulus, Received):
-        words = dict(stimulus.message.pairs())
-    elif isinstance(stimulus, Requested):
+    if isinstance(stimulus, Requested):
         words = dict(stimulus.args)
     elif isinstance(stimulus, Rounded):
         words = {"round": stimulus.number}
@@ -148,6 +153,12 @@ def _word(stimulus: Stimulus, name: str) -> Hashable:
 def _no_template(method: Callable[..., None], problem: str) -> ProtocolMistake:
     said = f"The docstring of the handler `{method.__name__}` cannot be filled in: {problem}."
     return ProtocolMistake(said, *first_line(method))
+
+
+@cache
+def _positions(kind: type[Message]) -> dict[str, int]:
+    """Where each field is in a message of this kind."""
+    return {field.name: place for place, field in enumerate(kind.fields, start=1)}
 
 
 @cache

@@ -11,6 +11,7 @@ from collections.abc import Hashable, Sequence
 
 from protocols.kernel.authoring.node import State
 from protocols.kernel.authoring.property import Property, View
+from protocols.kernel.execution.fields_read import FieldsRead
 from protocols.kernel.execution.state_machine import GlobalState, StateMachine
 
 
@@ -39,14 +40,11 @@ class CachedProperty:
 
     def _read(self, situation: GlobalState, states: Sequence[State]) -> str | None:
         """Runs the property; if it reads a new field, the verdicts known so far are dropped."""
-        places = zip(self.machine.places.items(), states, strict=True)
-        nodes = {name: place.thawed(state, None) for (name, place), state in places}
+        reads = [FieldsRead(state) for state in states]
+        places = zip(self.machine.places.items(), reads, strict=True)
+        nodes = {name: fields.node(place) for (name, place), fields in places}
         said = self.machine.verdict(self.property, View(nodes, *situation[1:]))
-        read = {
-            (place, node.field_numbers[name])
-            for place, node in enumerate(nodes.values())
-            for name in node.__dict__.keys() & node.field_numbers.keys()
-        }
+        read = {(place, field) for place, fields in enumerate(reads) for field in fields}
         if new := sorted(read.difference(self.read)):
             self.read += new
             self.known.clear()

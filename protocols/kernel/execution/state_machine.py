@@ -20,8 +20,9 @@ from protocols.kernel.authoring.recorder import UNNUMBERED, Recorder
 from protocols.kernel.common.author_lines import file_of, first_line, mistake_in
 from protocols.kernel.common.errors import ProtocolMistake
 from protocols.kernel.common.limits import memo_entries_max, memo_values_max, sends_per_handler_max
-from protocols.kernel.common.values import FrozenList, weight
+from protocols.kernel.common.values import ATOMS, FrozenList, new_tuple, weight, weight_gain
 from protocols.kernel.execution.crash_note import with_crash_note
+from protocols.kernel.execution.fields_read import FieldsRead
 from protocols.kernel.execution.handler_step import context_of, handler_for, run_handler
 
 TossCoin = Callable[[str, str, tuple[Hashable, ...]], Hashable]
@@ -52,6 +53,14 @@ class GlobalState(NamedTuple):
 Verdicts = tuple[str | None, ...]
 
 
+class _Judged(NamedTuple):
+    """The verdicts in a situation, and what the properties read of each node to reach them."""
+
+    situation: GlobalState
+    verdicts: Verdicts
+    reads: list[FieldsRead]
+
+
 class StateMachine:
     """The steps of one protocol with given parameters, shared by all its runs."""
 
@@ -67,11 +76,16 @@ class StateMachine:
         """the nodes that make records, each with the number of that field"""
         self.weight = 0
         self._states: list[State] = []
-        self._numbers: dict[tuple[type, State], int] = {}
+        self._weights: dict[int, int] = {}
+        by_role: dict[type, dict[State, int]] = {}
+        self._numbers = {
+            node: by_role.setdefault(place.seat.role, {}) for node, place in self.places.items()
+        }
         self._steps: dict[Hashable, Step | Toss | None] = {}
         self._verdicts: dict[GlobalState, Verdicts] = {}
         self._shown: dict[tuple[str, State], tuple[Waits | None, Status | None]] = {}
-        self._seen: dict[str, tuple[int, Node[Any]]] = {}
+        self._seen: dict[str, tuple[int, Node[Any], FieldsRead]] = {}
+        self._judged: _Judged | None = None
         try:
             fresh = {node: one.fresh() for node, one in self.places.items()}
         except (Exception, SystemExit) as error:
@@ -93,25 +107,24 @@ class StateMachine:
         `toss` makes each random choice of the handler, in order.
         """
         # The type too: Started() and Recovered() are equal as tuples.
-        found = self._steps.get((node, state, type(stimulus), stimulus), self)
+        known = (node, state, type(stimulus), stimulus)
+        found = self._steps.get(known, self)
         if type(found) is Step or found is None:  # nearly always
             return found
-        return self._tossing(node, state, stimulus, toss)
-
-    def _tossing(self, node: str, state: int, stimulus: Stimulus, toss: TossCoin) -> Step | None:
-        """Runs the handler again with one more random choice each time that it needs one."""
-        known: Hashable = (node, state, type(stimulus), stimulus)
-        key = known
+        # The handler runs again with one more random choice each time that it needs one.
+        key: Hashable = known
         outcomes: tuple[Hashable, ...] = ()
         while True:
-            found = self._steps.get(key, self)
-            if found is self:
-                found = self._remember(key, self._run(node, state, stimulus, outcomes))
+            if isinstance(found, StateMachine):
+                found = self._run(node, state, stimulus, outcomes)
+                if len(self._steps) >= memo_entries_max:
+                    self._steps.clear()
+                self._steps[key] = found
             if not isinstance(found, Toss):
-                assert not isinstance(found, StateMachine)
                 return found
             outcomes = (*outcomes, toss(node, found.name, found.options))
             key = (known, outcomes)
+            found = self._steps.get(key, self)
 
     def after_crash(self, node: str, state: int, fault: AnyFault = Fault.CRASH) -> int:
         """The state after a crash, a power loss or the loss of the disk."""
@@ -140,7 +153,7 @@ class StateMachine:
         new = enumerate((entry for _, entry in records[old:]), count + 1)
         fields = list(self._states[state])
         fields[self.recorders[node]] = FrozenList((*records[:old], *new))
-        return self.number(node, tuple(fields))
+        return self._number_after(node, state, tuple(fields))
 
     def _records(self, node: str, state: int) -> Any:
         return self._states[state][self.recorders[node]]
@@ -154,12 +167,24 @@ class StateMachine:
         """The verdict of each property in this situation."""
         found = self._verdicts.get(situation)
         if found is None:
-            view = self.view(situation)
-            found = tuple(self.verdict(one, view) for one in self.protocol.properties)
+            found = self._judge_anew(situation)
             if len(self._verdicts) >= memo_entries_max:
                 self._verdicts.clear()
             self._verdicts[situation] = found
         return found
+
+    def _judge_anew(self, situation: GlobalState) -> Verdicts:
+        """Runs the properties only if something has changed that they read the last time."""
+        last = self._judged
+        if last is not None and last.situation[1:] == situation[1:]:
+            states = map(self._states.__getitem__, situation.states)
+            if all(map(FieldsRead.are_same_in, last.reads, states)):
+                return last.verdicts
+        view = self.view(situation)
+        reads = [self._seen[node][2] for node in self.places]
+        verdicts = tuple([self.verdict(one, view) for one in self.protocol.properties])
+        self._judged = new_tuple(_Judged, (situation, verdicts, reads))
+        return verdicts
 
     def verdict(self, one: Property, view: View) -> str | None:
         """What one property says of a situation."""
@@ -208,11 +233,11 @@ class StateMachine:
 
     def _read(self, node: str, state: int) -> Node[Any]:
         """The node as properties read it, kept because most nodes have not changed since."""
-        number, seen = self._seen.get(node, (-1, None))
-        if seen is None or number != state:
-            seen = self.places[node].thawed(self._states[state], None)
-            self._seen[node] = (state, seen)
-        return seen
+        seen = self._seen.get(node)
+        if seen is None or seen[0] != state:
+            read = FieldsRead(self._states[state])
+            seen = self._seen[node] = (state, read.node(self.places[node]), read)
+        return seen[1]
 
     def _run(
         self, node: str, state: int, stimulus: Stimulus, outcomes: tuple[Hashable, ...]
@@ -231,24 +256,34 @@ class StateMachine:
             method, _ = handler_for(place.seat.role.handlers, stimulus)
             said = f"{said} At most {sends_per_handler_max} are allowed."
             raise ProtocolMistake(said, *first_line(method))
-        return Step(self.number(node, found.state), *found[1:])
-
-    def _remember(self, key: Hashable, found: Step | Toss | None) -> Step | Toss | None:
-        if len(self._steps) >= memo_entries_max:
-            self._steps.clear()
-        self._steps[key] = found
-        return found
+        after, changed, effects, why, rule, text = found
+        number = self._number_after(node, state, after) if changed else state
+        return new_tuple(Step, (number, changed, effects, why, rule, text))
 
     def number(self, node: str, state: State) -> int:
         """The same number for equal states of a role; an empty dict of another role is not an empty
         list.
         """
-        role = self.places[node].seat.role
-        number = self._numbers.setdefault((role, state), len(self._states))
+        return self._number_after(node, None, state)
+
+    def _number_after(self, node: str, before: int | None, state: State) -> int:
+        """The number of a state that follows the state `before`."""
+        number = self._numbers[node].setdefault(state, len(self._states))
         if number == len(self._states):
             self._states.append(state)
-            self.weight += weight(state)
+            self._weights[number] = self._weigh(before, state)
+            self.weight += self._weights[number]
         return number
+
+    def _weigh(self, before: int | None, state: State) -> int:
+        """`weight(state)`, from the fields that have changed."""
+        if before is None or before not in self._weights:
+            return weight(state)
+        total = self._weights[before]
+        for old, new in zip(self._states[before], state, strict=True):
+            if old is not new and not (type(old) in ATOMS and type(new) in ATOMS):
+                total += weight_gain(old, new)
+        return total
 
 
 def _unnumbered(records: FrozenList) -> int:
