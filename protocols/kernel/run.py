@@ -21,6 +21,7 @@ from protocols.kernel.reporting.violations import is_only_pending
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event, canonical_with_end
+from protocols.kernel.simulation.garbage import collecting_rarely
 from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.kernel.simulation.world_state import World
 from protocols.kernel.views.view_state import ViewState
@@ -95,8 +96,9 @@ class Run:
 
     def finish(self) -> Run:
         """Simulates to the end."""
-        while self.extend(1_000):
-            pass
+        with collecting_rarely():
+            while self.extend(1_000):
+                pass
         return self
 
     @property

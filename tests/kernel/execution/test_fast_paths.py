@@ -1,15 +1,29 @@
 """Fast code paths of the kernel return the same as the simple ones."""
 
+import copy
+import gc
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as some
 
 import protocols
 from benchmarks.models.heartbeats import Follower, Heartbeats
+from protocols.kernel import View, safety
 from protocols.kernel.authoring.handler import Received, Started
 from protocols.kernel.common.randomness import KeyedRandom, between
-from protocols.kernel.common.values import freeze, freeze_again, order, thaw
+from protocols.kernel.common.values import (
+    canonical_json,
+    freeze,
+    freeze_again,
+    order,
+    plain,
+    thaw,
+    weight,
+    weight_gain,
+)
 from protocols.kernel.execution.handler_step import run_handler
+from protocols.kernel.execution.state_machine import StateMachine
 
 FOLLOWER = Heartbeats().places["2"]
 
@@ -87,3 +101,76 @@ def test_a_dict_frozen_again_is_the_dict_frozen(old: dict, new: dict, gone: set)
     again = freeze_again(changed, frozen)
     assert (again, repr(again)) == (freeze(changed), repr(freeze(changed)))
     assert type(again) is type(frozen)
+
+
+NESTED = some.recursive(
+    some.none() | some.booleans() | some.integers(0, 2) | some.sets(KEYS, max_size=2),
+    lambda inner: (
+        some.tuples(inner, inner)
+        | some.lists(inner, max_size=3)
+        | some.dictionaries(KEYS, inner, max_size=3)
+    ),
+    max_leaves=8,
+)
+
+
+def containers_in(value: object) -> list:
+    items = value.values() if isinstance(value, dict) else value
+    inner = map(containers_in, items) if isinstance(value, (list, tuple, dict)) else ()
+    own = [value] if isinstance(value, (list, dict)) else []
+    return own + [one for found in inner for one in found]
+
+
+@given(some.lists(NESTED, max_size=12), NESTED, KEYS, some.data())
+def test_a_change_at_any_depth_is_frozen_and_weighed(start: list, item, key, data) -> None:
+    old = freeze(start)
+    value = thaw(old)
+    assert value == start
+    target = data.draw(some.sampled_from(containers_in(value)))
+    place = data.draw(some.integers(0, len(target)))
+    removed = data.draw(some.integers(0, 1))
+    if isinstance(target, list):
+        target[place : place + removed] = data.draw(some.sampled_from([[], [item]]))
+    else:
+        for gone in list(target)[place : place + removed]:
+            del target[gone]
+        target[key] = item
+    new = freeze_again(value, old)
+    assert thaw(old) == start
+    assert thaw(new) == value
+    assert canonical_json(plain(new)) == canonical_json(plain(freeze(value)))
+    assert weight_gain(old, new) == weight(new) - weight(old)
+
+
+@pytest.mark.parametrize("added", [1.5, (1, (1.5,)), {(1.5,)}, {"a": [1.5]}])
+def test_what_cannot_be_frozen_is_refused_at_the_end_of_a_list(added: object) -> None:
+    with pytest.raises(TypeError, match=r"cannot hold 1\.5"):
+        freeze_again([1, added], freeze([1]))
+
+
+@pytest.mark.parametrize("copied", [lambda node: node, copy.copy, copy.deepcopy])
+def test_a_property_runs_again_only_when_a_field_that_it_read_has_changed(copied) -> None:
+    seen = []
+
+    class Watched(Heartbeats):
+        @safety("The log stays short")
+        def short(self, view: View) -> str | None:
+            seen.append(copied(view.nodes["2"]).entry)
+            return "Too long." if seen[-1] == 3 else None
+
+    model = Watched(growing=True)
+    scenario = protocols.Scenario(model, 1, model.network, 5 * model.heartbeat - 1, ())
+    run = protocols.Run(scenario, StateMachine(model)).finish()
+    assert seen == [0, 1, 2, 3, 4]
+    assert [event.kind for event in run.events].count("property-violated") == 1
+
+
+@pytest.mark.parametrize("threshold", [0, 700, 50_000])
+def test_a_run_leaves_the_garbage_collector_as_it_was(threshold: int) -> None:
+    before = gc.get_threshold()
+    gc.set_threshold(threshold)
+    try:
+        protocols.Run(protocols.parse("byzantine-generals/?n=4")).finish()
+        assert gc.get_threshold() == (threshold, *before[1:])
+    finally:
+        gc.set_threshold(*before)
