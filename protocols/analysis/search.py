@@ -57,7 +57,7 @@ class Search(NamedTuple):
     `fewer_than` bounds the faults of all kinds together; `unlike` are known runs. `first`: stop at
     the first violation. `fair`: search as a challenge must be solved, with all requests of the
     scenario and no faults beyond the bounds. `widen`: the search may change the scenario; unless
-    `is_bounded`, it then chooses the faults itself, and `faults` only stands for the tolerated ones.
+    `is_bounded`, it then chooses the faults itself, and `faults` names the tolerated ones.
     """
 
     scenario: protocols.Scenario

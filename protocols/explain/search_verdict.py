@@ -20,6 +20,8 @@ def said(one: Finding) -> str:
     bound = f"{int(number):,} {rest}" if number.isdecimal() else one.bound
     where = "when its time was up" if one.bound == "time" else f"at {bound}"
     proven = f" None exists with fewer than {quantity(one.clean, 'fault')}." if one.clean else ""
-    if one.timeouts is not None:
+    if one.timeouts == 0:
+        proven = " None exists in which no timer fires."
+    elif one.timeouts is not None:
         proven = f" None exists with at most {quantity(one.timeouts, 'timeout')}."
     return f"No counterexample found; the search stopped {where}.{proven}"

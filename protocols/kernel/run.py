@@ -12,6 +12,7 @@ from functools import partial
 from hashlib import sha256
 from typing import Any, Final, Self
 
+from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.common.limits import snapshots_max, ticks_max
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.reporting.annotations import Annotations
@@ -21,7 +22,6 @@ from protocols.kernel.reporting.violations import is_only_pending
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event, canonical_with_end
-from protocols.kernel.simulation.garbage import collecting_rarely
 from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.kernel.simulation.world_state import World
 from protocols.kernel.views.view_state import ViewState

@@ -126,7 +126,8 @@ class AbdRegister(Protocol):
     clients: int = param(2, lo=1, hi=3, label="Clients",
         help="The number of clients that read and write.")  # fmt: skip
     many: bool = switch(False, label="Several writers",
-        help="Every client may write; if this is off, only C1 may write.", varied=(True,))  # fmt: skip
+        help="Every client may write; if this is off, only C1 may write.",
+        varied=(True,))  # fmt: skip
     fast: bool = switch(False, label="Skip needless write-backs",
         help="A read returns without a write-back if a majority has sent equal answers."
     )  # fmt: skip

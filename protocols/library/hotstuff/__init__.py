@@ -183,7 +183,8 @@ class HotStuff(Protocol):
     )  # fmt: skip
     endless: bool = switch(
         False, label="Go on and catch up", added=True,
-        help="The replicas take commands, have no last view, and catch up after a fault.", varied=(False,),
+        help="The replicas take commands, have no last view, and catch up after a fault.",
+        varied=(False,),
     )  # fmt: skip
 
     @property

@@ -136,7 +136,8 @@ class Nakamoto(Protocol):
     )
     attack: str = choice(
         NONE, DOUBLE, SELFISH, label="Attack",
-        help="The attacker tries to spend money twice, or hides its blocks (selfish mining).", varied=("double-spend",),
+        help="The attacker tries to spend money twice, or hides its blocks (selfish mining).",
+        varied=("double-spend",),
     )  # fmt: skip
     q: str = decimal(
         "0.3", label="Attacker's power",
@@ -148,7 +149,8 @@ class Nakamoto(Protocol):
     )  # fmt: skip
     easy: bool = switch(
         False, label="Easy blocks",
-        help="A block of the attacker contains only a quarter of the work of an honest block.", varied=(True,),
+        help="A block of the attacker contains only a quarter of the work of an honest block.",
+        varied=(True,),
     )  # fmt: skip
     interval: int = param(
         30, lo=10, hi=60, label="Ticks per block",

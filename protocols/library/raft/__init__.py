@@ -180,7 +180,8 @@ class Raft(Protocol):
     logs: str = choice(
         *LOGS, label="Initial logs",
         help="With “empty”, all logs start empty; with “left-over”, S1 starts with one entry from "
-        "an earlier leader; with “figure-7”, seven servers start with seven different logs.", varied=("left-over",),
+        "an earlier leader; with “figure-7”, seven servers start with seven different logs.",
+        varied=("left-over",),
     )  # fmt: skip
 
     # The searches for these mistakes start here. Heartbeats are rare, so that runs are short. Every

@@ -151,7 +151,8 @@ class RaftMembership(RaftProtocol):
 
     n: int = param(
         4, lo=2, hi=7, label="Servers",
-        help="The number of servers: the initial members, and the spares that can be added.", varied=(5,),
+        help="The number of servers: the initial members, and the spares that can be added.",
+        varied=(5,),
     )  # fmt: skip
     members: int = param(
         3, lo=1, hi=7, label="Initial members",
@@ -170,7 +171,8 @@ class RaftMembership(RaftProtocol):
     snapshot_count: int = param(
         0, lo=0, hi=50, label="Entries per snapshot",
         help="A server takes a snapshot when its log has this many applied entries; with 0, it "
-        "takes none. etcd has a similar option, snapshot-count, but there 0 selects the default.", varied=(2,),
+        "takes none. etcd has a similar option, snapshot-count, but there 0 selects the default.",
+        varied=(2,),
     )  # fmt: skip
     logs: str = choice(
         "empty", "left-over", label="Initial logs",

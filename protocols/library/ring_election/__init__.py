@@ -149,7 +149,8 @@ class RingElection(ElectionRing):
     algorithm: str = choice(
         CR, HS, label="Algorithm",
         help="“chang-roberts” sends numbers in one direction; “hirschberg-sinclair” uses both "
-        "directions and needs fewer messages in the worst case of a large ring.", varied=("hirschberg-sinclair",),
+        "directions and needs fewer messages in the worst case of a large ring.",
+        varied=("hirschberg-sinclair",),
     )  # fmt: skip
     order: str = choice(
         RISING, FALLING, SHUFFLED, TEXTBOOK, label="Order of the numbers",
@@ -163,7 +164,8 @@ class RingElection(ElectionRing):
     )  # fmt: skip
     everybody: bool = switch(
         True, label="All nodes start",
-        help="All nodes start an election at tick 0. Otherwise, a node starts only on request.", varied=(False,),
+        help="All nodes start an election at tick 0. Otherwise, a node starts only on request.",
+        varied=(False,),
     )  # fmt: skip
     skip: int = skip_timeout()
 

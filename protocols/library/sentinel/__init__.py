@@ -167,7 +167,8 @@ class RedisSentinel(Protocol):
     clients: int = param(1, lo=1, hi=2, label="Clients", help="The number of clients that write.")
     quorum: int = param(
         2, lo=1, hi=MACHINES_MAX, label="Quorum (sentinel monitor)",
-        help="So many Sentinels must suspect the master before one of them asks for votes.", varied=(1,),
+        help="So many Sentinels must suspect the master before one of them asks for votes.",
+        varied=(1,),
     )  # fmt: skip
     down_after: int = param(
         10, lo=PING_TICKS + 3, hi=60, label="Master timeout (down-after-milliseconds)",

@@ -145,7 +145,8 @@ class Tendermint(Protocol):
     )  # fmt: skip
     endless: bool = switch(
         False, label="Go on and catch up", added=True,
-        help="The validators decide one height after another, and send lost votes again.", varied=(False,),
+        help="The validators decide one height after another, and send lost votes again.",
+        varied=(False,),
     )  # fmt: skip
     distinct: bool = switch(
         False, label="Distinct block names", added=True,

@@ -33,6 +33,10 @@ GAPS: Final = (1, 3, 6, 10)
 """the most ticks between two actions of a stretch; ticks without events do not count"""
 CALM_TICKS: Final = (4, 4, 10, 25)
 """ticks after the last action"""
+LONG_CALM_TICKS: Final = 100
+"""the same for some fresh runs: a protocol may be slow"""
+ENDLESS_RUNS: Final = 5
+"""runs without an end, after which a variant in which none has ended counts as endless"""
 LIVENESS_TICKS: Final = 300
 """ticks after the last action within which a run must end for liveness to be judged"""
 EVENTS_MAX: Final = 1_500
@@ -64,6 +68,7 @@ class Campaign:
         self._starts: dict[int, int] = {}
         self._remarkable: list[int] = []
         self._others: list[int] = []
+        self._has_ended, self._unfinished = False, 0
         self.events = 0
 
     @property
@@ -129,9 +134,11 @@ class Campaign:
         if self._liveness or stream.happens(50):
             actions.repair(restarts_percent=stream.choice((0, 100)))
         due, began = self._scenario.protocol.due_within(), world.now
-        ticks = stream.choice(CALM_TICKS)
-        for tick in range(LIVENESS_TICKS if self._liveness else ticks):
+        ticks = stream.choice((*CALM_TICKS, LONG_CALM_TICKS) if not run.focus else CALM_TICKS)
+        waits = self._liveness and (due is not None or not self._is_endless())
+        for tick in range(LIVENESS_TICKS if waits else ticks):
             is_going = run.advance()
+            self._has_ended |= not is_going
             if (broken := self._broken(run)) is not None or not is_going:
                 return broken
             if tick < ticks:
@@ -140,7 +147,11 @@ class Campaign:
             pending = [number for number in self._liveness if world.verdicts[number] is not None]
             if not pending or (due is not None and world.now - began > due):
                 return next(iter(pending), None)
+        self._unfinished += bool(waits)
         return None
+
+    def _is_endless(self) -> bool:
+        return not self._has_ended and self._unfinished >= ENDLESS_RUNS
 
     def _broken(self, run: SteeredRun) -> int | None:
         """Under a partition, a run that stands still is not judged: the partition may end."""

@@ -26,6 +26,10 @@ WEIGHTS: Final = (0, 0, 1, 2, 4)
 """how often a stretch uses a kind of action, relative to the others"""
 FOCUS_PERCENT: Final = 50
 """actions that are about the node that has just done something new"""
+RESTARTS_PERCENT: Final = 60
+"""crashes after which the node restarts at once"""
+BURSTS: Final = (1, 1, 1, 1, 2, 2, 4)
+"""requests that one action makes, at nearly the same time"""
 SPANS: Final = (2, 6, 15, 40)
 """the longest delay or pause of a stretch, in ticks"""
 STOPS: Final[Mapping[AnyFault, type[do.Crash | do.PowerLoss]]] = {
@@ -124,20 +128,22 @@ class Actions:
 
     def _request(self) -> None:
         run, running = self._run, self._running()
-        if run.counts[do.Request] >= REQUESTS_MAX:
-            return
-        for one in self._random_requests():
-            if one.node in running and self._has_effect(one):
-                run.plan(one)
-                return
+        for number in range(
+            min(self._stream.choice(BURSTS), REQUESTS_MAX - run.counts[do.Request])
+        ):
+            tick = run.world.now + 1 + (self._stream.below(3) if number else 0)
+            for one in self._random_requests(tick):
+                if one.node in running and one not in run.done and self._has_effect(one):
+                    run.plan(one)
+                    break
 
-    def _random_requests(self) -> Iterator[do.Request]:
+    def _random_requests(self, tick: int) -> Iterator[do.Request]:
         run, stream = self._run, self._stream
         for _ in range(REQUEST_TRIALS):
             name = stream.choice(list(self._requests))
             node, declared = stream.choice(self._requests[name])
             args = random_arguments(declared, run.counts[do.Request], stream)
-            yield do.Request(node, name, args, run.world.now + 1)
+            yield do.Request(node, name, args, tick)
 
     def _has_effect(self, one: do.Request) -> bool:
         run = self._run
@@ -164,7 +170,7 @@ class Actions:
             return
         node = self._one_of(nodes)
         run.plan(STOPS[fault](node, tick, ""))
-        if self._stream.happens(60) and run.allows(Fault.RECOVER, node):
+        if self._stream.happens(RESTARTS_PERCENT) and run.allows(Fault.RECOVER, node):
             run.plan(do.Recover(node, tick + self._stream.below(2)))
 
     def _wipe(self) -> None:

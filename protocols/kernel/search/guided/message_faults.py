@@ -9,7 +9,7 @@ from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.randomness import KeyedRandom
 from protocols.kernel.common.values import text
 from protocols.kernel.scenario import intervention as do
-from protocols.kernel.search.guided.disturbances import SPANS, STOPS
+from protocols.kernel.search.guided.disturbances import RESTARTS_PERCENT, SPANS, STOPS
 from protocols.kernel.search.guided.steered_run import SteeredRun
 from protocols.kernel.search.random_walk.random_stream import RandomStream
 
@@ -79,6 +79,8 @@ class MessageFaults(KeyedRandom):
             self._delay(name, usual)
         elif fault in STOPS and run.allows(fault, sender):
             run.change_message(STOPS[fault](sender, 0, name))
+            if self._stream.happens(RESTARTS_PERCENT) and run.allows(Fault.RECOVER, sender):
+                run.plan(do.Recover(sender, run.world.now + 1))
         elif fault not in STOPS and run.allows(fault):
             run.change_message(do.Drop(name) if fault is Fault.DROP else do.Copy(name, 1))
 

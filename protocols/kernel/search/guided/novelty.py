@@ -13,6 +13,7 @@ from typing import Any, Final
 
 from protocols.kernel.authoring.handler import Received, Recovered, Requested, Stimulus, TimedOut
 from protocols.kernel.authoring.node import Send
+from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.values import FrozenList
 from protocols.kernel.execution.property_cache import CachedProperty
@@ -51,7 +52,7 @@ class ObservedMachine(StateMachine):
         self.is_remarkable: list[bool] = []
         """for each feature: whether one of its comparisons, or a pair of them, was new"""
 
-    def natures(self) -> Any:
+    def natures(self) -> tuple[Nature, ...]:
         """The kind of each property."""
         return self._natures
 
@@ -72,7 +73,7 @@ class ObservedMachine(StateMachine):
         return step
 
     def take_features(self, states: dict[str, int]) -> Iterator[tuple[str, int]]:
-        """For each step since the last call: its node, with each feature of the step and the node."""
+        """The node of each step since the last call, with each feature of the step or node."""
         taken, self._steps_taken = self._steps_taken, []
         for node, feature in taken:
             yield node, feature

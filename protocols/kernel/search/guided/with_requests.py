@@ -48,11 +48,14 @@ def macro_step_turns(
 
 
 def _requests(protocol: Protocol, stream: RandomStream) -> Iterator[Request]:
-    """Mostly the usual request, for one node after the other."""
+    """Mostly the usual request, for the first two nodes that take it."""
     declared = declared_requests(protocol)
     usual = [one.request for one in usual_requests_of(type(protocol)) if one.request in declared]
     for number in range(stream.choice(REQUESTS) if declared else 0):
         is_usual = number == 0 or stream.happens(60)
         name = [*usual, *declared][0] if is_usual else stream.choice(list(declared))
-        node, choices = declared[name][number % len(declared[name])]
+        takers = declared[name]
+        node, choices = (
+            takers[min(number, 1) % len(takers)] if number < 2 else stream.choice(takers[:2])
+        )
         yield Request(node, name, random_arguments(choices, number, stream), number)
