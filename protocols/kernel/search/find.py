@@ -166,7 +166,9 @@ def _widened(
 ) -> Iterator[Progress | Finding]:
     """First the nearest configurations of the scenario itself, then the guided search."""
     bounds = tolerated_faults(scenario.protocol) if faults is None else faults
-    counted = {kind: most for kind, most in bounds.items() if kind not in WIDENED_ONLY}
+    counted: dict[AnyFault, int] = {
+        kind: most for kind, most in bounds.items() if kind not in WIDENED_ONLY
+    }
     for came in exploring(
         scenario, counted, properties=names, states_max=SMALL,
         fewer_than=wanted.fewer_than, wanted=wanted.accepts,

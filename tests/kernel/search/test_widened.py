@@ -4,10 +4,20 @@ from itertools import count
 
 import pytest
 
-from protocols import Fault, Refused, Run, catalogue, describe, find, parse
+from protocols import (
+    Fault,
+    Refused,
+    Run,
+    catalogue,
+    describe,
+    find,
+    forget_source,
+    parse,
+    use_source,
+)
 from protocols.jobs import Find, run_job
 from protocols.kernel import choice, param, switch
-from protocols.kernel.common.errors import Misdeclared
+from protocols.kernel.common.errors import Misdeclared, ProtocolMistake
 
 
 def free_play(slug, bug=""):
@@ -135,3 +145,40 @@ def test_options_that_do_not_fit_are_refused(options, words):
 def test_varied_values_must_be_values_of_the_parameter(declare):
     with pytest.raises(Misdeclared, match="`varied` must be a tuple of"):
         declare()
+
+
+FRAGILE = """
+from protocols.kernel import *
+
+
+class Peer(Node):
+    added: int = 0
+
+    @request("Add")
+    def add(self):
+        self.added += 1
+        1 / (3 - self.added)
+
+
+class Fragile(Protocol):
+    title = "Fragile"
+    roles = (Peer,)
+
+    def seats(self):
+        return [Seat("a", Peer, "A"), Seat("b", Peer, "B")]
+
+    @safety("Nothing is wrong")
+    def fine(self, view):
+        return None
+"""
+
+
+def test_an_error_in_a_handler_comes_with_the_link_that_shows_it():
+    slug = use_source("fragile.py", {"fragile.py": FRAGILE})
+    try:
+        with pytest.raises(ProtocolMistake, match="ZeroDivisionError") as mistake:
+            found_within(parse(f"{slug}/"))
+        with pytest.raises(ProtocolMistake, match="ZeroDivisionError"):
+            Run(parse(mistake.value.scenario)).finish()
+    finally:
+        forget_source()

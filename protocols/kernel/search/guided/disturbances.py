@@ -13,6 +13,7 @@ from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault
 from protocols.kernel.authoring.handler import Requested
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.strategy import person
+from protocols.kernel.common.errors import ProtocolBug
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.validation import choices
 from protocols.kernel.search.guided.steered_run import SteeredRun
@@ -150,7 +151,10 @@ class Actions:
         if run.world.now < 0:  # the nodes have not started
             return True
         state = run.world.states[one.node]
-        step = run.live.machine.step(one.node, state, Requested(one.name, one.args), _first)
+        try:
+            step = run.live.machine.step(one.node, state, Requested(one.name, one.args), _first)
+        except ProtocolBug:  # the run reports it, with the link that shows it
+            return True
         return step is not None and (step.state != state or bool(step.effects))
 
     def _fire(self) -> None:

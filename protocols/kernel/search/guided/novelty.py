@@ -39,9 +39,9 @@ class ObservedMachine(StateMachine):
         numbers = range(len(protocol.properties))
         self._readers = [CachedProperty(self, i) if i in wanted else None for i in numbers]
         self._natures = super().natures()
-        self._roles = {node: place.seat.role for node, place in self.places.items()}
+        self._roles = {node: place.seat.role.__name__ for node, place in self.places.items()}
         self._peers = {
-            node: [other for other, same in self._roles.items() if same is role and other != node]
+            node: [other for other, same in self._roles.items() if same == role and other != node]
             for node, role in self._roles.items()
         }
         self._features: dict[Feature, int] = {}
@@ -59,7 +59,7 @@ class ObservedMachine(StateMachine):
     def judge(self, situation: GlobalState) -> Verdicts:
         """None for the properties that are not wanted."""
         states = [self.state(number) for number in situation.states]
-        return tuple(reader and reader.judge(situation, states) for reader in self._readers)
+        return tuple(one.judge(situation, states) if one else None for one in self._readers)
 
     def step(self, node: str, state: int, stimulus: Stimulus, toss: TossCoin) -> Step | None:
         """The step, whose feature is kept for `take_features`."""
@@ -119,7 +119,7 @@ def _kind(stimulus: Stimulus) -> Hashable:
         case TimedOut(name) | Requested(name, _):
             return name
         case _:
-            return type(stimulus)
+            return type(stimulus).__name__
 
 
 def _compared(one: Any, two: Any) -> Hashable:

@@ -5,11 +5,12 @@ The scenario with all these interventions has the same run.
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, deque
 from heapq import heappush
 from typing import NamedTuple
 
 from protocols.kernel.authoring.fault import AnyFault, Fault
+from protocols.kernel.common.errors import ProtocolBug
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.intervention import Intervention
@@ -19,7 +20,7 @@ from protocols.kernel.search.counterexample.shrink import with_interventions
 from protocols.kernel.search.guided.allowance import Allowance
 from protocols.kernel.simulation.live_run import TIMER
 from protocols.kernel.simulation.schedule import schedule
-from protocols.kernel.simulation.simulation import Simulation
+from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.kernel.simulation.timers import timer_name
 from protocols.kernel.simulation.world_state import Pair, World
 
@@ -73,7 +74,11 @@ class SteeredRun:
     def advance(self) -> bool:
         """Simulates a tick; False if nothing happens without a further intervention."""
         self.world.ended = ""
-        return self._simulation.advance()
+        try:
+            return self._simulation.advance()
+        except ProtocolBug:
+            deque(simulate(self.as_scenario()), maxlen=0)  # raises it with the link that shows it
+            raise
 
     def allows(self, fault: AnyFault, node: str | None = None) -> bool:
         """Whether one more such fault may happen, to this node or to any."""

@@ -85,6 +85,8 @@ def renamed(value: Any, names: Mapping[str, str]) -> Any:
     if kind is FrozenDict:
         pairs = [(renamed(key, names), renamed(item, names)) for key, item in value]
         return FrozenDict(sorted(pairs, key=lambda pair: order(pair[0])))
-    if isinstance(value, (tuple, frozenset)):
-        return kind.__new__(kind, (renamed(one, names) for one in value))
+    if isinstance(value, tuple):  # not by its constructor: that of a message takes its fields
+        return tuple.__new__(kind, (renamed(one, names) for one in value))
+    if isinstance(value, frozenset):
+        return frozenset(renamed(one, names) for one in value)
     return value
