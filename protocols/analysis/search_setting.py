@@ -16,8 +16,9 @@ from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.errors import Malformed, Refused
 from protocols.kernel.reporting.free_play import first_scenario
+from protocols.kernel.search.counterexample.fault_bounds import tolerated_faults
 from protocols.kernel.search.find import WIDENED_ONLY
-from protocols.kernel.search.mutation_setting import Setting, tolerated_faults, without_faults
+from protocols.kernel.search.mutation_setting import Setting, without_faults
 
 KINDS: Final = tuple(str(one) for one in (*COUNTED, protocols.Fault.TRAITOR))
 WIDENED_KINDS: Final = (*KINDS, *map(str, WIDENED_ONLY))

@@ -35,7 +35,8 @@ def page(asked: dict[str, Any], finding: dict[str, Any], width: int, run: str) -
     )
     found = finding["found"]
     tone = {"found": "bad", "none": "good", "gave up": "warn"}[finding["verdict"]]
-    yield from paragraph(finding["said"], width, 0, tone)
+    said = finding["said"]
+    yield from paragraph(said, width, 0, tone) if asked["widen"] else [Row(said, tone)]
     if found:
         yield from paragraph(found["changed"], width, 0) if found["changed"] else ()
         yield from story_page(found, width, run)

@@ -42,7 +42,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.search.exhaustive": SEARCH,
     "protocols.kernel.search.random_walk": SEARCH,
     "protocols.kernel.search.macro_steps": SEARCH,
-    "protocols.kernel.search.guided": (*SEARCH, "protocols.kernel.search.random_walk"),
+    "protocols.kernel.search.guided": (*SEARCH, *METHODS[1:3]),
     "protocols.kernel.search": (*SEARCH, *METHODS),
     "protocols.kernel.declaration_checks": (*AUTHORING, "protocols.kernel.scenario"),
     "protocols.kernel.own_protocols": (*AUTHORING, "protocols.kernel.declaration_checks"),

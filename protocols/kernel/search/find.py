@@ -23,11 +23,11 @@ from protocols.kernel.search.counterexample.counterexample import (
     fingerprint,
     property_numbers,
 )
+from protocols.kernel.search.counterexample.fault_bounds import tolerated_faults
 from protocols.kernel.search.counterexample.shrink import Shorten, shrink, shrink_found, violates
 from protocols.kernel.search.exhaustive.search import STATES_MAX, Exploration, Verdict, exploring
 from protocols.kernel.search.guided.search import guided_runs
 from protocols.kernel.search.macro_steps.to_scenario import search_macro_steps
-from protocols.kernel.search.mutation_setting import tolerated_faults
 from protocols.kernel.search.random_walk.walk import WALKS, wandering
 
 Method = Literal["walks", "macro-steps", "exhaustive"]

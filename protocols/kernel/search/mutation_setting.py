@@ -6,9 +6,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
-from protocols.kernel.authoring.fault import COUNTED, AnyFault, Fault, HardwareFault
+from protocols.kernel.authoring.fault import COUNTED, AnyFault, Fault
 from protocols.kernel.authoring.mutation import MUTATION
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import Malformed
@@ -17,11 +17,6 @@ from protocols.kernel.scenario.intervention import Intervention
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import MENU
-
-TRAITOR, CRASH, RECOVER = Fault.TRAITOR, Fault.CRASH, Fault.RECOVER
-POWER_LOSS, EMPTY_DISK = HardwareFault.POWER_LOSS, HardwareFault.EMPTY_DISK
-PROMISED_MAX: Final = 2
-"""default limit on the faults of one kind: each further fault takes ten times as long"""
 
 
 class Setting(NamedTuple):
@@ -65,17 +60,3 @@ def fault_counts(done: Iterable[Intervention]) -> Counter[AnyFault]:
     traitors = {one.node for one in done if isinstance(one, do.Traitor)}
     known = Counter({kind: kinds[kind] for kind in COUNTED if kinds[kind]})
     return known + Counter({Fault.TRAITOR: len(traitors)})
-
-
-def tolerated_faults(protocol: Protocol) -> Counter[AnyFault]:
-    """The faults that the protocol tolerates, as bounds of a search."""
-    budget, found = protocol.tolerates(), Counter[AnyFault]()
-    menu = protocol.faults - ({EMPTY_DISK} if protocol.rounds() else set())
-    of_nodes = (TRAITOR, POWER_LOSS, CRASH, EMPTY_DISK)
-    counted = next((one for one in of_nodes if one in budget.counting & menu), None)
-    if counted:
-        found[counted] = min(budget.nodes, PROMISED_MAX)
-    restarts = counted in (CRASH, POWER_LOSS) or POWER_LOSS in budget.free & menu
-    free = budget.free & menu - (set() if restarts else {RECOVER})
-    found.update(one for one in COUNTED if one in free)
-    return +found

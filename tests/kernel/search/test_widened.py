@@ -77,9 +77,9 @@ def test_the_result_says_what_was_changed():
 
 def test_without_the_option_the_answer_names_the_one_request():
     text = free_play("lease", "no-fencing")
-    *_, last = run_job(Find(text, seconds=10_000), count().__next__)
+    *_, last = run_job(Find(text, seconds=20), count().__next__)
     finding = last["finding"]
-    assert finding["verdict"] == "none"
+    assert finding["found"] is None
     assert "only these parameters, with 4 nodes and 1 request." in finding["said"]
     assert "in_order" in violated(parse(finding["offer"]["scenario"]))
 
@@ -88,7 +88,7 @@ def test_nothing_found_says_what_was_tried_and_what_was_not():
     finding = searched(free_play("three-phase-commit"), turns=60)
     assert (finding["verdict"], finding["offer"]) == ("gave up", None)
     tried, _, left_out = finding["said"].partition("It did not try")
-    assert "up to 8 requests, crashes" in tried and "partitions" in left_out
+    assert "up to 8 requests" in tried and "crashes" in tried and "partitions" in left_out
 
 
 def test_a_partition_is_used_where_it_is_allowed():

@@ -46,7 +46,7 @@ class ObservedMachine(StateMachine):
         }
         self._features: dict[Feature, int] = {}
         self._parts: dict[Hashable, set[Hashable]] = {}
-        self._of_steps: dict[int, tuple[Step, int]] = {}
+        self._of_steps: dict[Hashable, int] = {}
         self._of_pairs: dict[tuple[int, int], int] = {}
         self._steps_taken: list[tuple[str, int]] = []
         self.is_remarkable: list[bool] = []
@@ -65,11 +65,10 @@ class ObservedMachine(StateMachine):
         """The step, whose feature is kept for `take_features`."""
         step = super().step(node, state, stimulus, toss)
         if step is not None and (step.state != state or type(stimulus) is Recovered):
-            known = self._of_steps.get(id(step))
-            if known is None:  # the step is kept too, so that no other gets its id
-                feature = self._number(self._step_feature(node, state, stimulus, step))
-                known = self._of_steps[id(step)] = (step, feature)
-            self._steps_taken.append((node, known[1]))
+            key = (state, step.state, step.rule, len(step.effects))
+            if key not in self._of_steps:
+                self._of_steps[key] = self._number(self._step_feature(node, state, stimulus, step))
+            self._steps_taken.append((node, self._of_steps[key]))
         return step
 
     def take_features(self, states: dict[str, int]) -> Iterator[tuple[str, int]]:

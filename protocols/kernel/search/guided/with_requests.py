@@ -12,11 +12,11 @@ from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.scenario.intervention import Request
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.search.counterexample.counterexample import Found
+from protocols.kernel.search.counterexample.fault_bounds import tolerated_faults
 from protocols.kernel.search.counterexample.shrink import shrink_found
 from protocols.kernel.search.guided.disturbances import declared_requests, random_arguments
 from protocols.kernel.search.guided.variants import Variants
 from protocols.kernel.search.macro_steps.to_scenario import search_macro_steps
-from protocols.kernel.search.mutation_setting import tolerated_faults
 from protocols.kernel.search.random_walk.random_stream import RandomStream
 
 TURNS_FIRST: Final = 5
