@@ -29,7 +29,7 @@ STRETCHES: Final = 20
 STRETCHES_EXHAUSTED: Final = 4
 KEPT_EVENTS: Final = 600_000
 """events after which all campaigns start anew, which bounds their memory"""
-MACRO_STEPS_EVERY: Final = 7
+MACRO_STEPS_EVERY: Final = 5
 """turns of random runs for each turn of the search by macro-steps"""
 BEYOND_PERCENT: Final = 15
 """with a deliberate bug: turns that also use faults that the protocol does not tolerate"""

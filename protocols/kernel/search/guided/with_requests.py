@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from itertools import islice
-from typing import Final
+from itertools import count, islice
+from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.fault import AnyFault, Fault
 from protocols.kernel.authoring.free_play import usual_requests_of
@@ -19,10 +19,21 @@ from protocols.kernel.search.guided.variants import Variants
 from protocols.kernel.search.macro_steps.to_scenario import search_macro_steps
 from protocols.kernel.search.random_walk.random_stream import RandomStream
 
-TURNS_FIRST: Final = 5
-"""turns of the first variant; each further one gets one more"""
-REQUESTS: Final = (2, 3, 3)
-"""how many requests a variant gets"""
+DUPLICATE: Final = Fault.DUPLICATE
+DEEP_TURNS: Final = 14
+"""enough for violations that need four elections among three nodes"""
+
+
+class Attempt(NamedTuple):
+    """One search by macro-steps. Each request and each kind of fault multiplies its positions.
+
+    Without `has_crashes` the only fault is a duplicate: partitions stand in for most crashes.
+    """
+
+    protocol: Protocol
+    requests: int
+    has_crashes: bool
+    turns: int
 
 
 def macro_step_turns(
@@ -33,29 +44,31 @@ def macro_step_turns(
     stream: RandomStream,
 ) -> Iterator[Found | None]:
     """Endless turns, each with the violation that it found."""
-    turns = TURNS_FIRST
-    while True:
-        protocol = variants.main if turns <= TURNS_FIRST + 1 else variants.draw(stream)
-        variant = scenario._replace(protocol=protocol).doing(_requests(protocol, stream))
+    for protocol, requests, has_crashes, turns in _attempts(variants, stream):
+        variant = scenario._replace(protocol=protocol).doing(_requests(protocol, requests, stream))
         bounds = tolerated_faults(protocol) if faults is None else faults
-        # Partitions stand in for most crashes, and each kind of fault multiplies the positions.
-        kept = tuple(bounds) if turns % 2 else (Fault.DUPLICATE,)
-        some = {kind: min(bounds[kind], 1) for kind in kept if kind in bounds}
+        some = {kind: 1 for kind in bounds if bounds[kind] and (has_crashes or kind is DUPLICATE)}
         for came in islice(search_macro_steps(variant, some, names, shrink_found), turns):
             yield came.found
         yield None
-        turns += 1
 
 
-def _requests(protocol: Protocol, stream: RandomStream) -> Iterator[Request]:
-    """Mostly the usual request, for the first two nodes that take it."""
+def _attempts(variants: Variants, stream: RandomStream) -> Iterator[Attempt]:
+    """Short ones without requests, a deep one in the main variant, then longer and longer ones."""
+    yield Attempt(variants.main, requests=0, has_crashes=True, turns=1)
+    yield Attempt(variants.given, requests=0, has_crashes=True, turns=1)
+    yield Attempt(variants.main, requests=3, has_crashes=False, turns=DEEP_TURNS)
+    for turns in count(4):
+        yield Attempt(variants.draw(stream), stream.choice((2, 3)), stream.happens(30), turns)
+
+
+def _requests(protocol: Protocol, wanted: int, stream: RandomStream) -> Iterator[Request]:
+    """Mostly the usual request, in turn for the first two nodes that take it."""
     declared = declared_requests(protocol)
     usual = [one.request for one in usual_requests_of(type(protocol)) if one.request in declared]
-    for number in range(stream.choice(REQUESTS) if declared else 0):
+    for number in range(wanted if declared else 0):
         is_usual = number == 0 or stream.happens(60)
         name = [*usual, *declared][0] if is_usual else stream.choice(list(declared))
-        takers = declared[name]
-        node, choices = (
-            takers[min(number, 1) % len(takers)] if number < 2 else stream.choice(takers[:2])
-        )
+        takers = declared[name][:2]
+        node, choices = takers[number % len(takers)]
         yield Request(node, name, random_arguments(choices, number, stream), number)
