@@ -154,7 +154,7 @@ class Campaign:
         return not self._has_ended and self._unfinished >= ENDLESS_RUNS
 
     def _broken(self, run: SteeredRun) -> int | None:
-        """Under a partition, a run that stands still is not judged: the partition may end."""
+        """Under a partition, liveness is not judged at quiescence: the partition may heal."""
         world = run.world
         if world.broken and (world.cut or world.held):
             for number in self._liveness:
