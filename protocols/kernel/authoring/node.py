@@ -169,6 +169,28 @@ class Toss(BaseException):
         self.options = options
 
 
+class _LazyField:
+    """Thaws a field when it is first read; most fields are never read in a step.
+
+    `__getattr__` could do this too, but Python calls it only after it has built an exception.
+    """
+
+    __slots__ = ("name", "number")
+
+    def __init__(self, name: str, number: int) -> None:
+        self.name, self.number = name, number
+
+    def __get__(self, node: Node[Any] | None, role: type) -> Any:
+        if node is None:
+            raise AttributeError(f"{role.__name__}.{self.name} has a value only in a node")
+        held = node.__dict__
+        if "frozen" not in held:  # an adapter, which gets its fields from another node
+            return node.__getattr__(self.name)
+        # Views and trials of requests give a node their own `_thaw`.
+        value = held[self.name] = held.get("_thaw", thaw)(held["frozen"][self.number])
+        return value
+
+
 class Node(Generic[P]):
     """Base class of all roles. Annotated fields are the state; no other attribute can be assigned.
 
@@ -192,7 +214,6 @@ class Node(Generic[P]):
     protocol: P
     desk: Desk | None
     frozen: State
-    _thaw = staticmethod(thaw)  # the nodes that a view reads have another
 
     def __init_subclass__(cls, added: tuple[str, ...] = ()) -> None:
         """Reads the declared fields and the handlers, once.
@@ -205,11 +226,14 @@ class Node(Generic[P]):
         for name, hint in cls.__annotations__.items():
             if "ClassVar" not in str(hint) and name not in CONTEXT:
                 named[name] = _field(cls, name)._replace(added=name in added)
-                delattr(cls, name)  # so that asking for it goes through __getattr__
+                delattr(cls, name)
         named = _with_flushed_values(named.values())
         cls.fields = tuple(named.values())
         cls.field_numbers = {name: number for number, name in enumerate(named)}
         cls.handlers = collect(cls)
+        for name, number in cls.field_numbers.items():
+            if not hasattr(cls, name):
+                setattr(cls, name, _LazyField(name, number))
 
     def __setattr__(self, name: str, value: object) -> None:
         """Only declared fields can be assigned, and only inside a handler."""
@@ -222,20 +246,17 @@ class Node(Generic[P]):
         self.__dict__[name] = value
 
     def __getattr__(self, name: str) -> Any:
-        """Thaws a field when it is first read; most fields are never read in a step."""
-        if name not in self.field_numbers:
-            if name in _DISK_METHODS:
-                return MethodType(_DISK_METHODS[name], self)
-            said = f"{type(self).__name__} has no field {name!r}"
-            parameters = getattr(self.__dict__.get("protocol"), "parameters", ())
-            if any(one.name == name for one in parameters):
-                raise AttributeError(f"{said}. The parameter is `self.protocol.{name}`", name="")
-            if name in getattr(getattr(type(self).__init__, "__code__", None), "co_names", ()):
-                better = f"Declare it in the class: `{name}: int = 0`"
-                raise AttributeError(f"{said}, because `__init__` never runs. {better}", name="")
-            raise AttributeError(said, name=name, obj=self)
-        value = self.__dict__[name] = self._thaw(self.frozen[self.field_numbers[name]])
-        return value
+        """Finds the methods of the disk, and explains why there is no other attribute."""
+        if name in _DISK_METHODS:
+            return MethodType(_DISK_METHODS[name], self)
+        said = f"{type(self).__name__} has no field {name!r}"
+        parameters = getattr(self.__dict__.get("protocol"), "parameters", ())
+        if any(one.name == name for one in parameters):
+            raise AttributeError(f"{said}. The parameter is `self.protocol.{name}`", name="")
+        if name in getattr(getattr(type(self).__init__, "__code__", None), "co_names", ()):
+            better = f"Declare it in the class: `{name}: int = 0`"
+            raise AttributeError(f"{said}, because `__init__` never runs. {better}", name="")
+        raise AttributeError(said, name=name, obj=self)
 
     if TYPE_CHECKING:  # `__getattr__` finds these, so that a role may use the names for its own
 
