@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import json
 from bisect import insort
-from collections.abc import Collection, Hashable, Iterable
+from collections.abc import Collection, Hashable
 from functools import lru_cache
-from itertools import chain, compress, count, islice, takewhile
+from itertools import chain, compress, count, islice
 from operator import is_, is_not, itemgetter
 from typing import Any, Final
 
@@ -33,7 +33,6 @@ new_tuple: Final = tuple.__new__
 CONTAINERS: Final = (tuple, frozenset)
 ATOMS: Final = frozenset({str, int, bool, type(None)})
 _ATOMS_AND_TUPLE: Final = ATOMS | {tuple}
-_SHORT_ITEMS: Final = 8  # so few are weighed faster than compared
 _key: Final = itemgetter(0)
 _item: Final = itemgetter(1)
 canonical_json: Final = json.JSONEncoder(
@@ -153,21 +152,6 @@ def weight(value: Any) -> int:
         layer = list(chain.from_iterable([one for one in layer if isinstance(one, CONTAINERS)]))
         total += len(layer)
     return total
-
-
-def weight_gain(old: Any, new: Any) -> int:
-    """`weight(new) - weight(old)`, without weighing the items that both begin or end with."""
-    if isinstance(old, tuple) and isinstance(new, tuple) and len(old) > _SHORT_ITEMS:
-        first = _count_shared(old, new)
-        old, new = old[first:], new[first:]
-        last = _count_shared(reversed(old), reversed(new))
-        old, new = old[: len(old) - last], new[: len(new) - last]
-    return weight(new) - weight(old)
-
-
-def _count_shared(one: Iterable[Any], other: Iterable[Any]) -> int:
-    """How many of the first items are the same objects in both."""
-    return sum(takewhile(bool, map(is_, one, other)))
 
 
 def plain(value: Any) -> Any:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable
 from operator import attrgetter
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault
 from protocols.kernel.authoring.handler import Stimulus
@@ -20,12 +20,14 @@ from protocols.kernel.authoring.recorder import UNNUMBERED, Recorder
 from protocols.kernel.common.author_lines import file_of, first_line, mistake_in
 from protocols.kernel.common.errors import ProtocolMistake
 from protocols.kernel.common.limits import memo_entries_max, memo_values_max, sends_per_handler_max
-from protocols.kernel.common.values import ATOMS, FrozenList, new_tuple, weight, weight_gain
+from protocols.kernel.common.values import FrozenList, new_tuple, weight
 from protocols.kernel.execution.crash_note import with_crash_note
 from protocols.kernel.execution.fields_read import FieldsRead
 from protocols.kernel.execution.handler_step import context_of, handler_for, run_handler
 
 TossCoin = Callable[[str, str, tuple[Hashable, ...]], Hashable]
+WEIGH_EVERY_STATES: Final = 31
+"""a prime, so that nodes that take turns are all weighed"""
 
 
 class Step(NamedTuple):
@@ -75,8 +77,8 @@ class StateMachine:
         }
         """the nodes that make records, each with the number of that field"""
         self.weight = 0
+        """how many values the states hold together, estimated from a sample"""
         self._states: list[State] = []
-        self._weights: dict[int, int] = {}
         by_role: dict[type, dict[State, int]] = {}
         self._numbers = {
             node: by_role.setdefault(place.seat.role, {}) for node, place in self.places.items()
@@ -153,7 +155,7 @@ class StateMachine:
         new = enumerate((entry for _, entry in records[old:]), count + 1)
         fields = list(self._states[state])
         fields[self.recorders[node]] = FrozenList((*records[:old], *new))
-        return self._number_after(node, state, tuple(fields))
+        return self.number(node, tuple(fields))
 
     def _records(self, node: str, state: int) -> Any:
         return self._states[state][self.recorders[node]]
@@ -257,33 +259,20 @@ class StateMachine:
             said = f"{said} At most {sends_per_handler_max} are allowed."
             raise ProtocolMistake(said, *first_line(method))
         after, changed, effects, why, rule, text = found
-        number = self._number_after(node, state, after) if changed else state
+        number = self.number(node, after) if changed else state
         return new_tuple(Step, (number, changed, effects, why, rule, text))
 
     def number(self, node: str, state: State) -> int:
         """The same number for equal states of a role; an empty dict of another role is not an empty
         list.
         """
-        return self._number_after(node, None, state)
-
-    def _number_after(self, node: str, before: int | None, state: State) -> int:
-        """The number of a state that follows the state `before`."""
-        number = self._numbers[node].setdefault(state, len(self._states))
-        if number == len(self._states):
+        count = len(self._states)
+        number = self._numbers[node].setdefault(state, count)
+        if number == count:
             self._states.append(state)
-            self._weights[number] = self._weigh(before, state)
-            self.weight += self._weights[number]
+            if number % WEIGH_EVERY_STATES == 0:
+                self.weight += WEIGH_EVERY_STATES * weight(state)
         return number
-
-    def _weigh(self, before: int | None, state: State) -> int:
-        """`weight(state)`, from the fields that have changed."""
-        if before is None or before not in self._weights:
-            return weight(state)
-        total = self._weights[before]
-        for old, new in zip(self._states[before], state, strict=True):
-            if old is not new and not (type(old) in ATOMS and type(new) in ATOMS):
-                total += weight_gain(old, new)
-        return total
 
 
 def _unnumbered(records: FrozenList) -> int:

@@ -19,8 +19,6 @@ from protocols.kernel.common.values import (
     order,
     plain,
     thaw,
-    weight,
-    weight_gain,
 )
 from protocols.kernel.execution.handler_step import run_handler
 from protocols.kernel.execution.state_machine import StateMachine
@@ -122,7 +120,7 @@ def containers_in(value: object) -> list:
 
 
 @given(some.lists(NESTED, max_size=12), NESTED, KEYS, some.data())
-def test_a_change_at_any_depth_is_frozen_and_weighed(start: list, item, key, data) -> None:
+def test_a_change_at_any_depth_is_frozen(start: list, item, key, data) -> None:
     old = freeze(start)
     value = thaw(old)
     assert value == start
@@ -139,7 +137,6 @@ def test_a_change_at_any_depth_is_frozen_and_weighed(start: list, item, key, dat
     assert thaw(old) == start
     assert thaw(new) == value
     assert canonical_json(plain(new)) == canonical_json(plain(freeze(value)))
-    assert weight_gain(old, new) == weight(new) - weight(old)
 
 
 @pytest.mark.parametrize("added", [1.5, (1, (1.5,)), {(1.5,)}, {"a": [1.5]}])
