@@ -47,5 +47,6 @@ class CachedProperty:
         read = {(place, field) for place, fields in enumerate(reads) for field in fields}
         if new := sorted(read.difference(self.read)):
             self.read += new
+            self.machine.note_reads(reads)
             self.known.clear()
         return said

@@ -88,6 +88,7 @@ class StateMachine:
         self._shown: dict[tuple[str, State], tuple[Waits | None, Status | None]] = {}
         self._seen: dict[str, tuple[int, Node[Any], FieldsRead]] = {}
         self._judged: _Judged | None = None
+        self._ever_read: dict[str, set[int]] = {node: set() for node in self.places}
         try:
             fresh = {node: one.fresh() for node, one in self.places.items()}
         except (Exception, SystemExit) as error:
@@ -166,7 +167,10 @@ class StateMachine:
         return tuple(after for before, after in pairs if before != after)
 
     def judge(self, situation: GlobalState) -> Verdicts:
-        """The verdict of each property in this situation."""
+        """The verdict of each property in this situation.
+
+        Whatever replaces this must call `note_reads` too, as `CachedProperty` does.
+        """
         found = self._verdicts.get(situation)
         if found is None:
             found = self._judge_anew(situation)
@@ -186,7 +190,21 @@ class StateMachine:
         reads = [self._seen[node][2] for node in self.places]
         verdicts = tuple([self.verdict(one, view) for one in self.protocol.properties])
         self._judged = new_tuple(_Judged, (situation, verdicts, reads))
+        self.note_reads(reads)
         return verdicts
+
+    def note_reads(self, reads: Iterable[FieldsRead]) -> None:
+        """Notes the fields that properties have just read of each node."""
+        for known, read in zip(self._ever_read.values(), reads, strict=True):
+            known.update(read)
+
+    def may_change_verdicts(self, node: str, step: Step) -> bool:
+        """Whether the step changes a field that a property has ever read."""
+        read, numbers = self._ever_read[node], self.places[node].seat.role.field_numbers
+        for name, _ in step.changed:  # noqa: SIM110 (`any` takes twice the time)
+            if numbers[name] in read:
+                return True
+        return False
 
     def verdict(self, one: Property, view: View) -> str | None:
         """What one property says of a situation."""

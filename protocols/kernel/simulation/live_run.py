@@ -54,7 +54,7 @@ class LiveRun:
         declared = enumerate(scenario.protocol.properties)
         self.goals = tuple(number for number, one in declared if one.ends and not scenario.live)
         self.channels = Channels(machine, scenario.seed)
-        self.changed = True  # since the last check of the properties
+        self.changed = True  # anything that properties read, since their last check
 
     def count_fault(self, fault: AnyFault, node: str | None = None) -> None:
         """Counts one use of a fault, and the node that it hits. Faults are never prevented."""
@@ -80,7 +80,7 @@ class LiveRun:
             if node in self.machine.recorders:
                 step = self._with_numbered_records(node, step)
             states[node] = step.state
-            self.changed = True
+            self.changed = self.changed or self.machine.may_change_verdicts(node, step)
         return step
 
     def _with_numbered_records(self, node: str, step: Step) -> Step:

@@ -73,14 +73,22 @@ def test_remembered_sort_keys_are_those_of_equal_values(value: object) -> None:
     assert order(frozen) == order.__wrapped__(frozen)
 
 
-@pytest.mark.parametrize("do", ["", "&do=crash:1@7", "&do=drop:0~1.Order&do=traitor:2:flip"])
-def test_properties_read_only_when_something_changed_tell_the_same(do: str) -> None:
-    text = f"byzantine-generals/?n=4&seed=3{do}"
+@pytest.mark.parametrize(
+    "text",
+    [
+        "byzantine-generals/?n=4&seed=3",
+        "byzantine-generals/?n=4&seed=3&do=crash:1@7",
+        "byzantine-generals/?n=4&seed=3&do=drop:0~1.Order&do=traitor:2:flip",
+        "raft/?seed=3",
+        "two-phase-commit/?seed=3",
+    ],
+)
+def test_properties_read_only_when_something_changed_tell_the_same(text: str) -> None:
     usual = protocols.Run(protocols.parse(text)).finish()
     eager = protocols.Simulation(protocols.parse(text))
     going = True
     while going:
-        eager.live.unread = True
+        eager.live.changed = True
         going = eager.advance()
     assert eager.events == usual.events
 
