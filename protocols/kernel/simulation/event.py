@@ -8,7 +8,7 @@ from json.encoder import encode_basestring as quoted
 from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.message import Message
-from protocols.kernel.common.values import canonical_json, new_tuple, plain
+from protocols.kernel.common.values import canonical_json, plain
 
 KINDS: Final = (
     "node-started",
@@ -116,11 +116,6 @@ class Event(NamedTuple):
             shown["rule"] = self.rule
         shown.update(self.more)
         return shown
-
-
-def record(events: list[Event], values: tuple[Any, ...]) -> None:
-    """Appends an event with these values."""
-    events.append(new_tuple(Event, values))
 
 
 PROSE: Final = ("reason", "rule", "why")

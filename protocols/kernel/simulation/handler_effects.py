@@ -13,7 +13,7 @@ from protocols.kernel.execution.state_machine import Step
 from protocols.kernel.scenario.intervention import Request, kind_of
 from protocols.kernel.scenario.validation import MENU
 from protocols.kernel.simulation.crash import appeared, crash
-from protocols.kernel.simulation.event import Event, record
+from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.live_run import ROUND, START, TIMER, LiveRun
 from protocols.kernel.simulation.network import dropped_by, send_message, wait
 from protocols.kernel.simulation.timers import cancel_timer, set_timer, timer_name
@@ -43,15 +43,28 @@ def deliver(live: LiveRun, name: str) -> None:
     flight = world.flights.get(name)
     if flight is None or flight.due != world.now:
         return
-    if flight.receiver in world.paused and flight.receiver not in world.down:
+    sender, receiver, message = flight.sender, flight.receiver, flight.message
+    if receiver in world.paused and receiver not in world.down:
         wait(live, flight)
         return
     del world.flights[name]
-    by = dropped_by(live, flight)
-    if by is None:
-        _deliver_to_node(live, flight)
-    else:
+    if by := dropped_by(live, flight):
         _drop(live, flight, by)
+        return
+    world.delivered += 1
+    if live.rounds and message.kind not in live.places[receiver].seat.role.handlers.messages:
+        letter = Letter(flight.key, sender, message)
+        world.inboxes[receiver] = (*world.inboxes.get(receiver, ()), letter)
+        step = NOTHING
+    else:
+        step = live.step(receiver, new_tuple(Received, (sender, message))) or NOTHING
+    values = (
+        world.now, "message-delivered", receiver, name, sender, receiver, message, None, None,
+        f"sent {name}", step.changed, step.why, step.rule, (), step.text, None,
+    )  # fmt: skip
+    live.events.append(new_tuple(Event, values))
+    if step.effects:
+        perform(live, receiver, step, f"delivered {name}")
 
 
 def _drop(live: LiveRun, flight: Flight, by: str) -> None:
@@ -67,27 +80,6 @@ def _drop(live: LiveRun, flight: Flight, by: str) -> None:
             flight.receiver, flight.message, None, by, f"sent {flight.name}",
         )
     )  # fmt: skip
-
-
-def _deliver_to_node(live: LiveRun, flight: Flight) -> None:
-    name, sender, receiver, message = flight[:4]
-    world = live.world
-    world.delivered += 1
-    waits = live.rounds and message.kind not in live.places[receiver].seat.role.handlers.messages
-    if waits:
-        letter = Letter(flight.key, sender, message)
-        world.inboxes[receiver] = (*world.inboxes.get(receiver, ()), letter)
-    step = None if waits else live.step(receiver, new_tuple(Received, (sender, message)))
-    _, changed, effects, why, rule, text = step or NOTHING
-    record(
-        live.events,
-        (
-            world.now, "message-delivered", receiver, name, sender, receiver, message, None, None,
-            f"sent {name}", changed, why, rule, (), text, None,
-        ),
-    )  # fmt: skip
-    if effects:
-        perform(live, receiver, step, f"delivered {name}")
 
 
 def make_request(live: LiveRun, wanted: Request) -> None:

@@ -14,7 +14,7 @@ from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node import Send
 from protocols.kernel.common.randomness import keyed
 from protocols.kernel.common.values import new_tuple
-from protocols.kernel.simulation.event import Event, record
+from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.live_run import DELIVERY, LiveRun
 from protocols.kernel.simulation.traitor_lies import sent_by_traitor
 from protocols.kernel.simulation.world_state import Flight, Pair
@@ -38,13 +38,11 @@ def send_message(live: LiveRun, node: str, send: Send, cause: str) -> str:
             honest, message = message, spoken
     world.sent += 1
     # The fields of Event by position: keywords would slow down every message.
-    record(
-        live.events,
-        (
-            world.now, "message-sent", node, name, node, receiver, message, honest, None, cause,
-            (), why, rule, (), "", None,
-        ),
+    values = (
+        world.now, "message-sent", node, name, node, receiver, message, honest, None, cause,
+        (), why, rule, (), "", None,
     )  # fmt: skip
+    live.events.append(new_tuple(Event, values))
     _fly(live, name, pair, message, place)
     if name in live.schedule.copies:
         _duplicate(live, name, pair, message, place)
@@ -75,14 +73,14 @@ def _fly(
 ) -> None:
     """Computes when the message arrives, and puts it in transit."""
     world, schedule, now = live.world, live.schedule, live.world.now
-    lo, hi, _, fifo = live.network
+    network = live.network
     receiver_number, channel_hash = live.channels[pair]
     key, is_copy = (receiver_number, channel_hash, place, copy_number), copy_number > 1
-    due = now + live.delays.between(lo, hi, name)
+    due = now + live.delays.between(network.lo, network.hi, name)
     if name in schedule.delays:
         due += schedule.delays[name]
         world.effective.add(f"delay:{name}:{schedule.delays[name]}")
-    if fifo:
+    if network.fifo:
         due = _queued(live, pair, due, is_copy=is_copy)
     if name in schedule.delivers:
         due = _delivered_by_hand(live, name, pair, due, is_copy=is_copy)

@@ -6,8 +6,9 @@ from heapq import heappush
 
 from protocols.kernel.authoring.fault import Fault, HardwareFault
 from protocols.kernel.authoring.node import CancelTimer, SetTimer
+from protocols.kernel.common.values import new_tuple
 from protocols.kernel.scenario.intervention import REAL_SPEED
-from protocols.kernel.simulation.event import Event, record
+from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.live_run import TIMER, LiveRun, numbered
 from protocols.kernel.simulation.world_state import NodeClock, Pair, World
 
@@ -46,13 +47,11 @@ def set_timer(live: LiveRun, node: str, timer: SetTimer, cause: str) -> None:
     world.timers[key] = (k, due)
     heappush(world.heap, (due, TIMER, live.places[node].number, timer.name, k, node))
     more = (("timer", name), ("due", due))
-    record(
-        live.events,
-        (
-            world.now, "timer-set", node, None, None, None, None, None, None,
-            cause, (), timer.why, "", more, "", countdown,
-        ),
+    values = (
+        world.now, "timer-set", node, None, None, None, None, None, None,
+        cause, (), timer.why, "", more, "", countdown,
     )  # fmt: skip
+    live.events.append(new_tuple(Event, values))
 
 
 def cancel_timer(live: LiveRun, node: str, timer: CancelTimer, cause: str) -> None:
