@@ -8,8 +8,9 @@ thaws a field only when it is read.
 from __future__ import annotations
 
 from collections.abc import Hashable, Sequence
+from typing import Any
 
-from protocols.kernel.authoring.node import State
+from protocols.kernel.authoring.node import Node, State
 from protocols.kernel.authoring.property import Property, View
 from protocols.kernel.execution.fields_read import FieldsRead
 from protocols.kernel.execution.state_machine import GlobalState, StateMachine
@@ -25,6 +26,9 @@ class CachedProperty:
         self.read: list[tuple[int, int]] = []
         """every field that it has ever read: whose, and which of them"""
         self.known: dict[tuple[Hashable, ...], str | None] = {}
+        self._reads = [FieldsRead(()) for _ in machine.places]
+        self._nodes: dict[str, Node[Any]] = {}
+        """as it last read them, kept because most nodes have not changed since"""
 
     def judge(self, situation: GlobalState, states: Sequence[State]) -> str | None:
         """The verdict in this situation; `states` are the states of all nodes."""
@@ -40,10 +44,12 @@ class CachedProperty:
 
     def _read(self, situation: GlobalState, states: Sequence[State]) -> str | None:
         """Runs the property; if it reads a new field, the verdicts known so far are dropped."""
-        reads = [FieldsRead(state) for state in states]
-        places = zip(self.machine.places.items(), reads, strict=True)
-        nodes = {name: fields.node(place) for (name, place), fields in places}
-        said = self.machine.verdict(self.property, View(nodes, *situation[1:]))
+        reads, nodes = self._reads, self._nodes
+        for number, (name, place) in enumerate(self.machine.places.items()):
+            if reads[number].state is not states[number] or name not in nodes:
+                reads[number] = FieldsRead(states[number])
+                nodes[name] = reads[number].node(place)
+        said = self.machine.verdict(self.property, View(dict(nodes), *situation[1:]))
         read = {(place, field) for place, fields in enumerate(reads) for field in fields}
         if new := sorted(read.difference(self.read)):
             self.read += new
