@@ -202,8 +202,9 @@ def test_a_declaration_without_effect_gets_a_warning(text, name, words):
         greetings(f"{AFTER_CRASH}\nplay = FreePlay('do=crash:a@3')"),
         greetings("def rows(self, view): pass\n" + VIEW.replace("{}", "self.rows(view)")),
         greetings("def seat(self, number): pass"),
+        greetings("").replace("    counts: ", "    option: int = 0\n    counts: "),
     ],
-    ids=["shared", "in a preset", "in free play", "helper", "similar name"],
+    ids=["shared", "in a preset", "in free play", "helper", "similar name", "similar field"],
 )
 def test_a_declaration_that_is_used_gets_no_warning(text):
     protocols.use_source("a.py", {"a.py": text})

@@ -103,9 +103,10 @@ def _mistyped(cls: type) -> Unused:
     read = next((names for base, names in READ_BY_NAME.items() if issubclass(cls, base)), ())
     # Every class has `tolerates` by now, and `free_play` may be the wrong declaration itself.
     missing = [one for one in read if one not in vars(cls) or one in ("tolerates", "free_play")]
+    fields = cls.field_numbers if _is_role(cls) else {}
     for name, value in vars(cls).items():
         is_known = name.startswith("_") or any(hasattr(base, name) for base in cls.__bases__)
-        if is_known or isinstance(value, OF_PROTOCOL) or hasattr(value, MARK):
+        if is_known or name in fields or isinstance(value, OF_PROTOCOL) or hasattr(value, MARK):
             continue
         for meant in get_close_matches(name, missing, 1, SIMILARITY_MIN):
             free_play = f'Write `{name} = FreePlay("…")`, with the query of a link.'
