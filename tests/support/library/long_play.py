@@ -1,0 +1,60 @@
+"""Long runs of free play, and all that the server computes when a page opens their links."""
+
+from collections.abc import Iterator
+
+import protocols
+from protocols import Refused, Scenario, Simulation
+from protocols.kernel.reporting.request_button import FurtherButtons, request_button
+from protocols.kernel.reporting.request_trials import RequestTrials
+from protocols.kernel.views.past import Past
+from protocols.stage.revisions import Revisions
+
+FRAME_EVENTS = 256
+WAITS_MAX = 20
+"""intervals in a row in which a button may be disabled before it is given up"""
+
+
+def free_play(slug: str) -> Scenario:
+    return protocols.parse(protocols.describe(slug)["free_play"])
+
+
+def open_link(scenario: Scenario) -> None:
+    """Makes the frames, with their views, situations and buttons."""
+    revisions = Revisions()
+    revisions.open(scenario)
+    while stream := revisions.stream:
+        stream.turn(FRAME_EVENTS)
+        revisions.advanced(stream)
+
+
+def after_each_press(slug: str, button: int, every_ticks: int) -> Iterator[Scenario]:
+    """Free play one interval after each press of a button, until it is disabled or a limit is met.
+
+    The main button has the number 0. `Player` would take many times as long, for its views.
+    """
+    scenario = free_play(slug)
+    simulation = Simulation(scenario)
+    machine, protocol = simulation.live.machine, scenario.protocol
+    past, main = Past(machine), request_button(protocol)
+    further = FurtherButtons(protocol, RequestTrials(protocol))
+    main_shown, further_shown, requests, waits = {}, [], [], 0
+    while main and waits < WAITS_MAX:
+        while simulation.advance():
+            pass
+        world = simulation.snapshot()
+        if world.ended.startswith("limit"):
+            return
+        if requests:
+            yield scenario
+        for event in simulation.events:
+            past.read(event)
+            main_shown = main.read(event, past) or main_shown
+            further_shown = further.read(event, past) or further_shown
+        requests = dict(enumerate([main_shown, *further_shown])).get(button, {}).get("do")
+        waits, now, world.ended = 0 if requests else waits + 1, scenario.until, ""
+        try:
+            scenario = scenario.add(f"{requests[0]}@{now + 1}") if requests else scenario
+            scenario = scenario.extended(now + every_ticks)
+        except Refused:
+            return
+        simulation = Simulation(scenario, machine, world)
