@@ -6,10 +6,12 @@ Orders are the instances of a Repeating role. The node with the id `customer` nu
 from __future__ import annotations
 
 from collections.abc import Callable
+from copy import deepcopy
 from functools import wraps
 from typing import Any, ClassVar, Self, TypeVar
 
 from protocols.kernel import Message, Repeating, View, Violation, durable
+from protocols.services._instances import distinct_instances, record_of, store_record
 
 P = TypeVar("P")
 
@@ -22,7 +24,7 @@ class OrderKeeper(Repeating[P], added=("other_orders",)):
     """
 
     per_order: ClassVar[tuple[str, ...]] = ()
-    other_orders: dict[int, dict[str, Any]] = durable({})
+    other_orders: dict[int, dict[str, Any]] = durable({})  # each for the orders up to the next key
 
     def begin_instance(self, number: int) -> None:
         """Keeps the record of the previous order."""
@@ -44,10 +46,11 @@ class OrderKeeper(Repeating[P], added=("other_orders",)):
         """Stores the record of the current order, and loads that of another one."""
         other = self.in_order(order)
         if self.per_order:
-            self.other_orders[self.instance] = {one: getattr(self, one) for one in self.per_order}
-            self.other_orders.pop(order, None)
+            record = {one: getattr(self, one) for one in self.per_order}
+            store_record(self.other_orders, self.instance, record, {})
+            store_record(self.other_orders, order, {}, {})
         for name in self.per_order:
-            setattr(self, name, getattr(other, name))
+            setattr(self, name, deepcopy(getattr(other, name)))
         self.instance = order
 
     def in_order(self, order: int) -> Self:
@@ -56,7 +59,7 @@ class OrderKeeper(Repeating[P], added=("other_orders",)):
             return self
         place = self.protocol.places[self.id]  # type: ignore[attr-defined]
         node: Self = place.thawed(tuple(field.default for field in self.fields), None)
-        vars(node).update(self.other_orders.get(order, {}), instance=order)
+        vars(node).update(record_of(self.other_orders, order, {}), instance=order)
         return node
 
 
@@ -72,6 +75,7 @@ def view_of_order(view: View, order: int) -> View:
 def for_each_order(judge: Callable[[P, View], str | None]) -> Callable[[P, View], str | None]:
     """Applies a property of one order to every order, and reports the latest one that it finds.
 
+    Of consecutive orders with equal records it judges one, so a property must not read the number.
     State views show only the latest order, so only its violation marks cells.
     """
 
@@ -80,7 +84,8 @@ def for_each_order(judge: Callable[[P, View], str | None]) -> Callable[[P, View]
         latest = view.get("customer", Repeating).instance
         if latest == 1:
             return judge(protocol, view)
-        for order in range(latest, 0, -1):
+        records = ((one.instance, one.other_orders) for one in view.each(OrderKeeper))
+        for order in distinct_instances(latest, records):
             if said := judge(protocol, view_of_order(view, order)):
                 found = said if isinstance(said, Violation) else Violation(said)
                 cells = found.cells if order == latest else None

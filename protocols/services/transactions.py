@@ -20,6 +20,13 @@ from protocols.kernel import (
     usual_request,
 )
 from protocols.services import atomic_commitment
+from protocols.services._instances import (
+    distinct_instances,
+    record_of,
+    store_record,
+    tick_before,
+    transfers_of,
+)
 from protocols.services.atomic_commitment import (
     ABORTED,
     COLOUR,
@@ -42,7 +49,7 @@ class TransactionSite(Repeating[P], Site[P], added=("other_logs",)):
     its locks, so it aborts every later transaction.
     """
 
-    other_logs: dict[str, list[str]] = durable({})  # by the number of the transaction
+    other_logs: dict[int, list[str]] = durable({})  # each for the transactions up to the next key
 
     def is_in_doubt(self) -> bool:
         """Reads the log, so it is also true of a node that has crashed."""
@@ -50,20 +57,21 @@ class TransactionSite(Repeating[P], Site[P], added=("other_logs",)):
 
     def outcome_of(self, number: int) -> str:
         """Of another transaction. One that this node has left without a decision is aborted."""
-        log = self.other_logs.get(str(number), ())
+        log = record_of(self.other_logs, number, [])
         return next((record for record in log if record in DONE), ABORTED)
 
     def begin_instance(self, number: int) -> None:
         """Keeps the log, because other nodes may still ask for the outcome."""
-        self.other_logs[str(self.instance)] = self.log
+        store_record(self.other_logs, self.instance, self.log, [])
         super().begin_instance(number)
-        self.log = self.other_logs.pop(str(number), [])
+        self.log = list(record_of(self.other_logs, number, []))
+        store_record(self.other_logs, number, [], [])
         self.state = ABORTED if self.log else WORKING
 
     def on_later_instance(self, sender: str, message: Message) -> None:
         """Moves to the later transaction, or aborts it."""
         if self.is_in_doubt():
-            self.other_logs[str(message.instance)] = [ABORTED]
+            store_record(self.other_logs, message.instance, [ABORTED], [])
             doubt = f"{self.title} is still in doubt about transaction {self.instance}"
             self.narrate(f"{doubt} and aborts transaction {message.instance}.")
             self.on_other_transaction(sender, message)
@@ -88,7 +96,7 @@ class TransactionSite(Repeating[P], Site[P], added=("other_logs",)):
     def shown_as(self) -> Status:
         """Names the transaction, because a node may have missed the latest one."""
         status = super().shown_as()
-        if self.decided and self.other_logs:
+        if self.decided and (self.instance > 1 or self.other_logs):
             return status._replace(detail=f"transaction {self.instance}")
         return status
 
@@ -113,18 +121,20 @@ class Transactions(Commitment):
         return result if number == 1 else f"Transaction {number}: {result}"
 
 
-def latest_transaction(view: Scene) -> tuple[Scene, str]:
+def latest_transaction(view: Scene, first_message: type[Message]) -> tuple[Scene, str]:
     """The nodes and messages of the latest transaction, and a caption that names it.
 
-    The caption is empty during the first transaction.
+    The caption is empty during the first transaction. The coordinator begins a transaction with
+    `first_message`.
     """
     number = _latest(view)
     if number == 1:
         return view, ""
+    since = tick_before(number, view.sent(COORDINATOR), first_message)
 
     def transfers(kind: str, node: str) -> Sequence[Any]:
         found = view.sent(node) if kind == "message-sent" else view.received(node)
-        wanted = (one for one in found if one.message.instance == number)
+        wanted = transfers_of(number, found, since)
         return [one._replace(message=one.message.of_instance(1)) for one in wanted]
 
     caption = f"Transaction {number}."
@@ -156,14 +166,14 @@ def _latest(view: View) -> int:
 
 
 def _has_heard_of(site: TransactionSite[Any], number: int) -> bool:
-    return number <= site.instance or str(number) in site.other_logs
+    return number <= site.instance or bool(record_of(site.other_logs, number, []))
 
 
 def _site_during(site: TransactionSite[Any], number: int) -> TransactionSite[Any]:
     if number == site.instance:
         return site
     state = site.outcome_of(number) if _has_heard_of(site, number) else WORKING
-    log = site.other_logs.get(str(number), [])
+    log = record_of(site.other_logs, number, [])
     other = copy(site)
     vars(other).update(log=log, state=state)  # only a handler may assign a field
     return other
@@ -190,7 +200,8 @@ def _for_each_transaction(single: Any) -> Any:
         latest = _latest(view)
         if latest == 1:
             return single.judge(protocol, view)
-        for number in range(latest, 0, -1):
+        logs = ((one.instance, one.other_logs) for one in view.each(TransactionSite))
+        for number in distinct_instances(latest, logs):
             if found := single.judge(protocol, during(view, number)):
                 cells = found.cells if number == latest else None
                 return Violation(f"Transaction {number}: {found}", *found.subjects, cells=cells)

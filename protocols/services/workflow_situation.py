@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from protocols.kernel import Ledger, Message, Moment, Problem, Scene, View, WayOut
 from protocols.services import workflow_history
+from protocols.services._instances import tick_before, transfers_of
 from protocols.services.plain_names import plain_name
 from protocols.services.repeated_orders import view_of_order
 from protocols.services.workflow_history import Kind
@@ -51,10 +52,11 @@ def order_ledger(view: Scene, effects: Mapping[str, str]) -> Ledger:
     order = current.get("server", Server).instance
     if order == 1:
         return history_ledger(view, effects)
+    since = tick_before(order, view.sent("server"), WorkflowTask)
 
     def transfers(kind: str, node: str) -> Sequence[Any]:
         found = view.sent(node) if kind == "message-sent" else view.received(node)
-        return [one for one in found if one.message.instance == order]
+        return transfers_of(order, found, since)
 
     ledger = history_ledger(Scene(current, transfers, {}), effects)
     return replace(

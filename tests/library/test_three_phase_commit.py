@@ -276,7 +276,7 @@ def test_a_restarted_site_asks_again_after_a_partition():
 def test_a_site_in_doubt_votes_no_and_learns_the_earlier_outcome():
     player = playing("drop:c~p2.DoCommit", "request:c:begin@7", "request:c:begin@14", until=20)
     logs = player.run.report()["nodes"]["p2"]["state"]["other_logs"]
-    assert logs == {"1": ["prepared", "pre", "committed"], "2": ["aborted"]}
+    assert logs == {"1": ["prepared", "pre", "committed"], "2": ["aborted"], "3": []}
     assert player.situation["text"] == "Transaction 3: All 4 nodes commit."
 
 

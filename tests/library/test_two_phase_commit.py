@@ -283,7 +283,11 @@ def test_the_sites_are_blocked_in_the_second_transaction_until_the_coordinator_r
 
 def test_a_site_in_doubt_votes_no_and_learns_the_earlier_decision():
     player = playing("drop:c~p2.Decision", "request:c:begin@6", "request:c:begin@12", until=17)
-    assert fields(player, "p2")["other_logs"] == {"1": ["prepared", "committed"], "2": ["aborted"]}
+    assert fields(player, "p2")["other_logs"] == {
+        "1": ["prepared", "committed"],
+        "2": ["aborted"],
+        "3": [],
+    }
     assert fields(player, "c")["other_logs"]["2"][0] == "aborted"
     assert player.situation["text"] == "Transaction 3: All 4 nodes commit."
 
@@ -303,7 +307,7 @@ def test_the_other_sites_still_know_an_earlier_decision():
 
 def test_agreement_is_judged_for_each_transaction():
     player = playing("request:p2:refuse@6", "request:c:begin@7", "request:c:begin@14")
-    outcomes = [log[0] for log in fields(player, "c")["other_logs"].values()]
+    outcomes = [log[0] for log in fields(player, "c")["other_logs"].values() if log]
     assert (outcomes, status(player.run)["agreement"]) == (["committed", "aborted"], "holds")
     late = playing("cut:p2/p1,c,p3@4", "request:c:begin@6", query="mutation=doubt-aborts")
     assert late.situation["text"].startswith("Transaction 1: Coordinator has committed, but Site 2")

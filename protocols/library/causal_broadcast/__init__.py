@@ -104,6 +104,7 @@ from protocols.kernel import (
     usual_request,
     witness,
 )
+from protocols.services.replicated_log import common_prefix
 
 from . import display, situation
 from .lines import author_of
@@ -158,20 +159,18 @@ class CausalBroadcast(Protocol):
     def causal_order(self, view: View) -> str | None:
         """Compares the order of deliveries at the nodes, not the vector timestamps."""
         for writer, reader in permutations(view.correct(Peer), 2):
-            for place, line in enumerate(reader.delivered):
-                if author_of(line) == writer.id:
-                    knew = writer.delivered[: writer.delivered.index(line)]
-                    missed = [one for one in knew if one not in reader.delivered[:place]]
-                    if missed:
-                        said = f"{reader.title} delivers {named(line)} before {named(missed[0])}."
-                        effect, cause = quoted(line), quoted(missed[0])
-                        cells = {
-                            (writer.id, len(knew) + 1): f"sent {effect} after {cause}",
-                            (reader.id, place + 1): f"delivered {effect} before {cause}",
-                        }
-                        return Violation(
-                            said, f"{reader.id}.delivered", f"{writer.id}.delivered", cells=cells
-                        )
+            if found := _first_too_early(writer, reader):
+                place, line, knew = found
+                missed = next(one for one in knew if one not in reader.delivered[:place])
+                said = f"{reader.title} delivers {named(line)} before {named(missed)}."
+                effect, cause = quoted(line), quoted(missed)
+                cells = {
+                    (writer.id, len(knew) + 1): f"sent {effect} after {cause}",
+                    (reader.id, place + 1): f"delivered {effect} before {cause}",
+                }
+                return Violation(
+                    said, f"{reader.id}.delivered", f"{writer.id}.delivered", cells=cells
+                )
         return None
 
     @safety("No node delivers a broadcast twice", title="No duplication")
@@ -241,3 +240,22 @@ class CausalBroadcast(Protocol):
     broadcast_is_lost = situation.broadcast_is_lost
     broadcast_is_slow = situation.broadcast_is_slow
     presets = PRESETS
+
+
+def _first_too_early(writer: Peer, reader: Peer) -> tuple[int, str, list[str]] | None:
+    """The first broadcast of the writer that the reader has delivered before one of its causes.
+
+    Returns its place at the reader, the broadcast, and its causes.
+    """
+    written, read = writer.delivered, reader.delivered
+    # No broadcast is too early as long as both nodes have delivered in the same order.
+    same = common_prefix(written, read)
+    seen, unseen_from = set(read[:same]), same
+    for place, line in enumerate(read[same:], same):
+        while unseen_from < len(written) and written[unseen_from] in seen:
+            unseen_from += 1
+        is_new = line not in seen and written[unseen_from : unseen_from + 1] != [line]
+        if is_new and author_of(line) == writer.id:
+            return place, line, written[: written.index(line)]
+        seen.add(line)
+    return None

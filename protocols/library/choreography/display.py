@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from itertools import compress
+from operator import attrgetter
+from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import (
     FINAL,
@@ -24,6 +27,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services._instances import transfers_of
 from protocols.services.plain_names import plain_name
 from protocols.services.repeated_orders import view_of_order
 from protocols.services.side_effect_texts import (
@@ -194,9 +198,9 @@ def steps(protocol: Choreography, view: Scene) -> Ledger:
     news, order = customer.news, customer.instance
     cells = {"customer": Cell(f"told “{news}”" if news else "waiting")}
     cells |= {one.id: _step_cell(one.in_order(order)) for one in view.each(Service)}
-    rows, cursor = {}, None
+    rows, cursor, recent = {}, None, _with_messages_of(view, order)
     for node, cell in cells.items():
-        note = _undelivered(protocol, view, node, order) or _unsent(view, node, order)
+        note = _undelivered(protocol, recent, node) or _unsent(recent, node)
         rows[node] = (view.nodes[node].title, cell._replace(note=note or cell.note))
         cursor = (node, f"Latest step: {rows[node][0]}") if note else cursor
     restored = _sent_after_restart(view, order)
@@ -206,6 +210,19 @@ def steps(protocol: Choreography, view: Scene) -> Ledger:
     }
     headings, caption = (f"order {order}" * (order > 1), ""), _outbox_caption(view, restored)
     return Ledger(rows, cursor, headings=headings, caption=caption, moments=moments)
+
+
+def _with_messages_of(view: Scene, order: int) -> Scene:
+    """No message of an order is earlier than the first request for the order before it."""
+    sent, previous = view.sent("customer"), PlaceOrder().of_instance(order - 1)
+    requests = compress(sent, map(previous.__eq__, map(attrgetter("message"), sent)))
+    since = next((one.at for one in requests), 0)
+
+    def transfers(kind: str, node: str) -> Sequence[Any]:
+        found = view.sent(node) if kind == "message-sent" else view.received(node)
+        return transfers_of(order, found, since)
+
+    return Scene(view, transfers, {})
 
 
 def _sent_after_restart(view: Scene, order: int) -> list[tuple[str, Message]]:
@@ -235,10 +252,10 @@ def _outbox_caption(view: Scene, restored: list[tuple[str, Message]]) -> str:
     return f"Stored until acknowledged: {', '.join(sorted(kept))}." if kept else ""
 
 
-def _undelivered(protocol: Choreography, view: Scene, node: str, order: int) -> str:
+def _undelivered(protocol: Choreography, view: Scene, node: str) -> str:
     """Which message of the node is lost or still on its way, in words."""
     for to, message in dict.fromkeys((one.receiver, one.message) for one in view.sent(node)):
-        if isinstance(message, Ack) or message.instance != order:
+        if isinstance(message, Ack):
             continue
         for stop in (to, protocol.subscriber_of(message)) if to == "broker" else (to,):
             if stop is None:
@@ -258,10 +275,9 @@ def _step_cell(service: Service) -> Cell:
     return Cell(undone, service.title, note=effect.detail)
 
 
-def _unsent(view: Scene, node: str, order: int) -> str:
+def _unsent(view: Scene, node: str) -> str:
     """A note for a service that has sent nothing but Acks since its latest new message."""
-    received = [one for one in view.received(node) if one.message.instance == order]
-    sent = [one for one in view.sent(node) if one.message.instance == order]
+    received, sent = view.received(node), view.sent(node)
     first_at = {one.message: one.at for one in reversed(received)}
     steps = [at for message, at in first_at.items() if not isinstance(message, Ack | Mail)]
     sends = [one.at for one in sent if not isinstance(one.message, Ack)]

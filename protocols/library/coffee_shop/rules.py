@@ -224,8 +224,9 @@ class Inventory(Service, added=("available",)):
         return self.available - self.stock
 
     def turn_to(self, order: int) -> None:
-        """All orders share the stock."""
+        """All orders share the stock. A record counts from a full one, so that records repeat."""
         stock = self.stock
+        self.stock, self.available = BEANS - self.reserved, BEANS
         super().turn_to(order)
         self.stock, self.available = stock, stock + self.reserved
 

@@ -27,6 +27,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services._instances import tick_before, transfers_of
 from protocols.services.election_result import LEADING, election_result
 from protocols.services.election_ring import announcement, ring_label
 
@@ -103,8 +104,11 @@ def _in_latest_election(view: View) -> list[Member]:
 
 def _numbers_received(view: Scene, member: Member) -> list[int]:
     """In the node's current election, in order."""
-    messages = (one.message for one in view.received(member.id) if one.sender == member.before)
-    return [m.number for m in messages if isinstance(m, Number) and m.instance == member.instance]
+    before, election = member.before, member.instance
+    since = tick_before(election, view.sent(before), Number)
+    received = transfers_of(election, view.received(member.id), since)
+    messages = (one.message for one in received if one.sender == before)
+    return [m.number for m in messages if isinstance(m, Number)]
 
 
 class Comparison(NamedTuple):

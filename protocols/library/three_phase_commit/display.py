@@ -137,7 +137,7 @@ def participant_waits_for(me: Participant) -> Waits | None:
 @state_view("How far has each node come?", final="decided", missing="not reached")
 def progress(protocol: ThreePhaseCommit, view: Scene) -> Grid:
     """A crashed node keeps its row, because its log survives."""
-    view, number = latest_transaction(view)
+    view, number = latest_transaction(view, CanCommit)
     rows = vote_and_outcome(view)
     for one in view.each(Leader):
         rows[one.id][PRE] = Cell("✓", COLOUR[COMMITTED]) if PRE in one.log else Cell(state=MISSING)

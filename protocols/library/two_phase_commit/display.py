@@ -93,7 +93,7 @@ def participant_waits_for(me: Participant) -> Waits | None:
 @state_view("Who knows the outcome?", final="outcome in its log on disk")
 def outcomes(protocol: TwoPhaseCommit, view: Scene) -> Grid:
     """A crashed node keeps its row, because its log survives."""
-    view, number = latest_transaction(view)
+    view, number = latest_transaction(view, Prepare)
     columns = {"vote": "vote", "outcome": "outcome"}
     in_doubt = any(one.state == PREPARED for one in view.up(Participant))
     caption = "A site in doubt must not decide alone." if in_doubt else ""
