@@ -186,6 +186,8 @@ class Nakamoto(Protocol):
 
     def work(self, chain: Sequence[str]) -> int:
         """The work in a chain: an easy block of the attacker counts 1, an honest block `hard`."""
+        if not self.easy:
+            return len(chain)
         return sum(1 if block[0] == ATTACKER else self.hard for block in chain)
 
     def confirmations(self, chain: Sequence[str]) -> int:
@@ -243,7 +245,7 @@ class Nakamoto(Protocol):
         if shop.goods == STOCKED or shop.confirmations:
             return None
         said = "The shop has delivered the goods, but its chain no longer contains the payment."
-        cells = {shop.chain[0]: "spends the shop's money elsewhere"}
+        cells = {shop.whole_chain()[0]: "spends the shop's money elsewhere"}
         return Violation(said, f"{SHOP}.goods", f"{SHOP}.confirmations", cells=cells)
 
     @safety(
@@ -286,7 +288,7 @@ class Nakamoto(Protocol):
         hiding = any(one.secret for one in view.up(Attacker))
         if len(tips) != 1:
             return f"The chains of the nodes end in different blocks: {', '.join(sorted(tips))}."
-        if len(up[0].chain) < self.blocks:
+        if len(up[0].whole_chain()) < self.blocks:
             return f"The chain has fewer than {quantity(self.blocks, 'block')}."
         return "The attacker still hides a block." if hiding else None
 
@@ -320,4 +322,5 @@ class Nakamoto(Protocol):
     result_of = display.result_of
     labels = display.labels
     block_tree = display.block_tree
+    newest_blocks = display.newest_blocks
     presets = PRESETS

@@ -36,6 +36,7 @@ from .rules import (
     DELIVERED,
     DOUBLE,
     GENESIS,
+    NONE,
     SELFISH,
     SHOP,
     STOCKED,
@@ -50,6 +51,7 @@ from .rules import (
 if TYPE_CHECKING:
     from . import Nakamoto
 
+TREE_BLOCKS = 12  # of the shortest chain, in the view of the newest blocks; fewer fit the page
 Rows = dict[str, tuple[str | None, Cell, tuple[()]]]
 
 
@@ -97,7 +99,9 @@ def labels(protocol: Nakamoto, step: Step) -> str | Cell | None:
         payment = f" with payment {block.partition(PAYS)[2]}" if PAYS in block else ""
         note = "finds a secret block" if is_secret else f"finds a block{payment}"
         return Cell(named(block), _side(block), FINAL, note)
-    if discarded := was.chain[common_prefix(was.chain, me.chain) :]:
+    old, new = was.whole_chain(), me.whole_chain()
+    if old and old[-1:] != new[len(old) - 1 : len(old)]:
+        discarded = old[common_prefix(old, new) :]
         what = listed_or_counted([named(one) for one in discarded], "block")
         what = f"{len(discarded)} blocks" if discarded[2:] else what
         return Cell(state=FINAL, note=f"discards {what}")
@@ -154,9 +158,10 @@ def result_of(protocol: Nakamoto, view: View) -> str:
     shop = view.get(SHOP, Shop)
     if not shop.chain:
         return "The shop has received no block."
-    blocks = quantity(len(shop.chain), "block")
+    chain = shop.whole_chain()
+    blocks = quantity(len(chain), "block")
     if protocol.attack == SELFISH:
-        won = sum(block[0] == ATTACKER for block in shop.chain)
+        won = sum(block[0] == ATTACKER for block in chain)
         return f"The attacker has mined {won} of {blocks} in the shop's chain."
     if protocol.attack == DOUBLE:
         confirmations = quantity(shop.confirmations, "confirmation")
@@ -178,29 +183,12 @@ def result_of(protocol: Nakamoto, view: View) -> str:
     held="not in every chain",
     gone="abandoned",
 )
-def block_tree(protocol: Nakamoto, view: Scene) -> Tree:
-    """Under a block stand the nodes whose chains end there."""
-    chains = {one.title: [GENESIS, *one.chain] for one in view.each(Follower)}
-    own = [[GENESIS, *one.own] for one in view.each(Attacker)]
-    secret = {block for one in view.each(Attacker) for block in one.own[one.shown :]}
-    agreed = set.intersection(*map(set, chains.values()))
-    parents = {b: parent for chain in (*chains.values(), *own) for parent, b in pairwise(chain)}
-    tips = defaultdict(list)
-    for title, chain in chains.items():
-        tips[chain[-1]].append(title)
-    rows: Rows = {GENESIS: (None, Cell(GENESIS, state=FINAL), ())}
-    for block, parent in parents.items():
-        notes = tips[block]
-        if len(notes) > 2:
-            notes = [] if len(notes) == len(chains) else [f"{len(notes)} nodes"]
-        if block in secret:
-            notes = ["secret"]
-        note = "; ".join(filter(None, [_payment_in(protocol, block, parent), *notes]))
-        rows[block] = (
-            parent,
-            Cell(named(block), _side(block), FINAL if block in agreed else HELD, note),
-            (),
-        )
+def block_tree(protocol: Nakamoto, view: Scene) -> Tree | None:
+    """All blocks from the genesis block on, where an attack begins."""
+    if _shows_only_newest(protocol):
+        return None
+    chains = {one.title: [GENESIS, *one.whole_chain()] for one in view.each(Follower)}
+    rows = _followed_blocks(protocol, view, chains)
     shop = view.get(SHOP, Shop)
     if shop.goods == DELIVERED and not shop.confirmations:
         blocks = (got.message for got in view.received(SHOP))
@@ -211,13 +199,70 @@ def block_tree(protocol: Nakamoto, view: Scene) -> Tree:
             rows.setdefault(
                 first, (GENESIS, Cell(named(first), _side(first), GONE, "payment lost"), ())
             )
+    return Tree(rows, caption=_caption(chains))
+
+
+@state_view(
+    "Which chain wins?", final="in every node's chain", held="not in every chain", gone="abandoned"
+)
+def newest_blocks(protocol: Nakamoto, view: Scene) -> Tree | None:
+    """The end of a chain that may grow for hours. The nodes still know the abandoned blocks."""
+    if not _shows_only_newest(protocol):
+        return None
+    whole = {one.title: [GENESIS, *one.whole_chain()] for one in view.each(Follower)}
+    first = max(0, min(map(len, whole.values())) - TREE_BLOCKS)
+    chains = {title: chain[first:] for title, chain in whole.items()}
+    rows = _followed_blocks(protocol, view, chains)
+    levels = max(map(len, chains.values()))
+    for miner in view.each(Miner):
+        # Each block of a miner is higher than its previous one, so older ones are out of view.
+        recent = {f"{miner.id}{miner.found - age}" for age in range(levels)}
+        for tip in sorted(one for one in miner.parents.keys() - rows if named(one) in recent):
+            for parent, block in pairwise([None, *miner.known_chain(tip)[first:]]):
+                if block and block not in rows:
+                    note = _payment_in(protocol, block, parent)
+                    rows[block] = (parent, Cell(named(block), _side(block), GONE, note), ())
+    return Tree(rows, caption=_caption(chains))
+
+
+def _shows_only_newest(protocol: Nakamoto) -> bool:
+    return protocol.fetch and protocol.attack == NONE
+
+
+def _followed_blocks(protocol: Nakamoto, view: Scene, chains: dict[str, list[str]]) -> Rows:
+    """Under a block stand the nodes whose chains end there. All chains begin at the same height."""
+    own = [[GENESIS, *one.own] for one in view.each(Attacker)]
+    secret = {block for one in view.each(Attacker) for block in one.own[one.shown :]}
+    agreed = set.intersection(*map(set, chains.values()))
+    parents: dict[str, str | None] = dict.fromkeys(chain[0] for chain in chains.values())
+    parents |= {b: parent for chain in (*chains.values(), *own) for parent, b in pairwise(chain)}
+    tips = defaultdict(list)
+    for title, chain in chains.items():
+        tips[chain[-1]].append(title)
+    rows: Rows = {}
+    for block, parent in parents.items():
+        if block == GENESIS:
+            rows[block] = (None, Cell(GENESIS, state=FINAL), ())
+            continue
+        notes = tips[block]
+        if len(notes) > 2:
+            notes = [] if len(notes) == len(chains) else [f"{len(notes)} nodes"]
+        if block in secret:
+            notes = ["secret"]
+        note = "; ".join(filter(None, [_payment_in(protocol, block, parent), *notes]))
+        cell = Cell(named(block), _side(block), FINAL if block in agreed else HELD, note)
+        rows[block] = (parent, cell, ())
+    return rows
+
+
+def _caption(chains: dict[str, list[str]]) -> str:
     caption = "Each node follows the chain with the most work that it knows."
     if len({chain[-1] for chain in chains.values()}) > 1:
         caption += " Under a block: the nodes whose chain ends there."
-    return Tree(rows, caption=caption)
+    return caption
 
 
-def _payment_in(protocol: Nakamoto, block: str, parent: str) -> str:
+def _payment_in(protocol: Nakamoto, block: str, parent: str | None) -> str:
     """The first block of a chain pays the shop, unless the attacker spends that money again."""
     if PAYS in block:
         return f"payment {block.partition(PAYS)[2]}"

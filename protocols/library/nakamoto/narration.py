@@ -49,7 +49,7 @@ def why_keep_chain(me: Follower, block: Block) -> Explanation:
 
 def _compare_chains(me: Follower, block: Block) -> tuple[str, bool]:
     """The comparison in words, and whether the block's chain has more work."""
-    new, old = me.protocol.work(block.blocks), me.protocol.work(me.chain)
+    new, old = me.protocol.work(block.blocks), me.protocol.work(me.whole_chain())
     why = (
         f"the chain of block {named(block.block)} contains {_compared(new, old)} {me.title}'s chain"
     )
@@ -95,10 +95,10 @@ def why_receive_block(me: Attacker, block: Block) -> Explanation:
 
 
 def why_keep_secret(me: Attacker) -> Explanation:
-    if me.beats(me.own, me.chain):
+    if me.beats(me.own, me.whole_chain()):
         why = "the shop has not delivered the goods yet"
     else:
-        work = _compared(me.protocol.work(me.own), me.protocol.work(me.chain))
+        work = _compared(me.protocol.work(me.own), me.protocol.work(me.whole_chain()))
         why = f"the secret chain contains {work} the public chain"
     return Explanation(f"{why}, so the attacker keeps its chain secret", ATTACK)
 
@@ -124,7 +124,7 @@ def why_win_tie() -> Explanation:
 
 
 def why_keep_lead(me: Attacker) -> Explanation:
-    longer = f"{quantity(len(me.own), 'block')} instead of {len(me.chain)}"
+    longer = f"{quantity(len(me.own), 'block')} instead of {len(me.whole_chain())}"
     why = f"the attacker's chain is longer than the public chain ({longer})"
     return Explanation(f"{why}, so the new block can stay secret", HIDE)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import lru_cache
 from itertools import pairwise
 from typing import TYPE_CHECKING, ClassVar
 
@@ -18,6 +19,7 @@ from protocols.kernel import (
     timeout,
     upon,
 )
+from protocols.services.replicated_log import common_prefix
 
 from .constants import PAYS
 from .narration import (
@@ -48,6 +50,7 @@ NONE, DOUBLE, SELFISH = "none", "double-spend", "selfish"
 STOCKED, DELIVERED = "in the shop", "delivered"
 GENESIS = "genesis"  # the first block, which every chain extends
 BATCH_BLOCKS = 12  # in one answer to GetBlocks
+ARCHIVE_BLOCKS = 32  # that move to the archive at once; at least as many stay in `chain`
 
 
 class Block(Message, label="Block {block}, after {parent}"):
@@ -76,15 +79,19 @@ class Payment(
     number: int
 
 
-class Follower(Node["Nakamoto"], added=("parents",)):
-    """Follows the chain with the most work."""
+class Follower(Node["Nakamoto"], added=("parents", "archive")):
+    """Follows the chain with the most work.
+
+    If the nodes fetch blocks, `chain` has only its newest blocks, and `archive` the older ones.
+    """
 
     chips: ClassVar[tuple[str, ...]] = ("tip",)
     chain: list[str] = durable([])
     tip: str = durable("")
     gave_up: int = durable(0)
     swap: str = ghost("")
-    parents: dict[str, str] = durable({})  # of all known blocks, if the nodes fetch blocks
+    parents: dict[str, str] = durable({})  # of the known blocks that are not archived
+    archive: str = durable("")
 
     @recovered
     def on_restart(self) -> None:
@@ -95,20 +102,21 @@ class Follower(Node["Nakamoto"], added=("parents",)):
     @upon(Block)
     def on_block(self, sender: str, block: Block) -> None:
         """{self} adopts the chain of block {block} if that chain has more work than its own."""
+        mine = self.whole_chain()
         if self.protocol.fetch:
-            self.parents |= {one: parent for parent, one in pairwise(block.blocks)}
+            self.parents |= _parents_in(block.blocks)
             start, *chain = self.known_chain(block.block)
             if start != GENESIS:
                 why = why_ask_for_blocks(self, sender, block, start)
                 self.because(why)
                 self.send(sender, GetBlocks(block.block, start), why)
                 return
-            is_rival = self.chain[: len(chain)] != chain and not self.beats(chain, self.chain)
-            if is_rival and self.beats(self.chain, chain):
+            is_rival = mine[: len(chain)] != chain and not self.beats(chain, mine)
+            if is_rival and self.beats(mine, chain):
                 self.send_tip(sender, f"{self.name_of(sender)} follows a chain with less work")
             block = block.but(blocks=tuple(chain))
-        if self.beats(block.blocks, self.chain):
-            self.because(why_accept_block(self, block, _discarded(self.chain, block.blocks)))
+        if self.beats(block.blocks, mine):
+            self.because(why_accept_block(self, block, _discarded(mine, block.blocks)))
             self.follow(block.blocks)
         else:
             self.because(why_keep_chain(self, block))
@@ -118,7 +126,8 @@ class Follower(Node["Nakamoto"], added=("parents",)):
         """{self} answers {sender} with the blocks that it has."""
         if asked.missing:
             blocks = self.known_chain(asked.missing)[-BATCH_BLOCKS - 1 :]
-            answer = Block(asked.tip, self.parents[asked.tip], asked.tip[0], tuple(blocks))
+            parent = self.known_chain(asked.tip)[-2]
+            answer = Block(asked.tip, parent, asked.tip[0], tuple(blocks))
             self.send(sender, answer, f"{self.name_of(sender)} lacks block {asked.missing}")
         elif self.chain:
             self.send_tip(sender, f"{self.name_of(sender)} has restarted")
@@ -128,7 +137,7 @@ class Follower(Node["Nakamoto"], added=("parents",)):
 
     def announcement(self, chain: Sequence[str]) -> Block:
         """The last block. If the nodes fetch blocks, it names only its parent."""
-        blocks = (GENESIS, *chain)[-2:] if self.protocol.fetch else tuple(chain)
+        blocks = (GENESIS, *chain[-2:])[-2:] if self.protocol.fetch else tuple(chain)
         return Block(chain[-1], chain[-2] if len(chain) > 1 else GENESIS, chain[-1][0], blocks)
 
     def known_chain(self, tip: str) -> list[str]:
@@ -136,7 +145,14 @@ class Follower(Node["Nakamoto"], added=("parents",)):
         chain = [tip]
         while chain[-1] in self.parents:
             chain.append(self.parents[chain[-1]])
-        return chain[::-1]
+        archived = (GENESIS, *_blocks_in(self.archive))
+        if chain[-1] == archived[-1]:  # nearly always, and it needs no search
+            return [*archived[:-1], *reversed(chain)]
+        older = archived[: archived.index(chain[-1])] if chain[-1] in archived else ()
+        return [*older, *reversed(chain)]
+
+    def whole_chain(self) -> list[str]:
+        return [*_blocks_in(self.archive), *self.chain]
 
     def beats(self, new: Sequence[str], old: Sequence[str]) -> bool:
         """Whether a node replaces the old chain by the new one."""
@@ -149,11 +165,22 @@ class Follower(Node["Nakamoto"], added=("parents",)):
 
     def follow(self, chain: Sequence[str]) -> None:
         """Replaces the chain, and records for the properties what the node has discarded."""
-        discarded = _discarded(self.chain, chain)
-        if discarded and self.protocol.work(chain) <= self.protocol.work(self.chain):
-            self.swap = f"{self.chain[-1]} for {chain[-1]}"
+        old = self.whole_chain()
+        discarded = _discarded(old, chain)
+        if discarded and self.protocol.work(chain) <= self.protocol.work(old):
+            self.swap = f"{old[-1]} for {chain[-1]}"
         self.gave_up = max(self.gave_up, len(discarded))
-        self.chain, self.tip = list(chain), _tail(chain)
+        self.store(chain)
+
+    def store(self, chain: Sequence[str]) -> None:
+        """A step copies and logs every field that it changes, so old blocks have their own."""
+        count = max(0, len(chain) // ARCHIVE_BLOCKS - 1) * ARCHIVE_BLOCKS
+        count = count if self.protocol.fetch else 0
+        if (archive := ".".join(chain[:count])) != self.archive:
+            known = self.parents | _parents_in([GENESIS, *_blocks_in(self.archive)])
+            self.parents = {one: known[one] for one in sorted(known.keys() - chain[:count])}
+            self.archive = archive
+        self.chain, self.tip = list(chain[count:]), _tail(chain)
 
 
 class Shop(Follower, added=("payments", "served")):
@@ -174,8 +201,13 @@ class Shop(Follower, added=("payments", "served")):
 
     def confirmations_of(self, payment: int) -> int:
         """The number of blocks from the one that contains a later payment than the first."""
-        places = (at for at, block in enumerate(self.chain) if last_payment([block]) >= payment)
-        return len(self.chain) - next(places, len(self.chain))
+        count = 0
+        for depth, block in enumerate(reversed(self.whole_chain()), 1):
+            if PAYS in block:
+                if last_payment([block]) < payment:
+                    break
+                count = depth
+        return count
 
     @upon(Block)
     def on_block(self, sender: str, block: Block) -> None:
@@ -184,18 +216,19 @@ class Shop(Follower, added=("payments", "served")):
         super().on_block(sender, block)
         if self.tip != old_tip and self.payments > 1:
             self.follow_payments()
-        self.confirmations = self.protocol.confirmations(self.chain)
+        self.confirmations = self.protocol.confirmations(self.whole_chain())
         if self.goods == STOCKED and self.confirmations >= self.protocol.enough:
             self.goods, self.confirmed = DELIVERED, self.confirmations
             self.because(why_deliver_goods(self))
 
     def follow_payments(self) -> None:
         """Delivers for confirmed payments, and repeats those that the new chain lacks."""
-        confirmed = last_payment(self.chain[: max(0, len(self.chain) - self.protocol.enough + 1)])
+        chain = self.whole_chain()
+        confirmed = last_payment(chain[: max(0, len(chain) - self.protocol.enough + 1)])
         if confirmed > self.served:
             self.served = confirmed
             self.because(why_deliver_order(self))
-        if last_payment(self.chain) < self.payments:
+        if last_payment(chain) < self.payments:
             why = f"payment {self.payments} is in no block of the shop's chain"
             self.broadcast(Payment(self.payments), why)
 
@@ -226,11 +259,12 @@ class Miner(Follower, added=("mempool",)):
     @timeout("block", title="mining timer")
     def on_block_found(self) -> None:
         """{self} finds a block."""
-        block = self.next_block()
-        if self.mempool > last_payment(self.chain):
+        chain, block = self.whole_chain(), self.next_block()
+        if self.mempool > 1 and self.mempool > last_payment(chain):
             block = f"{block}{PAYS}{self.mempool}"
-        self.follow([*self.chain, block])
-        self.publish(self.chain, why_publish_block(self, block))
+        chain.append(block)
+        self.follow(chain)
+        self.publish(chain, why_publish_block(self, block))
         self.narrate(f"{self.title} finds block {named(block)}.")
         self.mine()
 
@@ -242,7 +276,8 @@ class Miner(Follower, added=("mempool",)):
     def publish(self, chain: Sequence[str], why: Explanation) -> None:
         """Sends the last block to all miners and to the shop."""
         if self.protocol.fetch:
-            self.parents |= {one: parent for parent, one in pairwise([GENESIS, *chain])}
+            archived = common_prefix(_blocks_in(self.archive), chain)
+            self.parents |= _parents_in([GENESIS, *chain][archived:])
         self.broadcast(self.announcement(chain), why)
 
 
@@ -266,16 +301,16 @@ class Attacker(Miner):
     @upon(Block)
     def on_block(self, sender: str, block: Block) -> None:
         """{self} follows the public chain, and decides whether to publish its secret blocks."""
-        old_chain = self.chain
+        old_chain = self.whole_chain()
         super().on_block(sender, block)
-        if self.chain == old_chain:
+        if self.whole_chain() == old_chain:
             self.because(why_receive_block(self, block))
         if self.over:
             return
         if self.protocol.attack == DOUBLE:
             self.because(why_keep_secret_despite(self, block))
             self.try_double_spend()
-        elif len(self.chain) > len(old_chain):
+        elif len(self.whole_chain()) > len(old_chain):
             self.answer_public_block()
 
     @timeout("block", title="mining timer")
@@ -284,7 +319,7 @@ class Attacker(Miner):
         if self.over:
             super().on_block_found()
             return
-        was_tied = self.shown == len(self.own) and self.own != self.chain
+        was_tied = self.shown == len(self.own) and self.own != self.whole_chain()
         self.set_own_chain([*self.own, self.next_block()], published=self.shown)
         if self.protocol.attack == DOUBLE:
             self.because(why_keep_secret(self))
@@ -297,9 +332,10 @@ class Attacker(Miner):
 
     def try_double_spend(self) -> None:
         """Publishes a chain with more work after the shop has delivered, or gives up."""
-        behind = self.protocol.work(self.chain) - self.protocol.work(self.own)
-        has_delivered = self.protocol.confirmations(self.chain) >= self.protocol.enough
-        if has_delivered and self.beats(self.own, self.chain):
+        public = self.whole_chain()
+        behind = self.protocol.work(public) - self.protocol.work(self.own)
+        has_delivered = self.protocol.confirmations(public) >= self.protocol.enough
+        if has_delivered and self.beats(self.own, public):
             self.over = True
             self.reveal(len(self.own), why_take_payment_back())
         elif behind >= self.protocol.patience:
@@ -309,13 +345,14 @@ class Attacker(Miner):
 
     def answer_public_block(self) -> None:
         """Selfish mining: publishes just enough to make the other miners waste their work."""
-        lead = len(self.own) - len(self.chain)
+        public = self.whole_chain()
+        lead = len(self.own) - len(public)
         if lead < 0:
-            self.set_own_chain(self.chain, published=len(self.chain))
+            self.set_own_chain(public, published=len(public))
         elif lead <= 1:
             self.reveal(len(self.own), why_reveal(lead))
         else:
-            self.reveal(len(self.chain), why_reveal(lead))
+            self.reveal(len(public), why_reveal(lead))
 
     def reveal(self, count: int, why: Explanation) -> None:
         """Publishes the first `count` blocks of the attacker's chain."""
@@ -324,7 +361,7 @@ class Attacker(Miner):
         self.publish(revealed, why)
         self.because(why)
         self.narrate(f"{self.title} publishes its chain up to block {named(revealed[-1])}.")
-        if self.beats(revealed, self.chain):
+        if self.beats(revealed, self.whole_chain()):
             self.follow(revealed)
 
     def set_own_chain(self, chain: Sequence[str], published: int) -> None:
@@ -337,10 +374,20 @@ def last_payment(chain: Sequence[str]) -> int:
     return next((int(one.partition(PAYS)[2]) for one in reversed(chain) if PAYS in one), 1)
 
 
+@lru_cache(16)
+def _blocks_in(archive: str) -> tuple[str, ...]:
+    return tuple(archive.split(".")) if archive else ()
+
+
+def _parents_in(chain: Sequence[str]) -> dict[str, str]:
+    return {block: parent for parent, block in pairwise(chain)}
+
+
 def _discarded(old: list[str], new: Sequence[str]) -> list[str]:
     """The blocks of the old chain from the first one in which the new chain differs."""
-    pairs = zip(old, new, strict=False)
-    return old[next((i for i, (one, two) in enumerate(pairs) if one != two), len(old)) :]
+    is_extension = old[-1:] == [*new[len(old) - 1 : len(old)]]  # a block determines its ancestors
+    shared = len(old) if is_extension else common_prefix(old, new)
+    return old[shared:] if shared < len(new) else []
 
 
 def _tail(chain: Sequence[str]) -> str:

@@ -6,6 +6,7 @@ from itertools import combinations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Moment, Problem, WayOut, quantity, situation, try_this
+from protocols.services.replicated_log import common_prefix
 from protocols.services.shortened_lists import listed_or_counted
 
 from .display import result_of
@@ -44,9 +45,9 @@ def how_things_stand(protocol: Nakamoto, view: Moment) -> str | Problem:
 
 
 def _fork(protocol: Nakamoto, view: Moment, pair: tuple[Follower, Follower]) -> str:
-    behind, ahead = sorted(pair, key=lambda one: protocol.work(one.chain))
+    behind, ahead = sorted(pair, key=lambda one: protocol.work(one.whole_chain()))
     short, long = named(behind.chain[-1]), named(ahead.chain[-1])
-    if protocol.work(behind.chain) == protocol.work(ahead.chain):
+    if protocol.work(behind.whole_chain()) == protocol.work(ahead.whole_chain()):
         return f"The branches of {short} and {long} have equal work, so no node switches."
     more = f"The branch of {long} has more work than that of {short}"
     if any(view.in_flight(kind) for kind in (Block, GetBlocks)):
@@ -61,12 +62,15 @@ def _reorganisation(protocol: Nakamoto, view: Moment) -> str:
     dropped = {one.message.block for one in view.lost(Block)}
     miners = [one for one in view.up(Miner) if one.id != ATTACKER]
     for miner in miners:
-        followed = set(miner.chain)
-        for block in sorted(set(miner.parents) - followed, reverse=True):
-            branch = miner.known_chain(block)[1:]
-            was_cut_off = block in dropped and not dropped.isdisjoint(miner.chain[-2:])
-            if block[0] == miner.id and (was_cut_off or len(branch) >= len(miner.chain) - 1):
-                lost = [named(one) for one in branch if one not in followed]
+        cut_off = dropped if not dropped.isdisjoint(miner.chain[-2:]) else set()
+        newest = f"{miner.id}{miner.found}"
+        own = [one for one in miner.parents.keys() - miner.chain if one[0] == miner.id]
+        for block in sorted(own, reverse=True):
+            if block not in cut_off and named(block) != newest:
+                continue
+            branch, chain = miner.known_chain(block)[1:], miner.whole_chain()
+            lost = [named(one) for one in branch[common_prefix(branch, chain) :]]
+            if lost and (block in cut_off or len(branch) >= len(chain) - 1):
                 discarded = (
                     f"{view.name_of(miner)} has discarded {listed_or_counted(lost, 'block')}"
                 )
@@ -75,15 +79,18 @@ def _reorganisation(protocol: Nakamoto, view: Moment) -> str:
 
 
 def _have_forked(one: Follower, two: Follower) -> bool:
-    shared = min(len(one.chain), len(two.chain))
-    return bool(shared) and one.chain[shared - 1] != two.chain[shared - 1]
+    first, second = (one.chain, two.chain)
+    if one.archive != two.archive:
+        first, second = one.whole_chain(), two.whole_chain()
+    shared = min(len(first), len(second))
+    return bool(shared) and first[shared - 1] != second[shared - 1]
 
 
 def _attack(protocol: Nakamoto, view: Moment) -> str:
     for attacker in view.each(Attacker):
         if hidden := len(attacker.own) - attacker.shown:
             purpose = " without the shop's payment" if protocol.attack == DOUBLE else ""
-            public = f"The public chain has {quantity(len(attacker.chain), 'block')}."
+            public = f"The public chain has {quantity(len(attacker.whole_chain()), 'block')}."
             return f"The attacker hides {quantity(hidden, 'block')}{purpose}. {public}"
     return ""
 
