@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 
+@lru_cache(256)
 def plain_name(name: str) -> str:
     """“ShipOrder” becomes “Ship order”, and “UserCreated ann” becomes “User created: ann”."""
     identifier, _, argument = name.partition(" ")

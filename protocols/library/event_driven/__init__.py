@@ -64,6 +64,8 @@ person can look at it.
 
 from __future__ import annotations
 
+from itertools import filterfalse
+
 from protocols.kernel import (
     Budget,
     Fault,
@@ -279,8 +281,8 @@ class EventDriven(Protocol):
         title="Integrity",
     )
     def no_phantom(self, view: View) -> str | None:
-        told = {event for one in view.each(Subscriber) for event in one.applied}
-        true = {e for one in view.each(Owner) for e in (*one.committed, *one.at_work)}
+        told = set[str]().union(*(one.applied for one in view.each(Subscriber)))
+        true = set[str]().union(*(one.committed + one.at_work for one in view.each(Owner)))
         if told <= true:
             return None
         event = min(told - true)
@@ -291,11 +293,13 @@ class EventDriven(Protocol):
 
     @safety("Once the system is idle, no committed event is lost", title="At-least-once processing")
     def nothing_lost(self, view: View) -> str | None:
+        if not view.idle:
+            return None
         hub = view.get("broker", Broker)
         kept = {(name, entry[1]) for name, line in hub.queue.items() for entry in line}
-        kept |= set(hub.dead) | set(self.processed_events(view))
-        lost = [pair for pair in self.expected_deliveries(view, published=True) if pair not in kept]
-        if not (view.idle and lost):
+        kept |= set(hub.dead)
+        lost = [pair for pair in self.unprocessed(view, published=True) if pair not in kept]
+        if not lost:
             return None
         said = f"{view.nodes[lost[0][0]].title} will never process the event {lost[0][1]}."
         cells = dict.fromkeys(lost, "") | {("Database", lost[0][1]): "The event is lost"}
@@ -304,7 +308,7 @@ class EventDriven(Protocol):
     @safety("Each event takes effect at most once in each service", title="At-most-once processing")
     def once(self, view: View) -> str | None:
         for one in view.each(Subscriber):
-            for event in one.applied:
+            for event in one.applied if len(set(one.applied)) < len(one.applied) else ():
                 if (times := one.applied.count(event)) > 1:
                     said = f"The event {event} has taken effect {times} times at {one.title}."
                     cells = {(one.id, event): "applied a duplicate"}
@@ -317,7 +321,7 @@ class EventDriven(Protocol):
     def in_order(self, view: View) -> str | None:
         for one in view.each(Subscriber):
             dead: set[str] = set()
-            for event in one.applied:
+            for event in one.applied if "UserDeleted" in " ".join(one.applied) else ():
                 if self.key(event) in dead:
                     who = self.key(event)
                     where = f"at {one.title} after the user {who} was deleted"
@@ -336,9 +340,10 @@ class EventDriven(Protocol):
         title="Eventual consistency",
     )
     def copies_agree(self, view: View) -> str | None:
-        rows = [pair for one in view.each(Owner) for pair in one.rows.items()]
-        true = {about for about, row in rows if row == CREATED}
-        for one in view.each(Subscriber) if self.fully_recovered(view) else ():
+        if not self.fully_recovered(view):
+            return None
+        true = {key for one in view.each(Owner) for key, row in one.rows.items() if row == CREATED}
+        for one in view.each(Subscriber):
             if wrong := one.known ^ {row for row in true if one.id != "notes" or "/" not in row}:
                 about = min(wrong & one.known or wrong)
                 knows = "believes" if about in one.known else "does not know"
@@ -353,11 +358,13 @@ class EventDriven(Protocol):
         title="Referential integrity",
     )
     def no_orphans(self, view: View) -> str | None:
+        if not self.fully_recovered(view):
+            return None
         left = {about for one in view.each(Subscriber) for about in one.known if "/" in about}
         left |= {a for a, row in view.get("notes", Notes).rows.items() if row == CREATED}
         users = view.get("users", Users).rows
         lost = sorted(one for one in left if users.get(owner_of(one)) == DELETED)
-        if not (lost and self.fully_recovered(view)):
+        if not lost:
             return None
         said = f"The note {lost[0]} still exists, but its author is deleted."
         deletion = ("Database", f"UserDeleted {owner_of(lost[0])}")
@@ -371,8 +378,7 @@ class EventDriven(Protocol):
     def settled(self, view: View) -> str | None:
         if open_ := view.get("client", Client).todo:
             return f"The client has no answer to the command {open_[0]}."
-        dealt = set(self.processed_events(view))
-        left = [pair for pair in self.expected_deliveries(view) if pair not in dealt]
+        left = self.unprocessed(view)
         if not left:
             return None
         said = f"{view.nodes[left[0][0]].title} has not processed the event {left[0][1]}"
@@ -386,15 +392,21 @@ class EventDriven(Protocol):
     publisher_crashes = situation.publisher_crashes
     ack_is_dropped = situation.ack_is_dropped
 
-    def expected_deliveries(self, view: View, *, published: bool = False) -> list[tuple[str, str]]:
-        """Each committed event with each of its subscribers; `published`: confirmed events only."""
-        rows = [(one.committed, one.pending() if published else []) for one in view.each(Owner)]
-        done = [event for known, pending in rows for event in known if event not in pending]
-        return [(name, event) for event in done for name in self.subscribers_of(event)]
+    def unprocessed(self, view: View, *, published: bool = False) -> list[tuple[str, str]]:
+        """Each subscriber with each committed event that it has not processed.
 
-    def processed_events(self, view: View) -> list[tuple[str, str]]:
-        """Each subscriber with each event that it has processed."""
-        return [(one.id, event) for one in view.each(Subscriber) for event in sorted(one.handled)]
+        `published`: only the events that the broker has confirmed.
+        """
+        handled = {one.id: one.handled for one in view.each(Subscriber)}
+        everywhere = set.intersection(*handled.values())
+        return [
+            (name, event)
+            for one in view.each(Owner)
+            for event in filterfalse(everywhere.__contains__, one.committed)
+            if not (published and event in one.pending())
+            for name in self.subscribers_of(event)
+            if event not in handled[name]
+        ]
 
     def fully_recovered(self, view: View) -> bool:
         """Idle, with no node down and no dead letters: now the copies must agree."""

@@ -49,6 +49,8 @@ from .rules import (
 if TYPE_CHECKING:
     from . import EventDriven
 
+COMMANDS_SHOWN = 8  # the latest ones have a column; fewer fit the page
+
 
 @display_of(Answer).in_words
 def answer_in_words(message: Answer, name_of: Callable[[str], str]) -> str:
@@ -166,7 +168,7 @@ def notifier_shown_as(me: Notifier) -> Status:
 
 @display_of(Reader).shown_as
 def reader_shown_as(me: Reader) -> Status:
-    notes = sum("/" in about for about in me.known)
+    notes = "".join(me.known).count("/")  # one in the name of each note
     users = quantity_or_no(len(me.known) - notes, "user")
     return _coloured(me, Status(users, quantity_or_no(notes, "note")))
 
@@ -174,7 +176,8 @@ def reader_shown_as(me: Reader) -> Status:
 def _outbox_cell(view: Scene, owner: Owner, event: str) -> Cell:
     if event in owner.pending():
         return Cell("pending", plain_name(event))
-    if any(one.message == Publish(event) for one in view.sent(owner.id)):
+    published = Publish(event)
+    if any(one.message == published for one in reversed(view.sent(owner.id))):
         return Cell("sent", plain_name(event))
     return (
         Cell("lost", plain_name(event), GONE) if event in owner.committed else Cell(state=MISSING)
@@ -204,12 +207,12 @@ def result_of(protocol: EventDriven, view: View) -> str:
     users, notes = view.get("users", Users), view.get("notes", Notes)
     stored = f"{_rows_in_words(users, 'user')} and {_rows_in_words(notes, 'note')}"
     said = f"The services store {stored}."
-    expected = set(protocol.expected_deliveries(view))
-    if left := {event for _, event in expected - set(protocol.processed_events(view))}:
+    if left := {event for _, event in protocol.unprocessed(view)}:
         return f"{said} Subscribers have yet to process {quantity(len(left), 'event')}."
     if ignored := sum(one.hits for one in view.each(Subscriber)):
         return f"{said} Subscribers have ignored {quantity(ignored, 'duplicate')}."
-    return f"{said} All events are processed." if expected else said
+    has_events = any(protocol.subscribers_of(e) for one in (users, notes) for e in one.committed)
+    return f"{said} All events are processed." if has_events else said
 
 
 def in_view(notes: dict[tuple[str, str], str]) -> dict[tuple[str, str], str]:
@@ -217,14 +220,24 @@ def in_view(notes: dict[tuple[str, str], str]) -> dict[tuple[str, str], str]:
     return {(row, plain_name(event)): note for (row, event), note in notes.items()}
 
 
+def _first_shown(view: Scene) -> int:
+    """The place among the client's messages from which on it has sent the latest commands."""
+    sent, commands = view.sent("client"), set()
+    for place in reversed(range(len(sent))):
+        commands.add(sent[place].message)
+        if len(commands) > COMMANDS_SHOWN:
+            return place + 1
+    return 0
+
+
 @state_view("Was each event applied once?")
 def events(protocol: EventDriven, view: Scene) -> Grid:
-    """A column for each command of the client follows its event down to the subscribers."""
+    """A column for each recent command follows its event down to the subscribers."""
     place = "Outbox" if protocol.write == "outbox" else "Memory"
     between = [] if protocol.mode == SYNC else [place, "broker"]
     stops = ("Database", *between, *protocol.subscribers_of("UserCreated"))
     rows: dict[str, dict[str, Cell]] = {stop: {} for stop in stops}
-    sent = (one.message for one in view.sent("client"))
+    sent = (one.message for one in view.sent("client")[_first_shown(view) :])
     for event in dict.fromkeys(event_for(m.wish) for m in sent if isinstance(m, Command)):
         column = plain_name(event)
         owner = view.get("users" if event.startswith("User") else "notes", Owner)

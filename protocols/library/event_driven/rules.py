@@ -189,8 +189,10 @@ class Subscriber(publish_subscribe.Consumer):
 
     def apply(self, event: str) -> None:
         what, about = event.split()
-        kept = {one for one in self.known if about not in (one, owner_of(one))}
-        self.known = self.known | {about} if what.endswith("Created") else kept
+        if what.endswith("Created"):
+            self.known.add(about)
+        else:
+            self.known = {one for one in self.known if about not in (one, owner_of(one))}
         if what.endswith("Deleted") and self.protocol.tombstones:
             self.tombstones.add(about)
 

@@ -34,6 +34,7 @@ BATCH_BLOCKS = 24  # in one message to a replica that is behind
 DOUBLINGS_MAX = 3  # of the view timeout
 BUSY_TIMEOUTS, IDLE_TIMEOUTS = 2, 5  # view timeouts between two Status messages
 IDLE, WAITING = -1, -2  # values of `timed` while the status timer runs
+_WITHOUT_VIEWS_AND_EMPTY = str.maketrans("", "", f"-0123456789{EMPTY}")
 
 
 class Command(Message, label="Command {command}", says="Please order {command}"):
@@ -133,9 +134,10 @@ class EndlessReplica(Replica):
         """None if blocks are missing. A view has one certified block, so its name is enough."""
         if len(recent) < RECENT_BLOCKS:
             return recent
-        if recent[0] not in self.high:
-            return None
-        return self.high[: self.high.index(recent[0])] + recent
+        high = self.high
+        # From the end, where the block nearly always is.
+        places = (at for at in reversed(range(len(high))) if high[at] == recent[0])
+        return next((high[:at] + recent for at in places), None)
 
     @upon(Proposal)
     def on_proposal(self, sender: str, proposal: Proposal) -> None:
@@ -266,4 +268,4 @@ class EndlessReplica(Replica):
 
 def commands_in(chain: Chain | list[str]) -> str:
     """One letter for each block that is not empty."""
-    return "".join(block[-1] for block in chain).replace(EMPTY, "")
+    return "".join(chain).translate(_WITHOUT_VIEWS_AND_EMPTY)

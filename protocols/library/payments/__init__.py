@@ -85,6 +85,8 @@ each webhook only once.
 
 from __future__ import annotations
 
+from collections import Counter
+
 from protocols.kernel import (
     Budget,
     Fault,
@@ -236,13 +238,12 @@ class Payments(ServiceCalls):
 
     def made(self, view: View) -> list[str]:
         """The keys of all charges and refunds, each as often as it was made."""
-        books = [one.taken.items() for one in view.each(Provider)]
-        return [key for book in books for key, times in book for _ in range(times)]
+        return [key for one in view.each(Provider) for key in Counter(one.taken).elements()]
 
     @safety("Each payment is charged at most once", title="At-most-once charge")
     def charged_once(self, view: View) -> str | None:
         charges = self.charges(view)
-        twice = [key for key in charges if charges.count(key) > 1]
+        twice = [key for key, times in Counter(charges).items() if times > 1]
         if not twice:
             return None
         said = f"The payment {twice[0]} has been charged {charges.count(twice[0])} times."
@@ -292,7 +293,7 @@ class Payments(ServiceCalls):
     @safety("No refund is paid more than once", title="At-most-once refund")
     def refunded_once(self, view: View) -> str | None:
         refunds = [key for key in self.made(view) if key.startswith(REFUND)]
-        twice = [key for key in refunds if refunds.count(key) > 1]
+        twice = [key for key, times in Counter(refunds).items() if times > 1]
         if not twice:
             return None
         payment = twice[0].removeprefix(REFUND)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -93,6 +94,7 @@ RESULTS = {
 RESULT_LABELS = {CAPTURED: "charged", NO_RECORD: "no record", OVERLOADED: "error 503"}
 
 
+@lru_cache(1024)
 def payment_of(key: str) -> str:
     """The payment that a key concerns: “order 1” for refund-order-1 and for order-1#2."""
     return without_number(key.removeprefix(REFUND)).replace("-", " ")
@@ -252,6 +254,7 @@ def gateway_shown_as(me: Gateway) -> Status:
     return Status("retrying", f"attempt {attempt}", Lasting.WAITING, f"has no result from {whom}")
 
 
+@lru_cache(2048)
 def _payment_cell(key: str, state: CellState) -> Cell:
     return Cell(payment_of(key), payment_of(key), state)
 
