@@ -267,6 +267,8 @@ def same_order(_: Any, view: View) -> str | None:
         return None
     first = max(replicas, key=lambda one: len(one.executed))
     for one in replicas:
+        if one.executed == first.executed[: len(one.executed)]:
+            continue
         for place, (mine, other) in enumerate(zip(one.executed, first.executed, strict=False), 1):
             if mine != other:
                 said = f"At position {place}, {one.title} has executed {one.unit} {mine}"
@@ -285,8 +287,11 @@ def same_order(_: Any, view: View) -> str | None:
 def believed(_: Any, view: View) -> str | None:
     """Of f + 1 replicas that report the same result, at least one is honest."""
     for client in view.honest(Client):
+        # Nearly all results are those of one replica, and need no search in all of them.
+        computed = max((one.executed for one in view.honest(Executor)), key=len, default=[])
+        first_places = dict(zip(reversed(computed), range(len(computed), 0, -1), strict=True))
         for op, result in client.results.items():
-            if _is_invented(view, op, result, client.protocol.f):
+            if first_places.get(op) != result and _is_invented(view, op, result, client.protocol.f):
                 said = f"{client.title} has accepted result {result} for operation {op}"
                 return f"{said}, but no honest replica computed this result."
     return None

@@ -87,7 +87,7 @@ has led, so it never contradicts itself after a restart.
 from __future__ import annotations
 
 import sys
-from itertools import combinations, product
+from itertools import combinations
 
 from protocols.kernel import (
     Budget,
@@ -232,7 +232,13 @@ class HotStuff(Protocol):
         """The replicas start with command a."""
         return view.up(Replica) or "No honest replica is running."
 
-    same_order = byzantine_replication.same_order
+    @safety(byzantine_replication.same_order.sentence, title="Total order")
+    def same_order(self, view: View) -> str | None:
+        """One replica may have executed fewer blocks than another, but no different ones."""
+        found = byzantine_replication.same_order.judge(self, view)
+        if isinstance(found, Violation):
+            return Violation(found, cells=display.in_tree(self, found.cells))
+        return found
 
     @safety(
         "No honest replica collects quorum certificates for two blocks of one view",
@@ -246,7 +252,7 @@ class HotStuff(Protocol):
                     both = f"block {a[-1]} and for block {b[-1]}"
                     said = f"{one.title} has at least {self.quorum} votes for {both}."
                     cells = dict.fromkeys((a, b), f"certified in view {view_of(a)}")
-                    return Violation(said, cells=cells)
+                    return Violation(said, cells=display.in_tree(self, cells))
         return None
 
     @safety(
@@ -256,13 +262,17 @@ class HotStuff(Protocol):
     )
     def kept(self, view: View) -> str | None:
         """Otherwise replicas could execute conflicting blocks."""
-        for one, two in product(view.honest(Replica), repeat=2):
+        certified = [
+            (two, block) for two in view.honest(Replica) for block in self.certified_by(two)
+        ]
+        for one in view.honest(Replica):
             done = tuple(one.executed)
-            for block in self.certified_by(two):
+            for two, block in certified:
                 if view_of(block) > view_of(done) and block[: len(done)] != done:
                     said = f"{one.title} has executed block {done[-1]}, but the certified block"
                     said = f"{said} {block[-1]} does not extend block {done[-1]}."
                     cells = {done: f"executed by {one.title}", block: f"does not extend {done[-1]}"}
+                    cells = display.in_tree(self, cells)
                     return Violation(said, f"{one.id}.executed", f"{two.id}.votes", cells=cells)
         return None
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from itertools import islice, pairwise
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import (
     FINAL,
@@ -43,6 +43,7 @@ if TYPE_CHECKING:
 PHASES = ("Prepare", "Pre-commit", "Commit", "Decide")
 TREE_TURNS = 2  # of each leader, whose proposals the tree shows
 TREE_BLOCKS = 8  # of each chain, in the tree of a run without a last view
+KEY_BLOCKS = 12  # the last ones of its chain are a block's key in that tree
 
 
 @display_of(Proposal).in_words
@@ -157,7 +158,7 @@ def replica_shown_as(me: Replica) -> Status | None:
         return Status("finished", f"{len(me.executed)} executed")
     view = f"view {me.now_in}"
     if me.protocol.leader(me.now_in) == me.id:
-        if me.next_command() is None:
+        if not me.has_command():
             return Status("next leader", view)
         return Status("leader", view, filled=True)
     return Status("follower", view)
@@ -167,7 +168,7 @@ def replica_shown_as(me: Replica) -> Status | None:
 def replica_waits_for(me: Replica) -> Waits | None:
     """For a block; a leader waits for votes, or for replicas that have timed out."""
     leader = me.protocol.leader(me.now_in)
-    if me.now_in > me.protocol.last_view or me.next_command() is None:
+    if me.now_in > me.protocol.last_view or not me.has_command():
         return None
     if leader != me.id:
         return Waits(f"a block of view {me.now_in}", (leader,))
@@ -204,11 +205,11 @@ def result_of(protocol: HotStuff, view: View) -> str:
     """The executed blocks; without a last view, the commands in them."""
     if not protocol.endless:
         return byzantine_replication.executed_in_words(view)
-    honest = view.honest(Replica)
-    most = max((commands_in(one.executed) for one in honest), key=len, default="")
+    honest = view.honest(EndlessReplica)
+    most = max((one.commands for one in honest), key=len, default="")
     if not most:
         return "No honest replica has executed any command."
-    done = [one for one in honest if commands_in(one.executed) == most]
+    done = [one for one in honest if one.commands == most]
     who = all_or_named(done, protocol.n, "replica")
     return f"{who} executed {listed_or_counted(most, 'command')}."
 
@@ -249,21 +250,31 @@ def _recent_blocks(protocol: HotStuff, view: Scene) -> Tree:
     newest = max((one.high for one in view.each(Replica)), key=view_of)
     final = max((len(one.executed) for one in view.honest(Replica)), default=0)
     first = max(0, len(newest) - TREE_BLOCKS)
-    root = Cell(_last_block(newest[:first]), state=FINAL if first <= final else HELD)
-    rows: dict[Chain, tuple[Chain | None, Cell, tuple[()]]] = {newest[:first]: (None, root, ())}
-    for length in range(first + 1, len(newest) + 1):
-        chain = newest[:length]
-        rows[chain] = (chain[:-1], _block_cell(chain, FINAL if length <= final else HELD), ())
+    rows: dict[Chain, tuple[Chain | None, Cell, tuple[()]]] = {}
+    parent, oldest = None, view_of(newest[:first])
+    for length in range(first, len(newest) + 1):
+        key = newest[max(0, length - KEY_BLOCKS) : length]
+        cell = Cell(_last_block(key), state=FINAL if length <= final else HELD)
+        rows[key] = (parent, cell if parent is None else _block_cell(key, cell.state), ())
+        parent = key
     for leader in view.each(EndlessReplica):
         for proposal in _last_proposals(protocol, view, leader):
-            under = below(proposal.but(certified=leader.whole_chain(proposal.certified) or ()))
-            if under is not None and under in rows:
-                block = (*under, f"{proposal.view}{proposal.command}")
+            if proposal.parent < oldest:
+                continue
+            certified = (leader.whole_chain(proposal.certified) or ())[-KEY_BLOCKS - TREE_BLOCKS :]
+            under = below(proposal.but(certified=certified))
+            if under is not None and (under := under[-KEY_BLOCKS:]) in rows:
+                block = (*under, f"{proposal.view}{proposal.command}")[-KEY_BLOCKS:]
                 state = GONE if proposal.view <= view_of(newest) else MISSING
                 rows.setdefault(block, (under, _block_cell(block, state), ()))
-    abandoned = [chain for chain, (_, cell, _) in rows.items() if cell.state == GONE]
+    abandoned = [(under, key[-1]) for key, (under, cell, _) in rows.items() if cell.state == GONE]
     names = f"1a means view 1, command a. Empty blocks ({EMPTY}) follow until it is committed."
     return Tree(rows, caption=_after_timeout(protocol, view, newest, abandoned) or names)
+
+
+def in_tree(protocol: HotStuff, cells: Mapping[Any, str]) -> dict[Any, str]:
+    """The cells of a violation, which names blocks by their whole chains, with the tree's keys."""
+    return {key[-KEY_BLOCKS:] if protocol.endless else key: words for key, words in cells.items()}
 
 
 def after_gap(chain: Chain) -> Chain:
@@ -273,10 +284,12 @@ def after_gap(chain: Chain) -> Chain:
     return next((one for one, parent in pairs if view_of(one) > view_of(parent) + 1), ())
 
 
-def _after_timeout(protocol: HotStuff, view: Scene, newest: Chain, abandoned: list[Chain]) -> str:
+def _after_timeout(
+    protocol: HotStuff, view: Scene, newest: Chain, abandoned: list[tuple[Chain | None, str]]
+) -> str:
     if not (resumed := after_gap(newest)):
         return ""
-    lost = sorted(one[-1] for one in abandoned if one[:-1] == resumed[:-1])
+    lost = sorted(block for under, block in abandoned if under == resumed[:-1][-KEY_BLOCKS:])
     result = f", so the next leader abandoned {listed_or_counted(lost, 'block')}" if lost else ""
     waiting = _waiting_block(resumed) if resumed[-1][-1] == EMPTY else ""
     also = f" Committing {resumed[-1]} also commits {waiting}." if waiting else ""

@@ -73,6 +73,7 @@ class EndlessReplica(Replica):
     now_in: int = durable(0)
     led: int = durable(0)  # a restarted leader must not propose a second block in its view
     requested: dict[str, int] = durable({COMMANDS[0]: 1})  # how often, because letters repeat
+    commands: str = durable("")  # the letters of the executed ones
     last_executed: str = durable("")
     views: dict[str, int] = {}  # what the other replicas have reported
 
@@ -93,7 +94,7 @@ class EndlessReplica(Replica):
     @request("Send a command…", command=tuple(COMMANDS))
     def submit(self, command: str) -> None:
         """{self} receives command {command} from a client, and forwards it to all replicas."""
-        times = max(self.requested.get(command, 0), commands_in(self.executed).count(command)) + 1
+        times = max(self.requested.get(command, 0), self.commands.count(command)) + 1
         self.requested[command] = times
         self.broadcast(Command(command, times), "any replica may lead the next view")
         self.end_event(self.propose_if_leader())
@@ -108,21 +109,28 @@ class EndlessReplica(Replica):
         for command, times in requested.items():
             self.requested[command] = max(times, self.requested.get(command, 0))
 
-    def missing_from(self, chain: Chain | list[str]) -> dict[str, int]:
-        """The requested commands that the chain does not contain often enough."""
-        ordered = commands_in(chain)
+    def execute(self, committed: Chain) -> list[str]:
+        new = super().execute(committed)
+        self.commands += commands_in(new)
+        return new
+
+    def missing_from(self, ordered: str) -> dict[str, int]:
+        """The requested commands that are not among these often enough."""
         return {one: times for one, times in self.requested.items() if ordered.count(one) < times}
 
     def is_busy(self) -> bool:
         """The replica knows a command that it has not executed."""
         certified = commands_in(self.high[len(self.executed) :])
-        return bool(certified or self.missing_from(self.executed))
+        return bool(certified or self.missing_from(self.commands))
+
+    def has_command(self) -> bool:
+        return self.is_busy()
 
     def next_command(self) -> str | None:
         """Empty blocks follow the last command, because its commit needs three more blocks."""
         if not self.is_busy():
             return None
-        waiting = self.missing_from(self.high)
+        waiting = self.missing_from(commands_in(self.high))
         return min(waiting, key=lambda one: (waiting[one], one), default=EMPTY)
 
     # Chains. A message names only the last blocks, as a hash names a block's ancestors.
@@ -170,7 +178,7 @@ class EndlessReplica(Replica):
     # Catching up
 
     def status(self) -> Status:
-        newest, pending = "".join(self.high[-1:]), self.missing_from(self.executed)
+        newest, pending = "".join(self.high[-1:]), self.missing_from(self.commands)
         return Status(self.now_in, len(self.executed), newest, pending)
 
     @timeout("status", title="status timer")
@@ -244,7 +252,7 @@ class EndlessReplica(Replica):
     def end_event(self, actions: list[str]) -> None:
         self.now_in = max(self.now_in, view_of(self.high) + 1)
         self.ready = {view: who for view, who in self.ready.items() if view >= self.now_in}
-        self.last_executed = commands_in(self.executed)[-1:]
+        self.last_executed = self.commands[-1:]
         super().end_event(actions)
 
     def set_view_timer(self) -> None:

@@ -18,8 +18,8 @@ from protocols.kernel import (
     whole,
 )
 from protocols.services.byzantine_replication import Executor
+from protocols.services.replicated_log import common_prefix, term_of
 from protocols.services.replicated_log import last_term as view_of
-from protocols.services.replicated_log import term_of
 
 from .narration import (
     SAFE,
@@ -201,8 +201,9 @@ class Replica(Executor["HotStuff"]):
 
     def execute(self, committed: Chain) -> list[str]:
         """Returns the blocks that the replica had not executed before."""
-        done = set(self.executed)
-        new = [one for one in committed if one not in done]
+        new = list(committed[common_prefix(self.executed, committed) :])
+        if new and committed[: len(self.executed)] != tuple(self.executed):  # the chains conflict
+            new = [one for one in new if one not in self.executed]
         if new:
             self.executed += new
             self.failed = 0
@@ -277,6 +278,10 @@ class Replica(Executor["HotStuff"]):
         self.broadcast(proposal, why_propose(self, view))
         _own_vote, *later_actions = self.receive_block(view, command, self.high)
         return [f"proposes block {view}{command}", *later_actions]
+
+    def has_command(self) -> bool:
+        """Whether there is something to propose."""
+        return True
 
     def next_command(self) -> str | None:
         """The command of the next block; None if there is nothing to propose."""

@@ -11,7 +11,7 @@ from protocols.services.replicated_log import last_term as view_of
 from protocols.services.shortened_lists import listed_or_counted, nodes_with_verb
 
 from .display import after_gap, result_of
-from .pacemaker import EndlessReplica, commands_in
+from .pacemaker import EndlessReplica
 from .rules import RELAXED, SAME, Proposal, Replica
 
 if TYPE_CHECKING:
@@ -33,16 +33,16 @@ def how_things_stand(protocol: HotStuff, view: Moment) -> str | Problem:
         newest = max((one.now_in for one in running), default=1)
         return blocked or f"{_who_leads(protocol, view, newest)} {result_of(protocol, view)}"
     replicas = view.up(EndlessReplica)
-    executed = {one.id: len(commands_in(one.executed)) for one in view.each(Replica)}
+    executed = {one.id: len(one.commands) for one in view.each(EndlessReplica)}
     problem = _stopped_by_traitors(protocol, view, is_blocked=bool(blocked)) or blocked
     if problem := problem or left_behind(view, executed):
         return problem
     ahead = max(replicas, key=lambda one: len(one.executed), default=None)
     if ahead is None:
         return result_of(protocol, view)
-    waiting = {one: each for each in replicas for one in each.missing_from(ahead.executed)}
+    waiting = {one: each for each in replicas for one in each.missing_from(ahead.commands)}
     if not waiting and any(executed[one.id] < executed[ahead.id] for one in replicas):
-        last = commands_in(ahead.executed)[-1]
+        last = ahead.commands[-1]
         return f"Command {last} is committed, but not all replicas have executed it yet."
     if not waiting:
         return _at_rest(protocol, view, ahead)

@@ -232,4 +232,5 @@ class PBFT(byzantine_replication.ReplicatedService):
     labels = display.labels
     quorum_votes = display.quorum_votes
     executions = display.executions
+    newest_executions = display.newest_executions
     presets = PRESETS

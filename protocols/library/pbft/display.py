@@ -284,15 +284,28 @@ def quorum_votes(protocol: PBFT, view: Scene) -> Tally:
     "What has each replica executed?", final="executed", held="committed",
     gone="lost in a crash", keep=GONE,
 )  # fmt: skip
-def executions(protocol: PBFT, view: Scene) -> Grid:
+def executions(protocol: PBFT, view: Scene) -> Grid | None:
     """A row for each sequence number."""
-    rows: dict[int, dict[str, Cell]] = {1: {}}
+    return None if protocol.endless else _executions_after(0, view)
+
+
+@state_view("What has each replica executed?", final="executed", held="committed")
+def newest_executions(protocol: PBFT, view: Scene) -> Grid | None:
+    """Replicas that keep running store their logs on disk, so a crash loses nothing."""
+    if not protocol.endless:
+        return None
+    last = max(max([len(one.executed), *one.committed]) for one in view.each(Replica))
+    return _executions_after(max(0, last - EXECUTION_ROWS), view)
+
+
+def _executions_after(hidden: int, view: Scene) -> Grid:
+    rows: dict[int, dict[str, Cell]] = {hidden + 1: {}}
     for one in view.each(Replica):
-        for number, op in (one.committed | dict(enumerate(one.executed, 1))).items():
-            state = FINAL if number <= len(one.executed) else HELD
-            rows.setdefault(number, {})[one.id] = Cell(op, _colour(op), state, derived=True)
-    if protocol.endless:
-        rows = dict(sorted(rows.items())[-EXECUTION_ROWS:])
+        executed = dict(enumerate(one.executed[hidden:], hidden + 1))
+        for number, op in (one.committed | executed).items():
+            if number > hidden:
+                state = FINAL if number <= len(one.executed) else HELD
+                rows.setdefault(number, {})[one.id] = Cell(op, _colour(op), state, derived=True)
     columns = {one.id: one.title for one in view.each(Replica)}
     titles = {number: f"No. {number}" for number in rows}
     return Grid(dict(sorted(rows.items())), columns, titles=titles)
