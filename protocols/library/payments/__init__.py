@@ -342,6 +342,7 @@ class Payments(ServiceCalls):
 
     result_of = display.result_of
     books = display.books
+    latest_books = display.latest_books
     phases = display.phases
     labels = display.labels
     presets = PRESETS

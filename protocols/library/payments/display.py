@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import lru_cache
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import (
     FINAL,
@@ -91,6 +91,9 @@ RESULTS = {
     NO_RECORD: "I have no record of the payment {key}",
     OVERLOADED: "Error 503: I am overloaded and have not processed the payment {key}",
 }
+PAYMENTS_KEPT = 12  # up to so many, the view has the lines of all
+PAYMENTS_SHOWN = 5  # in the view after that; fewer fit the page
+Lines = dict[tuple[str | int, ...], tuple[str, Cell]]
 RESULT_LABELS = {CAPTURED: "charged", NO_RECORD: "no record", OVERLOADED: "error 503"}
 
 
@@ -279,27 +282,60 @@ def result_of(protocol: Payments, view: View) -> str:
     "How often was the card charged?", keep=True, final="money moved", held="record",
     missing="request",
 )  # fmt: skip
-def books(protocol: Payments, view: Scene) -> Ledger:
+def books(protocol: Payments, view: Scene) -> Ledger | None:
     """With `keep`, the lines stand in the order in which they first appeared."""
-    rows: dict[tuple[str | int, ...], tuple[str, Cell]] = {}
-    sent = Counter((one.receiver, one.message) for one in view.sent("gateway"))
+    if protocol.payments(view) > PAYMENTS_KEPT:
+        return None
+    return _ledger(protocol, view, _lines(view, view.sent("gateway"), lambda keys: keys))
+
+
+@state_view(
+    "How often was the card charged?", final="money moved", held="record", missing="request"
+)
+def latest_books(protocol: Payments, view: Scene) -> Ledger | None:
+    """After many payments, the lines of those that the gateway has worked on last."""
+    if protocol.payments(view) <= PAYMENTS_KEPT:
+        return None
+    sent, ages = [], dict[str, int]()
+    for one in reversed(view.sent("gateway")):
+        assert isinstance(one.message, PaymentMessage)
+        if ages.setdefault(payment_of(one.message.key), len(ages)) == PAYMENTS_SHOWN:
+            break
+        sent.append(one)
+    shown = {payment for payment, age in ages.items() if age < PAYMENTS_SHOWN}
+    lines = _lines(view, sent, lambda keys: [key for key in keys if payment_of(key) in shown])
+    in_order = sorted(lines.items(), key=lambda line: -ages[str(line[1][1].text)])
+    return _ledger(protocol, view, dict(in_order))
+
+
+def _lines(
+    view: Scene, messages: Iterable[Any], shown: Callable[[Iterable[str]], Iterable[str]]
+) -> Lines:
+    """`messages` are the gateway's, and `shown` selects among the keys of a node's records."""
+    rows: Lines = {}
+    sent = Counter((one.receiver, one.message) for one in messages)
     for (to, message), times in sent.items():
         if isinstance(message, Charge):
             text = f"Gateway asks {view.nodes[to].title}" + f" {how_often(times)}" * (times > 1)
             rows[to, message.key] = (text, _payment_cell(message.key, MISSING))
     for one in view.each(Provider):
-        for key, times in one.taken.items():
+        for key in shown(one.taken):
             does = "pays a refund" if key.startswith(REFUND) else "charges the card"
             line = (f"{one.title} {does}", _payment_cell(key, FINAL))
-            rows.update(((one.id, key, number), line) for number in range(times))
-        for key, state in one.charges.items():
-            if state in (VOIDED, "declined"):
+            rows.update(((one.id, key, number), line) for number in range(one.taken[key]))
+        for key in shown(one.charges):
+            if (state := one.charges[key]) in (VOIDED, "declined"):
                 text = f"{one.title} stores “{state}”"
                 rows[one.id, key, state] = (text, _payment_cell(key, HELD))
-    book, charges = view.get("gateway", Gateway).book, Counter(protocol.charges(view))
-    for key, status in book.items():
-        if not status.startswith(AT):
+    book = view.get("gateway", Gateway).book
+    for key in shown(book):
+        if not (status := book[key]).startswith(AT):
             rows[key, status] = (f"Gateway stores “{status}”", _payment_cell(key, HELD))
+    return rows
+
+
+def _ledger(protocol: Payments, view: Scene, rows: Lines) -> Ledger:
+    book, charges = view.get("gateway", Gateway).book, Counter(protocol.charges(view))
     note = f"for {quantity(len(charges), 'payment')}" if charges else ""
     totals = {
         CHARGED: Cell(quantity(charges.total(), "charge"), None, FINAL if charges else HELD, note),
