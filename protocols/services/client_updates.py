@@ -45,9 +45,10 @@ def applied_in_words(logs: Mapping[str, Sequence[str]]) -> str:
     if not logs:
         return "All servers are down."
     first, *others = logs.values()
-    common = [value_of(one) for one in first if all(one in log for log in others)]
+    shared = set(first).intersection(*others)
+    common = [one for one in first if one in shared]
     if 0 < len(common) <= NAMED_UPDATES_MAX:
-        updates = f"{'updates' if common[1:] else 'update'} {listed(common)}"
+        updates = f"{'updates' if common[1:] else 'update'} {listed(list(map(value_of, common)))}"
     else:
         updates = quantity_or_no(len(common), "update")
     if any(log != first for log in others):
@@ -89,10 +90,13 @@ def update_rows(
     for server, log in logs.items():
         times = Counter(log)
         rows[server] = {column_of(one): _applied_cell(one, times[one]) for one in updates}
-    rows[CONFIRMED] = {
-        column_of(one): Cell(value_of(one), colour_of(one), FINAL) for one in confirmed
-    }
+    rows[CONFIRMED] = {column_of(one): _confirmed_cell(one) for one in confirmed}
     return rows
+
+
+@lru_cache(1024)
+def _confirmed_cell(update: str) -> Cell:
+    return Cell(value_of(update), colour_of(update), FINAL)
 
 
 @lru_cache(1024)

@@ -8,7 +8,7 @@ it crashed. They skip entries that a snapshot has replaced.
 from __future__ import annotations
 
 import typing
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import lru_cache
 from itertools import combinations
 from typing import TypeVar
@@ -85,7 +85,7 @@ def leader_completeness(_: Protocol, view: View) -> str | None:
 
     Names a lost command if there is one, because a lost no-op matters to no client.
     """
-    servers = list(view.each(RaftServer))
+    servers = _first_of_equal(view.each(RaftServer), lambda one: one.applied)
     lost_no_op = None
     for leader in (one for one in view.up(RaftServer) if one.role == LEADER):
         log, start = leader.whole_log(), leader.log_start()[0]
@@ -105,7 +105,7 @@ def leader_completeness(_: Protocol, view: View) -> str | None:
 def state_machine_safety(_: Protocol, view: View) -> str | None:
     """Covers every entry ever applied, also before a crash."""
     first: dict[int, tuple[AnyServer, str]] = {}
-    for other in view.each(RaftServer):
+    for other in _first_of_equal(view.each(RaftServer), _applied_and_committed):
         past = ((at, _entry_and_term(record)[0]) for at, record in other.applied.items())
         for at, entry in (*past, *enumerate(other.whole_log()[: other.commit], 1)):
             if not entry:
@@ -114,6 +114,21 @@ def state_machine_safety(_: Protocol, view: View) -> str | None:
             if known != entry:
                 return _applied_differently(at, (one, known), (other, entry))
     return None
+
+
+def _applied_and_committed(server: AnyServer) -> object:
+    return server.applied, server.whole_log()[: server.commit]
+
+
+def _first_of_equal(servers: Iterable[S], key: Callable[[S], object]) -> list[S]:
+    """Most servers agree, and comparing them is much faster than checking each entry again."""
+    distinct: list[S] = []
+    keys: list[object] = []
+    for server in servers:
+        if (found := key(server)) not in keys:
+            distinct.append(server)
+            keys.append(found)
+    return distinct
 
 
 def newest_leader(servers: Iterable[S]) -> S | None:

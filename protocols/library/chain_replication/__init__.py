@@ -257,7 +257,10 @@ class ChainReplication(Protocol):
         """A client knows of an update by a Reply or by an Answer."""
         serving = self.serving(view)
         for client in view.each(Client):
-            for entry in (*client.confirmed, *client.seen):
+            told = (*client.confirmed, *client.seen)
+            if all(set(one.history).issuperset(told) for one in serving):
+                continue
+            for entry in told:
                 for one in serving:
                     if entry not in one.history:
                         named = update_in_words(entry, one.name_of)
@@ -278,8 +281,8 @@ class ChainReplication(Protocol):
     def in_process(self, view: View) -> str | None:
         """Of the servers that serve."""
         for one, other in pairwise(self.serving(view)):
-            lost = [entry for entry in one.history if entry not in (*other.history, *one.sent)]
-            if lost:
+            if missing := set(one.history).difference(other.history, one.sent):
+                lost = [entry for entry in one.history if entry in missing]
                 named = update_in_words(lost[0], one.name_of)
                 said = f"{other.title} has not applied {named}, and {one.title} no longer "
                 said += "remembers this update as sent."
@@ -291,8 +294,8 @@ class ChainReplication(Protocol):
     def once(self, view: View) -> str | None:
         """Also where an update was sent again."""
         for one in view.each(Server):
-            twice = next((entry for entry in one.history if one.history.count(entry) > 1), None)
-            if twice:
+            if len(set(one.history)) < len(one.history):
+                twice = next(entry for entry in one.history if one.history.count(entry) > 1)
                 said = f"{one.title} has applied {update_in_words(twice, one.name_of)} twice."
                 cells = {(one.id, column_of(twice)): "applied it twice"}
                 return Violation(said, f"{one.id}.history", cells=cells)

@@ -81,7 +81,9 @@ replica refuses its ballot, and clients then have to submit the leader's unfinis
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
+from operator import itemgetter
 from typing import Final
 
 from protocols.kernel import (
@@ -333,7 +335,13 @@ def _out_of_order(keepers: Replicas) -> str | None:
 
 
 def _slots(keepers: Replicas) -> list[int]:
-    return sorted({slot for one in keepers for slot in (*one.votes, *one.learnt)})
+    """The slots with more than one value. Only they can violate a rule for ballots."""
+    values = {(slot, value) for one in keepers for slot, value in one.learnt.items()}
+    for ballots in (each for one in keepers for each in (one.votes, one.asked)):
+        values |= {(slot, value) for slot, votes in ballots.items() for _, value in votes}
+    counts = Counter(map(itemgetter(0), values))
+    known = set[int]().union(*(one.votes.keys() | one.learnt.keys() for one in keepers))
+    return sorted(slot for slot, count in counts.items() if count > 1 and slot in known)
 
 
 def _asked(keepers: Replicas, slot: int) -> Iterator[tuple[str, Vote]]:

@@ -174,6 +174,8 @@ class PrimaryBackup(Protocol):
         up = [one for one in view.up(Server) if one.duty != EMPTY]
         serving = [one for one in up if one.duty != BACKUP] or up
         for client in view.each(Client):
+            if all(set(one.log).issuperset(client.promised) for one in serving):
+                continue
             for what in client.promised:
                 for one in serving:
                     if what not in one.log:
@@ -188,8 +190,8 @@ class PrimaryBackup(Protocol):
     def once(self, view: View) -> str | None:
         """Also where a client has sent the update to both servers."""
         for one in view.each(Server):
-            twice = next((what for what in one.log if one.log.count(what) > 1), None)
-            if twice:
+            if len(set(one.log)) < len(one.log):
+                twice = next(what for what in one.log if one.log.count(what) > 1)
                 said = f"{one.title} has applied {update_in_words(twice, one.name_of)} twice."
                 cells = {(one.id, column_of(twice)): "applied it twice"}
                 return Violation(said, f"{one.id}.log", cells=cells)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -376,5 +377,6 @@ def support(protocol: RedisSentinel, view: Scene) -> Tally:
     return Tally(rows)
 
 
+@lru_cache(1024)
 def _cell(write: str, state: CellState) -> Cell:
     return Cell(value_of(write), master_label(master_of(write)), state)

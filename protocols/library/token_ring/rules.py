@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -77,6 +78,7 @@ class Written(
     verdict: str
 
 
+@lru_cache(1024)
 def number_parts(number: str) -> tuple[int, ...]:
     """A token's number, such as `2.0.14`, as integers: generation, creator and steps.
 
