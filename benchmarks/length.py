@@ -1,8 +1,8 @@
 """What ten times the length of free play costs: `python -m benchmarks.length [SLUG …]`.
 
 Each row compares two links, as the server opens them for a page: with views, situation and buttons.
-They differ in their ticks, or in how often a button was pressed. Each measurement has a new process,
-so no cache is warm. Memory is the peak of what Python allocates. Needs `fork`.
+They differ in their ticks, or in how often a button was pressed. Each measurement has a new
+process, so no cache is warm. Memory is the peak of what Python allocates. Needs `fork`.
 """
 
 from __future__ import annotations
@@ -44,13 +44,14 @@ def pairs_of_links(slug: str, ticks: int, request_ticks: int) -> list[tuple[str,
     world = protocols.Run(scenario).finish().world
     if world.ended != "quiescence":
         short = (ticks if world.ended == "horizon" else world.now - 1) // TIMES
-        links = (scenario._replace(until=until).text for until in (short, TIMES * short))
-        pairs.append((f"{TIMES * short:,} ticks", *links))
+        few, many = (scenario._replace(until=until) for until in (short, TIMES * short))
+        pairs.append((f"{TIMES * short:,} ticks", few.text, many.text))
     for button in range(BUTTONS_MAX):
         runs = list(after_each_press(slug, button, request_ticks))
         if short := len(runs) // TIMES:
             few, many = runs[short - 1], runs[TIMES * short - 1]
-            pairs.append((f"{TIMES * short} × {many.do[-1].name}", few.text, many.text))
+            request = str(many.do[-1]).partition("@")[0].split(":")[2]
+            pairs.append((f"{TIMES * short} × {request}", few.text, many.text))
     return pairs
 
 

@@ -1,9 +1,11 @@
 """Long runs of free play, and all that the server computes when a page opens their links."""
 
 from collections.abc import Iterator
+from typing import Any
 
 import protocols
 from protocols import Refused, Scenario, Simulation
+from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.reporting.request_button import FurtherButtons, request_button
 from protocols.kernel.reporting.request_trials import RequestTrials
 from protocols.kernel.views.past import Past
@@ -33,11 +35,15 @@ def after_each_press(slug: str, button: int, every_ticks: int) -> Iterator[Scena
     The main button has the number 0. `Player` would take many times as long, for its views.
     """
     scenario = free_play(slug)
-    simulation = Simulation(scenario)
-    machine, protocol = simulation.live.machine, scenario.protocol
+    protocol = scenario.protocol
+    machine = StateMachine(protocol)  # the shared one would make a later measurement too cheap
+    simulation = Simulation(scenario, machine)
     past, main = Past(machine), request_button(protocol)
     further = FurtherButtons(protocol, RequestTrials(protocol))
-    main_shown, further_shown, requests, waits = {}, [], [], 0
+    main_shown: dict[str, Any] = {}
+    further_shown: list[dict[str, Any]] = []
+    waits = 0
+    requests: list[str] | None = None
     while main and waits < WAITS_MAX:
         while simulation.advance():
             pass

@@ -1,0 +1,97 @@
+"""A late request in free play costs about as much as an early one. Counts calls, never time."""
+
+import sys
+from itertools import islice
+
+import pytest
+
+import protocols
+from protocols import Run
+from protocols.kernel.execution.state_machine import StateMachine
+from tests.support.library.long_play import after_each_press, free_play
+from tests.support.library.shown import cells_at
+
+EARLY, LATE = range(20, 26), range(62, 68)  # numbers of requests
+REQUEST_TICKS = 20
+GROWTH_MAX = 1.3
+WHOLE_LOGS = {"multi-paxos": 1.7}
+"""Their events repeat whole logs, as in released links."""
+CONSTANT_STATE = (
+    "two-phase-commit",
+    "three-phase-commit",
+    "choreography",
+    "durable-execution",
+    "coffee-shop",
+)
+
+
+def after_requests(slug, count):
+    return list(islice(after_each_press(slug, 0, REQUEST_TICKS), count))
+
+
+def advance(run, tick):
+    """Makes all that a page gets of the events up to that tick, and returns their bytes."""
+    start = len(run.events)
+    run.raise_until(tick)
+    run.finish()
+    for number in range(start, len(run.events)):
+        run.beside(number)
+    return run.lines[start:]
+
+
+def cost_per_event(run, first_tick, last_tick):
+    """Calls and bytes. Each item of a generator counts as a call."""
+    advance(run, first_tick)
+    calls = 0
+
+    def count(*_):
+        nonlocal calls
+        calls += 1
+
+    sys.setprofile(count)
+    try:
+        lines = advance(run, last_tick)
+    finally:
+        sys.setprofile(None)
+    return calls / len(lines), sum(map(len, lines)) / len(lines)
+
+
+def growth(scenario, early_ticks, late_ticks):
+    """Of calls and of bytes. The run has its own state machine, so no handler's result is known."""
+    run = Run(scenario._replace(until=1), StateMachine(scenario.protocol))
+    early, late = (cost_per_event(run, *ticks) for ticks in (early_ticks, late_ticks))
+    return late[0] / early[0], late[1] / early[1]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("slug", protocols.catalogue())
+def test_a_late_request_costs_about_as_much_as_an_early_one(slug):
+    runs = after_requests(slug, LATE.stop + 1)
+    if len(runs) <= LATE.stop:
+        return  # the protocol decides once, and then rests
+    early, late = ((runs[one.start].until, runs[one.stop].until) for one in (EARLY, LATE))
+    calls, size = growth(runs[-1], early, late)
+    assert calls < WHOLE_LOGS.get(slug, GROWTH_MAX)
+    assert size < GROWTH_MAX or slug not in CONSTANT_STATE
+
+
+@pytest.mark.slow
+def test_a_late_block_of_nakamoto_costs_about_as_much_as_an_early_one():
+    calls, size = growth(free_play("nakamoto"), (700, 1_300), (3_000, 3_600))
+    assert calls < GROWTH_MAX and size < GROWTH_MAX
+
+
+def test_nakamoto_discards_a_branch_that_is_already_archived():
+    scenario = free_play("nakamoto").add("cut:shop,a,b/c,d@100").add("heal@1900")
+    run = Run(scenario._replace(until=2_100)).finish()
+    states = [one["state"] for one in run.report()["nodes"].values()]
+    assert max(one["gave_up"] for one in states) > 64
+    assert len({(one["archive"], one["chain"][0]) for one in states}) == 1
+
+
+@pytest.mark.parametrize("slug", ["pbft", "payments", "nakamoto", "hotstuff", "event-driven"])
+def test_the_views_of_a_long_run_keep_only_its_end(slug):
+    run = Run(after_requests(slug, 30)[-1]).finish()
+    for view in run.views_at(len(run.events) - 1):
+        rows = cells_at(run, view=view)
+        assert 0 < len(rows) <= 20 and max(map(len, rows.values())) <= 20
