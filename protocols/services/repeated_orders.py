@@ -6,7 +6,6 @@ Orders are the instances of a Repeating role. The node with the id `customer` nu
 from __future__ import annotations
 
 from collections.abc import Callable
-from copy import deepcopy
 from functools import wraps
 from typing import Any, ClassVar, Self, TypeVar
 
@@ -50,7 +49,7 @@ class OrderKeeper(Repeating[P], added=("other_orders",)):
             store_record(self.other_orders, self.instance, record, {})
             store_record(self.other_orders, order, {}, {})
         for name in self.per_order:
-            setattr(self, name, deepcopy(getattr(other, name)))
+            setattr(self, name, _unshared(getattr(other, name)))
         self.instance = order
 
     def in_order(self, order: int) -> Self:
@@ -61,6 +60,15 @@ class OrderKeeper(Repeating[P], added=("other_orders",)):
         node: Self = place.thawed(tuple(field.default for field in self.fields), None)
         vars(node).update(record_of(self.other_orders, order, {}), instance=order)
         return node
+
+
+def _unshared(value: Any) -> Any:
+    """A copy that a handler may change, because several orders share one record."""
+    if isinstance(value, dict):
+        return {key: _unshared(item) for key, item in value.items()}
+    if isinstance(value, list):
+        return list(map(_unshared, value))
+    return set(value) if isinstance(value, set) else value
 
 
 def view_of_order(view: View, order: int) -> View:

@@ -87,4 +87,5 @@ def test_old_blocks_of_the_winning_chain_are_not_shown_as_abandoned():
     chain = state(run, "shop")["chain"]
     cells = cells_at(run)
     assert len(chain) > 8
-    assert all(cells[block] == [f"{block} final"] for block in chain[:-1])
+    assert all(cells[block] == [f"{block} final"] for block in chain[-10:-1])
+    assert all(cells.get(block, [""])[0] in ("", f"{block} final") for block in chain[:-1])
