@@ -76,6 +76,12 @@ def test_a_late_request_costs_about_as_much_as_an_early_one(slug):
 
 
 @pytest.mark.slow
+def test_an_idle_hotstuff_costs_the_same_at_a_late_tick():
+    calls, _ = growth(free_play("hotstuff"), (300, 500), (2_000, 2_200))
+    assert calls < GROWTH_MAX
+
+
+@pytest.mark.slow
 def test_a_late_block_of_nakamoto_costs_about_as_much_as_an_early_one():
     calls, size = growth(free_play("nakamoto"), (700, 1_300), (3_000, 3_600))
     assert calls < GROWTH_MAX and size < GROWTH_MAX

@@ -85,6 +85,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
     )  # fmt: skip
     outside_instances = (Transaction, Status, Blocks)
     commits: list[Proof] = durable([])  # one for each decided height
+    chain: list[str] = durable([])  # only their values, which most steps read
     wanted: int = durable(1)  # the last height for which the validator knows a transaction
 
     @property
@@ -92,7 +93,11 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
         return self.instance
 
     def decisions(self) -> list[str]:
-        return [value for _, value, _ in self.commits]
+        return self.chain
+
+    def store(self, commits: list[Proof]) -> None:
+        self.commits += commits
+        self.chain += [value for _, value, _ in commits]
 
     @recovered
     def on_restart(self) -> None:
@@ -125,7 +130,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
 
     def new_value(self) -> str:
         """With distinct values, the letters go on after the last decided one."""
-        recent = [value for _, value, _ in self.commits[-RECENT_HEIGHTS:] if value in VALUES]
+        recent = [value for value in self.chain[-RECENT_HEIGHTS:] if value in VALUES]
         if not (self.protocol.distinct and recent):
             return super().new_value()
         last = VALUES.index(recent[-1])
@@ -133,7 +138,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
         return unused[self.round % len(unused)]
 
     def decide(self, decided: Proof) -> str:
-        self.commits.append(decided)
+        self.store([decided])
         self.set_status_timer()
         return super().decide(decided)
 
@@ -156,7 +161,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
             super().set_timeout(timer, why, times)
 
     def set_status_timer(self) -> None:
-        times = IDLE_TIMEOUTS if len(self.commits) >= self.wanted else BUSY_TIMEOUTS
+        times = IDLE_TIMEOUTS if len(self.chain) >= self.wanted else BUSY_TIMEOUTS
         self.set_timer("status", times * self.protocol.timeout, why="messages may have been lost")
 
     @timeout("status", title="gossip timer")
@@ -165,7 +170,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
         self.send_status(self.others, why_report(self))
 
     def send_status(self, to: str | tuple[str, ...], why: str) -> None:
-        height, number = len(self.commits) + 1, self.round if self.decision is None else 0
+        height, number = len(self.chain) + 1, self.round if self.decision is None else 0
         votes = (self.prevotes, self.precommits) if self.decision is None else ({}, {})
         prevoters, precommitters = (voters_in(one.get(number, {})) for one in votes)
         self.send(to, Status(height, number, self.wanted, prevoters, precommitters), why, GOSSIP)
@@ -209,13 +214,13 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
     @upon(Blocks)
     def on_blocks(self, sender: str, message: Blocks) -> None:
         """{self} has already caught up, and does not need the blocks from {sender}."""
-        known = len(self.commits) + 1 - message.first
+        known = len(self.chain) + 1 - message.first
         new = message.commits[known:] if known >= 0 else ()
         if not new:
             return
         *earlier, (number, value, voters) = new
-        self.commits += earlier
-        self.begin_instance(len(self.commits) + 1)
+        self.store(earlier)
+        self.begin_instance(len(self.chain) + 1)
         self.wanted = max(self.wanted, self.height)
         self.precommits = {number: {value: list(voters)}}
         self.round = number
