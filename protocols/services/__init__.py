@@ -35,6 +35,7 @@ Services:
 - `workflow_diagram`: the activities as phases of the diagram, and the words for their effects.
 - `repeated_orders`, `workflow_orders`: nodes with a record of each order, and the roles of durable
   execution for one order after another.
+- `_instances`, which is not public: the records and messages of earlier orders and transactions.
 - `idempotence_reason`: why a receiver ignores repeated requests.
 
 Situations and the faults under “Try this”:

@@ -279,25 +279,30 @@ def books(protocol: Orders, view: Scene) -> Grid:
     rows = {
         order: dict.fromkeys(columns, Cell("none", state=MISSING))
         | {"status": Cell(status, named(order), FINAL if status == CONFIRMED else HELD)}
-        for order, status in view.get("order", Order).status.items()
+        for order, status in list(view.get("order", Order).status.items())[-SHOWN_ORDERS_MAX:]
     }
     price = sum(CENTS[sku] * count for sku, count in protocol.items.items())
     for sent in (*view.sent("product"), *view.sent("payment")):
-        if isinstance(ok := sent.message, Ok) and ok.says in ("reserved", "paid"):
+        if (
+            isinstance(ok := sent.message, Ok)
+            and ok.order in rows
+            and ok.says in ("reserved", "paid")
+        ):
             column = ok.step.removeprefix("reserve ")
             rows[ok.order][column] = Cell(
                 protocol.items.get(column, dollars(price)), named(ok.order), GONE
             )
     for (order, sku), count in product.gone.items():
-        how, state = ("taken", FINAL) if order in product.sold else ("held", HELD)
-        rows[order][sku] = Cell(f"{count} {how}", named(order), state)
+        if order in rows:
+            how, state = ("taken", FINAL) if order in product.sold else ("held", HELD)
+            rows[order][sku] = Cell(f"{count} {how}", named(order), state)
     for payment in view.each(Payment):
-        for order, cents in payment.taken.items():
-            rows[order]["pay"] = Cell(dollars(cents), named(order), FINAL)
+        for order in filter(payment.taken.__contains__, rows):
+            rows[order]["pay"] = Cell(dollars(payment.taken[order]), named(order), FINAL)
     start = {"A": protocol.a, "B": protocol.b}
     had = {sku: count + product.delivered.get(sku, 0) for sku, count in start.items()}
     stock = {sku: Cell(product.shelf[sku], note=f"of {had[sku]}") for sku in protocol.items}
-    latest = list(rows)[-SHOWN_ORDERS_MAX:]
+    latest = list(rows)
     return Grid(
         {f"Order {order}": rows[order] for order in latest} | {STOCK: stock},
         columns | {"status": "status"},
