@@ -10,6 +10,7 @@ from protocols.kernel.authoring.handler import Stimulus
 from protocols.kernel.common.author_lines import file_of, mistake_in
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.kernel.common.limits import events_max, in_flight_max, ticks_max
+from protocols.kernel.common.long_runs import LIVE_EVENTS_PER_TICK, LIVE_TICKS
 from protocols.kernel.common.randomness import KeyedRandom, keyed, threshold
 from protocols.kernel.common.values import text
 from protocols.kernel.execution.state_machine import StateMachine, Step
@@ -64,9 +65,14 @@ class LiveRun:
 
     def full(self) -> str:
         """The limit that this run has reached, or an empty string."""
-        if len(self.events) >= events_max:
+        if len(self.events) >= events_max and not self._has_live_events_left():
             return "limit:events_max"
         return "limit:in_flight_max" if len(self.world.flights) > in_flight_max else ""
+
+    def _has_live_events_left(self) -> bool:
+        now = self.world.now
+        allowed = events_max + LIVE_EVENTS_PER_TICK * now
+        return self.scenario.live and now <= LIVE_TICKS and len(self.events) < allowed
 
     def step(self, node: str, stimulus: Stimulus) -> Step | None:
         """Runs the node's handler, if it has one, and stores the new state."""
