@@ -19,6 +19,7 @@ from protocols.kernel.authoring.state_view import (
 )
 from protocols.kernel.common.values import order
 from protocols.kernel.simulation.event import Event
+from protocols.kernel.views.interval_map import IntervalMap
 from protocols.kernel.views.view_state import MAIN, Instant, short_title
 
 
@@ -31,6 +32,7 @@ class Row(NamedTuple):
 
 Rows = dict[Any, Row]
 NO_ROW: Final = Row({}, {})
+NO_INTERVALS: Final = Row(IntervalMap(), IntervalMap())
 
 
 def rows_of(content: Content, before: Rows, event: Event, titles: Mapping[str, str]) -> Rows:
@@ -102,10 +104,10 @@ def _votes(
 
 def _intervals(content: Intervals, before: Rows, event: Event) -> Rows:
     """An interval's column is (its key, its position in the row)."""
-    if event.kind == "node-started" and event.at == 0:
-        before = {}  # nothing held before the nodes started
-    rows = dict.fromkeys(content.rows, NO_ROW) | before
-    latest = {key: next(reversed(row.detail.items())) for key, row in rows.items() if row.detail}
+    if starts_anew(event):
+        before = {}
+    rows: dict[Any, Any] = dict.fromkeys(content.rows, NO_INTERVALS) | before
+    latest = {key: last for key, row in rows.items() if (last := row.detail.last())}
     lasting = {key: (column, start) for key, (column, (start, end)) in latest.items() if not end}
     current = {key: one for key, one in content.rows.items() if one is not None}
     ending = [k for k, (col, _) in lasting.items() if k not in current or current[k][0] != col[0]]
@@ -114,15 +116,20 @@ def _intervals(content: Intervals, before: Rows, event: Event) -> Rows:
         now = (now[0], now[1] + 1)
     for key in ending:
         column, start = lasting.pop(key)
-        rows[key] = Row(rows[key].cells, rows[key].detail | {column: (start, now)})
+        rows[key] = Row(rows[key].cells, rows[key].detail.replaced(column, (start, now)))
     for key, (name, cell) in current.items():
         cells, spans = rows[key]
-        column, start = lasting.get(key, ((name, len(cells)), now))
+        column, start = lasting.get(key) or ((name, len(cells)), now)
         if cells.get(column) != cell:
-            rows[key] = Row({**cells, column: cell}, spans | {column: (start, None)})
+            rows[key] = Row(cells.replaced(column, cell), spans.replaced(column, (start, None)))
     for (key, name), cell in content.results.items():
-        cells, spans = rows.get(key, NO_ROW)
+        cells, spans = rows.get(key, NO_INTERVALS)
         column = next((one for one in reversed(spans) if one[0] == name), None)
         if column and cells[column] != cell:
-            rows[key] = Row({**cells, column: cell}, spans)
+            rows[key] = Row(cells.replaced(column, cell), spans)
     return rows
+
+
+def starts_anew(event: Event) -> bool:
+    """Whether the event discards all intervals: nothing held before the nodes started."""
+    return event.kind == "node-started" and event.at == 0

@@ -26,8 +26,9 @@ from protocols.kernel.common.limits import view_text_max_chars
 from protocols.kernel.common.values import freeze, text
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.simulation.event import Event
+from protocols.kernel.views.interval_map import IntervalMap
 from protocols.kernel.views.past import Past, concerns_node
-from protocols.kernel.views.rows import NO_ROW, Row, Rows, rows_of, with_retained
+from protocols.kernel.views.rows import NO_ROW, Row, Rows, rows_of, starts_anew, with_retained
 from protocols.kernel.views.sorted_sets import thaw_sorted
 from protocols.kernel.views.view_state import MAIN, CellKey, ShownCell, ShownRow, ViewState
 
@@ -131,7 +132,7 @@ class ViewTracker:
         if old and type(old.content) is not type(content):
             old, self._rows = None, {}
         rows = rows_of(content, self._rows, event, titles)
-        if self.declared.keep:
+        if self.declared.keep and not isinstance(content, Intervals):  # they all stay anyway
             rows = with_retained(rows, self._rows, self.declared.keep)
         before = old.rows if old else {}
         shown: dict[Any, ShownRow] = {}
@@ -143,10 +144,10 @@ class ViewTracker:
                 shown[key] = was
                 continue
             _check_key(key)
-            cells, changed = self._cells(content, row, was, number, event)
+            cells, changed, compared = self._cells(content, row, was, number, event)
             since = was.since if was else event.at
             shown[key] = ShownRow(key, title, note, cells, row.detail, since)
-            written, cost = written or changed, cost + len(cells)
+            written, cost = written or changed, cost + compared
         marks = {at: words for at, words in old.marks.items() if _broken(shown, at)} if old else {}
         self._rows = rows
         over = old.over if old else frozenset[CellKey]()
@@ -161,17 +162,19 @@ class ViewTracker:
 
     def _cells(
         self, content: Content, row: Row, was: ShownRow | None, number: int, event: Event
-    ) -> tuple[dict[Any, ShownCell], bool]:
-        """The cells of a changed row, and whether one was written."""
+    ) -> tuple[Mapping[Any, ShownCell], bool, int]:
+        """The cells of a changed row, whether one was written, and how many were compared."""
         given = (self._rows[was.key] if was else NO_ROW).cells
-        cells = dict(was.cells) if was else {}
-        removed = given.keys() - row.cells.keys()
-        written = bool(removed)
-        for column in removed:
-            del cells[column]
-        for column, cell in row.cells.items():
-            if given.get(column, NO_ROW) == cell:
-                continue
+        cells: Mapping[Any, ShownCell] = was.cells if was else {}
+        if isinstance(row.cells, IntervalMap) and was and not starts_anew(event):
+            assert isinstance(given, IntervalMap)
+            removed, changed = set(), row.cells.changes_since(given)
+            compared = len(changed)
+        else:
+            removed, compared = given.keys() - row.cells.keys(), len(row.cells)
+            changed = [item for item in row.cells.items() if given.get(item[0], NO_ROW) != item[1]]
+        written, replacing = bool(removed), {}
+        for column, cell in changed:
             _check_key(column)
             old, new = cells.get(column), self._shown(cell, number)
             if old and old[:2] == new[:2] and (old.state == MISSING) == (new.state == MISSING):
@@ -184,8 +187,10 @@ class ViewTracker:
                 if not (cell.derived or counted_earlier) and self._is_falsified(new, event):
                     new = new._replace(lie=True)
                 written = True
-            cells[column] = new
-        return cells, written
+            replacing[column] = new
+        if removed:
+            cells = {column: cell for column, cell in cells.items() if column not in removed}
+        return _with_cells(content, cells, replacing), written, compared
 
     def _shown(self, cell: object, number: int) -> ShownCell:
         """A cell that this event has written."""
@@ -238,7 +243,8 @@ class ViewTracker:
                 key, column = found
                 cell = rows[key].cells.get(column) or ShownCell("", "", None, MISSING)
                 cell = cell._replace(broken=True)
-                rows[key] = replace(rows[key], cells={**rows[key].cells, column: cell})
+                cells = _with_cells(self.state.content, rows[key].cells, {column: cell})
+                rows[key] = replace(rows[key], cells=cells)
                 marks[found] = _words(words)
                 marked.append(cell._replace(note=marks[found]))
         over = self.state.over
@@ -248,6 +254,18 @@ class ViewTracker:
             self._overlaps, over = (*self._overlaps, lasting), over - lasting
         self.state = self.state._replace(rows=rows, marks=marks, over=over)
         return Update(False, marked, len(marked))
+
+
+def _with_cells(
+    content: Content, cells: Mapping[Any, ShownCell], replacing: dict[Any, ShownCell]
+) -> Mapping[Any, ShownCell]:
+    if not isinstance(content, Intervals):
+        return {**cells, **replacing}
+    if not isinstance(cells, IntervalMap):
+        cells, replacing = IntervalMap(), {**cells, **replacing}
+    for column, cell in replacing.items():
+        cells = cells.replaced(column, cell)
+    return cells
 
 
 def _check_key(key: object) -> None:
@@ -270,7 +288,7 @@ def _broken(rows: Mapping[Any, ShownRow], at: CellKey) -> bool:
 def _lasts(rows: Mapping[Any, ShownRow], at: CellKey) -> bool:
     """Whether the cell is an interval that has not ended."""
     spans = rows[at[0]].detail if at[0] in rows else None
-    return isinstance(spans, dict) and at[1] in spans and spans[at[1]][1] is None
+    return isinstance(spans, IntervalMap) and at[1] in spans and spans[at[1]][1] is None
 
 
 def _find(state: ViewState, name: Any) -> CellKey | None:
