@@ -179,6 +179,7 @@ def test_chosen_ticks_are_sorted():
 
 def test_a_stopped_view_says_why(monkeypatch):
     monkeypatch.setattr(view_changes, "view_work_max", 0)
+    monkeypatch.setattr("protocols.kernel.views.tracker.VIEW_WORK_PER_EVENT", 0)
     assert "too long for this view" in words(storyboard_svg(run_of(FIGURE_8)))
 
 

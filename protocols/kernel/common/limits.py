@@ -1,6 +1,7 @@
 """Every limit of a run, with its unit.
 
-They bound the time and the memory that a link can make a run take.
+They bound the time and the memory that a link can make a run take. `long_runs.py` says how two of
+them grow with the length of a run.
 """
 
 from __future__ import annotations
@@ -38,7 +39,7 @@ def table() -> tuple[Limit, ...]:
     """All limits, as a help page or a client may show them."""
     return (
         Limit("nodes_max", nodes_max, "nodes", "lifelines of one run"),
-        Limit("events_max", events_max, "events", "a run that reaches it ends there and says so"),
+        Limit("events_max", events_max, "events", "a run ends there; a live run may have more"),
         Limit("ticks_max", ticks_max, "ticks", "the latest tick a scenario may name"),
         Limit("interventions_max", interventions_max, "interventions", "changes in one scenario"),
         Limit("goal_max_chars", goal_max_chars, "characters", "length of a challenge's goal"),
@@ -52,5 +53,5 @@ def table() -> tuple[Limit, ...]:
         Limit("snapshots_max", snapshots_max, "snapshots", "kept along one run"),
         Limit("view_groups_max", view_groups_max, "cells and titles", "drawn in one state view"),
         Limit("view_text_max_chars", view_text_max_chars, "characters", "in a cell or its note"),
-        Limit("view_work_max", view_work_max, "comparisons", "of cells, for one view of a run"),
+        Limit("view_work_max", view_work_max, "comparisons", "of cells in a view, in a short run"),
     )

@@ -14,3 +14,5 @@ LIVE_TICKS: Final = 18_000
 more on each, so a link must not get more of them by naming a later tick"""
 LIVE_EVENTS_MAX: Final = events_max + LIVE_EVENTS_PER_TICK * LIVE_TICKS
 """events of the longest run"""
+VIEW_WORK_PER_EVENT: Final = 500
+"""comparisons of cells beyond `view_work_max` that a view may make for each event of its run"""

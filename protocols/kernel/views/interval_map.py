@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from itertools import chain, zip_longest
+from itertools import chain, repeat, zip_longest
 from typing import Any, Final, TypeVar
 
 V = TypeVar("V")
@@ -61,7 +61,7 @@ class IntervalMap(Mapping[Column, V]):
         """The items that differ from those of a mapping from which this one was derived."""
         return [
             item
-            for block, before in zip_longest(self._blocks, old._blocks, fillvalue={})
+            for block, before in zip(self._blocks, chain(old._blocks, repeat({})), strict=False)
             if block is not before
             for item, value in zip_longest(block.items(), before.values())
             if item[1] is not value

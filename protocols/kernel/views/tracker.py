@@ -23,6 +23,7 @@ from protocols.kernel.authoring.state_view import (
     Tally,
 )
 from protocols.kernel.common.limits import view_text_max_chars
+from protocols.kernel.common.long_runs import VIEW_WORK_PER_EVENT
 from protocols.kernel.common.values import freeze, text
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.simulation.event import Event
@@ -39,7 +40,8 @@ class Update(NamedTuple):
     """What an event did to a view.
 
     `written`: a cell came, went, or changed its text or state. `marked`: the cells that the
-    diagram shows, each with its label as the note. `cost`: the rows and cells that were compared.
+    diagram shows, each with its label as the note. `cost`: the rows and cells that were compared,
+    less the allowance for the events since the last update. It is negative for most views.
     """
 
     written: bool
@@ -67,6 +69,7 @@ class ViewTracker:
         self._nodes = {one: self._thawed(one) for one in past.states}
         self._results: dict[str, dict[Any, Any]] = {}
         self._transfers_read: set[tuple[str, str | None]] = set()
+        self._updated = 0  # the number of the event of the last update
 
     def copy(self, past: Past) -> Self:
         """A copy that follows a copy of the past."""
@@ -82,6 +85,13 @@ class ViewTracker:
 
         Raises whatever the author's method raises.
         """
+        update = self._update(number, event)
+        if update is None:
+            return None
+        allowance, self._updated = VIEW_WORK_PER_EVENT * (number - self._updated), number
+        return Update(update.written, update.marked, update.cost - allowance)
+
+    def _update(self, number: int, event: Event) -> Update | None:
         if event.kind == "property-violated":
             reason = dict(event.more).get("reason")
             return self._mark(reason.cells) if isinstance(reason, Violation) else None
