@@ -4,6 +4,7 @@ Pure Python on the standard library, so that it also works where no server is: i
 Python inside a browser. Reading what strangers send is not done here.
 """
 
+from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
 from protocols.stage.diff import Claim, Held, RunDiff
 from protocols.stage.digests import PrefixDigests
 from protocols.stage.recording import Recording, record
@@ -11,6 +12,7 @@ from protocols.stage.revisions import Revisions, branch_or_start
 from protocols.stage.stream import Frame, RunStream, StartedRun
 
 __all__ = [
+    "LIVE_EVENTS_MAX",
     "Claim",
     "Frame",
     "Held",

@@ -16,13 +16,14 @@ from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.wire import socket_limits
 from playground.infrastructure.wire.run_shapes import WIRE_VERSION, Header, WireEvent
 from protocols import errors, limits, report_shapes
-from protocols.stage import Frame
+from protocols.stage import LIVE_EVENTS_MAX, Frame
 
 __all__ = [
     "COMMANDS",
     "FRAMES",
     "WIRE_VERSION",
     "Command",
+    "Count",
     "Down",
     "Opening",
     "asked_in",
@@ -38,7 +39,7 @@ Id = Annotated[
 ]
 Text = Annotated[str, Meta(max_length=limits.text_max_chars)]
 HexDigest = Annotated[str, Meta(pattern=r"^([0-9a-f]{64})?$")]
-Count = Annotated[int, Meta(ge=0, le=2 * limits.events_max)]
+Count = Annotated[int, Meta(ge=0, le=LIVE_EVENTS_MAX + limits.events_max)]
 """A run that reaches the limit still completes its step, so it has some more events."""
 Reference = tuple[int, int]
 

@@ -22,8 +22,8 @@ strikes_burst: Final = 200.0
 bytes_per_second: Final = 1_048_576.0
 """bytes a second of trace that a socket may keep asking for"""
 bytes_burst: Final = 67_108_864.0
-"""bytes of trace at once: a handful of the longest runs. The server cannot see whether a client
-reads, so this also limits what waits for one that does not"""
+"""bytes of trace at once: more than an hour of any free play. The server cannot see whether a
+client reads, so this also limits what waits for one that does not"""
 answers_remembered: Final = 64
 """commands whose answers are kept, for clients that send a command again"""
 chunk_events_min: Final = 16

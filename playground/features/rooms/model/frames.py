@@ -21,7 +21,6 @@ from playground.features.rooms.model.lesson_shapes import (
     RoomVerdict,
 )
 from playground.features.rooms.model.poll_shapes import (
-    Count,
     RoomAsk,
     RoomBallot,
     RoomIdeas,
@@ -36,6 +35,7 @@ from playground.features.rooms.model.state import Kind, Mode, RoomChange, RoomSt
 from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.wire.frames import (
     Ack,
+    Count,
     FrameTrace,
     Id,
     Opening,
@@ -45,7 +45,7 @@ from playground.infrastructure.wire.frames import (
     asked_in,
     id_of,
 )
-from protocols import errors, limits
+from protocols import errors
 
 __all__ = ["ROOM_COMMANDS", "ROOM_FRAMES", "RoomCommand", "RoomDown", "id_of"]
 
@@ -80,7 +80,7 @@ class PlayheadSet(Struct, forbid_unknown_fields=True, frozen=True):
     `fraction`: in a live run, how far it is on the way to the next event.
     """
 
-    count: Annotated[int, Meta(ge=0, le=limits.events_max)]
+    count: Count
     playing: bool = False
     speed: Annotated[float, Meta(ge=0.25, le=8)] = 1.0
     fraction: Annotated[float, Meta(ge=0, le=1)] = 0.0
@@ -102,7 +102,7 @@ class RoomExtend(Struct, forbid_unknown_fields=True, frozen=True):
     """The room's live run with a higher `until`, and how far the projector has played it."""
 
     scenario: Text
-    count: Annotated[int, Meta(ge=0, le=limits.events_max)]
+    count: Count
     fraction: Annotated[float, Meta(ge=0, le=1)] = 0.0
 
 

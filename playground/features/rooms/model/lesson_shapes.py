@@ -6,8 +6,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from playground.features.rooms.model.poll_shapes import Count
-from playground.infrastructure.wire.frames import Text
+from playground.infrastructure.wire.frames import Count, Text
 from protocols.lessons.shapes import LessonExercise, LessonSpan
 
 Index = Annotated[int, Meta(ge=0)]

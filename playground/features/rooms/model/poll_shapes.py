@@ -10,12 +10,10 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 
 from playground.features.rooms.model import room_limits
-from playground.infrastructure.wire.frames import Text
-from protocols import limits
+from playground.infrastructure.wire.frames import Count, Text
 
 Phase = Literal["vote1", "discuss", "vote2", "reveal"]
 Made = Literal["run", "hand", "lesson"]
-Count = Annotated[int, Meta(ge=0, le=limits.events_max)]
 Said = Annotated[str, Meta(min_length=1, max_length=room_limits.question_chars, pattern=r"\S")]
 Option = Annotated[str, Meta(min_length=1, max_length=room_limits.option_chars, pattern=r"\S")]
 Options = Annotated[list[Option], Meta(min_length=2, max_length=room_limits.options_max)]

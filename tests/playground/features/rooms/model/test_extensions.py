@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import msgspec
 import pytest
 from msgspec.structs import replace
 
@@ -11,6 +12,7 @@ from playground.features.rooms.model.frames import RoomCommand, RoomExtend
 from playground.features.rooms.model.live_text import live_until
 from playground.features.rooms.model.state import Playhead, RoomChange, RoomState, Seated, fold
 from protocols import errors, limits, parse
+from protocols.stage import LIVE_EVENTS_MAX
 
 SCREEN = Seated(5, "screen", 0)
 LATER_MS = room_limits.extension_interval_ms
@@ -73,3 +75,8 @@ def test_the_run_cannot_be_moved_far_ahead(speed: float):
 
 def test_the_playhead_cannot_be_moved_back():
     assert extended(PLAYING, raft(60), count=0).playhead.count == 50
+
+
+def test_the_playhead_may_stand_at_the_end_of_the_longest_live_run():
+    wanted = {"scenario": raft(14_400), "count": LIVE_EVENTS_MAX + 10}
+    assert msgspec.convert(wanted, RoomExtend).count == LIVE_EVENTS_MAX + 10

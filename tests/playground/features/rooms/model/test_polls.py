@@ -106,7 +106,7 @@ def test_what_cannot_be_asked(wrong: dict[str, Any]):
         {"answer": -1},
         {"answer": 6},
         {"count": -1},
-        {"count": 50_001},
+        {"count": 1_000_000},
         {"because": "x" * 501},
         {"made": "up"},
         {"phase": "reveal"},
