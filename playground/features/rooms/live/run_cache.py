@@ -121,11 +121,15 @@ class SharedRun:
         they are too many.
         """
         if self.written > room_limits.frames_kept_bytes or len(self.digests) > DIGESTS_MAX:
-            self.frames, self.digests, self._writers, self.written = {}, {}, {}, 0
+            self.forget_frames()
         self.frames |= turn.frames
         self.digests |= turn.digests
         self.lines += turn.lines
         self.written += sum(len(frame.text) for frame in turn.frames.values())
+
+    def forget_frames(self) -> None:
+        """Drop all that can be written again."""
+        self.frames, self.digests, self._writers, self.written = {}, {}, {}, 0
 
     def forget_start(self, gone: SharedRun) -> None:
         """Drop the frames for clients that come from a run which the cache no longer has."""
@@ -177,11 +181,12 @@ class SharedRun:
         return run
 
     def _writer(self, run: Run, start: Start) -> FrameWriter:
-        if start not in self._writers:
+        writer = self._writers.get(start)  # read once: the event loop may drop it
+        if writer is None:
             base = Held(start.base._run, start.length) if start.base and start.base._run else None
             assert self._digests
-            self._writers[start] = FrameWriter(run, base, self._digests)
-        return self._writers[start]
+            writer = self._writers[start] = FrameWriter(run, base, self._digests)
+        return writer
 
     def _known_digests(self, run: Run, counts: set[int], over: bool) -> dict[int, str]:
         """Empty for a count beyond the end of the run; nothing for one that it may still reach."""
@@ -198,18 +203,22 @@ class RunCache:
         self.runs: OrderedDict[str, SharedRun] = OrderedDict()
         self.pace = Pace()
 
-    def get(self, text: str, near: str = "") -> SharedRun:
-        """The run of this scenario. A new one is branched from that of `near`, if it is here.
+    def get(self, text: str, near: SharedRun | None = None) -> SharedRun:
+        """The run of this scenario. A new one is branched from `near`, which a socket holds.
 
         If `near` is the beginning of this live run, it is lengthened instead. Another room that
         still shows `near` then gets a branch.
         """
         found = self.runs.get(text)
-        if found is None and near in self.runs and continues(text, near):
-            found = self.runs[text] = self.runs.pop(near)
-            found.lengthen(text)
+        if found is None and near:
+            # Also one that was dropped: else long live runs that do not fit together would be
+            # simulated from their start for each extension.
+            near = self.runs.setdefault(near.text, near)
+            if continues(text, near.text):
+                found = self.runs[text] = self.runs.pop(near.text)
+                found.lengthen(text)
         if found is None:
-            found = self.runs[text] = SharedRun(text, self.runs.get(near), self)
+            found = self.runs[text] = SharedRun(text, near, self)
         self.runs.move_to_end(text)
         return found
 
@@ -223,5 +232,6 @@ class RunCache:
         ):
             _, gone = self.runs.popitem(last=False)
             total -= gone.size
+            gone.forget_frames()  # they would keep all earlier runs of its room in memory
             for one in self.runs.values():
                 one.forget_start(gone)

@@ -70,7 +70,7 @@ class RunSubscription:
         """The run that this socket holds, if it is that one: the cache may have dropped it."""
         if self.run and self.run.text == text:
             return self.run
-        return self.cache.get(text, self.run.text if self.run else "")
+        return self.cache.get(text, self.run)
 
     def _position(self, run: SharedRun, limit: int | None) -> tuple[Start, Progress]:
         """Where the client is. One that has another run, or more than it may see, starts again: the

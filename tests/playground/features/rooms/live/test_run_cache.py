@@ -1,8 +1,10 @@
 """The run that a room shows: equal clients get equal frames, and nobody gets hidden events."""
 
 import asyncio
+import gc
 import json
 import re
+import weakref
 from collections.abc import Coroutine
 from functools import cache
 from typing import Any
@@ -264,3 +266,24 @@ async def test_a_live_run_is_lengthened_while_it_is_simulated():
     assert not pupil.take(live(45))
     await asyncio.sleep(0)  # the turn begins
     await pupil.follow(live(80))
+
+
+async def test_live_runs_that_do_not_fit_together_grow_in_place(monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setattr(room_limits, "runs_kept_bytes", 0)
+    run_cache = RunCache()
+    rooms = {changes: Pupil(run_cache) for changes in ("", "&do=crash:s3@30")}
+    for until in (40, 60, 80):
+        for changes, pupil in rooms.items():
+            await pupil.follow(live(until, changes))
+    for pupil in rooms.values():
+        assert sum("header" in json.loads(frame)["trace"] for frame in pupil.frames) == 1
+
+
+async def test_the_runs_before_many_actions_are_freed(monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setattr(room_limits, "runs_kept_bytes", 0)
+    pupil, shown = Pupil(RunCache()), weakref.WeakSet[object]()
+    for tick in range(20, 26):
+        await pupil.follow(live(40, f"&do=crash:s3@{tick}"))
+        shown.add(pupil.subscription.run)
+    gc.collect()
+    assert len(shown) <= 2
