@@ -27,6 +27,10 @@ export const MESSAGES_BURST = 200;
 export const MESSAGES_PER_SECOND = 20;
 /** Of one run. The simulation ends a run soon after 50,000, so only forged frames reach this. */
 export const EVENTS_MAX = 60_000;
+/** The same for a live run, which the simulation ends soon after 230,000 at the latest. */
+export const LIVE_EVENTS_MAX = 240_000;
+/** Of all frames of a live run. An hour of the library's busiest free play has half as many. */
+export const LIVE_TOTAL_MAX_BYTES = 100_000_000;
 /** Messages of the protocol that are in flight at once. Drawing more would block the page. */
 export const IN_FLIGHT_MAX = 600;
 /** Shapes of all state views. A grid of 64 by 64 cells must fit. */

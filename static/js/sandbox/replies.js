@@ -1,7 +1,7 @@
 // Reads what a worker sends. After it got a source, all of that may be forged. Each function throws
 // the error of `stopped` for what the page must not get.
 import { applyTrace } from "../run/trace.js";
-import { EVENTS_MAX, IN_FLIGHT_MAX, VALUES_MAX, stopped, stoppedFor } from "./limits.js";
+import { EVENTS_MAX, IN_FLIGHT_MAX, LIVE_EVENTS_MAX, VALUES_MAX, stopped, stoppedFor } from "./limits.js";
 import { problemIn } from "./schema.js";
 import { checkViewLimits } from "./view-limits.js";
 
@@ -43,8 +43,9 @@ export function continuedTrace(before, frame, revision) {
     && (first ? frame.keep >= 0 : frame.keep === before.events.length && (!before.done || Boolean(before.header?.live)))
     && frame.events.every((entry) => !Array.isArray(entry) || Math.min(...entry) >= 0);
   if (!inOrder) throw invalid("its frames are out of order");
+  const most = (frame.header ?? before.header)?.live ? LIVE_EVENTS_MAX : EVENTS_MAX;
   // Before references are expanded: a few bytes can stand for many events.
-  if (counts.reduce((sum, count) => sum + count, frame.keep) > EVENTS_MAX) throw stoppedFor("size");
+  if (counts.reduce((sum, count) => sum + count, frame.keep) > most) throw stoppedFor("size");
   const { trace, gap } = applyTrace(before, frame);
   if (gap) throw invalid("events are missing");
   const nodes = new Set(trace.header?.nodes.map(({ id }) => id));

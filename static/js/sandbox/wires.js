@@ -1,7 +1,7 @@
 // Connections to the sandbox with the interface of a WebSocket and the frames of /ws/ and /ws/lab/.
 import { createLocalWire, refusalOf } from "../connection/local-wire.js";
 import { emptyTrace } from "../run/trace.js";
-import { JOB_SECONDS, RUN_SECONDS, TOTAL_MAX_BYTES, outOfTime, stoppedFor } from "./limits.js";
+import { JOB_SECONDS, LIVE_TOTAL_MAX_BYTES, RUN_SECONDS, TOTAL_MAX_BYTES, outOfTime, stoppedFor } from "./limits.js";
 import { continuedTrace } from "./replies.js";
 
 /** @typedef {import("../connection/reconnecting-socket.js").Wire} Wire */
@@ -61,7 +61,7 @@ export function stageWire(call, connection, isLimited) {
   /** @param {import("../types.js").FrameTrace | typeof DELAYED} frame @param {number} bytes */
   function check(frame, bytes) {
     used.bytes += bytes;
-    if (used.bytes > TOTAL_MAX_BYTES) throw stoppedFor("size");
+    if (used.bytes > (received.header?.live ? LIVE_TOTAL_MAX_BYTES : TOTAL_MAX_BYTES)) throw stoppedFor("size");
     if (performance.now() - used.since > RUN_SECONDS * 1000) throw outOfTime(RUN_SECONDS);
     if (frame !== DELAYED) received = continuedTrace(received, frame, shown.revision);
   }

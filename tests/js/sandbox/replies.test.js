@@ -66,3 +66,11 @@ test("the shapes of views are limited at once, per frame and per run", () => {
   assert.throws(() => begin(Array(9).fill([0, 30]), redrawn, 2), /shapes in one run/);
   assert.throws(() => begin([{ at: 0, marks: [{ seq: 1 }] }]), /unknown event/);
 });
+
+test("a live run may have more events than another run, but not any number", () => {
+  const withEvents = (count, live) =>
+    continuedTrace(emptyTrace(), { revision: 1, keep: 0, events: Array(count).fill({ at: 5 }), done: false, header: { nodes: [], live } }, 1);
+  assert.equal(withEvents(60_001, true).events.length, 60_001);
+  assert.throws(() => withEvents(60_001, false), /more data/);
+  assert.throws(() => withEvents(240_001, true), /more data/);
+});
