@@ -4,6 +4,7 @@ First one visitor acts in a short and in a long live run, on a bare socket and t
 Then many visitors watch a different Raft each. With `--command-seconds 30` each of them also sends
 a command twice a minute. With `--speed` they play the same ticks faster, and the worker's CPU time
 is still divided by the time at normal speed. `--visitors 0` leaves out the many visitors.
+`--hour SLUG …` instead opens the link of an hour of free play in Chromium, and acts at its end.
 Needs Linux.
 """
 
@@ -20,12 +21,13 @@ from tempfile import TemporaryDirectory
 from time import perf_counter
 from typing import Any, Final
 
-from playwright.sync_api import sync_playwright
+from playwright.sync_api import Page, sync_playwright
 from websockets.asyncio.client import ClientConnection, connect
 
 from playground.infrastructure.wire import socket_limits
 from protocols import Run, parse
 from tests.support.chromium import launched
+from tests.support.library.hour_of_play import HourOfPlay
 from tests.support.serving import Site, static_root
 
 TICKS_PER_S: Final = 4
@@ -39,6 +41,8 @@ CLICK_PAUSE_MS: Final = 800
 VISITORS: Final = 300
 CORES_MAX: Final = 0.5
 MEMORY_MAX_MB: Final = 500
+OPEN_MAX_MS: Final = 300_000
+PLAY_MS: Final = 5_000
 BUTTONS: Final = {
     "Crash or Restart": '.node-control[data-node="s2"]',
     "Send a command": "#usual-request",
@@ -57,6 +61,14 @@ CLICK: Final = """async (button) => {
         setTimeout(changed, 5000);
         document.querySelector(button).click();
     });
+    await new Promise(requestAnimationFrame);
+    return scheduler.postTask(() => performance.now() - began, { priority: "user-blocking" });
+}"""
+
+SCRUB: Final = """async (share) => {
+    const [scrubber, began] = [document.querySelector("#scrubber"), performance.now()];
+    scrubber.value = Math.floor(share * scrubber.max);
+    scrubber.dispatchEvent(new Event("input"));
     await new Promise(requestAnimationFrame);
     return scheduler.postTask(() => performance.now() - began, { priority: "user-blocking" });
 }"""
@@ -158,6 +170,44 @@ def in_chromium(site: Site, tick: int, button: str, samples: int) -> bool:
     return slow <= CLICK_MAX_MS
 
 
+def after_an_hour(site: Site, slug: str) -> None:
+    """Opens the link of an hour with one action a minute, and goes on from its end."""
+    hour = HourOfPlay(slug)
+    with sync_playwright() as playwright:
+        page = launched(playwright).new_page(viewport={"width": 1366, "height": 768})
+        tools = page.context.new_cdp_session(page)
+        tools.send("Performance.enable", {"timeDomain": "threadTicks"})
+
+        def metric(name: str) -> float:
+            metrics = tools.send("Performance.getMetrics")["metrics"]
+            return float(next(one["value"] for one in metrics if one["name"] == name))
+
+        cpu, began = cpu_s(site), perf_counter()
+        page.goto(f"{site.url}{hour.scenario.text}#e={hour.event_count}")
+        at_end = page.locator(f'#scrubber[aria-valuetext^="event {hour.event_count} "]')
+        at_end.wait_for(timeout=OPEN_MAX_MS)
+        print(f"An hour of {slug}: {hour.event_count:,} events, {hour.bytes / 1e6:.0f} MB")
+        used = f"{cpu_s(site) - cpu:.1f} s of server, {metric('TaskDuration'):.1f} s of page"
+        print(f"  opens in {perf_counter() - began:.1f} s; CPU: {used}")
+        tools.send("HeapProfiler.collectGarbage")
+        heap = metric("JSHeapUsedSize") / 1e6
+        print(f"  memory: {heap:.0f} MB of heap, {memory_mb(site):.0f} MB in the worker")
+        page.locator("#play").click()
+        busy = metric("TaskDuration")
+        page.wait_for_timeout(PLAY_MS)
+        print(f"  playing on: {1000 * (metric('TaskDuration') - busy) / PLAY_MS:.0%} of a core")
+        _print_times(page, "action", CLICK, [BUTTONS["Send a command"]] * 10)
+        _print_times(page, "scrubbing", SCRUB, [tenth / 10 for tenth in (9, 5, 1, 7, 0, 3, 10)])
+
+
+def _print_times(page: Page, name: str, script: str, arguments: list[Any]) -> None:
+    times = []
+    for argument in arguments:
+        page.wait_for_timeout(CLICK_PAUSE_MS)
+        times.append(page.evaluate(script, argument))
+    print(f"  {name}: median {median(times):.0f} ms, at most {max(times):.0f} ms")
+
+
 async def many_visitors(site: Site, options: argparse.Namespace, idle_mb: float) -> bool:
     count: int = options.visitors
     seconds, command_ticks = options.seconds, options.command_seconds * TICKS_PER_S
@@ -181,10 +231,15 @@ def main() -> int:
     parser.add_argument("--command-seconds", type=int, default=0, help="between two commands")
     parser.add_argument("--speed", type=float, default=1)
     parser.add_argument("--clicks", type=int, default=SAMPLES, help="for each button and tick")
+    parser.add_argument("--hour", nargs="+", metavar="SLUG", help="protocols to play for an hour")
     options = parser.parse_args()
     with TemporaryDirectory() as folder:
         site = Site(static_root(Path(folder, "static")), Path(folder, "log"))
         try:
+            if options.hour:
+                for slug in options.hour:
+                    after_an_hour(site, slug)
+                return 0
             idle_mb = memory_mb(site)
             passed = [asyncio.run(one_visitor(site, tick)) for tick in (100, 5_000)]
             passed += [
