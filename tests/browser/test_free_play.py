@@ -235,6 +235,8 @@ def test_a_run_pauses_after_five_minutes_without_an_action_unless_it_waits(page:
         expect(notice).to_have_text(
             "The run is paused after five minutes without an action. Press Play to continue."
         )
+        box, legend = notice.bounding_box(), page.locator(".dg-foot").bounding_box()
+        assert box["y"] + box["height"] <= legend["y"]
         page.locator(button).click()
         expect(place).to_contain_text("running")
         expect(notice).to_be_hidden()
