@@ -26,15 +26,41 @@ test("a projector does not extend a room that is paused or has been extended", (
   assert.equal(extensionNeeded({ trace, count: 40, speed: 1 }, room(60)), null);
 });
 
-test("a projector extends a run for five minutes after the host's page has last changed it", () => {
-  const host = createHostWatch();
-  const isAwayAfterChange = (minute) => host.isAway({ at: minute }, minute * 60_000);
-  const extend = (minute) => {
-    host.asked();
-    return isAwayAfterChange(minute);
+/** Returns a function that extends the room by 20 ticks in a minute, with so many ticks left to play. */
+function watchedRoom() {
+  const isHostAway = createHostWatch();
+  const events = Array.from({ length: 1000 }, (_, seq) => ({ at: seq + 1 }));
+  let until = 40;
+  return (minute, left, text = scenario) => {
+    const playhead = { at: minute, count: until - left, speed: 1, playing: true };
+    until += 20;
+    return isHostAway({ scenario: text, until, playhead }, events, minute * 60_000);
   };
-  assert.equal(isAwayAfterChange(10), false);
-  assert.deepEqual([11, 14, 15].map(extend), [false, false, true]);
-  assert.equal(isAwayAfterChange(20), false);
-  assert.deepEqual([24, 25].map(extend), [false, true]);
+}
+const [BY_HOST, BY_PROJECTOR] = [9, 4];
+
+test("projectors extend a run for five minutes after the host's page, whichever of them asks", () => {
+  const extend = watchedRoom();
+  assert.equal(extend(10, BY_HOST), false);
+  assert.deepEqual(
+    [11, 14, 15].map((minute) => extend(minute, BY_PROJECTOR)),
+    [false, false, true],
+  );
+  assert.equal(extend(20, BY_HOST), false);
+  assert.deepEqual(
+    [24, 25].map((minute) => extend(minute, BY_PROJECTOR)),
+    [false, true],
+  );
+});
+
+test("an action of the host at the end of the run starts the five minutes anew", () => {
+  const extend = watchedRoom();
+  extend(10, BY_HOST);
+  assert.equal(extend(15, BY_PROJECTOR, `${scenario}&do=recover:1@60`), false);
+});
+
+test("a projector that has missed changes does not take the host for absent", () => {
+  const extend = watchedRoom();
+  extend(10, BY_HOST);
+  assert.equal(extend(30, -200), false);
 });
