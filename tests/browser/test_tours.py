@@ -14,6 +14,7 @@ from protocols.lessons.spans import plain_text
 from protocols.lessons.tasks import solution_steps
 from tests.browser.conftest import Watch
 from tests.support.browser.stage import Stage, choose, promised
+from tests.support.browser.wire import Wire
 from tests.support.variants import in_soak
 
 # With the tour of the two generals, their tasks use every branch of `intervene`.
@@ -260,6 +261,19 @@ def test_an_unsolved_task_shows_the_effect_of_an_action(person: Callable[..., Pa
     expect(stage.page.locator("#diagram")).to_have_attribute("aria-busy", "false")
     intervene(stage, "powerloss:s2@13")
     expect(stage.head("s2")).to_have_attribute("data-status", "down")
+
+
+def test_a_late_run_does_not_hide_the_actions_of_the_next_selection(page: Page) -> None:
+    wire, stage = Wire(page), Stage(page)
+    page.goto("/learn/failure-nats-fsync/3")
+    expect(page.locator("#diagram")).to_have_attribute("aria-busy", "false")
+    wire.hold(also_new=True)
+    intervene(stage, "powerloss:s2@13")
+    stage.seize("s2")
+    wire.release()
+    expect(page.locator("#tour-reply")).to_contain_text("Not solved yet")
+    click_in_sight(stage.action("recover"))
+    expect(page.locator("#tour-reply").get_by_text("Solved.")).to_be_visible()
 
 
 def test_a_reader_keeps_the_place_and_own_changes(page: Page) -> None:

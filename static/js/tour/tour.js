@@ -209,7 +209,10 @@ export function createTour(stage, tour, tab) {
       const effect = countAfterAction({ events: trace.events, count, tick }, trace.events, added);
       if (effect > count) moments.playTo(effect, effect);
     }
-    respond({ done: solved });
+    if (solved || wrong.length > 0 || !store.get().selection) return respond({ done: solved });
+    // The reader may have selected the subject of the next action before this run arrived. Its actions stay in front.
+    save({ done: false });
+    draw();
   }
 
   function checkExercise() {
