@@ -15,21 +15,20 @@ from time import process_time
 
 import protocols
 from protocols import Run, Scenario
+from protocols.bug_parameters import needed_values
 from protocols.jobs import Find, run_job
 from protocols.kernel.reporting.free_play import free_play_scenario
-from protocols.kernel.search.guided.variants import changed
 
 
 def with_bugs(wanted: list[str]) -> Iterator[Scenario]:
-    """Free play with each of the wanted bugs."""
+    """Free play with each of the wanted bugs, and the value that the page offers for it."""
     for slug, _, only in (one.partition(":") for one in wanted):
         protocol = type(protocols.parse(f"{slug}/").protocol)
         free_play = free_play_scenario(protocol)
         for bug in [only] if only else protocol.mutations:
-            # A protocol may refuse a bug that belongs to another value of a parameter.
-            others = [{one.name: value} for one in protocol.parameters for value in one.varied]
-            made = (changed(free_play.protocol, {"mutation": bug, **one}) for one in ({}, *others))
-            yield free_play._replace(protocol=next(filter(None, made)))
+            needed = needed_values(free_play.protocol, bug) or {}
+            values = {**free_play.values, "mutation": bug, **needed}
+            yield free_play._replace(protocol=protocol(**values))
 
 
 def is_violated(scenario: Scenario, name: str) -> bool:

@@ -6,6 +6,7 @@ import json
 from typing import Any, Final
 
 from protocols import describe, own_slugs, own_warnings, parse, salvage, use_source
+from protocols.bug_parameters import offer_for_bug
 from protocols.stage import Revisions
 
 DELAYED: Final = "delayed"
@@ -28,9 +29,14 @@ def warnings() -> list[dict[str, Any]]:
 
 
 def nearest(scenario: str) -> dict[str, Any]:
-    """The nearest valid `scenario`, and a sentence for each of the text's `problems`."""
+    """The nearest valid `scenario`, and a sentence for each of the text's `problems`.
+
+    `offer`, if there is one, is the value that the text's bug needs.
+    """
     valid, problems = salvage(scenario)
-    return {"scenario": valid.text, "problems": [str(one) for one in problems]}
+    answer = {"scenario": valid.text, "problems": [str(one) for one in problems]}
+    offer = offer_for_bug(scenario) if problems else None
+    return {**answer, "offer": offer} if offer else answer
 
 
 def command(connection: int, asked: dict[str, Any], revision: int, scenario: str) -> dict[str, Any]:

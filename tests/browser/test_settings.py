@@ -1,6 +1,7 @@
 """The parameter form, links with mistakes in them, and links from before a protocol changed."""
 
 import re
+from collections.abc import Callable
 
 from playwright.sync_api import Page, expect
 
@@ -153,3 +154,16 @@ def test_a_run_with_a_deliberate_bug_says_so_and_the_bug_can_be_fixed(page: Page
     assert stage.text() == scenario.mended().text
     expect(plate).to_be_hidden()
     expect(page.locator("#p-mutation")).to_have_value("none")
+
+
+def test_a_bug_that_needs_another_value_offers_it(page: Page, accessible: Callable[..., None]):
+    stage = Stage(page).open("/crdt/?data=g-counter")
+    page.locator("#parameters-open").click()
+    page.locator("#p-mutation").select_option("remove-wins")
+    offer = page.get_by_role("button", name="Set “Data type” to or-set")
+    expect(offer).to_be_in_viewport()
+    accessible(page, "#setup")
+    stage.after(offer.click)
+    assert {"data=or-set", "mutation=remove-wins"} <= set(re.split("[?&]", stage.text()))
+    expect(offer).to_have_count(0)
+    expect(page.locator("#p-data")).to_have_value("or-set")

@@ -80,6 +80,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.pictures",
     ),
     "protocols.analysis": (*KERNEL, *RUN, "protocols.explain", "protocols"),
+    "protocols.bug_parameters": (*AUTHORING, "protocols"),
     "protocols.reference": ("protocols.kernel", "protocols.services"),
     "protocols.jobs": (*KERNEL, "protocols.analysis", "protocols"),
     "protocols.own_file": (*COMMON, "protocols.loader", "protocols"),
@@ -101,7 +102,13 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.homework",
         "protocols.own_file",
     ),
-    "protocols.browser": (*COMMON, *JOBS, "protocols.pictures", "protocols.stage"),
+    "protocols.browser": (
+        *COMMON,
+        *JOBS,
+        "protocols.bug_parameters",
+        "protocols.pictures",
+        "protocols.stage",
+    ),
     "protocols.__main__": (
         *KERNEL,
         *JOBS,
@@ -116,6 +123,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
 SERVER_MAY_IMPORT = (
     "protocols.__main__",
     "protocols.browser",
+    "protocols.bug_parameters",
     "protocols.cards",
     "protocols.exercises",
     "protocols.glossary",

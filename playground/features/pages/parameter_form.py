@@ -19,6 +19,7 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
 from protocols import Scenario, header
+from protocols.bug_parameters import Offer
 
 WORLD = ("seed", "net", "loss", "fifo", "live", "until")
 NET = re.compile(r"\s*(\d{1,9})\s*(?:-\s*(\d{1,9})\s*)?", re.ASCII)
@@ -86,6 +87,7 @@ class ScenarioForm(forms.Form):
     def __init__(self, description: dict[str, Any], changes: list[str], **rest: Any) -> None:
         super().__init__(auto_id="p-%s", **rest)
         self.changes = changes
+        self.offer: Offer | None = None
         self.slug = description["slug"]
         self.names = [parameter["name"] for parameter in description["parameters"]]
         for parameter in description["parameters"]:
@@ -117,7 +119,8 @@ class ScenarioForm(forms.Form):
         """Widgets are slow to render, and most links leave most fields at the same few values."""
 
         def render() -> str:
-            return render_to_string("_partials/parameter-field.html", {"field": self[name]})
+            context = {"field": self[name], "offer": self.offer if name == "mutation" else None}
+            return render_to_string("_partials/parameter-field.html", context)
 
         if self.is_bound:  # shows what was typed, and its errors
             return render()

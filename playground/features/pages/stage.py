@@ -28,6 +28,7 @@ from playground.features.pages.protocol_list import (
 from playground.features.pages.run_title import title_of_run
 from protocols import Scenario, header, link_text, own_slugs, parse
 from protocols import catalogue as slugs
+from protocols.bug_parameters import offer_for_bug
 
 
 @require_safe
@@ -116,6 +117,9 @@ def _judged(form: ScenarioForm) -> tuple[Scenario | None, Problem | None]:
     """
     scenario, problem = nearest_scenario(form.slug, form.query())
     if problem:
-        form.add_error(None, f"{problem.sentence} {problem.hint}".strip())
+        form.offer = offer_for_bug(f"{form.slug}/?{form.query()}")
+        field = "mutation" if form.offer else None
+        # An error of a field removes its cleaned value, so this comes after `query`.
+        form.add_error(field, f"{problem.sentence} {problem.hint}".strip())
         return None, None
     return with_fitting(scenario, form.changes)

@@ -47,9 +47,16 @@ class Opened(TypedDict):
     scenario: Link
 
 
+class BugOffer(TypedDict):
+    name: str
+    value: str
+    label: str
+
+
 class Nearest(TypedDict):
     scenario: Link
     problems: list[str]
+    offer: NotRequired[BugOffer]
 
 
 class Moment(TypedDict):

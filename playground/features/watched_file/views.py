@@ -17,6 +17,7 @@ from playground.infrastructure.child_processes import own_source
 from playground.infrastructure.monitoring.bug_log import log_bug
 from playground.infrastructure.simulator.simulation_thread import perform
 from protocols import Refused, Run, describe, errors, salvage
+from protocols.bug_parameters import offer_for_bug
 
 register = Library()
 ONLY_THE_AUTHOR: Final = (
@@ -72,7 +73,8 @@ def _is_loopback(host: str) -> bool:
 @never_cache
 async def nearest(request: HttpRequest) -> JsonResponse:
     """`?scenario=TEXT`: the nearest valid `scenario`, its protocol's `description`, and `problems`,
-    a sentence for each part that was left out. Or only `mistake`, a sentence.
+    a sentence for each part that was left out, perhaps with the `offer` of a value that the bug
+    needs. Or only `mistake`, a sentence.
     """
     answer, _ = await perform(_answer, request.GET.get("scenario", ""), run=False)
     return JsonResponse(answer)
@@ -94,10 +96,12 @@ def _answer(text: str, *, run: bool) -> dict[str, Any]:
         for problem in problems:
             if isinstance(problem.__cause__, errors.ProtocolMistake):
                 return {"mistake": problem.sentence}
+        offer = offer_for_bug(text) if problems else None
         if run:
             Run(scenario).finish().report()
     except (Refused, errors.ProtocolBug) as error:
         log_bug(text, error)
         return {"mistake": error.sentence}
     sentences = [str(problem) for problem in problems]
-    return {"scenario": scenario.text, "description": describe(slug), "problems": sentences}
+    answer = {"scenario": scenario.text, "description": describe(slug), "problems": sentences}
+    return {**answer, "offer": offer} if offer else answer

@@ -1,18 +1,22 @@
 // The parameter form of a protocol whose code can change. Its fields follow the description, and
 // whatever runs the protocol checks the values.
-import { drawForm } from "../panels/parameter-form.js";
+import { drawForm, showOffer, takeOffers } from "../panels/parameter-form.js";
 import { withChanges } from "../player/undo-history.js";
 import { byId, el, fill, set } from "../ui/dom.js";
 
 /** The valid scenario that is nearest to a text, and a sentence for each part that was left out.
- * @typedef {(text: string) => Promise<{scenario: string, problems: string[]}>} Nearest */
+ * `offer` is the value that the text's bug needs.
+ * @typedef {{name: string, value: string, label: string}} Offer
+ * @typedef {(text: string) => Promise<{scenario: string, problems: string[], offer?: Offer}>} Nearest */
 
 /** @param {import("../stage/create-stage.js").Stage} stage @param {Nearest} nearest */
 export function createDescribedForm({ store, openWithParameters }, nearest) {
   const form = /** @type {HTMLFormElement} */ (byId("parameters"));
   const fields = /** @type {Element} */ (form.querySelector("fieldset"));
   const notice = el("p", { class: "error", role: "alert" });
+  const refusal = el("div", { class: "row-refusal" });
   form.prepend(notice);
+  takeOffers();
   set(byId("drawer-parameters"), { disabled: false });
 
   /** Wrong values change nothing. Interventions that do not fit the new values are left out.
@@ -23,6 +27,15 @@ export function createDescribedForm({ store, openWithParameters }, nearest) {
     const values = [...new Map(data)].filter(([name, value]) => name !== "do" && value !== "");
     const query = values.map(([name, value]) => `${name}=${encodeURIComponent(String(value).replace(/\s/g, ""))}`);
     const plain = await nearest(`${store.get().description.slug}/?${query.join("&")}`);
+    refusal.remove();
+    if (plain.offer) {
+      const { name, value, label } = plain.offer;
+      fill(refusal, el("p", { class: "error", role: "alert" }, plain.problems.join(" ")),
+        el("button", { type: "button", class: "button button-small row-offer", "data-name": name, "data-value": value }, label));
+      byId("p-mutation").parentElement?.append(refusal);
+      showOffer();
+      return "";
+    }
     if (plain.problems.length > 0) return plain.problems.join(" ");
     const { scenario, problems } = await nearest(withChanges(plain.scenario, [], data.getAll("do").map(String)));
     if (scenario !== store.get().scenario) openWithParameters(scenario);

@@ -36,8 +36,8 @@ const stage = createStage({
 addServerFeatures(stage, { source: async () => (await request("/watched-file/source")).json() });
 followDescription(stage);
 createDescribedForm(stage, async (text) => {
-  const { mistake, scenario = text, problems = [mistake] } = await ask("nearest", text);
-  return { scenario, problems };
+  const { mistake, scenario = text, problems = [mistake], offer } = await ask("nearest", text);
+  return { scenario, problems, offer };
 });
 stage.store.watch(["trace"], ({ trace }) => {
   if (!trace.done) return;

@@ -11,7 +11,20 @@ import { byId, el, set } from "../ui/dom.js";
 export function createParameterForm(store, change) {
   byId("setup").addEventListener("htmx:after:swap", () => answered(store, change));
   store.watch(["trace"], drawForm);
+  takeOffers();
   loadHtmxWithDrawer();
+}
+
+/** A refused bug comes with a button that sets the value which it needs. */
+export function takeOffers() {
+  byId("setup").addEventListener("click", ({ target }) => {
+    const offer = /** @type {HTMLElement} */ (target);
+    if (!offer.matches(".row-offer")) return;
+    const form = /** @type {HTMLFormElement} */ (byId("parameters"));
+    write(form, offer.dataset.name ?? "", offer.dataset.value);
+    byId("p-mutation").focus(); // the button is about to go
+    form.requestSubmit();
+  });
 }
 
 /** The server has read the form: where all of it is legal it says which run that is.
@@ -19,7 +32,11 @@ export function createParameterForm(store, change) {
 function answered(store, open) {
   const text = byId("parameters").dataset.scenario ?? "";
   if (text && text !== joinUntil(store.get())) open(text);
+  showOffer();
 }
+
+/** The bug is the last of the parameters, so its offer may be below the edge of the drawer. */
+export const showOffer = () => byId("parameters").querySelector(".row-offer")?.scrollIntoView({ block: "nearest" });
 
 /** Only this form needs htmx, and the form is disabled until htmx has loaded. */
 function loadHtmxWithDrawer() {
@@ -58,7 +75,7 @@ function rider(text) {
 function write(form, name, value) {
   for (const field of form.querySelectorAll(`[name="${CSS.escape(name)}"]:not([type=hidden])`)) {
     const input = /** @type {HTMLInputElement} */ (field);
-    if (input.type === "checkbox") input.checked = Boolean(value);
+    if (input.type === "checkbox") input.checked = Boolean(Number(value));
     else input.value = String(value);
   }
 }

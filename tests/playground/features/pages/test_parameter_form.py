@@ -134,3 +134,18 @@ def test_the_form_of_an_edited_protocol_accepts_the_same_values(query: str) -> N
     """That form asks `nearest` in the browser, because the server never sees the edited code."""
     in_browser = nearest(f"{ORDERS}/?{query}")
     assert shown(ask(query)) == ("" if in_browser["problems"] else in_browser["scenario"])
+
+
+@pytest.mark.parametrize(
+    ("query", "value"),
+    [
+        ("data=g-counter&mutation=remove-wins", "or-set"),
+        ("data=or-set&mutation=adds-up", "g-counter"),
+    ],
+)
+def test_both_forms_offer_the_value_that_a_bug_needs(query: str, value: str) -> None:
+    answer = Client(headers={"host": "localhost"}).get(f"/crdt/parameters/?{query}")
+    label = f"Set “Data type” to {value}"
+    assert shown(answer) == ""
+    assert f'data-name="data" data-value="{value}">{label}<' in answer.content.decode()
+    assert nearest(f"crdt/?{query}")["offer"] == {"name": "data", "value": value, "label": label}
