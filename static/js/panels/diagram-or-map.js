@@ -9,7 +9,7 @@
 import { createDiagram } from "../diagram/diagram.js";
 import { blankView } from "../diagram/layout/view.js";
 import { byId, recallInTab, rememberInTab, set } from "../ui/dom.js";
-import { loadSheet } from "../ui/style-sheet.js";
+import { loadSheet, withToolStyles } from "../ui/style-sheet.js";
 
 /** A laptop has room for so many lifelines. A run with more nodes opens on the map. */
 const MOST_LIFELINES = 12;
@@ -50,7 +50,7 @@ export function createDiagramAndMap(callbacks) {
     set(roots.diagram, { "data-minimap": shown });
     set(byId("view-minimap"), { "aria-pressed": String(shown) });
     if (!shown) return;
-    const { createMinimap } = await import("../diagram/draw/minimap.js");
+    const { createMinimap } = await withToolStyles(import("../diagram/draw/minimap.js"));
     minimap ??= createMinimap(roots.diagram, known, diagram.times);
   }
 

@@ -19,6 +19,7 @@ import { createWayOut } from "../panels/way-out.js";
 import { isLive } from "../player/live.js";
 import { byId, set } from "../ui/dom.js";
 import { createDropDowns } from "../ui/drop-down.js";
+import { withToolStyles } from "../ui/style-sheet.js";
 import { createRunOpeners } from "./open-runs.js";
 
 const SELECTED_IN_DIAGRAM = '.dg-arrow[data-chosen="true"] .dg-line, .dg-node[data-chosen="true"]';
@@ -113,7 +114,7 @@ export function connectPanels(parts, selection, { shortcuts = [], withoutKeys = 
   }
 
   async function showLog() {
-    const { createTranscript } = await import("../panels/log.js");
+    const { createTranscript } = await withToolStyles(import("../panels/log.js"));
     drawLog ??= createTranscript(store, session.seek, fold);
     drawLog();
   }

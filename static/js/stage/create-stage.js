@@ -17,6 +17,7 @@ import { byId } from "../ui/dom.js";
 import { afterFirstFrame, beginFirstFrame } from "../player/first-frame.js";
 import { pageHidden } from "../ui/page-visibility.js";
 import { lacks, siteOrigin } from "../ui/site.js";
+import { withToolStyles } from "../ui/style-sheet.js";
 import { createToasts } from "../ui/toast.js";
 import { connectDiagram } from "./connect-diagram.js";
 import { connectPanels } from "./connect-panels.js";
@@ -144,8 +145,10 @@ export function createStage(options = {}) {
 
   /** Few people open these tabs, so their scripts are loaded at first use. @param {string} tab */
   async function loadTab(tab) {
-    if (tab === "tab-statistics") (await import("../lab/statistics-tab.js")).createMeasure(stage);
-    if (tab === "tab-counterexample") (await import("../lab/counterexample-tab.js")).createAttack(stage);
+    if (tab === "tab-statistics") (await withToolStyles(import("../lab/statistics-tab.js"))).createMeasure(stage);
+    if (tab === "tab-counterexample") {
+      (await withToolStyles(import("../lab/counterexample-tab.js"))).createAttack(stage);
+    }
   }
 
   /** The canonical link to this run at this event. A saved web page has no origin to offer, so it gives the rest. */

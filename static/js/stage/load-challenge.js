@@ -1,4 +1,5 @@
 // Loads the code for challenges when a link has a goal. A challenge needs no server.
+import { withToolStyles } from "../ui/style-sheet.js";
 
 /** @param {import("./create-stage.js").Stage} stage */
 export function loadChallengeWhenNeeded(stage) {
@@ -6,6 +7,6 @@ export function loadChallengeWhenNeeded(stage) {
   stage.store.watch(["aim"], async ({ aim }) => {
     if (!aim || begun) return;
     begun = true;
-    (await import("../challenges/progress-and-hints.js")).createChallenge(stage);
+    (await withToolStyles(import("../challenges/progress-and-hints.js"))).createChallenge(stage);
   });
 }

@@ -4,6 +4,7 @@ import { createSelectedPanel } from "../panels/explanation/selected.js";
 import { createSelectionActions, isInDiagram } from "../panels/selection-actions.js";
 import { viewOf } from "../player/session.js";
 import { byId } from "../ui/dom.js";
+import { withToolStyles } from "../ui/style-sheet.js";
 
 /** @typedef {ReturnType<typeof createSelection>} SelectionActions */
 
@@ -36,7 +37,7 @@ export function createSelection({ store, session, diagram, history, toast }) {
 
   /** Loads and opens the editor of what a traitor sends. @param {string} id */
   async function editTraitor(id) {
-    const { openTraitorPanel } = await import("../interventions/traitor/panel.js");
+    const { openTraitorPanel } = await withToolStyles(import("../interventions/traitor/panel.js"));
     openTraitorPanel(id, store, { act: session.act, undo: history.undo, view: () => viewOf(store) });
   }
 }

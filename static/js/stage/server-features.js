@@ -6,6 +6,7 @@ import { joinUntil } from "../text/live-text.js";
 import { copyText } from "../ui/clipboard.js";
 import { byId, set } from "../ui/dom.js";
 import { publicLink } from "../ui/public-link.js";
+import { withToolStyles } from "../ui/style-sheet.js";
 import { loadChallengeWhenNeeded } from "./load-challenge.js";
 
 /** @typedef {import("./create-stage.js").Stage} Stage */
@@ -37,7 +38,7 @@ function alone(stage) {
   byId("present").onclick = async () => // a tour replaces this handler
     (await import("../room/start-class.js")).startClass(store.get(), origin, toast);
   byId("challenge-set").addEventListener("click", async () =>
-    (await import("../challenges/create-dialog.js")).openCreateDialog(stage));
+    (await withToolStyles(import("../challenges/create-dialog.js"))).openCreateDialog(stage));
   byId("add-moment").addEventListener("click", async () =>
     (await import("../lesson-editor/add-moment.js")).addMoment(stage.store.get(), origin));
   const editLinks = document.querySelectorAll("[data-edit]");

@@ -1,14 +1,24 @@
 // Loads the style sheet of a part that is loaded lazily.
-import { el } from "./dom.js";
+import { byId, el } from "./dom.js";
 
 /** Resolves when the sheet applies, or has failed to load.
  * @param {string} href empty in a saved web page, which has all styles inline */
 export async function loadSheet(href) {
-  if (!href || document.querySelector(`link[href="${href}"]`)) return;
-  const link = el("link", { rel: "stylesheet", href });
-  document.head.append(link);
+  if (!href) return;
+  /** @type {HTMLLinkElement | null} */
+  const known = document.querySelector(`link[href="${href}"]`);
+  if (known?.sheet) return;
+  // Another part may have asked for the same sheet a moment ago.
+  const link = known ?? document.head.appendChild(el("link", { rel: "stylesheet", href }));
   await new Promise((resolve) => {
-    link.onload = resolve;
-    link.onerror = () => resolve(link.remove());
+    link.addEventListener("load", resolve);
+    link.addEventListener("error", () => resolve(link.remove()));
   });
+}
+
+/** The module of a part whose styles are in stage-tools.css, once these apply.
+ * @template Module @param {Promise<Module>} loading */
+export async function withToolStyles(loading) {
+  await loadSheet(byId("tools").dataset.sheet ?? "");
+  return loading;
 }
