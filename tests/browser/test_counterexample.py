@@ -110,6 +110,7 @@ def test_only_a_widened_search_has_partitions_and_a_challenge_is_never_widened(p
 
 
 def test_a_bug_that_is_not_found_comes_with_its_prepared_scenario(page: Page):
+    page.set_viewport_size({"width": 1366, "height": 650})
     page.goto("/paxos/?mutation=ignores-accepted&proposers=1&do=request:p1:propose:value=x@0")
     page.locator("#tab-counterexample").click()
     page.get_by_label(WIDEN).uncheck()
@@ -118,5 +119,8 @@ def test_a_bug_that_is_not_found_comes_with_its_prepared_scenario(page: Page):
     for count in page.locator(".attack-faults input:visible").all():
         count.fill("0")
     page.get_by_role("button", name="Start the search").click()
-    page.locator(".attack-offer").get_by_role("button", name="Open").click(timeout=SEARCH_MS)
+    offer = page.locator(".attack-offer").get_by_role("button", name="Open")
+    expect(offer).to_be_in_viewport(ratio=0.9, timeout=SEARCH_MS)
+    expect(page.locator("#attack-body [role=status]")).to_be_in_viewport(ratio=0.9)
+    offer.click()
     expect(page.locator("#narration")).to_contain_text("Broken:")

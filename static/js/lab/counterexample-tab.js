@@ -55,10 +55,17 @@ export function createAttack(stage) {
       ended = finding.said;
       offer = cards.length === 0 && mayWiden(store.get()) ? finding.offer : null;
       keep(finding.found, finding.minimal);
+      if (!finding.found) showAnswer();
     } else if (shrunk) {
       ended = shrunkText(shrunk);
       if (shrunk.after < shrunk.before) open(shrunk.scenario);
     }
+  }
+
+  /** Without a new card the status is the answer, and it may be outside the visible part of the panel. */
+  function showAnswer() {
+    setText(parts.status, ended);
+    parts.status.scrollIntoView({ block: "start" });
   }
 
   /** @param {Attack | null} found @param {boolean} minimal */
