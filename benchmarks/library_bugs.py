@@ -21,7 +21,7 @@ from protocols.kernel.reporting.free_play import free_play_scenario
 
 
 def with_bugs(wanted: list[str]) -> Iterator[Scenario]:
-    """Free play with each of the wanted bugs, and the value that the page offers for it."""
+    """Free play with each of the wanted bugs, and the values that the page offers for it."""
     for slug, _, only in (one.partition(":") for one in wanted):
         protocol = type(protocols.parse(f"{slug}/").protocol)
         free_play = free_play_scenario(protocol)

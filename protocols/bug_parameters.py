@@ -1,10 +1,11 @@
-"""The value of another parameter that a deliberate bug needs.
+"""The values of other parameters that a deliberate bug needs.
 
-A protocol's `check` refuses values with a sentence only, so the value is found by trying.
+A protocol's `check` and a bug's `needs` only judge values, so these are found by trying.
 """
 
 from __future__ import annotations
 
+from itertools import combinations
 from typing import Any, Final, TypedDict
 
 from protocols import Protocol, errors, link_text, parse
@@ -24,24 +25,28 @@ class Offer(TypedDict):
 
 
 def needed_values(protocol: Protocol, bug: str) -> dict[str, Any] | None:
-    """What must change so that the protocol accepts the bug: nothing, or one value.
+    """What must change so that the bug can show: nothing, one value, or two varied values.
 
-    None if no single value is enough.
+    None if that is not enough.
     """
     given = {one.name: getattr(protocol, one.name) for one in protocol.parameters}
-    others = (one for one in protocol.parameters if one.name != MUTATION)
-    changes = [{one.name: value} for one in others for value in _values(one, given[one.name])]
-    for change in ({}, *changes):
+    others = [one for one in protocol.parameters if one.name != MUTATION]
+    varied = [{one.name: value} for one in others for value in one.varied]
+    near = [{one.name: value} for one in others for value in _values(one, given[one.name])]
+    pairs = [first | second for first, second in combinations(varied, 2)]
+    needs = protocol.mutations[bug].needs
+    for change in ({}, *varied, *near, *pairs):
         try:
-            type(protocol)(**{**given, MUTATION: bug, **change})
+            changed = type(protocol)(**{**given, MUTATION: bug, **change})
         except errors.Refused:
             continue
-        return change
+        if needs is None or needs(changed):
+            return change
     return None
 
 
 def offer_for_bug(text: str) -> Offer | None:
-    """For a scenario's text that is refused only because its bug needs another value."""
+    """The first of the values that the bug needs, if the rest of the scenario's text is valid."""
     slug, pieces = link_text.split_link(text)
     chosen = [piece for piece in pieces if piece.startswith(f"{MUTATION}=")]
     if len(chosen) != 1:
@@ -69,6 +74,6 @@ def _values(parameter: Parameter, given: Any) -> list[Any]:
         return [not given]
     if parameter.type != "int":
         return [value for value in parameter.choices if value != given]
-    near = (given + sign * step for step in range(1, DISTANCE_MAX + 1) for sign in (1, -1))
+    near = (given + sign * step for step in range(1, DISTANCE_MAX + 1) for sign in (-1, 1))
     lowest, highest = parameter.lo or 0, parameter.hi
     return [n for n in near if n >= lowest and (highest is None or n <= highest)]

@@ -1,4 +1,4 @@
-"""The value that the parameter form offers for a bug which the protocol refuses."""
+"""The value that the parameter form offers for a bug that is refused or has no effect."""
 
 import pytest
 
@@ -24,10 +24,27 @@ def test_the_nearest_single_value_is_found() -> None:
 
 
 @pytest.mark.parametrize("slug", protocols.catalogue())
-def test_every_bug_of_the_library_is_at_most_one_value_away(slug: str) -> None:
-    for preset in protocols.describe(slug)["presets"]:
+def test_every_bug_of_the_library_can_be_reached(slug: str) -> None:
+    about = protocols.describe(slug)
+    start = protocols.parse(about["free_play"]).protocol
+    assert all(needed_values(start, bug) is not None for bug in start.mutations)
+    for preset in about["presets"]:
         protocol = protocols.parse(preset["query"]).protocol
-        assert all(needed_values(protocol, bug) is not None for bug in protocol.mutations)
+        if (bug := getattr(protocol, "mutation", "")) in protocol.mutations:
+            assert needed_values(protocol, bug) == {}, preset["query"]
+
+
+@pytest.mark.parametrize(
+    ("text", "label"),
+    [
+        ("raft/?n=5&mutation=half-is-enough", "Set “Servers” to 4"),
+        ("payments/?keys=0&mutation=short-lived-keys", "Turn on “Idempotency keys”"),
+        ("nakamoto/?attack=none&mutation=counts-blocks", "Set “Attack” to double-spend"),
+        ("nakamoto/?attack=double-spend&mutation=counts-blocks", "Turn on “Easy blocks”"),
+    ],
+)
+def test_a_bug_without_effect_comes_with_an_offer(text: str, label: str) -> None:
+    assert offer_for_bug(text)["label"] == label
 
 
 @pytest.mark.parametrize(

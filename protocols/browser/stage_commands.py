@@ -35,7 +35,7 @@ def nearest(scenario: str) -> dict[str, Any]:
     """
     valid, problems = salvage(scenario)
     answer = {"scenario": valid.text, "problems": [str(one) for one in problems]}
-    offer = offer_for_bug(scenario) if problems else None
+    offer = offer_for_bug(scenario)
     return {**answer, "offer": offer} if offer else answer
 
 

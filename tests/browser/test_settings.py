@@ -167,3 +167,15 @@ def test_a_bug_that_needs_another_value_offers_it(page: Page, accessible: Callab
     assert {"data=or-set", "mutation=remove-wins"} <= set(re.split("[?&]", stage.text()))
     expect(offer).to_have_count(0)
     expect(page.locator("#p-data")).to_have_value("or-set")
+
+
+def test_a_bug_without_effect_says_so_until_the_parameters_change(page: Page):
+    stage = Stage(page).open("/payments/?keys=0")
+    page.locator("#parameters-open").click()
+    note = page.get_by_text("This bug has no effect with these parameters.")
+    for button in ("#undo", ".row-offer"):
+        stage.after(lambda: page.locator("#p-mutation").select_option("short-lived-keys"))
+        expect(note).to_be_in_viewport()
+        page.locator(button).click()
+        expect(note).to_have_count(0)
+    expect(page.locator("#p-keys")).to_be_checked()

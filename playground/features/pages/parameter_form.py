@@ -122,7 +122,7 @@ class ScenarioForm(forms.Form):
             context = {"field": self[name], "offer": self.offer if name == "mutation" else None}
             return render_to_string("_partials/parameter-field.html", context)
 
-        if self.is_bound:  # shows what was typed, and its errors
+        if self.is_bound or self.offer:  # shows what was typed, and its errors
             return render()
         key = make_template_fragment_key(name, [self.slug, self.initial.get(name)])
         return str(caches["form_fields"].get_or_set(key, render, timeout=None))

@@ -81,6 +81,7 @@ def parameters(request: HttpRequest, slug: str) -> HttpResponse:
     scenario, problem = _judged(form) if form.is_valid() else (None, None)
     if scenario:
         form = form_of(scenario, description(slug))
+        form.offer = offer_for_bug(scenario.text)
     context = _about(slug) | {
         **form.template_context(),
         "scenario": scenario.text if scenario else "",

@@ -96,7 +96,7 @@ def _answer(text: str, *, run: bool) -> dict[str, Any]:
         for problem in problems:
             if isinstance(problem.__cause__, errors.ProtocolMistake):
                 return {"mistake": problem.sentence}
-        offer = offer_for_bug(text) if problems else None
+        offer = offer_for_bug(text)
         if run:
             Run(scenario).finish().report()
     except (Refused, errors.ProtocolBug) as error:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Final, NamedTuple
+from collections.abc import Callable
+from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.fault import AnyFault
 from protocols.kernel.authoring.parameter import Parameter
@@ -21,6 +22,9 @@ class Mutation(NamedTuple):
     and requests, and as many faults as happen there. Where that is too large for a search, `small`
     is the query of a smaller scenario, and `faults` lists the faults that may happen in it, each as
     often as it is named.
+
+    `needs` is for a mistake that has no effect with some values of the parameters. It gets the
+    protocol and says whether the mistake can show, as in `needs=lambda p: p.n % 2 == 0`.
     """
 
     label: str
@@ -28,6 +32,7 @@ class Mutation(NamedTuple):
     breaks: tuple[str, ...]
     small: str = ""
     faults: tuple[AnyFault, ...] = ()
+    needs: Callable[[Any], bool] | None = None
 
     def plate(self) -> str:
         """The label of a run with this mutation."""

@@ -155,6 +155,7 @@ class AbdRegister(Protocol):
             "A timestamp does not contain the writer's name",
             "Two writers can then use the same timestamp for two different values.",
             ("one_value_a_stamp",),
+            needs=lambda p: p.many,
         ),
     }
 

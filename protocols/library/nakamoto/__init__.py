@@ -309,9 +309,10 @@ class Nakamoto(Protocol):
             "can then take back a payment with only as much work as the public chain.",
             ("more_work",)),
         "counts-blocks": Mutation("Nodes count blocks instead of work", "A chain of many easy "
-            "blocks can replace a chain with more work.", ("more_work",)),
+            "blocks can replace a chain with more work.", ("more_work",),
+            needs=lambda p: p.easy and p.attack != NONE),
         "counts-from-0": Mutation("The shop counts confirmations from 0", "The shop delivers the "
-            "goods one confirmation too early.", ("confirmed",)),
+            "goods one confirmation too early.", ("confirmed",), needs=lambda p: p.z > 1),
     }  # fmt: skip
 
     free_play = FreePlay("n=4&interval=10&fetch=1&seed=743")

@@ -321,6 +321,7 @@ class Payments(ServiceCalls):
             "The gateway deletes idempotency keys while clients still retry",
             "A retry that arrives after the deletion is a new payment.",
             ("charged_once", "told_truth"),
+            needs=lambda p: p.keys,
         ),
         "unsigned-webhooks": Mutation(
             "The gateway accepts webhooks without a provider's signature",

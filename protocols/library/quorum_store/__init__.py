@@ -118,7 +118,7 @@ class QuorumStore(Protocol):
     mutations = {
         "takes-last": Mutation("A read returns the last answer instead of the newest value",
             "The last answer may come from a server that has missed the write.",
-            ("reads_its_writes",)),
+            ("reads_its_writes",), needs=lambda p: p.r > 1),
         "in-memory": Mutation("The servers keep their copies only in memory",
             "A server that restarts has lost its copy, but still answers reads.",
             ("reads_its_writes",)),

@@ -225,6 +225,7 @@ class Raft(Protocol):
             "Half of the servers count as a majority",
             "With 4 servers, two pairs of servers can each elect a leader for the same term.",
             ("election_safety",),
+            needs=lambda p: p.n % 2 == 0,
         ),
         "longest-log": Mutation(
             "A server compares only the lengths of the logs when it votes",

@@ -226,7 +226,7 @@ class ReliableBroadcast(Protocol):
             ("totality",)),
         "small-quorum": Mutation("A node becomes ready after only 2f + 1 Echo messages", "Among "
             "more than 3f + 1 nodes, two different values can both get 2f + 1 Echo messages.",
-            ("consistency",)),
+            ("consistency",), needs=lambda p: p.n > 3 * p.f + 1),
     }  # fmt: skip
 
     free_play = FreePlay()

@@ -287,18 +287,19 @@ class RingElection(ElectionRing):
         "forwards-lower": Mutation(
             "A node forwards lower numbers too",
             "Every number then returns to its node, and every node is elected.",
-            ("one_leader", "highest")),
+            ("one_leader", "highest"), needs=lambda p: p.algorithm == CR),
         "stays-out": Mutation(
             "A node that has not started an election only forwards numbers",
             "The original paper uses this rule, but a node without the highest number can win.",
-            ("highest",)),
+            ("highest",), needs=lambda p: p.algorithm == CR),
         "cloned": Mutation(
             "Two nodes have the same number",
             "Each of the two nodes mistakes the number of the other node for its own number.",
             ("one_leader",)),
         "beaten-is-silent": Mutation(
             "A node that has lost the election forwards nothing",
-            "The numbers of the remaining candidates then cannot pass this node.", ("known",)),
+            "The numbers of the remaining candidates then cannot pass this node.", ("known",),
+            needs=lambda p: p.algorithm == HS),
     }  # fmt: skip
 
     free_play = FreePlay("skip=4", instance="Election")

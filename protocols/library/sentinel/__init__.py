@@ -204,7 +204,8 @@ class RedisSentinel(Protocol):
         "no-majority": Mutation(
             "The quorum alone authorises a failover",
             "With a small quorum, two Sentinels can each promote a replica in the same epoch.",
-            ("one_failover",), "n=2&quorum=1&until=30", (Fault.CRASH,)),
+            ("one_failover",), "n=2&quorum=1&until=30", (Fault.CRASH,),
+            needs=lambda p: p.quorum < quorums.majority(p.n)),
         "ignores-offset": Mutation(
             "A Sentinel does not compare the offsets of the replicas",
             "The failover then loses a write although a reachable replica has it.",

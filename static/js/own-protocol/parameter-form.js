@@ -30,13 +30,13 @@ export function createDescribedForm({ store, openWithParameters }, nearest) {
     refusal.remove();
     if (plain.offer) {
       const { name, value, label } = plain.offer;
-      fill(refusal, el("p", { class: "error", role: "alert" }, plain.problems.join(" ")),
+      const reason = plain.problems.join(" ") || "This bug has no effect with these parameters.";
+      fill(refusal, el("p", { class: "error", role: "alert" }, reason),
         el("button", { type: "button", class: "button button-small row-offer", "data-name": name, "data-value": value }, label));
       byId("p-mutation").parentElement?.append(refusal);
       showOffer();
-      return "";
     }
-    if (plain.problems.length > 0) return plain.problems.join(" ");
+    if (plain.problems.length > 0) return plain.offer ? "" : plain.problems.join(" ");
     const { scenario, problems } = await nearest(withChanges(plain.scenario, [], data.getAll("do").map(String)));
     if (scenario !== store.get().scenario) openWithParameters(scenario);
     return problems.length > 0 ? `Some faults or requests were left out. ${problems.join(" ")}` : "";

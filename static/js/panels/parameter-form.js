@@ -15,7 +15,7 @@ export function createParameterForm(store, change) {
   loadHtmxWithDrawer();
 }
 
-/** A refused bug comes with a button that sets the value which it needs. */
+/** A bug that cannot show comes with a button that sets the value which it needs. */
 export function takeOffers() {
   byId("setup").addEventListener("click", ({ target }) => {
     const offer = /** @type {HTMLElement} */ (target);
@@ -63,7 +63,10 @@ export function drawForm({ trace }) {
   const net = lo === hi ? String(lo) : `${lo}-${hi}`;
   const world = { seed: header.seed, net, loss, fifo, until: header.until };
   const all = { live: header.live, ...header.parameters, ...world };
+  const values = () => [...new FormData(form)].join();
+  const before = values();
   for (const [name, value] of Object.entries(all)) write(form, name, value);
+  if (values() !== before) form.querySelector(".row-refusal")?.remove();
 }
 
 /** @param {string} text */

@@ -140,7 +140,7 @@ def test_the_form_of_an_edited_protocol_accepts_the_same_values(query: str) -> N
     ("query", "value"),
     [
         ("data=g-counter&mutation=remove-wins", "or-set"),
-        ("data=or-set&mutation=adds-up", "g-counter"),
+        ("data=or-set&mutation=adds-up", "pn-counter"),
     ],
 )
 def test_both_forms_offer_the_value_that_a_bug_needs(query: str, value: str) -> None:
