@@ -13,7 +13,7 @@ from protocols.kernel.authoring.parameter import Parameter
 from protocols.kernel.common.wording import listed, quantity
 from protocols.kernel.scenario.intervention import Request
 from protocols.kernel.search.guided.allowance import allowance_of
-from protocols.kernel.search.guided.disturbances import REQUESTS_MAX, declared_requests
+from protocols.kernel.search.guided.requests import REQUESTS_MAX, declared_requests
 from protocols.kernel.search.guided.variants import Variants
 
 PLURALS: Final = {kind: plural for kind, (_, plural) in WORDS.items()} | {
@@ -40,17 +40,17 @@ def tried_widened(scenario: protocols.Scenario, faults: Mapping[AnyFault, int] |
     allowance = allowance_of(protocol, faults, is_beyond=protocol.mutation != NONE)
     used = [PLURALS[kind] for kind in in_order(allowance.most) if allowance.most[kind]]
     used += [] if allowance.delay == 0 else [PLURALS["late"]]
-    used[:0] = [f"up to {REQUESTS_MAX} requests"] if declared_requests(protocol) else []
+    used += [f"up to {REQUESTS_MAX} requests"] if declared_requests(protocol) else []
     options = Variants(protocol, faults).options
     varied = [
-        f"{one.label} {listed((_value(one, value) for value in sorted(options[one.name])), 'or')}"
+        f"“{one.label}” ({', '.join(_value(one, value) for value in sorted(options[one.name]))})"
         for one in protocol.parameters
         if one.name in options
     ]
     unused = allowance_of(protocol, None, is_beyond=True).most.keys() - allowance.most.keys()
     left_out = [PLURALS[kind] for kind in in_order(unused)]
     sentences = [f"It tried random runs with {listed(used or ['other seeds'])}."]
-    sentences += [f"It varied: {'; '.join(varied)}."] if varied else []
+    sentences += [f"It varied {listed(varied)}."] if varied else []
     return " ".join(
         [*sentences, f"It did not try {listed([*left_out, 'other parameters'], 'or')}."]
     )

@@ -22,6 +22,7 @@ METHODS = (
     "protocols.kernel.search.random_walk",
     "protocols.kernel.search.macro_steps",
     "protocols.kernel.search.guided",
+    "protocols.kernel.search.untimed",
 )
 KERNEL = (*SEARCH, *METHODS, *VIEWS, "protocols.kernel.search", "protocols.kernel.reporting")
 RUN = ("protocols.kernel.declaration_checks", "protocols.kernel.run", "protocols.kernel.measure")
@@ -42,7 +43,8 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.search.exhaustive": SEARCH,
     "protocols.kernel.search.random_walk": SEARCH,
     "protocols.kernel.search.macro_steps": SEARCH,
-    "protocols.kernel.search.guided": (*SEARCH, *METHODS[1:3]),
+    "protocols.kernel.search.guided": (*SEARCH, METHODS[1]),
+    "protocols.kernel.search.untimed": (*SEARCH, METHODS[1], METHODS[3]),
     "protocols.kernel.search": (*SEARCH, *METHODS),
     "protocols.kernel.declaration_checks": (*AUTHORING, "protocols.kernel.scenario"),
     "protocols.kernel.own_protocols": (*AUTHORING, "protocols.kernel.declaration_checks"),

@@ -26,9 +26,9 @@ from protocols.kernel.search.counterexample.counterexample import (
 from protocols.kernel.search.counterexample.fault_bounds import tolerated_faults
 from protocols.kernel.search.counterexample.shrink import Shorten, shrink, shrink_found, violates
 from protocols.kernel.search.exhaustive.search import STATES_MAX, Exploration, Verdict, exploring
-from protocols.kernel.search.guided.search import guided_runs
 from protocols.kernel.search.macro_steps.to_scenario import search_macro_steps
 from protocols.kernel.search.random_walk.walk import WALKS, wandering
+from protocols.kernel.search.widened import guided_runs
 
 Method = Literal["walks", "macro-steps", "exhaustive"]
 SMALL: Final = 10_000

@@ -18,15 +18,16 @@ from protocols import (
 from protocols.jobs import Find, run_job
 from protocols.kernel import choice, param, switch
 from protocols.kernel.common.errors import Misdeclared, ProtocolMistake
+from protocols.kernel.search import turns
 
 
 def free_play(slug, bug=""):
     return describe(slug)["free_play"] + (f"&mutation={bug}" if bug else "")
 
 
-def searched(text, turns=400, **options):
+def searched(text, seconds=400, **options):
     """Each look at the clock counts as a second."""
-    *_, last = run_job(Find(text, seconds=turns, widen=True, **options), count().__next__)
+    *_, last = run_job(Find(text, seconds=seconds, widen=True, **options), count().__next__)
     return last["finding"]
 
 
@@ -46,6 +47,8 @@ def found_within(scenario, faults=None, runs=2_000, **options):
     ("slug", "bug"),
     [
         ("paxos", "ignores-accepted"),  # a second proposer
+        ("multi-paxos", "forgets-promise"),  # a message that arrives long after a restart
+        ("nakamoto", "counts-blocks"),  # parameters with which nothing is guaranteed
         ("lease", "no-fencing"),  # a second client, and a slow one
         ("lease", "no-lease"),  # liveness, with another parameter
         ("abd-register", "half-is-enough"),  # another number of nodes
@@ -57,7 +60,7 @@ def found_within(scenario, faults=None, runs=2_000, **options):
 def test_a_bug_is_found_from_free_play_and_its_link_shows_it(slug, bug):
     start = parse(free_play(slug, bug))
     start = start.doing(one for one in start.do if str(one).startswith("request"))
-    found = found_within(start, properties=start.protocol.mutations[bug].breaks)
+    found = found_within(start, runs=10_000, properties=start.protocol.mutations[bug].breaks)
     shown = parse(found.scenario.text)
     assert found.name in violated(shown) - violated(shown.mended())
 
@@ -85,7 +88,7 @@ def test_without_the_option_the_answer_names_the_one_request():
 
 
 def test_nothing_found_says_what_was_tried_and_what_was_not():
-    finding = searched(free_play("three-phase-commit"), turns=60)
+    finding = searched(free_play("three-phase-commit"), seconds=60)
     assert (finding["verdict"], finding["offer"]) == ("gave up", None)
     tried, _, left_out = finding["said"].partition("It did not try")
     assert "up to 8 requests" in tried and "crashes" in tried and "partitions" in left_out
@@ -164,6 +167,9 @@ class Fragile(Protocol):
     title = "Fragile"
     roles = (Peer,)
 
+    def tolerates(self):
+        return Budget(free=faults(Fault.DELAY))
+
     def seats(self):
         return [Seat("a", Peer, "A"), Seat("b", Peer, "B")]
 
@@ -173,7 +179,10 @@ class Fragile(Protocol):
 """
 
 
-def test_an_error_in_a_handler_comes_with_the_link_that_shows_it():
+@pytest.mark.parametrize("timed_turns", [0, 1_000])
+def test_an_error_in_a_handler_comes_with_the_link_that_shows_it(timed_turns, monkeypatch):
+    monkeypatch.setattr(turns, "TIMED_TURNS", timed_turns)
+    monkeypatch.setattr(turns, "UNTIMED_PERCENT", 100)
     slug = use_source("fragile.py", {"fragile.py": FRAGILE})
     try:
         with pytest.raises(ProtocolMistake, match="ZeroDivisionError") as mistake:

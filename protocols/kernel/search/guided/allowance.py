@@ -26,6 +26,10 @@ class Allowance(NamedTuple):
     nodes: int = 0
     exempt: frozenset[str] = frozenset()
 
+    def is_free(self, fault: AnyFault) -> bool:
+        """Whether there may be any number of such faults."""
+        return self.most.get(fault) == ANY
+
 
 def allowance_of(
     protocol: Protocol, faults: Mapping[AnyFault, int] | None, *, is_beyond: bool
@@ -70,3 +74,36 @@ def _delay(protocol: Protocol) -> int | None:
     if Fault.DELAY in budget.free:
         return None
     return 0 if protocol.rounds() else budget.delay
+
+
+class Spent(NamedTuple):
+    """The requests and faults of a run so far; `faulty` are the nodes that count as such."""
+
+    allowance: Allowance
+    requests: int = 0
+    faults: tuple[AnyFault, ...] = ()
+    faulty: frozenset[str] = frozenset()
+
+    @property
+    def total(self) -> int:
+        """How many requests and faults there were."""
+        return self.requests + len(self.faults)
+
+    def allows(self, fault: AnyFault, node: str | None = None) -> bool:
+        """Whether one more such fault may happen, to this node or to any."""
+        if self.faults.count(fault) >= self.allowance.most.get(fault, 0):
+            return False
+        return len(self._faulty_with(fault, node)) <= self.allowance.nodes
+
+    def with_request(self) -> Spent:
+        """After one more request."""
+        return self._replace(requests=self.requests + 1)
+
+    def with_fault(self, fault: AnyFault, node: str | None = None) -> Spent:
+        """After one more fault, which hits this node or none."""
+        return self._replace(faults=(*self.faults, fault), faulty=self._faulty_with(fault, node))
+
+    def _faulty_with(self, fault: AnyFault, node: str | None) -> frozenset[str]:
+        if not node or fault not in self.allowance.counting or node in self.allowance.exempt:
+            return self.faulty
+        return self.faulty | {node}

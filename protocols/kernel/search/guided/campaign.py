@@ -1,12 +1,12 @@
-"""The guided search in one variant of a scenario.
+"""The guided search by simulation in one variant of a scenario.
 
-For each feature it keeps the shortest run that has shown it. A stretch continues one of these with
-random requests and faults, so rare situations are not lost but become starting points.
+A stretch continues a run of the archive with random requests and faults.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.fault import Fault
@@ -14,25 +14,23 @@ from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.limits import ticks_max
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.search.guided.allowance import Allowance
-from protocols.kernel.search.guided.disturbances import Actions, declared_requests
+from protocols.kernel.search.guided.archive import Archive
+from protocols.kernel.search.guided.disturbances import Actions
 from protocols.kernel.search.guided.message_faults import Lies, MessageFaults
-from protocols.kernel.search.guided.novelty import ObservedMachine
+from protocols.kernel.search.guided.observed_machine import ObservedMachine
+from protocols.kernel.search.guided.requests import declared_requests
 from protocols.kernel.search.guided.steered_run import Checkpoint, SteeredRun
 from protocols.kernel.search.random_walk.random_stream import RandomStream
 
 SEEDS: Final = 1_000
-FRESH_PERCENT: Final = 20
-"""stretches that start at the beginning"""
-REMARKABLE_PERCENT: Final = 70
-"""of the others, those that start at a remarkable feature"""
-CONTESTANTS: Final = (2, 4, 12)
-"""random features, of which the one with the least effort so far is chosen"""
 ACTIONS: Final = (1, 2, 3, 6)
 """actions of a stretch"""
 GAPS: Final = (1, 3, 6, 10)
 """the most ticks between two actions of a stretch; ticks without events do not count"""
 CALM_TICKS: Final = (4, 4, 10, 25)
 """ticks after the last action"""
+SETTLED_TICKS: Final = 10
+"""calm ticks after which the nodes should have caught up with each other"""
 LONG_CALM_TICKS: Final = 100
 """the same for some fresh runs: a protocol may be slow"""
 ENDLESS_RUNS: Final = 5
@@ -64,21 +62,13 @@ class Campaign:
         natures = self._machine.natures()
         self._liveness = [number for number in wanted if natures[number] is Nature.LIVENESS]
         self._requests = declared_requests(scenario.protocol)
-        self._shortest: dict[int, tuple[int, Checkpoint]] = {}
-        self._starts: dict[int, int] = {}
-        self._remarkable: list[int] = []
-        self._others: list[int] = []
+        self.archive: Archive[Checkpoint] = Archive(self._machine.features)
         self._has_ended, self._unfinished = False, 0
         self.events = 0
 
-    @property
-    def features(self) -> int:
-        """How many different features its runs have shown."""
-        return len(self._shortest)
-
     def stretch(self, stream: RandomStream) -> Suspect | None:
         """Simulates one stretch."""
-        start = self._start(stream)
+        start = self.archive.draw(stream) or self._beginning(stream)
         run = SteeredRun(self._scenario, self._machine, self._allowance, start)
         faults = run.live.delays = MessageFaults(run, stream)
         if run.allows(Fault.TRAITOR):
@@ -99,22 +89,9 @@ class Campaign:
         self.events += len(run.live.events)
         return None if broken is None else Suspect(run.as_scenario(), broken)
 
-    def _start(self, stream: RandomStream) -> Checkpoint:
-        is_remarkable = stream.happens(REMARKABLE_PERCENT) or not self._others
-        features = self._remarkable if is_remarkable else self._others
-        if not features or stream.happens(FRESH_PERCENT):
-            seed = self._scenario.seed if stream.happens(25) else stream.below(SEEDS)
-            return Checkpoint(seed, self._scenario.do if stream.happens(50) else ())
-        chosen = min(
-            (stream.choice(features) for _ in range(stream.choice(CONTESTANTS))), key=self._effort
-        )
-        self._starts[chosen] += 1
-        return self._shortest[chosen][1]
-
-    def _effort(self, feature: int) -> int:
-        """Short runs get more stretches: they have used up fewer requests and faults."""
-        length, _ = self._shortest[feature]
-        return (1 + self._starts[feature]) * length**2
+    def _beginning(self, stream: RandomStream) -> Checkpoint:
+        seed = self._scenario.seed if stream.happens(25) else stream.below(SEEDS)
+        return Checkpoint(seed, self._scenario.do if stream.happens(50) else ())
 
     def _disturbed(self, run: SteeredRun, actions: Actions, stream: RandomStream) -> Iterator[bool]:
         """Acts and simulates. Yields after each tick, and False where nothing more happens."""
@@ -122,7 +99,7 @@ class Campaign:
         for number in range(stream.choice(ACTIONS)):
             if number or stream.happens(75):
                 actions.act()
-                self._machine.forget_steps()
+                self._machine.taken.clear()  # these steps were only trials
             for _ in range(1 + stream.below(gap)):
                 yield (is_going := run.advance())
                 if not is_going:
@@ -142,7 +119,7 @@ class Campaign:
             if (broken := self._broken(run)) is not None or not is_going:
                 return broken
             if tick < ticks:
-                self._keep(run)
+                self._keep(run, is_settled=tick + 1 == ticks >= SETTLED_TICKS)
                 continue
             pending = [number for number in self._liveness if world.verdicts[number] is not None]
             if not pending or (due is not None and world.now - began > due):
@@ -161,16 +138,14 @@ class Campaign:
                 world.broken.pop(number, None)
         return next(iter(world.broken), None)
 
-    def _keep(self, run: SteeredRun) -> None:
-        """Keeps the run for each feature of its last tick that it is the shortest run of."""
+    def _keep(self, run: SteeredRun, *, is_settled: bool = False) -> None:
+        """Offers the run to the archive, with the features of its last tick."""
         length = run.events + INTERVENTION_EVENTS * len(run.done)
-        shortest, kept = self._shortest, None
-        for node, feature in self._machine.take_features(run.world.states):
-            known = shortest.get(feature)
-            if (known is not None and known[0] <= length) or run.events > EVENTS_MAX:
-                continue
-            kept = shortest[feature] = kept or (length, run.checkpoint(node))
-            if known is None:
-                self._starts[feature] = 0
-                is_remarkable = self._machine.is_remarkable[feature]
-                (self._remarkable if is_remarkable else self._others).append(feature)
+        machine = self._machine
+        for node, feature in machine.taken if run.events <= EVENTS_MAX else ():
+            features = (feature, *machine.features.of_node(node, run.world.states))
+            self.archive.offer(features, length, partial(run.checkpoint, node))
+        machine.taken.clear()
+        for node in machine.places if is_settled and run.events <= EVENTS_MAX else ():
+            lasting = machine.features.of_node(node, run.world.states, is_settled=True)
+            self.archive.offer(lasting, length, partial(run.checkpoint, node))

@@ -6,23 +6,18 @@ at once rarely makes enough progress to violate anything.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Mapping
 from typing import Final
 
 from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault
 from protocols.kernel.authoring.handler import Requested
-from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.errors import ProtocolBug
 from protocols.kernel.scenario import intervention as do
-from protocols.kernel.scenario.validation import choices
+from protocols.kernel.search.guided.requests import REQUESTS_MAX, Requests, random_requests
 from protocols.kernel.search.guided.steered_run import SteeredRun
 from protocols.kernel.search.random_walk.random_stream import RandomStream
 
-REQUESTS_MAX: Final = 8
-"""requests of one run"""
-REQUEST_TRIALS: Final = 6
-"""random requests that are tried until one has an effect"""
 WEIGHTS: Final = (0, 0, 1, 2, 4)
 """how often a stretch uses a kind of action, relative to the others"""
 FOCUS_PERCENT: Final = 50
@@ -37,30 +32,6 @@ STOPS: Final[Mapping[AnyFault, type[do.Crash | do.PowerLoss]]] = {
     Fault.CRASH: do.Crash,
     HardwareFault.POWER_LOSS: do.PowerLoss,
 }
-Requests = Mapping[str, list[tuple[str, dict[str, tuple[str, ...]]]]]
-"""for each request: the nodes that take it, each with the choices of its arguments"""
-
-
-def declared_requests(protocol: Protocol) -> Requests:
-    """All requests that can be made."""
-    found: dict[str, list[tuple[str, dict[str, tuple[str, ...]]]]] = {}
-    for node, place in protocol.places.items():
-        for name in place.seat.role.handlers.requests:
-            if all((args := choices(place, name)).values()):
-                found.setdefault(name, []).append((node, args))
-    return found
-
-
-def random_arguments(
-    declared: Mapping[str, tuple[str, ...]], made: int, stream: RandomStream
-) -> do.Args:
-    """For the request after `made` others. Mostly the next value: equal ones hide violations."""
-    args = []
-    for name, values in declared.items():
-        is_next = stream.happens(80 if len(values) > REQUESTS_MAX else 40)
-        number = made if is_next else stream.below(min(len(values), REQUESTS_MAX))
-        args.append((name, values[number % len(values)]))
-    return tuple(args)
 
 
 class Actions:
@@ -129,22 +100,13 @@ class Actions:
 
     def _request(self) -> None:
         run, running = self._run, self._running()
-        for number in range(
-            min(self._stream.choice(BURSTS), REQUESTS_MAX - run.counts[do.Request])
-        ):
+        for number in range(min(self._stream.choice(BURSTS), REQUESTS_MAX - run.spent.requests)):
             tick = run.world.now + 1 + (self._stream.below(3) if number else 0)
-            for one in self._random_requests(tick):
+            for drawn in random_requests(self._requests, run.spent.requests, self._stream):
+                one = do.Request(*drawn, tick)
                 if one.node in running and one not in run.done and self._has_effect(one):
                     run.plan(one)
                     break
-
-    def _random_requests(self, tick: int) -> Iterator[do.Request]:
-        run, stream = self._run, self._stream
-        for _ in range(REQUEST_TRIALS):
-            name = stream.choice(list(self._requests))
-            node, declared = stream.choice(self._requests[name])
-            args = random_arguments(declared, run.counts[do.Request], stream)
-            yield do.Request(node, name, args, tick)
 
     def _has_effect(self, one: do.Request) -> bool:
         run = self._run

@@ -7,88 +7,88 @@ comparisons counts for more than a new combination of known pairs, as in width-b
 
 from __future__ import annotations
 
-from collections.abc import Collection, Hashable, Iterator
+from collections.abc import Hashable
 from itertools import combinations
 from typing import Any, Final
 
+from protocols.kernel.authoring.fault import AnyFault
 from protocols.kernel.authoring.handler import Received, Recovered, Requested, Stimulus, TimedOut
 from protocols.kernel.authoring.node import Send
-from protocols.kernel.authoring.property import Nature
-from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.values import FrozenList
-from protocols.kernel.execution.property_cache import CachedProperty
-from protocols.kernel.execution.state_machine import (
-    GlobalState,
-    StateMachine,
-    Step,
-    TossCoin,
-    Verdicts,
-)
+from protocols.kernel.execution.state_machine import StateMachine, Step
 
 Feature = tuple[Hashable, ...]
 """what it is about, then its comparisons"""
 ORDERED: Final = (int, str, tuple)
+WORDS: Final = (bool, str)
 
 
-class ObservedMachine(StateMachine):
-    """Collects the features of its steps, and judges only the wanted properties."""
+class Features:
+    """Numbers the features that the runs of one state machine show."""
 
-    def __init__(self, protocol: Protocol, wanted: Collection[int]) -> None:
-        """`wanted` are positions among the protocol's properties."""
-        super().__init__(protocol)
-        numbers = range(len(protocol.properties))
-        self._readers = [CachedProperty(self, i) if i in wanted else None for i in numbers]
-        self._natures = super().natures()
-        self._roles = {node: place.seat.role.__name__ for node, place in self.places.items()}
+    def __init__(self, machine: StateMachine) -> None:
+        """None is known yet."""
+        self._state, self._places, self._fresh = machine.state, machine.places, machine.fresh
+        self._roles = {node: place.seat.role.__name__ for node, place in self._places.items()}
         self._peers = {
             node: [other for other, same in self._roles.items() if same == role and other != node]
             for node, role in self._roles.items()
         }
-        self._features: dict[Feature, int] = {}
+        self._numbers: dict[Feature, int] = {}
         self._parts: dict[Hashable, set[Hashable]] = {}
         self._of_steps: dict[Hashable, int] = {}
-        self._of_pairs: dict[tuple[int, int], int] = {}
-        self._steps_taken: list[tuple[str, int]] = []
+        self._of_pairs: dict[Hashable, int] = {}
         self.is_remarkable: list[bool] = []
         """for each feature: whether one of its comparisons, or a pair of them, was new"""
 
-    def natures(self) -> tuple[Nature, ...]:
-        """The kind of each property."""
-        return self._natures
+    def of_step(self, node: str, state: int, stimulus: Stimulus, step: Step) -> int | None:
+        """None for a step that changes nothing, except a restart."""
+        if step.state == state and type(stimulus) is not Recovered:
+            return None
+        key = (state, step.state, step.rule, len(step.effects))
+        if key not in self._of_steps:
+            sent = frozenset(one.message.kind for one in step.effects if isinstance(one, Send))
+            subject = (self._roles[node], _kind(stimulus), step.rule, sent)
+            self._of_steps[key] = self._of_change(subject, state, step.state)
+        return self._of_steps[key]
 
-    def judge(self, situation: GlobalState) -> Verdicts:
-        """None for the properties that are not wanted."""
-        states = [self.state(number) for number in situation.states]
-        return tuple(one.judge(situation, states) if one else None for one in self._readers)
+    def of_crash(self, node: str, state: int, fault: AnyFault, after: int) -> int:
+        """What the node has lost."""
+        return self._of_change((self._roles[node], fault), state, after)
 
-    def step(self, node: str, state: int, stimulus: Stimulus, toss: TossCoin) -> Step | None:
-        """The step, whose feature is kept for `take_features`."""
-        step = super().step(node, state, stimulus, toss)
-        if step is not None and (step.state != state or type(stimulus) is Recovered):
-            key = (state, step.state, step.rule, len(step.effects))
-            if key not in self._of_steps:
-                self._of_steps[key] = self._number(self._step_feature(node, state, stimulus, step))
-            self._steps_taken.append((node, self._of_steps[key]))
-        return step
+    def of_node(self, node: str, states: dict[str, int], *, is_settled: bool = False) -> list[int]:
+        """How the node differs from its initial state, and from each other node of its role.
 
-    def take_features(self, states: dict[str, int]) -> Iterator[tuple[str, int]]:
-        """The node of each step since the last call, with each feature of the step or node."""
-        taken, self._steps_taken = self._steps_taken, []
-        for node, feature in taken:
-            yield node, feature
-            for peer in self._peers[node]:
-                pair = (states[node], states[peer])
-                if pair not in self._of_pairs:
-                    both = map(self._relation, *map(self.state, pair))
-                    self._of_pairs[pair] = self._number((self._roles[node], *both))
-                yield node, self._of_pairs[pair]
+        `is_settled`: the nodes have had time to catch up, so a difference is another feature.
+        """
+        state, role = states[node], self._roles[node]
+        found = [self._of_pair((role, "initial", is_settled), state, self._fresh[node])]
+        subject = (role, "peer", is_settled)
+        return found + [self._of_pair(subject, state, states[peer]) for peer in self._peers[node]]
 
-    def forget_steps(self) -> None:
-        """The steps since the last `take_features` were only trials."""
-        self._steps_taken.clear()
+    def of_all(self, states: dict[str, int]) -> int:
+        """How all nodes differ from each other, whatever their names are. Never remarkable."""
+        pairs = sorted(feature for node in states for feature in self.of_node(node, states))
+        number = self._numbers.setdefault((None, *pairs), len(self._numbers))
+        if number == len(self.is_remarkable):
+            self.is_remarkable.append(False)
+        return number
+
+    def _of_pair(self, subject: Hashable, state: int, other: int) -> int:
+        key = (subject, state, other)
+        if key not in self._of_pairs:
+            both = [
+                None if one is two and type(one) not in WORDS else self._relation(one, two)
+                for one, two in zip(self._state(state), self._state(other), strict=True)
+            ]
+            self._of_pairs[key] = self._number((subject, *both))
+        return self._of_pairs[key]
+
+    def _of_change(self, subject: Hashable, state: int, after: int) -> int:
+        return self._number((subject, *map(_compared, self._state(state), self._state(after))))
 
     def _number(self, feature: Feature) -> int:
-        number = self._features.setdefault(feature, len(self._features))
+        number = self._numbers.setdefault(feature, len(self._numbers))
         if number == len(self.is_remarkable):
             subject, *comparisons = feature
             parts = self._parts.setdefault(subject, set())
@@ -99,14 +99,9 @@ class ObservedMachine(StateMachine):
             self.is_remarkable.append(len(parts) > known)
         return number
 
-    def _step_feature(self, node: str, state: int, stimulus: Stimulus, step: Step) -> Feature:
-        sent = frozenset(one.message.kind for one in step.effects if isinstance(one, Send))
-        subject = (self._roles[node], _kind(stimulus), step.rule, sent)
-        return (subject, *map(_compared, self.state(state), self.state(step.state)))
-
     def _relation(self, one: Any, two: Any) -> Hashable:
         """A word such as “leader” stands for itself, and the id of a node does not."""
-        if type(one) is bool or (type(one) is str and one not in self.places):
+        if type(one) is bool or (type(one) is str and one not in self._places):
             return one, two
         return one == two if type(one) is str else _compared(one, two)
 

@@ -5,7 +5,7 @@ The scenario with all these interventions has the same run.
 
 from __future__ import annotations
 
-from collections import Counter, deque
+from collections import deque
 from heapq import heappush
 from typing import NamedTuple
 
@@ -17,7 +17,7 @@ from protocols.kernel.scenario.intervention import Intervention
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import MENU
 from protocols.kernel.search.counterexample.shrink import with_interventions
-from protocols.kernel.search.guided.allowance import Allowance
+from protocols.kernel.search.guided.allowance import Allowance, Spent
 from protocols.kernel.simulation.live_run import TIMER
 from protocols.kernel.simulation.schedule import schedule
 from protocols.kernel.simulation.simulation import Simulation, simulate
@@ -53,9 +53,7 @@ class SteeredRun:
         self.allowance = allowance
         self.focus = start.focus
         self.done: list[Intervention] = []
-        self.counts: Counter[type] = Counter()
-        self._used: Counter[AnyFault] = Counter()
-        self._faulty: set[str] = set()
+        self.spent = Spent(allowance)
         self._record(*start.done)
 
     @property
@@ -82,11 +80,7 @@ class SteeredRun:
 
     def allows(self, fault: AnyFault, node: str | None = None) -> bool:
         """Whether one more such fault may happen, to this node or to any."""
-        most, _, counting, nodes_max, exempt = self.allowance
-        if self._used[fault] >= most.get(fault, 0):
-            return False
-        is_counted = node is not None and fault in counting and node not in exempt
-        return not is_counted or node in self._faulty or len(self._faulty) < nodes_max
+        return self.spent.allows(fault, node)
 
     def plan(self, *timed: Intervention) -> None:
         """Adds interventions at later ticks."""
@@ -130,11 +124,7 @@ class SteeredRun:
     def _record(self, *added: Intervention) -> None:
         self.done += added
         for one in added:
-            self.counts[type(one)] += 1
-            fault = None if type(one) in (do.Heal, do.Say) else MENU.get(do.kind_of(one))
-            if fault is None:
-                continue
-            self._used[fault] += 1
-            node = getattr(one, "node", "")
-            if fault in self.allowance.counting and node and node not in self.allowance.exempt:
-                self._faulty.add(node)
+            if type(one) is do.Request:
+                self.spent = self.spent.with_request()
+            elif type(one) not in (do.Heal, do.Say) and (fault := MENU.get(do.kind_of(one))):
+                self.spent = self.spent.with_fault(fault, getattr(one, "node", None))

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from protocols.kernel.authoring.fault import AnyFault
+from protocols.kernel.authoring.mutation import NONE
+from protocols.kernel.authoring.parameter import Parameter
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import Refused
 from protocols.kernel.search.random_walk.random_stream import RandomStream
@@ -13,22 +15,23 @@ from protocols.kernel.search.random_walk.random_stream import RandomStream
 SMALLER_MAX: Final = 6
 """values of a number of nodes that are tried below the scenario's, the smallest ones"""
 MAIN_PERCENT: Final = 35
-"""how often the main variant is drawn"""
+GIVEN_PERCENT: Final = 10
+"""how often the main and the given variant are drawn"""
 KEPT_PERCENT: Final = 45
-"""how often a parameter of another variant has its value in the main one"""
-DRAWS_MAX: Final = 20
+"""how often a parameter of a distant variant has its value in the main one"""
+DRAWS_MAX: Final = 3
 """draws until the protocol accepts the values together"""
 
 
 class Variants:
-    """The protocol of a scenario with other parameters."""
+    """The protocol of a scenario with other parameters.
+
+    `main` is the simplest in which most bugs can show: its numbers are small, and its other
+    parameters have their defaults. `options` has all values of each parameter that may change.
+    """
 
     def __init__(self, protocol: Protocol, faults: Mapping[AnyFault, int] | None) -> None:
-        """`options` has all values of each parameter that may change.
-
-        `main` has the fewest nodes that still tolerate a fault, and two of each kind for a race.
-        No variant tolerates fewer of `faults` than the protocol, or it would fail for that reason.
-        """
+        """No variant tolerates fewer of `faults` than the protocol, or they would break it."""
         self.given = self.main = protocol
         budget = protocol.tolerates()
         asked = sum(most for kind, most in (faults or {}).items() if kind in budget.counting)
@@ -38,44 +41,64 @@ class Variants:
             value = getattr(protocol, one.name)
             lowest = one.lo or 0
             below = range(lowest, min(value, lowest + SMALLER_MAX)) if one.type == "int" else ()
-            smaller = {n: made for n in below if (made := self._with_fewer_nodes(one.name, n))}
+            smaller = [n for n in below if self._has_fewer_nodes(one.name, n)]
             options = tuple(dict.fromkeys((value, *smaller, *one.varied)))
             if len(options) > 1:
                 self.options[one.name] = options
-            needed = min(budget.nodes, 1)
-            enough = [
-                n for n, made in smaller.items() if n > 1 and made.tolerates().nodes >= needed
-            ]
-            if enough:
-                self.main = changed(self.main, {one.name: enough[0]}) or self.main
+                simple = (changed(self.main, {one.name: v}) for v in self._simplest(one, smaller))
+                self.main = next(filter(self._is_typical, simple), None) or self.main
 
-    def draw(self, stream: RandomStream) -> Protocol:
-        """A random variant."""
-        for _ in range(0 if stream.happens(MAIN_PERCENT) else DRAWS_MAX):
-            values = {name: self._value(name, stream) for name in self.options}
-            if made := self._changed(values):
+    def draw(self, stream: RandomStream, *, is_near: bool) -> Protocol:
+        """A random variant. `is_near`: for a deep search, which can only afford a few variants."""
+        percent = stream.below(100)
+        if percent < GIVEN_PERCENT or not self.options:
+            return self.given
+        main = {name: getattr(self.main, name) for name in self.options}
+        for _ in range(DRAWS_MAX if percent >= GIVEN_PERCENT + MAIN_PERCENT else 0):
+            if is_near:
+                names = [stream.choice(list(main)) for _ in range(stream.choice((1, 2)))]
+            else:
+                names = [name for name in main if not stream.happens(KEPT_PERCENT)]
+            made = self._changed(main | {name: self._other(name, stream) for name in names})
+            if made and (not is_near or self._is_typical(made)):
                 return made
         return self.main
 
-    def _value(self, name: str, stream: RandomStream) -> Any:
-        main = getattr(self.main, name)
-        others = [value for value in self.options[name] if value != main]
-        return main if stream.happens(KEPT_PERCENT) else stream.choice(others)
+    def _simplest(self, parameter: Parameter, smaller: list[int]) -> Iterator[Any]:
+        """The values for `main`, the best first. A race needs two nodes, and a relay three.
+
+        One node fewer saves little, and it may be the only spare.
+        """
+        options = self.options[parameter.name]
+        if parameter.type != "int":
+            return (value for value in options if value == parameter.default)
+        return (n for n in sorted(options) if (2 < n < options[0] - 1 if n in smaller else n > 1))
+
+    def _is_typical(self, made: Protocol | None) -> bool:
+        """Whether it still tolerates a fault, if the given protocol does."""
+        return made is not None and made.tolerates().nodes >= min(self.given.tolerates().nodes, 1)
+
+    def _other(self, name: str, stream: RandomStream) -> Any:
+        return stream.choice([one for one in self.options[name] if one != getattr(self.main, name)])
 
     def _changed(self, values: Mapping[str, Any]) -> Protocol | None:
         made = changed(self.given, values)
         return made if made and made.tolerates().nodes >= self._tolerated_min else None
 
-    def _with_fewer_nodes(self, name: str, value: int) -> Protocol | None:
+    def _has_fewer_nodes(self, name: str, value: int) -> bool:
         made = self._changed({name: value})
-        return made if made and 1 < len(made.places) < len(self.given.places) else None
+        return made is not None and 1 < len(made.places) < len(self.given.places)
 
 
 def changed(protocol: Protocol, values: Mapping[str, Any]) -> Protocol | None:
-    """The protocol with these values; None if it refuses them, or loses its guarantees by them."""
+    """The protocol with these values; None if it refuses them, or loses its guarantees by them.
+
+    With a deliberate bug it may lose them: a violation then counts only if the bug is its cause.
+    """
     given = {one.name: getattr(protocol, one.name) for one in protocol.parameters}
     try:
         made = type(protocol)(**{**given, **values})
     except Refused:
         return None
-    return None if made.tolerates().nothing and not protocol.tolerates().nothing else made
+    is_weaker = made.tolerates().nothing and not protocol.tolerates().nothing
+    return None if is_weaker and protocol.mutation == NONE else made

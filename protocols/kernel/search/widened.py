@@ -1,38 +1,24 @@
-"""Divides the guided search among the variants of a scenario, and confirms what it finds."""
+"""The widened search: shrinks what its turns suspect, and confirms it by a simulation."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterator, Mapping
-from itertools import count
+from collections.abc import Callable, Iterator, Mapping
 from typing import Final
 
 from protocols.kernel.authoring.fault import AnyFault, counted_nodes
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.errors import Refused
-from protocols.kernel.scenario.intervention import Intervention
 from protocols.kernel.scenario.scenario import Scenario
-from protocols.kernel.scenario.validation import legal
 from protocols.kernel.search.counterexample.counterexample import Found, replayed
 from protocols.kernel.search.counterexample.shrink import shrink, violates, with_interventions
-from protocols.kernel.search.guided.allowance import allowance_of
-from protocols.kernel.search.guided.campaign import Campaign, Suspect
-from protocols.kernel.search.guided.disturbances import REQUESTS_MAX
-from protocols.kernel.search.guided.variants import Variants, changed
-from protocols.kernel.search.guided.with_requests import macro_step_turns
+from protocols.kernel.search.guided.campaign import Suspect
+from protocols.kernel.search.guided.variants import changed
 from protocols.kernel.search.random_walk.random_stream import RandomStream
 from protocols.kernel.search.random_walk.walk import Wandering, with_lies_written_out
+from protocols.kernel.search.turns import Turns
 from protocols.kernel.simulation.simulation import Simulation, simulate
 
-STRETCHES: Final = 20
-"""stretches of a turn"""
-STRETCHES_EXHAUSTED: Final = 4
-KEPT_EVENTS: Final = 600_000
-"""events after which all campaigns start anew, which bounds their memory"""
-MACRO_STEPS_EVERY: Final = 5
-"""turns of random runs for each turn of the search by macro-steps"""
-BEYOND_PERCENT: Final = 15
-"""with a deliberate bug: turns that also use faults that the protocol does not tolerate"""
 SLACK_TICKS: Final = 20
 """ticks by which shrinking may move a violation back"""
 
@@ -48,68 +34,13 @@ def guided_runs(
 
     Without `faults`, the runs have those that the protocol tolerates.
     """
-    variants, stream = Variants(scenario.protocol, faults), RandomStream(seed, "guided")
-    names = tuple(scenario.protocol.properties[number].name for number in wanted)
-    macro_steps = macro_step_turns(scenario, variants, faults, names, stream)
-    campaigns = _Campaigns(scenario, variants, faults, wanted)
+    stream = RandomStream(seed, "guided")
+    turns = Turns(scenario, faults, wanted)
     must_be_tolerated = faults is None and scenario.protocol.mutation == NONE
-    for number in count(1):
-        short = None
-        if number % MACRO_STEPS_EVERY:
-            suspects = campaigns.turn(stream)
-            short = next(filter(None, (_shrunk(one, stop) for one in suspects)), None)
-        elif found := next(macro_steps):
-            short = found.scenario, found.name
+    while True:
+        short = next(filter(None, (_shrunk(one, stop) for one in turns.take(stream))), None)
         found = short and _confirmed(*short, scenario, must_be_tolerated=must_be_tolerated)
-        yield Wandering(found, campaigns.runs, campaigns.events)
-
-
-class _Campaigns:
-    """One campaign for each variant. `runs` and `events` count what all of them have simulated."""
-
-    def __init__(
-        self,
-        scenario: Scenario,
-        variants: Variants,
-        faults: Mapping[AnyFault, int] | None,
-        wanted: list[int],
-    ) -> None:
-        self._scenario, self._variants = scenario, variants
-        self._faults, self._wanted = faults, wanted
-        self._known: dict[Hashable, Campaign] = {}
-        self._exhausted: set[Hashable] = set()
-        self.runs = self.events = 0
-
-    def turn(self, stream: RandomStream) -> Iterator[Suspect]:
-        """Some stretches in a random variant; fewer if its last turn has shown little new."""
-        if sum(one.events for one in self._known.values()) > KEPT_EVENTS:
-            self._known.clear()
-        variant = self._scenario._replace(protocol=self._variants.draw(stream))
-        may_go_beyond = self._faults is None and variant.protocol.mutation != NONE
-        is_beyond = may_go_beyond and stream.happens(BEYOND_PERCENT)
-        key = (*variant.values.values(), is_beyond)
-        if key not in self._known:
-            start = variant._replace(do=tuple(_first_requests(variant)))
-            allowance = allowance_of(variant.protocol, self._faults, is_beyond=is_beyond)
-            self._known[key] = Campaign(start, self._wanted, allowance)
-        campaign = self._known[key]
-        features = campaign.features
-        for _ in range(STRETCHES_EXHAUSTED if key in self._exhausted else STRETCHES):
-            before = campaign.events
-            suspect = campaign.stretch(stream)
-            self.runs, self.events = self.runs + 1, self.events + campaign.events - before
-            if suspect:
-                yield suspect
-        (self._exhausted.add if campaign.features == features else self._exhausted.discard)(key)
-
-
-def _first_requests(scenario: Scenario) -> Iterator[Intervention]:
-    """The first of the scenario's own interventions that the variant accepts."""
-    for one in sorted(scenario.do, key=lambda one: getattr(one, "at", 0))[: REQUESTS_MAX // 2]:
-        try:
-            yield legal(scenario.protocol, one)
-        except Refused:
-            continue
+        yield Wandering(found, turns.runs, turns.events)
 
 
 def _shrunk(suspect: Suspect, stop: Callable[[], bool]) -> tuple[Scenario, str] | None:

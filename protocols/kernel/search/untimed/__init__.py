@@ -1,0 +1,5 @@
+"""The guided search without time, for protocols that tolerate every delay and early timeout.
+
+No heartbeat happens unless it is chosen, and any message that was ever sent may still arrive. So a
+violation that needs several elections is only a few random decisions away.
+"""
