@@ -165,7 +165,7 @@ class ChainReplication(Protocol):
         help="A server waits this many ticks between two heartbeats to the master.")  # fmt: skip
     patience: int = param(13, lo=3, hi=60, label="Heartbeat timeout",
         help="The master removes a server after this many ticks without a heartbeat.")  # fmt: skip
-    rejoin: bool = switch(False, label="Rejoin", added=True,
+    rejoin: bool = switch(False, label="Rejoin", added=True, varied=(False,),
         help="A restarted or removed server joins the chain as the new tail, and lost messages "
         "are sent again.")  # fmt: skip
 

@@ -199,6 +199,7 @@ class ViewstampedReplication(Protocol):
         help="With “empty”, all logs start empty. With “missed-view”, only R1 knows that view 1 "
         "has started. With “old-primary”, R0 has missed view 1 and has two uncommitted operations. "
         "With “lost-log”, R1 has lost its copy of a committed operation.",
+        varied=tuple(INITIAL_STATES),
     )  # fmt: skip
 
     # The searches for these mistakes start here. Timers are long, so that runs are short.

@@ -199,7 +199,7 @@ class Zab(Protocol):
         help="With “running”, Z1 already leads epoch 1. Otherwise the run begins with an election: "
         "with “empty”, no server has a history; with “one-behind”, Z1 lacks a committed "
         "transaction; with “uncommitted”, only Z1 has a transaction; with “diverged”, all "
-        "histories differ.", varied=("uncommitted", "running"),
+        "histories differ.", varied=(*DISKS, RUNNING),
     )  # fmt: skip
     sync_limit: int = param(
         10, lo=4, hi=60, label="Timeout (syncLimit)",
