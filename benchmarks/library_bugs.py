@@ -21,14 +21,17 @@ from protocols.kernel.reporting.free_play import free_play_scenario
 
 
 def with_bugs(wanted: list[str]) -> Iterator[Scenario]:
-    """Free play with each of the wanted bugs, and the values that the page offers for it."""
+    """Free play with each of the wanted bugs; if it refuses one, with the page's offer."""
     for slug, _, only in (one.partition(":") for one in wanted):
         protocol = type(protocols.parse(f"{slug}/").protocol)
         free_play = free_play_scenario(protocol)
         for bug in [only] if only else protocol.mutations:
-            needed = needed_values(free_play.protocol, bug) or {}
-            values = {**free_play.values, "mutation": bug, **needed}
-            yield free_play._replace(protocol=protocol(**values))
+            values = {**free_play.values, "mutation": bug}
+            try:
+                made = protocol(**values)
+            except protocols.Refused:
+                made = protocol(**values | (needed_values(free_play.protocol, bug) or {}))
+            yield free_play._replace(protocol=made)
 
 
 def is_violated(scenario: Scenario, name: str) -> bool:
