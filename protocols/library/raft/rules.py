@@ -137,7 +137,8 @@ class Server(Node["Raft"]):
     @recovered
     def on_restart(self) -> None:
         """{self} restarts as a follower and reads its log and its term, {term}, from disk."""
-        if self.mutated("forgets-vote"):
+        if self.mutated("forgets-vote") and self.voted_for is not None:
+            self.narrate(f"{self.title} restarts and has forgotten its vote in term {self.term}.")
             self.voted_for = None
         self.reset_election_timer(why_wait_for_any_leader(self))
 
