@@ -168,7 +168,7 @@ def notifier_shown_as(me: Notifier) -> Status:
 
 @display_of(Reader).shown_as
 def reader_shown_as(me: Reader) -> Status:
-    notes = "".join(me.known).count("/")  # one in the name of each note
+    notes = "".join(sorted(me.known)).count("/")  # one in the name of each note
     users = quantity_or_no(len(me.known) - notes, "user")
     return _coloured(me, Status(users, quantity_or_no(notes, "note")))
 
