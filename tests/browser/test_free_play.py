@@ -112,7 +112,7 @@ def test_a_traitor_starts_now_in_a_protocol_that_keeps_going(page: Page, link: s
 
 @pytest.mark.timeout(300)
 def test_at_the_limit_of_events_nothing_can_be_requested_or_crashed(page: Page):
-    page.goto("/raft/?n=5&t=6&h=3&seed=8&live=1&until=6830#e=60000")
+    page.goto("/raft/?n=7&t=6&h=1&seed=8&live=1&until=3000#e=90000")
     expect(page.locator("#cut")).to_contain_text("This run has stopped", timeout=200_000)
     expect(page.locator("#usual-request")).to_be_disabled()
     expect(page.get_by_role("button", name="Crash S1")).to_be_disabled()

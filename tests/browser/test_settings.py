@@ -171,9 +171,9 @@ def test_a_bug_that_needs_another_value_offers_it(page: Page, accessible: Callab
 
 def test_a_bug_without_effect_says_so_until_the_parameters_change(page: Page):
     stage = Stage(page).open("/payments/?keys=0")
-    page.locator("#parameters-open").click()
     note = page.get_by_text("This bug has no effect with these parameters.")
     for button in ("#undo", ".row-offer"):
+        page.locator("#parameters-open").click()  # a click outside closes the drawer
         stage.after(lambda: page.locator("#p-mutation").select_option("short-lived-keys"))
         expect(note).to_be_in_viewport()
         page.locator(button).click()
