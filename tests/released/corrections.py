@@ -20,7 +20,7 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "chain-replication/preset/carries-out-twice",
         ],
     },
-    UNRELEASED: {
+    "27d0431c": {
         "Durability is violated as soon as no node has a committed write.": [
             "zab/preset/no-fsync",
             "zab/preset/no-fsync/random-network",
@@ -70,4 +70,5 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "sentinel/preset/two-histories",
         ],
     },
+    UNRELEASED: {},
 }

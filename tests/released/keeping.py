@@ -23,6 +23,17 @@ def save(name: str, entries: Entries) -> None:
     (HERE / name).write_text("{\n" + ",\n".join(lines) + "\n}\n", "utf-8")
 
 
+def keys_of(value: Any) -> dict[str, Any]:
+    """The keys of JSON, nested; a list has those of all its items, under their names if any."""
+    if isinstance(value, dict):
+        return {key: keys_of(one) for key, one in value.items()}
+    found: dict[str, Any] = {}
+    for one in value if isinstance(value, list) else ():
+        named = isinstance(one, dict) and "name" in one
+        found |= {one["name"]: keys_of(one)} if named else keys_of(one)
+    return found
+
+
 def lost(released: Any, now: Any, at: str = "") -> list[str]:
     """What a release offered and is gone or means something else now, one line each.
 

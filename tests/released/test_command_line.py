@@ -22,7 +22,7 @@ from django.core.management import get_commands
 
 from protocols.__main__ import main
 from protocols.cli.arguments import USAGE
-from tests.released.keeping import Entries, load, lost
+from tests.released.keeping import Entries, keys_of, load, lost
 
 ROOT = Path(__file__).parents[2]
 COMMANDS = load("commands.json")
@@ -31,12 +31,16 @@ PROTOCOLS = "python -m protocols "
 EXAMPLES = (
     "list --format json",
     "show byzantine-generals --format json",
+    "show raft --format json",
+    "show diagram --format json",
     "run byzantine-generals --preset one-liar --format json",
     "run byzantine-generals --preset one-liar --format url",
     "run byzantine-generals --preset one-liar --width 80",
     "run byzantine-generals --preset mere-drop --format json",
     "run raft n=5 --seed 3 --net 1-3 --loss 0.1 --fifo 1 --do crash:s1@9 --until 60 --format url",
     "run raft n=99",
+    "run raft logs=12-22-0 --until 10 --format json",
+    "run diagram cut=0-1-0 select=b1 --do request:a:send:to=b@1 --format json",
     "measure raft --preset elected --seeds 2 --format json",
     "measure raft --seeds 2 --format csv",
     "measure raft --sweep n=3..4 --seeds 2 --formula 1 --format json",
@@ -47,11 +51,16 @@ EXAMPLES = (
     "find two-phase-commit n=2 mutation=doubt-aborts --format lines",
     "find two-phase-commit n=2 mutation=doubt-aborts --property agreement --first --fair",
     "find two-phase-commit n=1 --faults none --smaller-than 3 --format json",
+    "find two-phase-commit n=3 mutation=doubt-aborts --widen --first --format json",
     "find raft --within 1ms --format json",
     "shrink byzantine-generals --preset scripted-split --property ic1 --within 10s --format json",
 )
+WITH_OPTIONS = (
+    *("python -m playground serve", "python -m playground publish"),
+    "python -m playground.server",
+)
 OTHERS = (
-    *("python -m playground.server", "python -m playground.lab.worker"),
+    "python -m playground.lab.worker",
     *("python -m playground.lab.child", "./dev run", "./dev cluster", "manage.py check"),
     *("manage.py collectstatic", "manage.py migrate", "manage.py runserver", "manage.py wirejs"),
 )
@@ -60,7 +69,7 @@ OTHERS = (
 def commands() -> Entries:
     """Every command and every example with what `look` finds."""
     own = (f"{PROTOCOLS}{one}" for one in (*USAGE, *EXAMPLES))
-    return {command: look(command) for command in (*own, *OTHERS)}
+    return {command: look(command) for command in (*own, *WITH_OPTIONS, *OTHERS)}
 
 
 def look(command: str) -> dict[str, Any]:
@@ -68,13 +77,13 @@ def look(command: str) -> dict[str, Any]:
     if command.startswith(PROTOCOLS):
         line = command.removeprefix(PROTOCOLS)
         return answer(line) if " " in line else {"options": listed(said(f"{line} --help")[1])}
+    if command in WITH_OPTIONS:
+        return {"options": listed(printed(sys.executable, *command.split()[1:], "--help"))}
     program, name = command.rsplit(" ", 1)
     if program == "manage.py":
         return {"known": name in get_commands()}
     if program == "./dev":
         return {"known": f"{command} " in printed("./dev", "help")}
-    if name == "playground.server":
-        return {"options": listed(printed(sys.executable, "-m", name, "--help"))}
     return {"known": can_be_run(name)}
 
 
@@ -112,17 +121,6 @@ def answer(line: str) -> dict[str, Any]:
         found["columns"] = next(csv.reader(out.splitlines()), [])
     elif line.startswith("run") and "--format url" in line:
         found["link"] = out
-    return found
-
-
-def keys_of(value: Any) -> dict[str, Any]:
-    """The keys of JSON, nested; a list has those of all its items, under their names if any."""
-    if isinstance(value, dict):
-        return {key: keys_of(one) for key, one in value.items()}
-    found: dict[str, Any] = {}
-    for one in value if isinstance(value, list) else ():
-        named = isinstance(one, dict) and "name" in one
-        found |= {one["name"]: keys_of(one)} if named else keys_of(one)
     return found
 
 

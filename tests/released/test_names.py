@@ -25,7 +25,7 @@ from protocols import services
 from protocols.kernel import Message
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 from protocols.own_file.loading import use_file
-from tests.released.keeping import Entries, canonical, load, lost
+from tests.released.keeping import Entries, canonical, keys_of, load, lost
 
 IDENTIFIERS = load("identifiers.json")
 PYTHON = load("python.json")
@@ -36,9 +36,14 @@ MODULES = (
     "protocols.playing",
     "protocols.pictures",
     "protocols.exercises",
+    "playground",
 )
 SERVICES = tuple(one.name for one in iter_modules(services.__path__, "protocols.services."))
 FACES = {"protocols.errors": protocols.errors, "protocols.limits": protocols.limits}
+ANNOTATED = (
+    "two-phase-commit/?tries=0&live=1&until=20&do=request:c:begin@7",
+    "crdt/?live=1&until=1",
+)
 
 
 def identifiers() -> Entries:
@@ -47,12 +52,21 @@ def identifiers() -> Entries:
         "all/event kinds": list(protocols.KINDS),
         "all/faults": [str(one) for one in protocols.Fault],
         "all/interventions": list(GRAMMAR),
+        "all/annotations": annotation_keys(),
     }
     for name in ("nodes_max", "ticks_max", "interventions_max", "text_max_chars"):
         found[f"all/limit/{name}"] = {"hi": getattr(protocols.limits, name)}
-    for slug in protocols.catalogue():
+    for slug in (*protocols.catalogue(), "diagram"):
         found |= {f"{slug}/{name}": value for name, value in of_protocol(slug)}
     return found
+
+
+def annotation_keys() -> dict[str, list[str]]:
+    """The keys of `Run.beside`, with those of an arrow and a mark."""
+    runs = (protocols.Run(protocols.parse(link)).finish() for link in ANNOTATED)
+    shown = [run.beside(number) for run in runs for number in range(len(run.events))]
+    inner = {key: sorted(keys_of([one.get(key) for one in shown])) for key in ("arrow", "marks")}
+    return {key: [] for one in shown for key in one} | inner
 
 
 def of_protocol(slug: str) -> Iterator[tuple[str, Any]]:

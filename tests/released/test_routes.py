@@ -30,6 +30,7 @@ VARIABLES = load("variables.json")
 
 RAFT = "raft/?n=3&t=12&h=5&logs=empty&seed=2"
 CUT = "&do=cut:s1/s2,s3@6"
+CHALLENGE = "#goal=split_vote&with=drop.1&locked"
 PAGES = {  # at least one for each route, with the scenarios that must stand on the page
     "/": [],
     "/?family=Consensus": [],
@@ -43,6 +44,9 @@ PAGES = {  # at least one for each route, with the scenarios that must stand on 
     "/glossary/": [],
     "/history/": [],
     "/history/check": [],
+    "/diagram/": [],
+    "/embed/diagram/": [],
+    "/web-page/stage.txt": [],
     "/join/": [],
     "/j/no-room": [],
     "/room/no-room/host": [],
@@ -79,6 +83,9 @@ PAGES = {  # at least one for each route, with the scenarios that must stand on 
     "/protocols.json": [],
     "/raft/view.svg?seed=2&theme=dark&event=30": [],
     "/raft/storyboard.svg?seed=2&panels=5,10": [RAFT],
+    "/raft/slide.svg?seed=2&events=30&theme=dark": [RAFT],
+    "/raft/run.svg?seed=2&goal=split_vote&with=drop.1&locked=1": [RAFT + CHALLENGE],
+    "/source/library/raft/rules.py": [],
     "/embed/learn/paxos/": [],
     "/embed/learn/paxos/2": [],
     "/embed/learn/own/": [],
@@ -97,7 +104,8 @@ EXAMPLES = (
     *("PARLEY_LOG=json", "PARLEY_LOG_LEVEL=WARNING", "PARLEY_METRICS_TOKEN=token"),
     *("PARLEY_PROXY=127.0.0.1,10.0.0.0/24", "PARLEY_ROOM_HOURS=48", "PARLEY_SECRET_KEY=key"),
     *("PARLEY_STATIC_ROOT=static", "DATABASE_URL=sqlite:///rooms", "REDIS_URL=redis://localhost"),
-    "PARLEY_LISTEN=0.0.0.0",
+    *("PARLEY_LISTEN=0.0.0.0", "PARLEY_PUBLIC=https://parley.example", "PORT=8080"),
+    *("PARLEY_HSTS=preload", "PARLEY_STATIC_ARCHIVE=archive"),
     "REDIS_URL=redis://localhost PARLEY_LAB=workers",
 )
 FILES = ("compose.yaml",)  # reads variables by itself
@@ -163,9 +171,9 @@ def changes(example: str) -> bool:
     """Whether the last of the variables makes a difference."""
     *others, last = (one.partition("=")[::2] for one in example.split())
     with patch.dict(os.environ, dict(others), clear=True):
-        before = environment.read()
+        before = environment.read(), environment.assigned_port(8000)
         os.environ[last[0]] = last[1]
-        return environment.read() != before
+        return (environment.read(), environment.assigned_port(8000)) != before
 
 
 def named(file: str) -> list[str]:
