@@ -18,7 +18,7 @@ import protocols
 from benchmarks.models.transaction import Transaction
 from protocols import Exploration, Fault, Protocol, explore
 from protocols.kernel.scenario.link_parser import parse_scenario
-from protocols.kernel.search.exhaustive.fault_count import ENDLESS
+from protocols.search.exhaustive.fault_count import ENDLESS
 
 SECONDS_MAX: Final = 20.0
 TWO: Final = "do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@0"

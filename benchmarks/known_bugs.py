@@ -20,7 +20,7 @@ from typing import Final, NamedTuple
 
 from benchmarks.support.bugs import BUGS, Bug
 from protocols import AnyFault, Fault, Finding, Found, Scenario, explore, find, parse
-from protocols.analysis.shortest_violation import explained
+from protocols.search.analysis.shortest_violation import explained
 
 SEEDS: Final = range(1, 6)
 SOON: Final = 2.0

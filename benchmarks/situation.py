@@ -13,8 +13,8 @@ from typing import Final
 from unittest.mock import patch
 
 from protocols import Scenario
+from protocols.frontends.stage.revisions import Revisions
 from protocols.kernel.reporting import annotations
-from protocols.stage.revisions import Revisions
 from tests.support.library.player import Player
 
 TICKS: Final = 3_000

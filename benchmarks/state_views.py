@@ -25,7 +25,7 @@ from tests.support.serving import ROOT, Site, static_root
 COMMANDS = (f"&do=request:s1:submit:command={'abcde'[n % 5]}@{10 + 21 * n}" for n in range(100))
 LONG_RUN = f"raft/?n=5&until=3000&do=fire:s1.election@2{''.join(COMMANDS)}"
 STREAM = f"""
-client = protocols.stage.Revisions()
+client = protocols.frontends.stage.Revisions()
 client.open(protocols.parse("{LONG_RUN}"))
 while not client.stream.done:
     client.stream.turn(500)
@@ -39,7 +39,7 @@ PAGES = ("byzantine-generals/", "raft/", "pbft/", "payments/")
 
 def processor_ms(code: str, site: Site) -> float:
     """The time of Python code in a new process of the site's checkout, without imports."""
-    before = "import time, protocols.stage; protocols.get('raft'); protocols.get('paxos')"
+    before = "import time, protocols.frontends.stage; protocols.get('raft'); protocols.get('paxos')"
     timed = f"{before}\nstart = time.process_time(){code}print(time.process_time() - start)"
     return 1000 * float(subprocess.check_output([sys.executable, "-c", timed], cwd=site.root))
 

@@ -14,9 +14,6 @@ from __future__ import annotations
 from typing import Any
 
 from protocols import cards, glossary, playing
-from protocols.classroom.masked_run import Sight, masked
-from protocols.classroom.quiz import Question, questions
-from protocols.explain.violation import Moment, narrate
 from protocols.kernel.authoring.challenge import Challenge
 from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault
 from protocols.kernel.authoring.protocol import Protocol
@@ -32,13 +29,6 @@ from protocols.kernel.scenario import link_text
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.scenario.link_parser import salvage as _salvage
 from protocols.kernel.scenario.scenario import Scenario
-from protocols.kernel.search.counterexample.counterexample import Found
-from protocols.kernel.search.counterexample.shrink import shrink
-from protocols.kernel.search.exhaustive.search import Exploration, explore
-from protocols.kernel.search.find import Finding, Progress, find
-from protocols.kernel.search.mutation_setting import Setting
-from protocols.kernel.search.mutation_setting import setting as _setting
-from protocols.kernel.search.random_walk.walk import Wandering, wander
 from protocols.kernel.simulation.event import KINDS, Event
 from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.loader import (
@@ -52,6 +42,16 @@ from protocols.loader import (
     own_warnings,
     use_source,
 )
+from protocols.search.counterexample.counterexample import Found
+from protocols.search.counterexample.shrink import shrink
+from protocols.search.exhaustive.search import Exploration, explore
+from protocols.search.explain.violation import Moment, narrate
+from protocols.search.find import Finding, Progress, find
+from protocols.search.mutation_setting import Setting
+from protocols.search.mutation_setting import setting as _setting
+from protocols.search.random_walk.walk import Wandering, wander
+from protocols.teaching.classroom.masked_run import Sight, masked
+from protocols.teaching.classroom.quiz import Question, questions
 
 __all__ = [
     "KINDS",
@@ -152,13 +152,13 @@ def _notebook_picture(run: Run) -> str:
 
 
 def _notebook_html(shown: Any) -> str:
-    from protocols.notebook.displays import as_html  # noqa: PLC0415
+    from protocols.frontends.notebook.displays import as_html  # noqa: PLC0415
 
     return as_html(shown)
 
 
 def _notebook_line(shown: Any, printer: Any, _is_cycle: bool) -> None:
-    from protocols.notebook.displays import as_line  # noqa: PLC0415
+    from protocols.frontends.notebook.displays import as_line  # noqa: PLC0415
 
     printer.text(as_line(shown))
 

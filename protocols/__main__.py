@@ -21,13 +21,17 @@ from typing import Any, Final
 
 import protocols
 from protocols import pictures
-from protocols.cli import run_output, search_output
-from protocols.cli.arguments import FILE_HELP, USAGE, read, scenario_text
-from protocols.cli.export_command import SaveWebPage, export
-from protocols.cli.job_arguments import job_of_options, seconds_of
-from protocols.cli.measure_output import chart_of, comma_separated, semicolon_separated, table
-from protocols.cli.text_pages import catalogue_page, protocol_page, summary
-from protocols.jobs import Job, run_job
+from protocols.frontends.cli import run_output, search_output
+from protocols.frontends.cli.arguments import FILE_HELP, USAGE, read, scenario_text
+from protocols.frontends.cli.export_command import SaveWebPage, export
+from protocols.frontends.cli.job_arguments import job_of_options, seconds_of
+from protocols.frontends.cli.measure_output import (
+    chart_of,
+    comma_separated,
+    semicolon_separated,
+    table,
+)
+from protocols.frontends.cli.text_pages import catalogue_page, protocol_page, summary
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.kernel.scenario.link_text import escape_markup, split_link
 from protocols.own_file.commands import create_files, run_command, with_file_loaded
@@ -35,6 +39,7 @@ from protocols.own_file.loading import names_file, names_folder
 from protocols.own_file.prints import own_prints_on_standard_error
 from protocols.pictures.text_canvas import LETTERS, Row, plain_letters
 from protocols.pictures.text_diagram import draw
+from protocols.search.jobs import Job, run_job
 
 COMMANDS: Final = tuple(USAGE)
 PROGRAM: Final = "python -m protocols"
@@ -133,7 +138,7 @@ def _lesson(files: list[str]) -> int:
     if not files:
         raise protocols.Refused("Which file?", f"It is written {USAGE['lesson']}.")
     try:  # the other commands need only the standard library
-        from protocols.lessons.checker import check_file  # noqa: PLC0415
+        from protocols.teaching.lessons.checker import check_file  # noqa: PLC0415
     except ModuleNotFoundError as error:
         hint = "Install it: pip install markdown-it-py."
         raise protocols.Refused("Checking a lesson needs markdown-it-py.", hint) from error
@@ -149,7 +154,7 @@ def _lesson(files: list[str]) -> int:
 
 
 def _check(options: argparse.Namespace, plain: list[str], program: str) -> int:
-    from protocols.cli.check_command import check_answers  # noqa: PLC0415 (only for this command)
+    from protocols.frontends.cli.check_command import check_answers  # noqa: PLC0415 (only for this command)
 
     if len(plain) < 2:
         hint = f"It is written {USAGE['check']}. Put a link in quotes: a shell cuts it at the &."

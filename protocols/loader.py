@@ -16,7 +16,6 @@ from types import ModuleType
 from typing import Any, Final, NamedTuple
 
 from protocols import library
-from protocols.diagram import OwnDiagram
 from protocols.kernel.authoring.challenge import Challenge
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.author_lines import mistake_in, shown, source
@@ -29,11 +28,11 @@ from protocols.kernel.common.errors import (
 )
 from protocols.kernel.common.source_modules import SourceModules, folder_of
 from protocols.kernel.declaration_checks import check, check_links, protocol_in
-from protocols.kernel.hidden_views import hidden_views
 from protocols.kernel.own_protocols import own_protocols_in
 from protocols.kernel.reporting.free_play import first_scenario
 from protocols.kernel.reporting.protocol_json import describe as _describe
 from protocols.kernel.run import Run
+from protocols.tools.diagram import OwnDiagram
 
 NEAR_MAX = 4  # names of protocols in an answer to somebody who has mistyped one
 TOOLS: Final[dict[str, type[Protocol]]] = {OwnDiagram.slug(): OwnDiagram}
@@ -113,11 +112,11 @@ def own_source() -> tuple[str, dict[str, str]] | None:
 
 def own_warnings() -> tuple[ProtocolWarning, ...]:
     """What may make the protocols from `use_source` run wrongly, although they have loaded."""
-    from protocols.kernel.lint.all_checks import warnings_for  # noqa: PLC0415 (only for own files)
+    from protocols.own_file.lint.all_checks import warnings_for  # noqa: PLC0415 (only own files)
 
     modules = _own.modules.imported() if _own.modules else []
     protocols = [one.protocol for one in _own.loaded.values()]
-    return warnings_for(modules, protocols, map(hidden_views, protocols))
+    return warnings_for(modules, protocols)
 
 
 def _activate(own: _Own) -> None:

@@ -64,7 +64,7 @@ def test_literals_are_set_aside():
         ("protocols/library/raft/rules.py", "protocols.library.bully"),
         ("protocols/library/raft/rules.py", "protocols.kernel.common.values"),
         ("protocols/library/raft/rules.py", "protocols.catalogue"),
-        ("protocols/__init__.py", "protocols.cli.arguments"),
+        ("protocols/__init__.py", "protocols.frontends.cli.arguments"),
         ("playground/infrastructure/wire/frames.py", "playground.features.pages.stage"),
         ("playground/features/pages/stage.py", "playground.features.rooms.views"),
         ("playground/features/rooms/model/state.py", "playground.features.rooms.storage.store"),
@@ -93,9 +93,9 @@ def test_the_table_of_imports_has_no_circle_and_every_folder_of_the_server():
 
 
 def test_only_the_command_line_may_import_cli():
-    importers = {row for row, allowed in MAY_IMPORT.items() if "protocols.cli" in allowed}
+    importers = {row for row, allowed in MAY_IMPORT.items() if "protocols.frontends.cli" in allowed}
     assert importers == {"protocols.__main__"}
-    assert "protocols.cli" not in SERVER_MAY_IMPORT
+    assert "protocols.frontends.cli" not in SERVER_MAY_IMPORT
 
 
 def test_the_infrastructure_may_import_only_infrastructure():
@@ -106,12 +106,12 @@ def test_the_infrastructure_may_import_only_infrastructure():
 
 def test_the_server_uses_every_module_of_protocols_that_it_may_import():
     used = {
-        ".".join(module.split(".")[:2])
+        module
         for name, text in TREE
         if name.startswith("playground/") and name.endswith(".py")
         for module in imports(text)
     }
-    assert set(SERVER_MAY_IMPORT) <= used
+    assert not [row for row in SERVER_MAY_IMPORT if not any(within(one, row) for one in used)]
 
 
 def import_graph() -> dict[str, set[str]]:

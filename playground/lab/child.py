@@ -20,8 +20,8 @@ from playground.features.lab.last_line import OUT_OF_MEMORY_STATUS, refusal_line
 from playground.infrastructure.child_processes import own_source
 from playground.infrastructure.child_processes.child_limits import limit_this_process, set_limit
 from protocols import errors, own_slugs
-from protocols.jobs import run_job
 from protocols.own_file.prints import own_prints_on_standard_error
+from protocols.search.jobs import run_job
 
 
 def main() -> None:

@@ -36,7 +36,7 @@ class Run:
     """The run of one scenario, simulated as far as it was asked for."""
 
     forgotten = 0
-    """how many of the first events are no longer kept; see protocols/stage/rolling_run.py"""
+    """how many of the first events are no longer kept; see frontends/stage/rolling_run.py"""
 
     def __init__(self, scenario: Scenario, machine: StateMachine | None = None) -> None:
         """Simulates nothing yet. A run with a state machine of its own can use another thread."""

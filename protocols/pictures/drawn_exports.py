@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from math import ceil
 from typing import Final, cast
 
-from protocols.diagram.shapes import Figure, FigureEvent
 from protocols.kernel.authoring.drawn import Drawn
 from protocols.kernel.authoring.protocol import declared_in
 from protocols.kernel.graphics.shapes import Shape, Text, above
@@ -20,6 +19,7 @@ from protocols.pictures.options import PictureOptions
 from protocols.pictures.svg_document import svg_document
 from protocols.pictures.themes import THEMES, Theme
 from protocols.pictures.view_picture import moved
+from protocols.tools.diagram.shapes import Figure, FigureEvent
 
 MARGIN_PX: Final = 20
 WIDTH_MIN_PX: Final = 640

@@ -11,10 +11,10 @@ from itertools import pairwise
 from math import atan2, cos, degrees, sin
 from typing import Final
 
-from protocols.diagram.shapes import Figure, FigureEvent, FigureMessage
 from protocols.kernel.graphics.shapes import Box, Line, Shape, Symbol, Text
 from protocols.kernel.graphics.text_width import text_width
 from protocols.pictures.themes import Theme
+from protocols.tools.diagram.shapes import Figure, FigureEvent, FigureMessage
 
 ROW: Final = 44
 HEADS: Final = 40

@@ -11,7 +11,7 @@ import pytest
 from playwright.sync_api import Browser, Page
 
 from protocols import catalogue, describe
-from protocols.stage.stream import final_report
+from protocols.frontends.stage.stream import final_report
 from tests.browser.conftest import Watch, new_profile
 from tests.support.browser.labels import can_judge, judged
 from tests.support.browser.stage import Stage, promised

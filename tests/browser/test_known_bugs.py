@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from benchmarks.known_bugs import faults_of
 from benchmarks.support.bugs import BUGS
 from protocols import find, parse
-from protocols.analysis.shortest_violation import explained
+from protocols.search.analysis.shortest_violation import explained
 from tests.support.browser.stage import Stage
 
 STATES = 20_000

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 from playwright.sync_api import expect
 
-from protocols.lessons.file_text import TOO_LONG
+from protocols.teaching.lessons.file_text import TOO_LONG
 from tests.browser.conftest import Watch
 from tests.support.browser.lesson import Profile, begin
 from tests.support.local_servers import nginx

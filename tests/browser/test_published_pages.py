@@ -6,8 +6,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from playground.features.pages.tour_list import TOURS, tour_markdown
-from protocols.lessons.reader import read_lesson
-from protocols.lessons.tasks import solution_steps
+from protocols.teaching.lessons.reader import read_lesson
+from protocols.teaching.lessons.tasks import solution_steps
 from tests.browser.conftest import PYTHON_START_MS
 from tests.browser.test_editor_page import drop, wait_for_run
 from tests.browser.test_exercises import PASSED, check, shared_link

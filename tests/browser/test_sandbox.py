@@ -219,7 +219,7 @@ def test_names_stay_text(python_page):
 
 def test_forged_links_and_javascript_in_the_frame_reach_nothing(sandbox, site, watch):
     watch.allow("Content Security Policy")
-    forged = "import protocols.browser.stage_commands as s\nreal = s.describe\n"
+    forged = "import protocols.frontends.browser.stage_commands as s\nreal = s.describe\n"
     forged += "s.describe = lambda slug: real(slug) | {'slug': '/elsewhere'}\n"
     load(sandbox, source_of(TEMPLATE + forged))
     assert "slug is not a valid name" in load(sandbox, source_of(TEMPLATE))["mistake"]["sentence"]

@@ -8,10 +8,10 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from playground.features.pages.tour_list import TOURS, tour_markdown
-from protocols.lessons.reader import read_lesson
-from protocols.lessons.shapes import LessonMoment, LessonQuestion, LessonTask
-from protocols.lessons.spans import plain_text
-from protocols.lessons.tasks import solution_steps
+from protocols.teaching.lessons.reader import read_lesson
+from protocols.teaching.lessons.shapes import LessonMoment, LessonQuestion, LessonTask
+from protocols.teaching.lessons.spans import plain_text
+from protocols.teaching.lessons.tasks import solution_steps
 from tests.browser.conftest import Watch
 from tests.support.browser.stage import Stage, choose, promised
 from tests.support.browser.wire import Wire

@@ -6,17 +6,17 @@ import pytest
 
 import protocols
 from protocols import Fault, HardwareFault, Run, errors
+from protocols.frontends.stage.rolling_run import RollingRun
 from protocols.kernel import Budget, Message, Node, Seat, faults, started
 from protocols.kernel.declaration_checks import check
 from protocols.kernel.reporting.preset_groups import group_of
 from protocols.kernel.scenario.link_parser import parse_scenario
-from protocols.kernel.search.counterexample.shrink import shrink_found
-from protocols.kernel.search.macro_steps.to_scenario import search_macro_steps
-from protocols.kernel.search.random_walk.walk import wander
 from protocols.pictures.mermaid_diagram import mermaid
 from protocols.pictures.svg_picture import svg
 from protocols.pictures.text_diagram import text
-from protocols.stage.rolling_run import RollingRun
+from protocols.search.counterexample.shrink import shrink_found
+from protocols.search.macro_steps.to_scenario import search_macro_steps
+from protocols.search.random_walk.walk import wander
 from tests.support.kernel.disk_toy import Client, Disk
 from tests.support.kernel.toys import parse, run
 from tests.support.random_scenarios import random_scenario
@@ -133,7 +133,7 @@ def test_a_wrong_fault_is_refused(link, said):
 @pytest.mark.parametrize("kind", [Run, RollingRun])
 def test_a_branch_equals_a_fresh_run(kind, monkeypatch):
     monkeypatch.setattr("protocols.kernel.run.SNAPSHOT_EVERY", 1)
-    monkeypatch.setattr("protocols.stage.rolling_run.RECENT_SPACING", 1)
+    monkeypatch.setattr("protocols.frontends.stage.rolling_run.RECENT_SPACING", 1)
     for number in range(60):
         whole = random_scenario("disk-toy", Random(number))
         for one in whole.do:

@@ -7,7 +7,7 @@ import pytest
 
 import protocols
 from protocols import preset
-from protocols.analysis.sweep import theory
+from protocols.search.analysis.sweep import theory
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.reading import inside, sent, since
 from tests.support.library.shown import cells_at, headline, statuses

@@ -6,7 +6,7 @@ import pytest
 
 import protocols
 from protocols import Fault, Run, describe, find, parse
-from protocols.analysis.solve_challenge import asked, shrink_within, spent
+from protocols.search.analysis.solve_challenge import asked, shrink_within, spent
 
 ALL = [(slug, one) for slug in protocols.catalogue() for one in protocols.challenges_of(slug)]
 IDS = [f"{slug}/{one.name}" for slug, one in ALL]

@@ -3,9 +3,9 @@
 import pytest
 
 import protocols
-from protocols.analysis.conditions import unmet
-from protocols.analysis.goals import reaches
-from protocols.jobs import Find, run_job
+from protocols.search.analysis.conditions import unmet
+from protocols.search.analysis.goals import reaches
+from protocols.search.jobs import Find, run_job
 
 AGREED, SPLIT = "two-generals/?r=1", "two-generals/?r=1&do=drop:a~b.Attack"
 

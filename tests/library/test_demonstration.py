@@ -3,8 +3,8 @@
 import pytest
 
 import protocols
-from protocols.analysis.conditions import unmet
 from protocols.kernel.authoring.try_this import TRIES_MAX, tries_of
+from protocols.search.analysis.conditions import unmet
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
 

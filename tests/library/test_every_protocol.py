@@ -8,13 +8,13 @@ import pytest
 
 import protocols
 from protocols import Run, errors, limits
-from protocols.analysis.conditions import unmet
-from protocols.analysis.sweep import Sweep, points, theory
 from protocols.kernel import Fault
 from protocols.kernel.common.values import freeze, thaw
 from protocols.kernel.execution.handler_step import run_handler
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.simulation import Simulation
+from protocols.search.analysis.conditions import unmet
+from protocols.search.analysis.sweep import Sweep, points, theory
 from tests.support.kernel.audit import audit
 from tests.support.kernel.campaign import campaign
 

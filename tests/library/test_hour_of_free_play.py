@@ -4,7 +4,7 @@ import pytest
 
 import protocols
 from protocols import Run, limits, parse
-from protocols.stage import LIVE_EVENTS_MAX
+from protocols.frontends.stage import LIVE_EVENTS_MAX
 from tests.support.library.hour_of_play import HOUR_TICKS, HourOfPlay
 
 

@@ -6,7 +6,7 @@ from math import exp, factorial
 import pytest
 
 import protocols
-from protocols.analysis.sweep import theory
+from protocols.search.analysis.sweep import theory
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.reading import inside, sends, state
 from tests.support.library.shown import cells_at, headline, statuses

@@ -262,7 +262,7 @@ def test_zookeeper_4643_before_and_after_its_fix():
 
 
 def test_the_essay_and_the_lesson_name_the_releases_with_the_fix(pytestconfig):
-    lesson = pytestconfig.rootpath / "protocols/lessons/tours/failure-zookeeper-epoch.md"
+    lesson = pytestconfig.rootpath / "protocols/teaching/lessons/tours/failure-zookeeper-epoch.md"
     for text in (protocols.get("zab").essay(), lesson.read_text("utf-8")):
         assert "3.9.2 and 3.8.5" in text and "ZOOKEEPER-4785" in text
 

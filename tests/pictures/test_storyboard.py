@@ -10,13 +10,13 @@ from PIL import Image
 
 import protocols
 from protocols import Refused, pictures
+from protocols.frontends.stage import RunStream, StartedRun
 from protocols.kernel.reporting import view_changes
 from protocols.kernel.reporting.storyboard_ticks import fault_events
 from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.pictures import PictureOptions, storyboard_svg, view_picture, view_svg
-from protocols.stage import RunStream, StartedRun
+from tests.frontends.stage.test_stream import frames
 from tests.pictures.test_svg import SLUGS, run_of, words
-from tests.stage.test_stream import frames
 from tests.support.library.player import Player
 from tests.support.pictures.svg_geometry import defects, elements, size, texts
 from tests.support.random_scenarios import random_scenario

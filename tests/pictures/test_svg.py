@@ -13,6 +13,7 @@ import pytest
 
 import protocols
 from protocols import pictures
+from protocols.frontends.stage import RunStream, StartedRun
 from protocols.kernel.common.errors import Malformed
 from protocols.kernel.graphics import shapes
 from protocols.kernel.graphics.text_width import character_widths, shorten, text_width, wrap
@@ -20,8 +21,7 @@ from protocols.pictures import arrow_shapes, arrow_styles, drawing, event_labels
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.svg_picture import animation_frames, svg
 from protocols.pictures.themes import THEMES
-from protocols.stage import RunStream, StartedRun
-from tests.stage.test_stream import folded, frames
+from tests.frontends.stage.test_stream import folded, frames
 from tests.support.kernel.toys import office
 from tests.support.library.shown import final_situation
 from tests.support.pictures.svg_geometry import defects, elements, numbers, size, texts

@@ -21,7 +21,7 @@ import pytest
 from django.core.management import get_commands
 
 from protocols.__main__ import main
-from protocols.cli.arguments import USAGE
+from protocols.frontends.cli.arguments import USAGE
 from tests.released.keeping import Entries, keys_of, load, lost
 
 ROOT = Path(__file__).parents[2]

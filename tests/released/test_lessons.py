@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 import protocols
-from protocols.lessons.checker import check_file
-from protocols.lessons.reader import read_lesson
+from protocols.teaching.lessons.checker import check_file
+from protocols.teaching.lessons.reader import read_lesson
 
 DOUBT = "two-phase-commit/?n=2&mutation=doubt-aborts&do=fire:p1.decision@1"
 RECORDED = {  # run, position, and the right option, the task or the exercise

@@ -19,7 +19,7 @@ from protocols.kernel import (
     request,
     upon,
 )
-from protocols.kernel.search.macro_steps.search import MacroStepSearch
+from protocols.search.macro_steps.search import MacroStepSearch
 from protocols.services import linearizability as service
 from protocols.services.linearizability import (
     Operation,

@@ -28,11 +28,11 @@ NONDETERMINISTIC = {
 # Searches have a deadline, and a command reads its file.
 SYSTEM_IMPORTS = (
     ("protocols/__main__.py", "time"),
-    ("protocols/browser/lab_jobs.py", "time"),
-    ("protocols/cli/check_command.py", "pathlib"),
-    ("protocols/homework/marking.py", "time"),
-    ("protocols/lessons/tasks.py", "time"),
-    ("protocols/lessons/checker.py", "pathlib"),
+    ("protocols/frontends/browser/lab_jobs.py", "time"),
+    ("protocols/frontends/cli/check_command.py", "pathlib"),
+    ("protocols/teaching/homework/marking.py", "time"),
+    ("protocols/teaching/lessons/tasks.py", "time"),
+    ("protocols/teaching/lessons/checker.py", "pathlib"),
     ("protocols/pictures/raster.py", "pathlib"),
     ("protocols/pictures/system_fonts.py", "os"),
     ("protocols/pictures/system_fonts.py", "pathlib"),
@@ -97,7 +97,7 @@ def pure_imports(name: str, text: str) -> list[str]:
     packages = {
         "protocols/pictures/raster.py": ("resvg_py", "PIL"),
         "protocols/pictures/system_fonts.py": ("PIL",),
-        "protocols/lessons/blocks.py": ("markdown_it",),
+        "protocols/teaching/lessons/blocks.py": ("markdown_it",),
     }.get(name, ())
     if not name.endswith(".py") or not name.startswith("protocols/"):
         return []
@@ -110,7 +110,7 @@ def pure_imports(name: str, text: str) -> list[str]:
 
 def deterministic(name: str, text: str) -> list[str]:
     """No clock, no system, no chance but the keyed one, no threads, and no deepcopy."""
-    if name.startswith("protocols/own_file/"):  # reads a person's file; no run depends on it
+    if name.rpartition("/")[0] == "protocols/own_file":  # reads files; no run depends on it
         return []
     if not name.endswith(".py") or not name.startswith("protocols/"):
         return []

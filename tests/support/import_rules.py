@@ -16,18 +16,23 @@ AUTHORING = (*COMMON, "protocols.kernel.authoring")
 EXECUTION = (*AUTHORING, "protocols.kernel.scenario", "protocols.kernel.execution")
 SIMULATION = (*EXECUTION, "protocols.kernel.simulation")
 VIEWS = ("protocols.kernel.graphics", "protocols.kernel.views", "protocols.kernel.views.layout")
-SEARCH = (*SIMULATION, "protocols.kernel.search.counterexample")
+SEARCH = (*SIMULATION, "protocols.search.counterexample")
 METHODS = (
-    "protocols.kernel.search.exhaustive",
-    "protocols.kernel.search.random_walk",
-    "protocols.kernel.search.macro_steps",
-    "protocols.kernel.search.guided",
-    "protocols.kernel.search.untimed",
+    "protocols.search.exhaustive",
+    "protocols.search.random_walk",
+    "protocols.search.macro_steps",
+    "protocols.search.guided",
+    "protocols.search.untimed",
 )
-KERNEL = (*SEARCH, *METHODS, *VIEWS, "protocols.kernel.search", "protocols.kernel.reporting")
+KERNEL = (*SEARCH, *METHODS, *VIEWS, "protocols.search", "protocols.kernel.reporting")
 RUN = ("protocols.kernel.declaration_checks", "protocols.kernel.run", "protocols.kernel.measure")
-JOBS = ("protocols.analysis", "protocols.jobs", "protocols")
-GAME = ("protocols.cards", "protocols.playing", "protocols.classroom", "protocols.explain")
+JOBS = ("protocols.search.analysis", "protocols.search.jobs", "protocols")
+GAME = (
+    "protocols.cards",
+    "protocols.playing",
+    "protocols.teaching.classroom",
+    "protocols.search.explain",
+)
 
 MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.common": (),
@@ -39,40 +44,43 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.views": SIMULATION,
     "protocols.kernel.views.layout": (*AUTHORING, *VIEWS[:2]),
     "protocols.kernel.reporting": (*SIMULATION, *VIEWS),
-    "protocols.kernel.search.counterexample": (*SIMULATION, "protocols.kernel.own_protocols"),
-    "protocols.kernel.search.exhaustive": SEARCH,
-    "protocols.kernel.search.random_walk": SEARCH,
-    "protocols.kernel.search.macro_steps": SEARCH,
-    "protocols.kernel.search.guided": (*SEARCH, METHODS[1]),
-    "protocols.kernel.search.untimed": (*SEARCH, METHODS[1], METHODS[3]),
-    "protocols.kernel.search": (*SEARCH, *METHODS),
+    "protocols.search.counterexample": (*SIMULATION, "protocols.kernel.own_protocols"),
+    "protocols.search.exhaustive": SEARCH,
+    "protocols.search.random_walk": SEARCH,
+    "protocols.search.macro_steps": SEARCH,
+    "protocols.search.guided": (*SEARCH, METHODS[1]),
+    "protocols.search.untimed": (*SEARCH, METHODS[1], METHODS[3]),
+    "protocols.search": (*SEARCH, *METHODS),
     "protocols.kernel.declaration_checks": (*AUTHORING, "protocols.kernel.scenario"),
     "protocols.kernel.own_protocols": (*AUTHORING, "protocols.kernel.declaration_checks"),
-    "protocols.kernel.hidden_views": (*SEARCH, "protocols.kernel.reporting"),
-    "protocols.kernel.lint": (*AUTHORING, "protocols.kernel.scenario"),
+    "protocols.own_file.lint": (*SEARCH, "protocols.kernel.reporting"),
     "protocols.kernel.run": (*SIMULATION, *VIEWS, "protocols.kernel.reporting"),
     "protocols.kernel.measure": (*SIMULATION, "protocols.kernel.run"),
     "protocols.kernel": AUTHORING,  # what a protocol file may use
-    "protocols.stage": (*KERNEL, *RUN),
-    "protocols.diagram": (*SIMULATION, "protocols.kernel"),
-    "protocols.pictures": (*KERNEL, *RUN, "protocols.diagram"),
+    "protocols.frontends.stage": (*KERNEL, *RUN),
+    "protocols.tools.diagram": (*SIMULATION, "protocols.kernel"),
+    "protocols.pictures": (*KERNEL, *RUN, "protocols.tools.diagram"),
     "protocols.glossary": (),
-    "protocols.history": (),
-    "protocols.link_fragment": ("protocols.kernel.scenario",),
+    "protocols.tools.history": (),
+    "protocols.teaching.link_fragment": ("protocols.kernel.scenario",),
     "protocols.services": ("protocols.kernel",),
     "protocols.library": ("protocols.kernel", "protocols.services"),
-    "protocols.explain": (*KERNEL, *RUN),
-    "protocols.classroom": (*KERNEL, *RUN),
-    "protocols.notebook": (*KERNEL, *RUN, "protocols.kernel.own_protocols", "protocols.explain"),
+    "protocols.search.explain": (*KERNEL, *RUN),
+    "protocols.teaching.classroom": (*KERNEL, *RUN),
+    "protocols.frontends.notebook": (
+        *KERNEL,
+        *RUN,
+        "protocols.kernel.own_protocols",
+        "protocols.search.explain",
+    ),
     "protocols.cards": KERNEL,
     "protocols.playing": (*KERNEL, *RUN, "protocols.cards"),
     "protocols.loader": (
         *KERNEL,
         *RUN,
         "protocols.kernel.own_protocols",
-        "protocols.kernel.hidden_views",
-        "protocols.kernel.lint",
-        "protocols.diagram",
+        "protocols.own_file.lint",
+        "protocols.tools.diagram",
         "protocols.library",
     ),
     "protocols": (
@@ -81,70 +89,75 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         *GAME,
         "protocols.glossary",
         "protocols.loader",
-        "protocols.notebook",
+        "protocols.frontends.notebook",
         "protocols.pictures",
     ),
-    "protocols.analysis": (*KERNEL, *RUN, "protocols.explain", "protocols"),
-    "protocols.bug_parameters": (*AUTHORING, "protocols"),
-    "protocols.reference": ("protocols.kernel", "protocols.services"),
-    "protocols.jobs": (*KERNEL, "protocols.analysis", "protocols"),
+    "protocols.search.analysis": (*KERNEL, *RUN, "protocols.search.explain", "protocols"),
+    "protocols.search.bug_parameters": (*AUTHORING, "protocols"),
+    "protocols.frontends.reference": ("protocols.kernel", "protocols.services"),
+    "protocols.search.jobs": (*KERNEL, "protocols.search.analysis", "protocols"),
     "protocols.own_file": (*COMMON, "protocols.loader", "protocols"),
     "protocols.exercises": (*COMMON, *RUN, "protocols.kernel", "protocols"),
-    "protocols.lessons": (*KERNEL, "protocols.analysis", "protocols.exercises", "protocols"),
-    "protocols.spreadsheet": (),
-    "protocols.homework": (
+    "protocols.teaching.lessons": (
         *KERNEL,
-        "protocols.link_fragment",
-        *JOBS,
-        "protocols.lessons",
-        "protocols.spreadsheet",
+        "protocols.search.analysis",
+        "protocols.exercises",
+        "protocols",
     ),
-    "protocols.cli": (
+    "protocols.teaching.spreadsheet": (),
+    "protocols.teaching.homework": (
+        *KERNEL,
+        "protocols.teaching.link_fragment",
+        *JOBS,
+        "protocols.teaching.lessons",
+        "protocols.teaching.spreadsheet",
+    ),
+    "protocols.frontends.cli": (
         *KERNEL,
         *RUN,
         *JOBS,
         "protocols.pictures",
-        "protocols.homework",
+        "protocols.teaching.homework",
         "protocols.own_file",
     ),
-    "protocols.browser": (
+    "protocols.frontends.browser": (
         *COMMON,
         *JOBS,
-        "protocols.bug_parameters",
+        "protocols.search.bug_parameters",
         "protocols.pictures",
-        "protocols.stage",
+        "protocols.frontends.stage",
     ),
     "protocols.__main__": (
         *KERNEL,
         *JOBS,
-        "protocols.cli",
+        "protocols.frontends.cli",
         "protocols.pictures",
         "protocols.own_file",
-        "protocols.lessons",
+        "protocols.teaching.lessons",
     ),
 }
 
 # The modules of protocols/ that the server and scripts/ may import, beside the public interface.
 SERVER_MAY_IMPORT = (
     "protocols.__main__",
-    "protocols.browser",
-    "protocols.bug_parameters",
+    "protocols.frontends.browser",
+    "protocols.search.bug_parameters",
     "protocols.cards",
-    "protocols.diagram",
+    "protocols.tools.diagram",
     "protocols.exercises",
     "protocols.glossary",
-    "protocols.history",
-    "protocols.homework",
-    "protocols.jobs",
-    "protocols.lessons",
-    "protocols.link_fragment",
-    "protocols.notebook",
+    "protocols.tools.history",
+    "protocols.teaching.homework",
+    "protocols.search.jobs",
+    "protocols.teaching.lessons",
+    "protocols.teaching.link_fragment",
+    "protocols.frontends.notebook",
     "protocols.own_file",
     "protocols.pictures",
     "protocols.playing",
-    "protocols.reference",
-    "protocols.spreadsheet",
-    "protocols.stage",
+    "protocols.frontends.reference",
+    "protocols.teaching.spreadsheet",
+    "protocols.frontends.stage",
 )
 
 
@@ -245,9 +258,12 @@ def server_imports(name: str, text: str) -> list[str]:
     """Of protocols/, the server imports only the public interface and SERVER_MAY_IMPORT."""
     if not name.endswith(".py") or not name.startswith(("playground/", "scripts/", "manage.py")):
         return []
-    parts = (f"protocols.{path.stem}" for path in (ROOT / "protocols").iterdir())
-    internal = [part for part in parts if part not in SERVER_MAY_IMPORT]
-    return [f"{name} imports {module}" for module in imports(text) if within(module, *internal)]
+    parts = [f"protocols.{path.stem}" for path in (ROOT / "protocols").iterdir()]
+    return [
+        f"{name} imports {module}"
+        for module in imports(text)
+        if within(module, *parts) and not within(module, *SERVER_MAY_IMPORT)
+    ]
 
 
 def support_imports(name: str, text: str) -> list[str]:

@@ -19,14 +19,14 @@ SERVER_TESTS = (
     "tests/test_nginx",
 )
 SLOW_TESTS = (
-    "tests/explain/test_violation.py::test_every_mistake",
+    "tests/search/explain/test_violation.py::test_every_mistake",
     "tests/kernel/common/test_limits.py::test_a_hostile_scenario",
     "tests/kernel/common/test_randomness.py::test_before_it_hears_of_the_drop",
     "tests/kernel/scenario/test_link_text.py::test_a_changed_link",
     "tests/kernel/scenario/test_scenario.py::test_parse_and_print",
-    "tests/kernel/search/exhaustive/test_search.py",
+    "tests/search/exhaustive/test_search.py",
     "tests/kernel/test_run.py::test_a_branch",
-    "tests/lessons/test_tour_texts.py::test_the_last_step",
+    "tests/teaching/lessons/test_tour_texts.py::test_the_last_step",
     "tests/pictures/test_formats.py",
     "tests/pictures/test_svg.py::test_every_preset",
     "tests/playground/features/lab/test_jobs.py",

@@ -17,8 +17,8 @@ from playground.infrastructure.render_pool.renderer import RENDERER
 from playground.infrastructure.security.address_limits import request_address
 from playground.infrastructure.security.origin import allowed
 from protocols import Refused, own_slugs
-from protocols.history import limits
-from protocols.history.examples import EXAMPLES
+from protocols.tools.history import limits
+from protocols.tools.history.examples import EXAMPLES
 
 _BODY_MAX_BYTES: Final = 4 * (limits.TEXT_MAX_CHARACTERS + 1)
 """enough of a longer text, in UTF-8, for the parser to refuse it"""

@@ -21,7 +21,7 @@ from playground.infrastructure.wire.close_codes import CloseCode
 from playground.infrastructure.wire.consumer import SocketConsumer
 from playground.infrastructure.wire.frames import Pong, Refusal, id_of
 from protocols import errors
-from protocols.jobs import job_of_page
+from protocols.search.jobs import job_of_page
 
 TOO_FAST: Final = errors.LimitReached(
     "Too many commands at once.",

@@ -10,7 +10,7 @@ from msgspec import UNSET, Meta, Raw, Struct, UnsetType
 from playground.features.lab import lab_limits
 from playground.infrastructure.wire.frames import Id, Pong, Refusal, Text, asked_in
 from protocols import limits
-from protocols.jobs import DEFAULT_SECONDS, DEFAULT_SEEDS
+from protocols.search.jobs import DEFAULT_SECONDS, DEFAULT_SEEDS
 
 Sweep = Annotated[str, Meta(max_length=200)]
 Name = Annotated[str, Meta(max_length=40, pattern="^[a-z][a-z0-9_]*$|^$")]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import msgspec
 
-from protocols.jobs import Find, Job, Measure, Shrink
+from protocols.search.jobs import Find, Job, Measure, Shrink
 
 
 class _Request(msgspec.Struct, frozen=True, omit_defaults=True):

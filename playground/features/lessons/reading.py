@@ -12,7 +12,7 @@ from typing import Any, cast
 from playground.infrastructure.render_pool import render_limits
 from playground.infrastructure.render_pool.job import Interrupted, Job, Unavailable
 from playground.infrastructure.render_pool.renderer import RENDERER
-from protocols.lessons.shapes import LessonFile, SolutionStep
+from protocols.teaching.lessons.shapes import LessonFile, SolutionStep
 
 
 def read_in_child(text: str, address: str) -> LessonFile:

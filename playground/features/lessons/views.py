@@ -14,9 +14,9 @@ from playground.infrastructure.render_pool.job import RenderBug, TooManyPictures
 from playground.infrastructure.security.address_limits import request_address
 from playground.infrastructure.security.origin import allowed
 from protocols import Refused
-from protocols.lessons.errors import BadLesson
-from protocols.lessons.file_text import decode
-from protocols.lessons.limits import FILE_MAX_BYTES
+from protocols.teaching.lessons.errors import BadLesson
+from protocols.teaching.lessons.file_text import decode
+from protocols.teaching.lessons.limits import FILE_MAX_BYTES
 
 
 @csrf_exempt  # a token would need a cookie; the Origin header is checked instead

@@ -15,7 +15,7 @@ from playground.features.pages.protocol_list import description
 from playground.infrastructure.monitoring.bug_log import log_bug
 from playground.infrastructure.wire.frames import trace_frame
 from protocols import Run, parse
-from protocols.stage import RunStream, StartedRun
+from protocols.frontends.stage import RunStream, StartedRun
 
 EVENTS_MAX: Final = 400
 """events that a page brings along; the socket brings the rest"""

@@ -15,7 +15,7 @@ from playground.features.pages.page_cache import KNOWN_GZIP_LEVEL, cached_page, 
 from playground.features.sandbox import allows_sandbox
 from playground.infrastructure.body_store import Body, compressed
 from playground.infrastructure.config.folders import folders
-from protocols.reference import definitions
+from protocols.frontends.reference import definitions
 
 TOPICS: Final = ("free-play", "state-views", "linearizability")
 """pages that become sections of the guide; each has the name of its title's anchor"""

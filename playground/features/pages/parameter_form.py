@@ -19,7 +19,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
 from protocols import Scenario, errors, get, header
-from protocols.bug_parameters import Offer
+from protocols.search.bug_parameters import Offer
 
 WORLD = ("seed", "net", "loss", "fifo", "live", "until")
 NET = re.compile(r"\s*(\d{1,9})\s*(?:-\s*(\d{1,9})\s*)?", re.ASCII)

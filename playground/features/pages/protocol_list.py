@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from playground.infrastructure.monitoring.bug_log import logger
 from protocols import catalogue, describe, mistakes, own_slugs
-from protocols.diagram import OwnDiagram
+from protocols.tools.diagram import OwnDiagram
 
 OWN_FAMILY: Final = "Your protocols"
 """those of `parley FILE`, whatever family they declare"""

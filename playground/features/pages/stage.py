@@ -29,7 +29,7 @@ from playground.features.pages.protocol_list import (
 )
 from playground.features.pages.run_title import title_of_run
 from protocols import Scenario, catalogue, header, link_text, own_slugs, parse
-from protocols.bug_parameters import offer_for_bug
+from protocols.search.bug_parameters import offer_for_bug
 
 RUN_KEYS = ("seed=", "do=", "live=", "until=")  # every link that Parley writes has a seed
 

@@ -16,7 +16,7 @@ from markdown_it import MarkdownIt
 from playground.features.pages.link_preview import preview_path
 from protocols import catalogue, own_slugs, parse
 
-FOLDER: Final = files("protocols.lessons") / "tours"
+FOLDER: Final = files("protocols.teaching.lessons") / "tours"
 FAILURE_FILE: Final = re.compile(r"(?P<name>failure-(?P<system>[a-z0-9]+)-[a-z0-9-]+)\.md")
 OTHER_SYSTEMS: Final = "Other systems"
 

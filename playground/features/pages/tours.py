@@ -23,8 +23,8 @@ from playground.features.pages.tour_list import (
     tour_markdown,
 )
 from protocols import catalogue, parse
-from protocols.lessons.reader import read_lesson
-from protocols.lessons.shapes import Lesson
+from protocols.teaching.lessons.reader import read_lesson
+from protocols.teaching.lessons.shapes import Lesson
 
 
 @require_safe

@@ -8,8 +8,8 @@ from urllib.parse import unquote_plus
 
 from playground.features.pages.protocol_list import description, first_scenario
 from protocols import Refused, errors, link_text, parse
-from protocols.homework.rules import RULE_KEYS, read_rules
 from protocols.pictures import PictureOptions, parse_panels, parse_ticks
+from protocols.teaching.homework.rules import RULE_KEYS, read_rules
 
 NUMBER: Final = "([0-9]{1,9})"
 SHORT_PATH: Final = re.compile(r"/s/[a-z0-9]{1,32}", re.ASCII | re.IGNORECASE)

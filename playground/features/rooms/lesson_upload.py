@@ -21,7 +21,7 @@ from playground.features.rooms.model.refusals import NoRoom, NotAllowed
 from playground.features.rooms.session.finished_run import finished_run, result_count
 from playground.features.rooms.session.rights_on_join import seat_of_token
 from playground.features.rooms.storage import lessons
-from protocols.lessons.shapes import LessonFile
+from protocols.teaching.lessons.shapes import LessonFile
 
 
 @csrf_exempt  # no cookie gives any right

@@ -14,8 +14,8 @@ from msgspec.json import schema_components
 from playground.infrastructure.wire.frames import FrameTrace
 from playground.infrastructure.wire.protocol_shapes import Description
 from protocols import KINDS, limits
-from protocols.browser.example import ExampleRun
 from protocols.exercises.worksheet import Worksheet
+from protocols.frontends.browser.example import ExampleRun
 
 SLUG: Final = "[a-z0-9][a-z0-9-]*"
 LINK: Final = rf"^{SLUG}/(\?\S*)?$"

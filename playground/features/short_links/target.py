@@ -14,7 +14,7 @@ from urllib.parse import parse_qsl
 from playground.features.pages.protocol_list import first_scenario
 from playground.infrastructure.simulator.simulation_thread import Pace, perform, simulate
 from protocols import Run, Scenario, errors, link_text, parse
-from protocols.homework.rules import RULE_KEYS, free_text_in, read_rules
+from protocols.teaching.homework.rules import RULE_KEYS, free_text_in, read_rules
 
 SIMULATION_MAX_S: Final = 2.0
 """seconds of simulation to check the random choices of one scenario"""

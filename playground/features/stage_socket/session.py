@@ -26,7 +26,7 @@ from playground.infrastructure.wire.frames import (
     trace_frame,
 )
 from protocols import errors, parse
-from protocols.stage import Revisions, RunStream
+from protocols.frontends.stage import Revisions, RunStream
 
 Outcome = FrameTrace | Exception | None
 

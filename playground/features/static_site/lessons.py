@@ -11,13 +11,13 @@ from django.utils.text import slugify
 
 from playground.features.pages.tour_list import TOURS, TourCard, tour_cards, tour_markdown
 from protocols import Refused
-from protocols.lessons.errors import BadLesson
-from protocols.lessons.file_text import decode
-from protocols.lessons.limits import FILE_MAX_BYTES
-from protocols.lessons.reader import read_lesson
-from protocols.lessons.shapes import Lesson, LessonError, SolutionStep
-from protocols.lessons.spans import plain_text
-from protocols.lessons.tasks import solution_steps
+from protocols.teaching.lessons.errors import BadLesson
+from protocols.teaching.lessons.file_text import decode
+from protocols.teaching.lessons.limits import FILE_MAX_BYTES
+from protocols.teaching.lessons.reader import read_lesson
+from protocols.teaching.lessons.shapes import Lesson, LessonError, SolutionStep
+from protocols.teaching.lessons.spans import plain_text
+from protocols.teaching.lessons.tasks import solution_steps
 
 SEARCH_SECONDS: Final = 30.0
 """for one task; longer than on the server, because no reader waits and none can try again"""

@@ -17,7 +17,7 @@ from playground.features.pages.tour_list import TourCard, failures_by_system
 from playground.features.pages.tours import step_context
 from playground.features.static_site.lessons import Tour
 from playground.features.static_site.site import Site, with_entry
-from protocols.lessons.limits import STEPS_MAX
+from protocols.teaching.lessons.limits import STEPS_MAX
 
 NEEDS_SERVER: Final = {
     "title": "This lesson needs Parley’s server",

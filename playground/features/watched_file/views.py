@@ -17,7 +17,7 @@ from playground.infrastructure.child_processes import own_source
 from playground.infrastructure.monitoring.bug_log import log_bug
 from playground.infrastructure.simulator.simulation_thread import perform
 from protocols import Refused, Run, describe, errors, salvage
-from protocols.bug_parameters import offer_for_bug
+from protocols.search.bug_parameters import offer_for_bug
 
 register = Library()
 ONLY_THE_AUTHOR: Final = (

@@ -13,8 +13,8 @@ from typing import Final
 import protocols
 from playground.features.web_page.saved_page import Subject, saved_page, subject_of, title_of
 from protocols import Finding, Progress, Protocol, Refused, Run, Scenario, link_text
-from protocols.notebook.cell_protocols import describe_class, parse_as, scenario_of
-from protocols.notebook.displays import SearchResult, found_in, verdict_of
+from protocols.frontends.notebook.cell_protocols import describe_class, parse_as, scenario_of
+from protocols.frontends.notebook.displays import SearchResult, found_in, verdict_of
 
 Playable = str | Scenario | Run | SearchResult | Iterator[Progress | Finding] | type[Protocol]
 ALLOWED: Final = "a link, a Scenario, a Run, a search result or a protocol's class"

@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any, Final
 
 from protocols import Scenario, limits, parse
-from protocols.stage import Recording, record
-from protocols.stage.recording import EXTENSION_TICKS
+from protocols.frontends.stage import Recording, record
+from protocols.frontends.stage.recording import EXTENSION_TICKS
 
 MINUTE_TICKS: Final = 240
 """of a live run at normal speed"""

@@ -19,9 +19,9 @@ from playground.features.sandbox.without_server import inline_python
 from playground.features.web_page.recorded_runs import recording_key, recordings, runs_to_record
 from playground.features.web_page.shell import shell
 from protocols import Refused, Run, Scenario, pictures
-from protocols.link_fragment import fragment_fields
+from protocols.frontends.stage import Recording
 from protocols.own_file.loading import Source, loaded_source
-from protocols.stage import Recording
+from protocols.teaching.link_fragment import fragment_fields
 
 MARKER: Final = re.compile(r"<!--parley:(head|picture|run|python)-->")
 KEPT_KEYS: Final = ("goal", "with", "locked", "e", "b", "vs", "faults", "compact", "theme")

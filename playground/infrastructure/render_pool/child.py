@@ -22,9 +22,9 @@ from playground.infrastructure.render_pool import render_limits
 from playground.infrastructure.render_pool.job import Job, RenderBug
 from playground.infrastructure.render_pool.qr_code import qr_file
 from protocols import Refused, Run, errors, parse, pictures
-from protocols.history.answer import answer as history_answer
-from protocols.lessons.reader import read_lesson
-from protocols.lessons.tasks import solution_steps
+from protocols.teaching.lessons.reader import read_lesson
+from protocols.teaching.lessons.tasks import solution_steps
+from protocols.tools.history.answer import answer as history_answer
 
 GZIP_LEVEL: Final = 6
 FROM_RUN: Final[dict[str, Callable[[Run, pictures.PictureOptions], str | bytes]]] = {

@@ -13,7 +13,7 @@ from weakref import WeakValueDictionary
 
 from playground.infrastructure.monitoring.bug_log import log_bug
 from protocols import Run, Scenario, errors
-from protocols.stage import StartedRun, branch_or_start
+from protocols.frontends.stage import StartedRun, branch_or_start
 
 BROKEN: Final = "The simulation of this run failed. The server has logged the error."
 _runs: WeakValueDictionary[str, Run] = WeakValueDictionary()

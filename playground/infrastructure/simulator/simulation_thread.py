@@ -19,7 +19,7 @@ from typing import ParamSpec, TypeVar
 from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.wire import socket_limits
 from protocols import Run
-from protocols.stage.stream import FIRST_EVENTS
+from protocols.frontends.stage.stream import FIRST_EVENTS
 
 P = ParamSpec("P")
 R = TypeVar("R")

@@ -16,7 +16,7 @@ from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.wire import socket_limits
 from playground.infrastructure.wire.run_shapes import WIRE_VERSION, Header, WireEvent
 from protocols import errors, limits, report_shapes
-from protocols.stage import LIVE_EVENTS_MAX, Frame
+from protocols.frontends.stage import LIVE_EVENTS_MAX, Frame
 
 __all__ = [
     "COMMANDS",

@@ -20,7 +20,7 @@ from playground.infrastructure.wire.view_shapes import (
     TryThis,
     ViewChange,
 )
-from protocols.diagram.shapes import Figure
+from protocols.tools.diagram.shapes import Figure
 
 WIRE_VERSION = 1
 

@@ -20,8 +20,8 @@ from playground.infrastructure.wire import frames, protocol_shapes, run_shapes, 
 from playground.infrastructure.wire.close_codes import CloseCode
 from playground.management.generated_file import GeneratesFile
 from protocols import KINDS, report_shapes
-from protocols.diagram import shapes as diagram_shapes
-from protocols.lessons import shapes as lesson_shapes
+from protocols.teaching.lessons import shapes as lesson_shapes
+from protocols.tools.diagram import shapes as diagram_shapes
 
 HEAD = """/**
  * The shapes of the wire. Generated from playground/infrastructure/wire/ and

@@ -16,9 +16,12 @@ from typing import Any, Final
 from protocols.kernel.common.errors import Misdeclared, ProtocolMistake
 from protocols.kernel.common.source_modules import OWN_PACKAGE, SourceModules
 
-KERNEL: Final = __file__.rpartition("common")[0]
-ROOT: Final = KERNEL.rpartition("protocols")[0]
-ENTRY_FILES: Final = (f"{ROOT}protocols/__init__.py", f"{ROOT}protocols/loader.py")
+ROOT: Final = __file__.rpartition("protocols")[0]
+CALLERS: Final = tuple(
+    f"{ROOT}protocols/{path}"
+    for path in ("kernel/", "search/", "own_file/lint/", "__init__.py", "loader.py")
+)
+"""Parley's folders and files that call an author's code"""
 STANDARD: Final = ast.__file__.rpartition("ast")[0]
 NOT_IMPORTED: Final = re.compile(r"cannot import name '(\w+)' from '([\w.]+)'")
 WHERE_IMPORTED: Final = re.compile(r" \([^()]*\.py\)$")
@@ -174,10 +177,10 @@ def _frames(error: BaseException) -> Iterator[tuple[FrameType, int]]:
 
 
 def _is_authors(code: CodeType) -> bool:
-    """Neither the kernel nor the standard library."""
+    """Neither Parley nor the standard library."""
     file = code.co_filename
     standard = file.startswith(STANDARD) and "site-packages" not in file
-    return not (standard or file.startswith((KERNEL, "<")) or file in ENTRY_FILES)
+    return not (standard or file.startswith((*CALLERS, "<")))
 
 
 def _in_words(error: BaseException, frame: FrameType, context: str) -> str:

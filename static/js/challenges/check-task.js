@@ -1,4 +1,4 @@
-// Decides whether a run solves a task of a lesson, as `solves` in protocols/lessons/tasks.py does.
+// Decides whether a run solves a task of a lesson, as `solves` in protocols/teaching/lessons/tasks.py does.
 import { challengeResult } from "./check-solution.js";
 import { isRequest } from "./link.js";
 import { splitUntil } from "../text/live-text.js";

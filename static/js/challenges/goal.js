@@ -1,5 +1,5 @@
 // Reads a goal and looks its conditions up in the server's report of a run.
-// protocols/analysis/goals.py defines goals; a test compares the two.
+// protocols/search/analysis/goals.py defines goals; a test compares the two.
 
 /** @typedef {{node: string, name: string, value: string}} Condition a node's field, or a property */
 /** @typedef {import("../wire.js").Report} Report */

@@ -4,7 +4,7 @@
  * @typedef {object} LocalSource
  * @property {(path: "" | "lab/") => import("./reconnecting-socket.js").Wire} connect
  * @property {(name: string, args: any, options?: any) => Promise<any>} [call] a function of
- *   protocols/browser/requests.py; missing if the page has only recordings
+ *   protocols/frontends/browser/requests.py; missing if the page has only recordings
  * @property {{main: string, files: Record<string, string>}} [source] of the page's protocol, unless it is the library's
  */
 

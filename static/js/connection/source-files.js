@@ -1,7 +1,7 @@
 // Downloads what the editor needs from the server: Python files and the help texts.
 import { addressOfPath } from "../ui/site.js";
 
-/** A name of the authoring interface, as protocols/reference.py describes it.
+/** A name of the authoring interface, as protocols/frontends/reference.py describes it.
  * @typedef {{name: string, module: string, owner: string, kind: string, signature: string,
  *   doc: string}} Definition */
 

@@ -3,7 +3,7 @@ import { createSandbox } from "../sandbox/sandbox.js";
 
 /** @typedef {import("../sandbox/sandbox.js").Source} Source */
 /** @typedef {{onProgress: (sentence: string) => void, onOutput: (text: string) => void}} Listeners */
-/** What protocols/browser/example.py returns.
+/** What protocols/frontends/browser/example.py returns.
  * @typedef {{light: string, dark: string, ineffective: string[],
  *   properties: {title: string, type: string, status: string, reason: string}[]}} ExampleRun */
 /** @typedef {{run: ExampleRun} | {mistake: import("../editor/mistake-line.js").Mistake}} Outcome */

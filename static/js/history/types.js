@@ -1,4 +1,4 @@
-// What protocols/history/answer.py sends. An operation is known by its index in the history.
+// What protocols/tools/history/answer.py sends. An operation is known by its index in the history.
 
 /**
  * @typedef {"read" | "write" | "cas"} Kind

@@ -16,7 +16,7 @@ const valuesIn = (value) => (value && typeof value === "object" ? Object.values(
 /** Views have limits of their own. @param {object} event */
 const withoutViews = (event) => ({ ...event, views: null });
 
-/** An object with one key; see protocols/browser/requests.py.
+/** An object with one key; see protocols/frontends/browser/requests.py.
  * @param {string} text @param {string} name of the function that was called @param {Record<string, any>} shapes */
 export function readReply(text, name, shapes) {
   let key, value;

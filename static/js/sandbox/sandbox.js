@@ -24,7 +24,7 @@ export function createSandbox({ onStopped, onOutput, onMistake, onProgress } = {
   let loading = Promise.resolve();
   let connections = 0;
 
-  /** Calls a function of protocols/browser/requests.py. With `onLine` or `signal` it runs in the
+  /** Calls a function of protocols/frontends/browser/requests.py. With `onLine` or `signal` it runs in the
    * second worker, so the stage stays usable. @type {import("./interpreter.js").Call} */
   async function call(name, args, options = {}) {
     try {

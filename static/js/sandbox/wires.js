@@ -9,7 +9,7 @@ import { continuedTrace } from "./replies.js";
 /** @typedef {import("./interpreter.js").Call} Call */
 
 const EVENTS_PER_FRAME = 250;
-/** In place of a frame; see protocols/browser/stage_commands.py. */
+/** In place of a frame; see protocols/frontends/browser/stage_commands.py. */
 const DELAYED = "delayed";
 
 /** The page asks for each frame of a run, so frames never come faster than it takes them.

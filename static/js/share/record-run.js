@@ -1,4 +1,4 @@
-// Records a run from the frames of a stage's connection, as protocols/stage/recording.py does from the simulation.
+// Records a run from the frames of a stage's connection, as protocols/frontends/stage/recording.py does from the simulation.
 // The lengths are those of playground/features/web_page/recorded_runs.py.
 import { interventionsOf } from "../text/run-names.js";
 

@@ -1,4 +1,4 @@
-// Makes the frames of /ws/ from a recorded run. protocols/stage/recording.py describes the data.
+// Makes the frames of /ws/ from a recorded run. protocols/frontends/stage/recording.py describes the data.
 import { joinUntil, splitUntil } from "../text/live-text.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */

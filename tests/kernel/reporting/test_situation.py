@@ -7,7 +7,7 @@ import pytest
 
 import protocols
 from protocols import Run, loader, pictures
-from protocols.cli.run_output import display_mistakes
+from protocols.frontends.cli.run_output import display_mistakes
 from tests.support.library.player import Player
 
 OWN = """

@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from protocols import Refused, Run, parse
-from protocols.explain.violation import narrate
+from protocols.search.explain.violation import narrate
 from tests.support.library.reading import inside, status
 
 

@@ -13,7 +13,7 @@ from playwright.sync_api import Locator, Page, WebSocket, expect
 
 from playground.infrastructure.wire.frames import Down, trace_frame, write
 from protocols import Run, parse
-from protocols.stage import RunStream, StartedRun
+from protocols.frontends.stage import RunStream, StartedRun
 from tests.support.published import SUB_PATH
 
 LONGEST_S = 15

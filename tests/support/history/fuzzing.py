@@ -11,10 +11,10 @@ from pathlib import Path
 from random import Random
 from time import monotonic
 
-from protocols.history import limits
-from protocols.history.answer import answer
-from protocols.history.examples import EXAMPLES
-from protocols.history.notation import read_history
+from protocols.tools.history import limits
+from protocols.tools.history.answer import answer
+from protocols.tools.history.examples import EXAMPLES
+from protocols.tools.history.notation import read_history
 from tests.support.history.brute_force import random_history
 
 MEMORY_MAX_BYTES = 400 * 2**20

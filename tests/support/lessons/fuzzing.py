@@ -14,10 +14,10 @@ from random import Random
 from time import monotonic
 
 import protocols
-from protocols.lessons.errors import BadLesson
-from protocols.lessons.file_text import decode
-from protocols.lessons.links import read_run_link
-from protocols.lessons.reader import read_lesson
+from protocols.teaching.lessons.errors import BadLesson
+from protocols.teaching.lessons.file_text import decode
+from protocols.teaching.lessons.links import read_run_link
+from protocols.teaching.lessons.reader import read_lesson
 from tests.support import diagrams
 
 MEMORY_MAX_BYTES = 800 * 2**20
@@ -35,7 +35,10 @@ PIECES = [
 
 def lessons():
     """Mostly a lesson with short runs, so that the time goes into parsing."""
-    paths = [*ROOT.glob("protocols/lessons/tours/*.md"), *ROOT.glob("tests/released/lesson*.md")]
+    paths = [
+        *ROOT.glob("protocols/teaching/lessons/tours/*.md"),
+        *ROOT.glob("tests/released/lesson*.md"),
+    ]
     short = (ROOT / "tests/released/lesson.md").read_text("utf-8")
     return [path.read_text("utf-8") for path in sorted(paths)] + [short] * 200
 

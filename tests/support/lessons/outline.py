@@ -1,6 +1,6 @@
 """What a lesson says and does, without the lines and styles that an edit may change."""
 
-from protocols.lessons.spans import plain_text
+from protocols.teaching.lessons.spans import plain_text
 
 
 def words(spans):

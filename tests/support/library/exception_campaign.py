@@ -12,7 +12,7 @@ import protocols
 from protocols import Event, Fault, Run, Scenario, errors
 from protocols.kernel.authoring.fault import COUNTED
 from protocols.kernel.authoring.property import Nature
-from protocols.kernel.search.mutation_setting import without_faults
+from protocols.search.mutation_setting import without_faults
 from tests.support.random_scenarios import Occurring, base, edited, makers
 
 EVENTS_MAX = 400  # of one run

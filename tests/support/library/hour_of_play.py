@@ -3,7 +3,7 @@
 import json
 
 import protocols
-from protocols.stage import Revisions
+from protocols.frontends.stage import Revisions
 
 MINUTE_TICKS = 240
 HOUR_TICKS = 60 * MINUTE_TICKS

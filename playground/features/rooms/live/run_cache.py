@@ -20,7 +20,7 @@ from playground.features.rooms.model.live_text import continues, live_until
 from playground.infrastructure.simulator.shared_runs import report_broken, start_run
 from playground.infrastructure.simulator.simulation_thread import Pace, perform, simulate
 from protocols import Run, parse
-from protocols.stage import Held, PrefixDigests, branch_or_start
+from protocols.frontends.stage import Held, PrefixDigests, branch_or_start
 
 DIGESTS_MAX: Final = 1_000
 """digests kept of one run"""

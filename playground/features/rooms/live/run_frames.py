@@ -11,7 +11,7 @@ from typing import NamedTuple, cast
 from playground.features.rooms.model.frames import write
 from playground.infrastructure.wire.frames import trace_frame
 from protocols import Run, header
-from protocols.stage import Frame, Held, PrefixDigests, RunDiff
+from protocols.frontends.stage import Frame, Held, PrefixDigests, RunDiff
 
 
 class Progress(NamedTuple):

@@ -14,9 +14,9 @@ from playground.features.rooms.model.lesson_shapes import (
 )
 from playground.features.rooms.model.lessons import StoredLesson, room_moment
 from protocols import parse
-from protocols.lessons.setting_texts import button_label
-from protocols.lessons.shapes import LessonSpan, LessonStep, LessonTask
-from protocols.lessons.spans import plain_text
+from protocols.teaching.lessons.setting_texts import button_label
+from protocols.teaching.lessons.shapes import LessonSpan, LessonStep, LessonTask
+from protocols.teaching.lessons.spans import plain_text
 
 END: Final = "The projector shows the results of the class."
 

@@ -7,7 +7,7 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from playground.infrastructure.wire.frames import Count, Text
-from protocols.lessons.shapes import LessonExercise, LessonSpan
+from protocols.teaching.lessons.shapes import LessonExercise, LessonSpan
 
 Index = Annotated[int, Meta(ge=0)]
 LessonKey = Annotated[str, Meta(pattern=r"\A([0-9a-f]{16})?\Z")]

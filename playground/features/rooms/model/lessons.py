@@ -15,8 +15,8 @@ from playground.features.rooms.model.game.state import paused_at
 from playground.features.rooms.model.lesson_shapes import LessonPosition, RoomDisclose, RoomMoment
 from playground.features.rooms.model.state import RoomState
 from protocols import errors, limits, parse
-from protocols.lessons.shapes import Lesson, LessonMoment, LessonQuestion, LessonStep
-from protocols.lessons.spans import plain_text
+from protocols.teaching.lessons.shapes import Lesson, LessonMoment, LessonQuestion, LessonStep
+from protocols.teaching.lessons.spans import plain_text
 
 Body = dict[str, Any]
 NO_LESSON: Final = errors.NotEnabled("No lesson is open.", "The host can open one.")

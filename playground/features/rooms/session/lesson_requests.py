@@ -15,7 +15,7 @@ from playground.features.rooms.storage import lessons
 from playground.features.rooms.storage.results import all_results, summary
 from playground.infrastructure.simulator.simulation_thread import perform
 from protocols import errors
-from protocols.lessons.tasks import solves
+from protocols.teaching.lessons.tasks import solves
 
 
 async def stored_lesson(hub: Hub, room: LiveRoom, key: str | None = None) -> StoredLesson | None:

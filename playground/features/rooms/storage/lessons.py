@@ -18,7 +18,7 @@ from playground.features.rooms.model.lessons import StoredLesson
 from playground.features.rooms.model.refusals import no_room
 from playground.models import Change, Lesson, Solution
 from protocols import errors
-from protocols.lessons.shapes import LessonFile
+from protocols.teaching.lessons.shapes import LessonFile
 
 
 class TaskResult(NamedTuple):

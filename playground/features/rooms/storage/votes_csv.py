@@ -9,7 +9,7 @@ from typing import Final
 
 from playground.features.rooms.storage.lessons import TaskResult
 from playground.features.rooms.storage.votes import Result
-from protocols.spreadsheet import text_cell
+from protocols.teaching.spreadsheet import text_cell
 
 HEAD: Final = ("question", "asked after event", "made by", "option", "right", "vote 1", "vote 2")
 

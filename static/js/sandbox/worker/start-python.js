@@ -8,7 +8,7 @@
  */
 
 const ROOT = "/parley";
-const PRELOAD = "import protocols.browser.requests, protocols.browser.stage_commands";
+const PRELOAD = "import protocols.frontends.browser.requests, protocols.frontends.browser.stage_commands";
 
 /** The cause of an error is `{forbidden}`: a TypeError says that the browser refused to load the module.
  * @param {Blob} file */

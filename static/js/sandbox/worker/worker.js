@@ -1,12 +1,12 @@
 // The worker in which Python runs. Its first message starts Python; each later one is a request for
-// protocols/browser/requests.py, which it gets on standard input and answers on standard error.
+// protocols/frontends/browser/requests.py, which it gets on standard input and answers on standard error.
 import { LIBRARY_MEMORY_MAX_MB, MEMORY_MAX_MB, OUTPUT_MAX_BYTES, REPLY_MAX_BYTES } from "../limits.js";
 import { restrictImports } from "./restrict-imports.js";
 import { startPython } from "./start-python.js";
 
 /** So many prints of a request are sent at once, to be seen even if an endless loop follows. */
 const UNBUFFERED_PRINTS = 20;
-const SERVE = "protocols.browser.requests.serve()";
+const SERVE = "protocols.frontends.browser.requests.serve()";
 /** Whether this worker has got a source. */
 let isLimited = false;
 

@@ -26,8 +26,8 @@ from playground.features.lab.process_pool import ProcessPool, progress_made
 from playground.infrastructure.child_processes import own_source
 from playground.infrastructure.wire.close_codes import CloseCode
 from protocols import errors
-from protocols.jobs import Find, Job, Measure
 from protocols.own_file.template import protocol_text
+from protocols.search.jobs import Find, Job, Measure
 from tests.playground.features.stage_socket.test_consumer import Page
 
 SMALL = {"scenario": "byzantine-generals/?n=4&m=1", "sweep": "n=3..5", "seeds": 2}

@@ -18,7 +18,7 @@ from playground.features.lab.process_pool import ProcessPool
 from playground.features.lab.redis_results import SAID, RedisResults
 from playground.features.lab.results import LocalResults, Results
 from protocols import errors
-from protocols.jobs import Find
+from protocols.search.jobs import Find
 from tests.support.local_servers import RedisServer
 
 FIRST, SECOND = b'{"done": 1}\n', b'{"done": 2}\n'

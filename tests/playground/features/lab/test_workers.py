@@ -18,7 +18,7 @@ from playground.features.lab.job_request import write_request
 from playground.features.lab.jobs import Jobs, the_jobs
 from playground.features.lab.redis_results import RedisResults
 from protocols import errors
-from protocols.jobs import Find
+from protocols.search.jobs import Find
 from tests.support.labworkers import LabWorker, all_there
 from tests.support.local_servers import RedisServer
 

@@ -3,7 +3,7 @@
 import json
 from pathlib import Path
 
-from protocols.lessons.reader import read_lesson
+from protocols.teaching.lessons.reader import read_lesson
 from tests.support.serving import Site
 from tests.support.short_link_client import request
 

@@ -14,7 +14,7 @@ from playground.features.pages.guide import guide_text
 from playground.features.pages.markdown import render_markdown
 from protocols import kernel
 from protocols.__main__ import main
-from protocols.browser.example import run_example
+from protocols.frontends.browser.example import run_example
 from tests.support.library.shown import cells_at
 from tests.support.own_file.texts import greetings
 from tests.support.serving import ROOT

@@ -11,7 +11,7 @@ from django.http import HttpResponse
 from django.test import Client
 
 from protocols import catalogue, describe, parse
-from protocols.browser.stage_commands import nearest
+from protocols.frontends.browser.stage_commands import nearest
 
 ORDERS = "byzantine-generals"
 

@@ -14,8 +14,8 @@ from playground.features.pages.tour_list import (
     tour_cards,
     tour_markdown,
 )
-from protocols.lessons.reader import read_lesson
-from protocols.lessons.spans import plain_text
+from protocols.teaching.lessons.reader import read_lesson
+from protocols.teaching.lessons.spans import plain_text
 
 
 @pytest.fixture
@@ -25,7 +25,7 @@ def web() -> Client:
 
 @pytest.mark.parametrize("path", ["/", "/learn/"])
 def test_every_file_is_offered(web: Client, path: str) -> None:
-    names = {file.name[:-3] for file in (files("protocols.lessons") / "tours").iterdir()}
+    names = {file.name[:-3] for file in (files("protocols.teaching.lessons") / "tours").iterdir()}
     assert names == set(TOURS)
     page = web.get(path).text
     assert all(f'href="/learn/{name}/1"' in page for name in names)

@@ -10,12 +10,12 @@ from typing import Any
 
 import pytest
 
-from protocols.lessons.tasks import solution_steps
+from protocols.teaching.lessons.tasks import solution_steps
 from tests.support.rooms.room_client import Person, new_room, people, projector_secret, upload
 from tests.support.serving import Site
 
 LESSON = (Path(__file__).parent / "prepared_lesson.md").read_bytes()
-TOURS = sorted((Path(__file__).parents[4] / "protocols/lessons/tours").glob("*.md"))
+TOURS = sorted((Path(__file__).parents[4] / "protocols/teaching/lessons/tours").glob("*.md"))
 TASK = "two-generals/?r=4"
 SOLUTION = f"{TASK}&do=drop:b~a.Ack.2"
 

@@ -8,7 +8,7 @@ from django.test import Client
 
 from playground.features.sandbox.archive import archive
 from playground.features.sandbox.reply_shapes import reply_shapes
-from protocols.browser.requests import FUNCTIONS
+from protocols.frontends.browser.requests import FUNCTIONS
 
 
 def test_the_frame_is_sandboxed_even_if_it_is_opened_directly():

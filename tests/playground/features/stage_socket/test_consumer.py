@@ -16,8 +16,8 @@ from playground.features.stage_socket.consumer import RunSocket
 from playground.infrastructure.wire import socket_limits
 from playground.infrastructure.wire.close_codes import CloseCode
 from protocols import limits
-from protocols.stage import RunStream
-from protocols.stage.stream import FIRST_EVENTS
+from protocols.frontends.stage import RunStream
+from protocols.frontends.stage.stream import FIRST_EVENTS
 from tests.support.reference_client import TraceClient, whole, wire_events
 
 LARGE = "byzantine-generals/?n=8&m=2&seed=1"

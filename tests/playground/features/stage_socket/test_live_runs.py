@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from protocols import catalogue, limits, parse
-from protocols.stage import rolling_run
+from protocols.frontends.stage import rolling_run
 from tests.support.kernel.campaign import scenarios
 from tests.support.reference_client import Conversation, pump, whole, wire_events
 

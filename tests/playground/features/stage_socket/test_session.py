@@ -12,8 +12,8 @@ import pytest
 from playground.features.pages.protocol_list import first_scenario
 from playground.infrastructure.wire import socket_limits
 from protocols import catalogue, parse
-from protocols.stage import RunStream
-from protocols.stage.stream import FIRST_EVENTS, final_report
+from protocols.frontends.stage import RunStream
+from protocols.frontends.stage.stream import FIRST_EVENTS, final_report
 from tests.support.reference_client import Conversation, whole, wire_events
 
 ORDERS = "byzantine-generals/?n=4&m=1&seed=7"

@@ -23,7 +23,7 @@ from playground.features.rooms.model.poll_shapes import RoomAsk, RoomPhase
 from playground.features.rooms.model.refusals import NoRoom, NotAllowed
 from playground.features.rooms.model.state import Playhead, RoomChange, RoomState, Seated, fold
 from protocols import errors, parse
-from protocols.lessons.reader import read_lesson
+from protocols.teaching.lessons.reader import read_lesson
 
 STATE = RoomState("bully/?n=5&do=crash:5@3")
 LIVE = "raft/?n=3&seed=1&live=1&until="

@@ -12,7 +12,7 @@ from playground.features.rooms.model.frames import RoomCommand, RoomExtend
 from playground.features.rooms.model.live_text import live_until
 from playground.features.rooms.model.state import Playhead, RoomChange, RoomState, Seated, fold
 from protocols import errors, limits, parse
-from protocols.stage import LIVE_EVENTS_MAX
+from protocols.frontends.stage import LIVE_EVENTS_MAX
 
 SCREEN = Seated(5, "screen", 0)
 LATER_MS = room_limits.extension_interval_ms

@@ -16,7 +16,7 @@ from playground.features.rooms.model.state import RoomChange, RoomState, Seated,
 from playground.features.rooms.storage.votes import Result
 from playground.features.rooms.storage.votes_csv import HEAD, csv_table
 from protocols import errors
-from protocols.spreadsheet import text_cell
+from protocols.teaching.spreadsheet import text_cell
 
 HOST = Seated(1, "host", 0)
 EMPTY = RoomState("bully/?n=5", revision=6)

@@ -1,0 +1,60 @@
+"""Prints the result of a search or of shrinking."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import protocols
+from protocols.frontends.cli.text_pages import paragraph
+from protocols.kernel.reporting.run_report import at_will
+from protocols.pictures.text_canvas import Row
+from protocols.search.analysis.search import Attack, Line
+
+
+def story_page(found: Attack, width: int, run: str) -> Iterator[Row]:
+    """The explanation of a violation, and the command that shows it, which begins with `run`."""
+    for one in found["told"]:
+        yield from paragraph(one["text"], width, 2)
+    yield Row(f"See it: {run} '{found['scenario']}'", "faint")
+
+
+def page(asked: dict[str, Any], finding: dict[str, Any], width: int, run: str) -> Iterator[Row]:
+    """The result of a search as text: what was searched, the verdict, and the violation with its
+    link.
+    """
+    bounds = [f"{kind} {count}" for kind, count in asked["faults"].items()] or ["none"]
+    if at_will(protocols.parse(asked["scenario"])):
+        bounds.append("besides changes of timing")
+    if asked["widen"]:
+        bounds.append("widened")
+    yield Row(f"Searched: {asked['scenario']}", "faint")
+    yield Row(
+        f"Properties: {', '.join(asked['properties'])}. Faults: {', '.join(bounds)}.", "faint"
+    )
+    found = finding["found"]
+    tone = {"found": "bad", "none": "good", "gave up": "warn"}[finding["verdict"]]
+    said = finding["said"]
+    yield from paragraph(said, width, 0, tone) if asked["widen"] else [Row(said, tone)]
+    if found:
+        yield from paragraph(found["changed"], width, 0) if found["changed"] else ()
+        yield from story_page(found, width, run)
+    elif not asked["widen"] and finding["offer"]:
+        yield Row("With --widen, the search also adds requests and varies parameters.", "faint")
+    counts = f"{finding['walks']} random walks, {finding['states']:,} states"
+    yield Row(f"{counts}, {finding['moves']:,} steps in {finding['seconds']} s", "faint")
+
+
+def short_page(found: Attack, width: int, run: str) -> Iterator[Row]:
+    """The result of shrinking a run, and what was removed."""
+    yield Row(f"{found['after']} of {found['before']} interventions are needed.", "head")
+    yield from story_page(found, width, run)
+    if found["left_out"]:
+        gone = "; ".join(found["left_out"])
+        yield from paragraph(f"Removed or simplified: {gone}.", width, 0, "faint")
+
+
+def one_line(line: Line) -> str:
+    """A line of `--format lines`."""
+    return json.dumps(line)

@@ -1,0 +1,27 @@
+"""One person's run as frames: what a page is sent so that it can draw a run and each change of it.
+
+Pure Python on the standard library, so that it also works where no server is: in a notebook, or in
+Python inside a browser. Reading what strangers send is not done here.
+"""
+
+from protocols.frontends.stage.diff import Claim, Held, RunDiff
+from protocols.frontends.stage.digests import PrefixDigests
+from protocols.frontends.stage.recording import Recording, record
+from protocols.frontends.stage.revisions import Revisions, branch_or_start
+from protocols.frontends.stage.stream import Frame, RunStream, StartedRun
+from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
+
+__all__ = [
+    "LIVE_EVENTS_MAX",
+    "Claim",
+    "Frame",
+    "Held",
+    "PrefixDigests",
+    "Recording",
+    "Revisions",
+    "RunDiff",
+    "RunStream",
+    "StartedRun",
+    "branch_or_start",
+    "record",
+]

@@ -1,0 +1,55 @@
+"""A run as data from which a page without a server can answer `open` and `extend` itself."""
+
+from __future__ import annotations
+
+import json
+from typing import Any, Final, TypedDict
+
+from protocols.frontends.stage.revisions import Revisions
+from protocols.kernel.scenario.scenario import Scenario
+
+EXTENSION_TICKS: Final = 20
+"""by which the page extends a live run at normal speed"""
+FRAME_EVENTS: Final = 1_000
+
+
+class End(TypedDict):
+    """Where the run may stop: after `count` events. `until` is 0 unless the run is live."""
+
+    until: int
+    count: int
+    digest: str
+    report: dict[str, Any]
+
+
+class Recording(TypedDict):
+    """Header and events as /ws/ sends them. Only a live run has several `ends`, in rising order."""
+
+    header: dict[str, Any]
+    events: list[dict[str, Any]]
+    ends: list[End]
+
+
+def record(scenario: Scenario, until: int = 0) -> Recording:
+    """Simulate the run. A live run is then extended as the page would, at least to tick `until`.
+
+    Raises Refused if a live run cannot be that long, and whatever the protocol raises.
+    """
+    revisions = Revisions()
+    revisions.open(scenario)
+    recording = Recording(header={}, events=[], ends=[])
+    while stream := revisions.stream:
+        frame = stream.turn(FRAME_EVENTS)
+        assert frame, "only a claim delays a frame"
+        revisions.advanced(stream)
+        recording["header"] = frame.header or recording["header"]
+        recording["events"] += [json.loads(one) for one in frame.events if isinstance(one, bytes)]
+        if frame.report is None:
+            continue
+        reached, count = frame.until or 0, len(recording["events"])
+        recording["ends"].append(
+            End(until=reached, count=count, digest=frame.digest, report=frame.report)
+        )
+        if scenario.live and reached < until and frame.report["end"]["reason"] == "horizon":
+            revisions.extend(reached + EXTENSION_TICKS)
+    return recording

@@ -1,0 +1,121 @@
+"""The scenario that one client has open, and a new revision of its run for each change."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from protocols.frontends.stage.diff import Claim, Held
+from protocols.frontends.stage.rolling_run import KEPT_EVENTS, RollingRun
+from protocols.frontends.stage.stream import FIRST_EVENTS, RunStream, StartedRun
+from protocols.kernel.common.errors import NotEnabled
+from protocols.kernel.run import Run
+from protocols.kernel.scenario.intervention_grammar import parse_intervention
+from protocols.kernel.scenario.scenario import Scenario
+
+
+def branch_or_start(scenario: Scenario, near: Run | None) -> StartedRun:
+    """A branch of `near`, or a new run if there is none."""
+    return StartedRun(*near.branch(scenario)) if near else StartedRun(Run(scenario), 0)
+
+
+def _start_live(scenario: Scenario, near: Run | None) -> StartedRun:
+    if isinstance(near, RollingRun):
+        return StartedRun(*near.branch(scenario))
+    return StartedRun(RollingRun(scenario), 0)
+
+
+class Revisions:
+    """One client's scenario, its run, and what the client has of it.
+
+    No method simulates. The caller makes the turns of `stream` and reports each with `advanced` or
+    `failed`. A server that shares or times runs brings its own `start` and `simulate`.
+    A live run grows in place, so it is never shared and does not come from `start`.
+    """
+
+    def __init__(
+        self,
+        start: Callable[[Scenario, Run | None], StartedRun] = branch_or_start,
+        simulate: Callable[[Run, int], bool] = Run.extend,
+    ) -> None:
+        self.revision = 0
+        self.scenario: Scenario | None = None
+        self.run: Run | None = None
+        self.held: Held | None = None
+        self.stream: RunStream | None = None
+        self._latest: RunStream | None = None  # stays when it is done, for `extend`
+        self._received: Claim | None = None  # of a run that was forgotten
+        self._start = start
+        self._simulate = simulate
+
+    def open(self, scenario: Scenario, have: int = 0, digest: str = "") -> None:
+        """Begin a revision for a client that says it has `have` events with that digest."""
+        base, self.held = self.held, None  # unknown until the claim is checked
+        if have:
+            self._begin(scenario, base, Claim(have, digest))
+        else:
+            self._begin(scenario, None, None)
+
+    def add(self, intervention: str) -> None:
+        """Add an intervention, given as in a link. Raises Refused."""
+        before = self.revision
+        self._edit(scenario := self._opened().add(intervention))
+        if scenario.live and self.stream and self.revision > before:
+            self.stream.effect_at = getattr(parse_intervention(intervention), "at", None)
+
+    def remove(self, intervention: str) -> None:
+        """Remove an intervention, given as in a link. Raises Refused."""
+        self._edit(self._opened().remove(intervention))
+
+    def extend(self, until: int) -> None:
+        """Let a live run go on up to this tick, in the same revision. Raises Refused."""
+        before = self._opened()
+        self.scenario = before.extended(until)
+        if until <= before.until:
+            return
+        if self._latest is None:
+            self._begin(self.scenario, self.held, self._received)
+        else:
+            self._latest.until = until
+            self.stream = self._latest
+
+    def advanced(self, stream: RunStream) -> None:
+        """The stream has made a turn, and the client gets its frame."""
+        self.run, self.held = stream.run, stream.held
+        if stream.done and not stream.extending:
+            self.stream = None
+
+    def failed(self, stream: RunStream) -> None:
+        """The simulation raised an exception: this run ends, and the next command starts anew."""
+        self.stream = self._latest = self.run = None
+        self.held = stream.held
+
+    def forget(self) -> None:
+        """Forget the run, to save memory: the next command has it simulated again."""
+        if self._latest:
+            self._received = self._latest.received
+        self.stream = self._latest = self.run = self.held = None
+
+    def _opened(self) -> Scenario:
+        if self.scenario is None:
+            raise NotEnabled("No scenario is open on this socket.", "Open one first.")
+        return self.scenario
+
+    def _edit(self, scenario: Scenario) -> None:
+        """An edit that changes nothing makes no new revision: it was made before."""
+        if scenario != self.scenario:
+            self._begin(scenario, self.held, None)
+
+    def _begin(self, scenario: Scenario, base: Held | None, claim: Claim | None) -> None:
+        before, start = self.run, _start_live if scenario.live else self._start
+
+        def started() -> StartedRun:
+            if before is not None and before.scenario == scenario:
+                return StartedRun(before, len(before.events))
+            return start(scenario, before)
+
+        self.scenario = scenario
+        self.revision += 1
+        # The playhead of a live run may be anywhere after the change, and must not jump back.
+        first = KEPT_EVENTS if scenario.live and base else FIRST_EVENTS
+        self.stream = RunStream(self.revision, started, base, claim, first, self._simulate)
+        self._latest, self._received = self.stream, None

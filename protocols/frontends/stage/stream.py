@@ -1,0 +1,202 @@
+"""Sends one run to one client, frame by frame, while it is being simulated.
+
+`diff.py` says which events the client can keep from the run before.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from hashlib import sha256
+from typing import Any, Final, NamedTuple
+
+from protocols.frontends.stage.diff import Claim, Entry, Held, RunDiff
+from protocols.frontends.stage.digests import continued_digest
+from protocols.frontends.stage.rolling_run import RollingRun
+from protocols.kernel.authoring.drawn import Drawn
+from protocols.kernel.authoring.protocol import declared_in
+from protocols.kernel.reporting.protocol_json import header
+from protocols.kernel.reporting.storyboard_ticks import default_ticks
+from protocols.kernel.run import Run
+
+FIRST_EVENTS: Final = 64
+"""events in the first frame of a run, few so that it is shown soon"""
+
+
+class StartedRun(NamedTuple):
+    """A run to simulate, and how many of its first events are certainly equal to those of the run
+    that it was branched from.
+    """
+
+    run: Run
+    common: int
+
+
+class Frame(NamedTuple):
+    """The next part of a run: the client keeps its first `keep` events and appends `events`.
+
+    `digest` is that of the whole list so far. The first frame of a revision has a header, the last
+    one is done and has a report. Each frame of a live run has its `until`, and more frames follow
+    when that is raised.
+    """
+
+    revision: int
+    keep: int
+    events: list[Entry]
+    digest: str
+    done: bool
+    header: dict[str, Any] | None
+    report: dict[str, Any] | None
+    until: int | None = None
+
+
+def final_report(run: Run) -> dict[str, Any]:
+    """The report with the ticks of the storyboard, for which the state views must be computed."""
+    if run.scenario.live:  # it has a report for each extension, which must not read all events
+        return run.report()
+    if declared_in(type(run.scenario.protocol), Drawn):  # it has no storyboard
+        return run.report()
+    return run.report() | {"storyboard": default_ticks(run)}
+
+
+class RunStream:
+    """One revision of a client's run. `held` is what the client has once it has read all frames so
+    far.
+
+    `first`: the most events in the first frame. `simulate(run, count)` extends a run by about so
+    many events: a server that counts or times them brings its own.
+    """
+
+    def __init__(
+        self,
+        number: int,
+        begin: Callable[[], StartedRun],
+        base: Held | None,
+        claim: Claim | None = None,
+        first: int = FIRST_EVENTS,
+        simulate: Callable[[Run, int], bool] = Run.extend,
+    ) -> None:
+        self.number = number
+        self.begin: Callable[[], StartedRun] | None = begin
+        self.base = base
+        self.claim = claim
+        self.first = first
+        self.simulate = simulate
+        self.run: Run | None = None
+        self.sent = 0
+        self.diff: RunDiff | None = None
+        self.opened = False
+        self.done = False
+        self.until = 0  # the tick to which the next turn extends a live run
+        self.effect_at: int | None = None  # the tick at which the user waits to see a change
+        self.volume = 0  # bytes of the events of `held` that its run keeps
+        self._digest = sha256()
+
+    @property
+    def held(self) -> Held | None:
+        """What the client has by now: the old list until the first frame has been sent."""
+        return Held(self.run, self.sent) if self.run and self.opened else self.base
+
+    @property
+    def received(self) -> Claim:
+        """What the client would claim once it has read all frames so far."""
+        return Claim(self.sent, self._digest.hexdigest())
+
+    @property
+    def extending(self) -> bool:
+        """Whether `until` was raised since the last turn began, which another thread may do."""
+        return self.run is not None and self.until > self.run.scenario.until
+
+    def turn(self, count: int) -> Frame | None:
+        """Simulate about `count` events at most; the next frame, if there is one yet."""
+        if self.run is None:
+            assert self.begin
+            self.run, common = self.begin()
+            self.begin = None  # it holds the old run
+            self._settle_base(self.run, common)
+        if isinstance(self.run, RollingRun):
+            self._forget_received(self.run)
+        if self.extending:
+            self.run.raise_until(self.until)
+        if not self.opened and not self.claim:
+            count = min(count, self.first)
+        self._simulate(self.run, count)
+        if self.claim and not self._claim_settled(self.run):
+            return None
+        assert self.diff
+        if not self.opened and self.diff.common < self.run.forgotten:  # the client lacks these
+            self.run = RollingRun(self.run.scenario)
+            self._differ(self.run, 0)
+            return self.turn(count)
+        return self._frame(self.run, count)
+
+    def _forget_received(self, run: RollingRun) -> None:
+        """Before a turn, not after it: its frame is lost if a newer command replaces the stream."""
+        run.forget(min(self.claim.have, len(run.events)) if self.claim else self.sent)
+
+    def _settle_base(self, run: Run, common: int) -> None:
+        """A claim that is true of the old list becomes the new base. Any other is checked against
+        this run.
+        """
+        if self.claim and self.base and self.base.has(self.claim):
+            self.base = Held(self.base.run, self.claim.have)
+            self.claim = None
+        elif self.claim:
+            self.base = None
+        self._differ(run, common)
+
+    def _differ(self, run: Run, common: int) -> None:
+        self.diff = RunDiff(self.base, run, common)
+        self.base = self.diff.base
+
+    def _simulate(self, run: Run, count: int) -> None:
+        assert self.diff
+        known = self.sent if self.opened else self.diff.common
+        if self.claim:
+            known = len(run.events)
+        waiting = len(run.events) - known
+        if not self.opened and waiting > 0 and run.events[-1].at == self.effect_at:
+            return  # the consequences take longer, and follow in the next frame
+        if waiting < count and not run.done:
+            self.simulate(run, count - waiting)
+
+    def _claim_settled(self, run: Run) -> bool:
+        """Whether enough is simulated to know if the client has the beginning of this run."""
+        assert self.claim is not None
+        have = self.claim.have
+        if len(run.events) < have and not run.done:
+            return False
+        whole = Held(run, len(run.events)).has(self.claim)
+        self.base, self.claim = Held(run, have) if whole else None, None
+        self._differ(run, have)
+        return True
+
+    def _frame(self, run: Run, count: int) -> Frame:
+        assert self.diff
+        first = not self.opened
+        keep = self.diff.common_start() if first else self.sent
+        entries, upto = self.diff.entries(keep, min(len(run.events), keep + count))
+        self._hash(run, upto)
+        self.opened, self.sent = True, upto
+        self.done = run.done and upto == len(run.events)
+        if self.done:
+            self.base, self.diff = None, RunDiff(None, run)  # the old run may be freed
+        return Frame(
+            revision=self.number,
+            keep=keep,
+            events=entries,
+            digest=self._digest.hexdigest(),
+            done=self.done,
+            header=header(run.scenario) if first else None,
+            report=final_report(run) if self.done else None,
+            until=run.scenario.until if run.scenario.live else None,
+        )
+
+    def _hash(self, run: Run, upto: int) -> None:
+        """Continue the digest, frame by frame: `run.digest` would begin anew each time."""
+        if isinstance(run, RollingRun):
+            self._digest = run.hash_of(upto)
+            self.volume = sum(map(len, run.lines[run.forgotten : upto]))
+            return
+        start = self.sent if self.opened else 0
+        self._digest = continued_digest(self._digest, run, start, upto)
+        self.volume += sum(map(len, run.lines[start:upto]))

@@ -1,1 +1,0 @@
-"""The searches for a run that violates a property, and how they share the work."""

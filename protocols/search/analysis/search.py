@@ -1,0 +1,205 @@
+"""Runs a search, and reports its progress and its result.
+
+`lines_of` yields JSON objects, each with one key:
+
+- `asked`, once and first: `scenario` (where the search starts), `faults` (how many of each kind
+  may happen), `properties` (the search tries to violate any of them), `fewer_than` (faults of all
+  kinds, or null), `seconds` (the limit), `widen`;
+- `progress`, about four times a second: `method` (walks, macro-steps, exhaustive), `seconds` since
+  the beginning, `walks`, `moves` (steps tried), `rate` (moves a second, lately), `states`
+  (different configurations), `depth` (steps of the longest run so far), `clean` (proven: no
+  violation exists with fewer faults than this), `best` (the smallest attack so far, or null);
+- `finding`, once and last: `seconds` to `clean` as above, and `verdict` (found, none, gave up),
+  `said` (the verdict as a sentence), `minimal` (proven: there is no smaller attack), `bound`
+  (where it gave up, or ""), `found` (an attack, or null), `offer` (if a deliberate bug was not
+  found: `scenario` and `title` of the preset that shows it; else null).
+
+An attack is a violation that was found: `scenario` (the shrunk run, a link), `property` (the
+violated one), `faults` and `steps` (as the search counts them: where delays are unbounded, a late
+message is no fault), and `told`, its explanation: sentences, each with `text` and `seq` (the
+number of its event; -1: none). The first says how many faults it takes, the last what is violated.
+`changed` says what a widened search has changed in the scenario, or is empty.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any, Final, NamedTuple
+
+import protocols
+from protocols.kernel.authoring.property import Nature
+from protocols.kernel.common.wording import listed
+from protocols.search.analysis.search_scope import (
+    changes,
+    offered_preset,
+    tried_as_given,
+    tried_widened,
+)
+from protocols.search.analysis.shortest_violation import explained
+from protocols.search.analysis.solve_challenge import shrink_within, solution
+from protocols.search.counterexample.shrink import shrink_found
+from protocols.search.explain.search_verdict import said
+
+EVERY: Final = 0.25
+"""seconds between two reports of the progress"""
+SHORTENING: Final = 2.0
+"""seconds to shrink a violation"""
+STATES_MAX: Final = 1_500_000
+"""configurations that a search may keep, about 300 bytes each; usually the time ends it earlier"""
+WORTH_TRYING: Final = tuple(
+    protocols.Fault(kind) for kind in ("traitor", "drop", "crash", "duplicate", "partition")
+)
+"""if a search allowed none of these faults, the first that the protocol supports is proposed"""
+UNTIMED: Final = "a run whose delays the network does not allow"
+Clock = Callable[[], float]
+Line = dict[str, dict[str, Any]]
+Attack = dict[str, Any]
+
+
+class Search(NamedTuple):
+    """One search: its start, how many faults are allowed, the properties, and the time.
+
+    `fewer_than` bounds the faults of all kinds together; `unlike` are known runs. `first`: stop at
+    the first violation. `fair`: search as a challenge must be solved, with all requests of the
+    scenario and no faults beyond the bounds. `widen`: the search may change the scenario; unless
+    `is_bounded`, it then chooses the faults itself, and `faults` names the tolerated ones.
+    """
+
+    scenario: protocols.Scenario
+    faults: Mapping[protocols.AnyFault, int]
+    properties: tuple[str, ...]
+    seconds: float
+    fewer_than: int | None = None
+    unlike: tuple[protocols.Scenario, ...] = ()
+    first: bool = False
+    fair: bool = False
+    widen: bool = False
+    is_bounded: bool = True
+
+
+def lines_of(search: Search, clock: Clock) -> Iterator[Line]:
+    """Runs the search and yields what the module describes."""
+    yield {"asked": _asked(search)}
+    begun = told = clock()
+    moves = 0
+    known: dict[str, Attack | None] = {}
+
+    def told_of(found: protocols.Found | None) -> Attack | None:
+        """Each violation is shrunk and explained once."""
+        if found is None:
+            return None
+        text = found.scenario.text
+        if text not in known:
+            stop = until(clock, SHORTENING)
+            fair = solution(found, search.scenario) if search.fair else None
+            attack = fair or explained(found, search.faults, stop)
+            known[text] = attack and attack | {"changed": _changed(search, attack)}
+        return known[text]
+
+    for one in _done(search, until(clock, search.seconds)):
+        now = clock()
+        if isinstance(one, protocols.Finding):
+            finding = _finding(one, told_of(one.found), now - begun)
+            finding["offer"] = None if finding["found"] else offered_preset(search.scenario)
+            if not finding["found"]:
+                finding["said"] += f" {_tried(search)}" if not search.fair else ""
+                finding["said"] += _only_safety(search) + _same_clocks(search)
+            if one.verdict == "none":
+                finding["said"] += _nothing_allowed(search)
+            yield {"finding": finding}
+        elif now - told >= EVERY:
+            rate = round((one.moves - moves) / (now - told))
+            best = told_of(one.best)
+            yield {"progress": {**_progress(one, now - begun), "rate": rate, "best": best}}
+            told, moves = now, one.moves
+
+
+def until(clock: Clock, seconds: float) -> Callable[[], bool]:
+    """A function that returns True once so much time has passed."""
+    end = clock() + seconds
+    return lambda: clock() > end
+
+
+def _done(
+    search: Search, stop: Callable[[], bool]
+) -> Iterator[protocols.Progress | protocols.Finding]:
+    return protocols.find(
+        search.scenario,
+        search.faults if search.is_bounded or not search.widen else None,
+        properties=search.properties,
+        fewer_than=search.fewer_than,
+        unlike=search.unlike,
+        states_max=STATES_MAX,
+        seed=search.scenario.seed,
+        prove=not search.first,
+        shorten=shrink_within(search.scenario, search.faults) if search.fair else shrink_found,
+        stop=stop,
+        widen=search.widen,
+    )
+
+
+def _changed(search: Search, attack: Attack) -> str:
+    return changes(search.scenario, protocols.parse(attack["scenario"])) if search.widen else ""
+
+
+def _tried(search: Search) -> str:
+    if search.widen:
+        return tried_widened(search.scenario, search.faults if search.is_bounded else None)
+    return tried_as_given(search.scenario)
+
+
+def _asked(search: Search) -> dict[str, Any]:
+    return {
+        "scenario": search.scenario.text,
+        "faults": {str(kind): count for kind, count in search.faults.items()},
+        "properties": list(search.properties),
+        "fewer_than": search.fewer_than,
+        "seconds": search.seconds,
+        "widen": search.widen,
+    }
+
+
+def _counts(one: protocols.Progress | protocols.Finding, seconds: float) -> dict[str, Any]:
+    names = ("walks", "moves", "states", "depth", "clean")
+    return {"seconds": round(seconds, 2), **{name: getattr(one, name) for name in names}}
+
+
+def _progress(one: protocols.Progress, seconds: float) -> dict[str, Any]:
+    return {"method": one.method, **_counts(one, seconds)}
+
+
+def _finding(one: protocols.Finding, found: Attack | None, seconds: float) -> dict[str, Any]:
+    if one.found and not found:
+        one = one._replace(verdict="gave up", found=None, minimal=False, bound=UNTIMED)
+    return {
+        "verdict": one.verdict,
+        "said": said(one),
+        "minimal": one.minimal,
+        "bound": one.bound,
+        **_counts(one, seconds),
+        "found": found,
+    }
+
+
+def _only_safety(search: Search) -> str:
+    """The liveness properties that were left out, if only safety was searched; else nothing."""
+    declared = search.scenario.protocol.properties
+    searched = {one.nature for one in declared if one.name in search.properties}
+    liveness = [f"{one.title} ({one.name})" for one in declared if one.nature is Nature.LIVENESS]
+    if searched != {Nature.SAFETY} or not liveness:
+        return ""
+    return f" The search checked only safety, not {listed(liveness, 'or')}."
+
+
+def _same_clocks(search: Search) -> str:
+    """That clocks were left alone, if the protocol has that fault; else nothing."""
+    has_clocks = protocols.HardwareFault.CLOCK in search.scenario.protocol.faults
+    return " The search did not vary the speed of clocks." if has_clocks else ""
+
+
+def _nothing_allowed(search: Search) -> str:
+    """What to try next if the search allowed no faults; else nothing."""
+    menu = [kind for kind in WORTH_TRYING if kind in search.scenario.protocol.faults]
+    if not menu or any(search.faults.get(kind) for kind in (*menu, *protocols.HardwareFault)):
+        return ""
+    return f" It tried no run with a {menu[0]} fault. Allow one and search again: {menu[0]}=1."

@@ -1,0 +1,95 @@
+"""Says which runs a search has tried, and what a widened search has changed in its scenario."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final
+
+import protocols
+from protocols.kernel.authoring.fault import AnyFault, in_order
+from protocols.kernel.authoring.mutation import MUTATION, NONE
+from protocols.kernel.authoring.parameter import Parameter
+from protocols.kernel.common.wording import listed, quantity
+from protocols.kernel.scenario.intervention import Request
+from protocols.search.explain.faults import WORDS
+from protocols.search.guided.allowance import allowance_of
+from protocols.search.guided.requests import REQUESTS_MAX, declared_requests
+from protocols.search.guided.variants import Variants
+
+PLURALS: Final = {kind: plural for kind, (_, plural) in WORDS.items()} | {
+    "duplicate": WORDS["copy"][1],
+    "partition": "partitions",
+    "timer": "early timeouts",
+}
+"""by the names of the faults"""
+
+
+def tried_as_given(scenario: protocols.Scenario) -> str:
+    """The size of the one scenario that a search without `widen` tries."""
+    nodes = quantity(len(scenario.protocol.places), "node")
+    if not declared_requests(scenario.protocol):
+        return f"It tried only these parameters, with {nodes}."
+    count = len(_requests(scenario))
+    requests = quantity(count, "request") if count else "no request"
+    return f"It tried only these parameters, with {nodes} and {requests}."
+
+
+def tried_widened(scenario: protocols.Scenario, faults: Mapping[AnyFault, int] | None) -> str:
+    """What the runs of a widened search may have had, and what none of them had."""
+    protocol = scenario.protocol
+    allowance = allowance_of(protocol, faults, is_beyond=protocol.mutation != NONE)
+    used = [PLURALS[kind] for kind in in_order(allowance.most) if allowance.most[kind]]
+    used += [] if allowance.delay == 0 else [PLURALS["late"]]
+    used += [f"up to {REQUESTS_MAX} requests"] if declared_requests(protocol) else []
+    options = Variants(protocol, faults).options
+    varied = [
+        f"“{one.label}” ({', '.join(_value(one, value) for value in sorted(options[one.name]))})"
+        for one in protocol.parameters
+        if one.name in options
+    ]
+    unused = allowance_of(protocol, None, is_beyond=True).most.keys() - allowance.most.keys()
+    left_out = [PLURALS[kind] for kind in in_order(unused)]
+    sentences = [f"It tried random runs with {listed(used or ['other seeds'])}."]
+    sentences += [f"It varied {listed(varied)}."] if varied else []
+    return " ".join(
+        [*sentences, f"It did not try {listed([*left_out, 'other parameters'], 'or')}."]
+    )
+
+
+def changes(given: protocols.Scenario, found: protocols.Scenario) -> str:
+    """The requests that were added and the parameters that were changed; empty if none."""
+    known = [one[:3] for one in _requests(given)]
+    added = 0
+    for one in _requests(found):
+        if one[:3] in known:
+            known.remove(one[:3])
+        else:
+            added += 1
+    before, after = given.values, found.values
+    settings = [
+        f"“{one.label}” to {_value(one, after[one.name])}"
+        for one in given.protocol.parameters
+        if after[one.name] != before[one.name]
+    ]
+    settings += [f"the seed to {found.seed}"] if found.seed != given.seed else []
+    parts = [f"added {quantity(added, 'request')}"] if added else []
+    parts += [f"set {listed(settings)}"] if settings else []
+    return f"The search {', and '.join(parts)}." if parts else ""
+
+
+def offered_preset(scenario: protocols.Scenario) -> dict[str, str] | None:
+    """The first preset with the scenario's deliberate bug, for when a search has not found it."""
+    bug = f"{MUTATION}={scenario.protocol.mutation}"
+    for preset in scenario.protocol.presets if scenario.protocol.mutation != NONE else ():
+        if bug in preset.query.split("&"):
+            text = protocols.preset(scenario.slug, preset.name).text
+            return {"scenario": text, "title": preset.title}
+    return None
+
+
+def _requests(scenario: protocols.Scenario) -> list[Request]:
+    return [one for one in scenario.do if isinstance(one, Request)]
+
+
+def _value(parameter: Parameter, value: object) -> str:
+    return ("on" if value else "off") if parameter.type == "switch" else str(value)

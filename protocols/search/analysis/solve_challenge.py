@@ -1,0 +1,111 @@
+"""Shrinks the runs that solve a challenge, within the faults that the challenge allows."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+import protocols
+from protocols.kernel.reporting.sentences import intervention_sentence
+from protocols.kernel.scenario.intervention import Request
+from protocols.search.analysis.goals import is_property, reaches
+from protocols.search.analysis.shortest_violation import explanation
+from protocols.search.counterexample.shrink import Does, Shorten, minimised, violates
+
+Bounds = Mapping[protocols.AnyFault, int]
+
+
+def shrink_within(start: protocols.Scenario, faults: Bounds) -> Shorten:
+    """How a search shrinks the solutions of the challenge that starts like this.
+
+    Each node must get the same requests as at the start, in the same order, at any ticks. Otherwise
+    solutions could simply leave out requests.
+    """
+
+    def shorten(found: protocols.Scenario, name: str) -> protocols.Scenario | None:
+        found = found._replace(seed=start.seed)
+        least = _cost(found, faults)
+
+        def does(one: protocols.Scenario) -> bool:
+            nonlocal least
+            if asked(one) != asked(start) or not violates(one, name):
+                return False
+            if not is_property(name) and not reaches(name, one, _report(one)):
+                return False
+            cost = _cost(one, faults)
+            least = min(cost, least)
+            return cost == least
+
+        if not does(found):
+            return None
+        short = _in_time(minimised(found, does), start, does)
+        return None if least[0] else short.doing(short.do)
+
+    return shorten
+
+
+def solution(found: protocols.Found, start: protocols.Scenario) -> dict[str, Any]:
+    """The solution with its explanation as JSON, as in `explained`."""
+    told = explanation(found.scenario, found.name)
+    if not is_property(found.name):
+        # Such a goal may also be met early in the run, before the changes that make it last.
+        changes = (one for one in found.scenario.do if not isinstance(one, Request))
+        sentences = (intervention_sentence(one, start.protocol) for one in changes)
+        told["told"] = [{"text": f"{text}.", "seq": -1} for text in sentences]
+        found = found._replace(faults=spent(found.scenario).total())
+    told["told"][1:1] = [{"text": text, "seq": -1} for text in _moved(found.scenario, start)]
+    return {**told, "faults": found.faults, "steps": found.steps}
+
+
+def spent(scenario: protocols.Scenario) -> Counter[str]:
+    """How often each fault happened in the run; without those that only change timing, if they are
+    free.
+    """
+    return counted_faults(_report(scenario))
+
+
+def _report(scenario: protocols.Scenario) -> dict[str, Any]:
+    return protocols.Run(scenario).finish().report()
+
+
+def counted_faults(report: Mapping[str, Any]) -> Counter[str]:
+    """The same as `spent`, from the report of a finished run."""
+    budget = report["budget"]
+    free = ("nodes", *budget["at_will"])
+    return Counter({kind: count for kind, count in budget["used"].items() if kind not in free})
+
+
+def _cost(scenario: protocols.Scenario, faults: Bounds) -> tuple[int, int]:
+    """How many faults exceed these bounds, and how many there are in all."""
+    used = spent(scenario)
+    beyond = used - Counter({str(kind): count for kind, count in faults.items()})
+    return beyond.total(), used.total()
+
+
+def asked(scenario: protocols.Scenario) -> list[str]:
+    """The requests of each node in order, without their ticks."""
+    return [str(one._replace(at=0)) for one in _requests(scenario)]
+
+
+def _requests(scenario: protocols.Scenario) -> list[Request]:
+    found = [one for one in scenario.do if isinstance(one, Request)]
+    return sorted(found, key=lambda one: (one.node, one.at, str(one)))
+
+
+def _in_time(
+    scenario: protocols.Scenario, start: protocols.Scenario, does: Does
+) -> protocols.Scenario:
+    """The same with its requests at the original ticks, as far as it still solves the challenge."""
+    for one, old in zip(_requests(scenario), _requests(start), strict=True):
+        tried = scenario.doing(old if other == one else other for other in scenario.do)
+        scenario = tried if does(tried) else scenario
+    return scenario
+
+
+def _moved(scenario: protocols.Scenario, start: protocols.Scenario) -> Iterator[str]:
+    """A sentence for each request that was moved to another tick."""
+    titles = {node: place.seat.title for node, place in start.protocol.places.items()}
+    for one, old in zip(_requests(scenario), _requests(start), strict=True):
+        if one.at != old.at:
+            yield f"{titles[one.node]} is asked at tick {one.at}, not at {old.at}."

@@ -1,0 +1,203 @@
+"""Explains a violation in a few sentences: the faults it needs, what happens, and which property
+fails.
+
+Each fault is followed by its consequence: the first event on the way to the violation that does not
+happen without the fault. To find it, the run is repeated without that fault; all other random
+numbers stay the same. Shrink a scenario first, so that only necessary faults are left.
+
+The story also has the step in which a rule was broken. With a deliberate bug, that is a step which
+differs without the bug. Otherwise nothing says what is correct, and the story has the last steps
+that led to the violation.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Final, NamedTuple
+
+from protocols.kernel.authoring.property import Nature, Property
+from protocols.kernel.authoring.state_warning import state_warning
+from protocols.kernel.common.errors import NotEnabled
+from protocols.kernel.reporting.annotations import contradicting
+from protocols.kernel.reporting.clocks import Clock, clocks, happened_before
+from protocols.kernel.run import Run
+from protocols.kernel.scenario.intervention import Intervention, Request, Traitor
+from protocols.kernel.simulation.event import Event
+from protocols.search.explain.deviations import deviations
+from protocols.search.explain.faults import (
+    ShownFault,
+    enough,
+    random_losses,
+    sentences,
+    shown_fault,
+)
+
+TELLING: Final = ("message-delivered", "timer-fired", "node-recovered", "round-started")
+NOTHING: Final = "No fault is needed"
+WITHOUT: Final = "Without the bug"
+WAITING_MAX: Final = 3  # nodes of which it is told what they wait for
+LEADING_MAX: Final = 2  # steps that are told because they may have broken a rule
+
+
+class Moment(NamedTuple):
+    """One sentence, and the number of its event; -1 if it is about the whole run."""
+
+    text: str
+    seq: int = -1
+
+
+def narrate(run: Run, name: str) -> tuple[Moment, ...]:
+    """How this finished run violates the property of that name.
+
+    First the faults that it needs, then what happens, in order, and last the violation. Raises
+    NotEnabled if the property is not violated.
+    """
+    broken = next(one for one in run.scenario.protocol.properties if one.name == name)
+    end = _violation(run.events, broken)
+    clash, past = _behind(run, end)
+    told: dict[int, str] = {}
+    faults = random_losses(run.events[:end])
+    lying = {one.node for one in run.scenario.do if isinstance(one, Traitor)}
+    honest = [seq for seq in past if run.events[seq].node not in lying]
+    for one in run.scenario.do:
+        others = _without(run, one, run.events[end].at)
+        found = shown_fault(one, run.events[:end], others)
+        if found is not None:
+            faults.append(found)
+            told |= {seq: run.tell(seq) for seq in _consequence(run.events, honest, found, others)}
+    if broken.nature is not Nature.LIVENESS:
+        told |= {seq: _reasoned(run, seq) for seq in clash}
+    by_bug = _steps_with_bug(run, end, honest, lying)
+    if not by_bug and broken.nature is Nature.SAFETY:
+        told |= {seq: _reasoned(run, seq) for seq in _leading(run.events, honest, clash)}
+    told |= {seq: _reasoned(run, seq) for seq in by_bug}
+    told |= sentences(faults, run)
+    told |= {seq: f"{told[seq]} {WITHOUT}: {text}" for seq, text in by_bug.items() if text}
+    return (
+        *_takes(run, faults),
+        *(Moment(told[seq], seq) for seq in sorted(told)),
+        *(_waiting(run, clash, end) if broken.nature is Nature.LIVENESS else ()),
+        Moment(_wrong(run.events[end], broken), end),
+    )
+
+
+def _violation(events: Sequence[Event], broken: Property) -> int:
+    """The event of the violation or, for a witness, the event at which it occurs."""
+    kind = "property-satisfied" if broken.nature is Nature.WITNESS else "property-violated"
+    for seq, event in enumerate(events):
+        if event.kind == kind and dict(event.more)["property"] == broken.name:
+            return seq
+    raise NotEnabled(f"This run does not violate {broken.name}.", "Only a violation can be told.")
+
+
+def _behind(run: Run, end: int) -> tuple[list[int], list[int]]:
+    """The events that contradict each other, and all events that happened before them."""
+    events = run.events[:end]
+    names, known = contradicting(run.machine, run.events, end), clocks(events)
+    clash = [seq for seq, event in enumerate(events) if event.name in names]
+    ends = [known[seq] for seq in clash]
+    past = [seq for seq in range(end) if any(_leads(known[seq], one) for one in ends)]
+    return clash, past
+
+
+def _leads(one: Clock, two: Clock) -> bool:
+    return one == two or happened_before(one, two)
+
+
+def _without(run: Run, one: Intervention, at: int) -> list[Event]:
+    """The events of the same run without that intervention, up to that tick."""
+    rest = tuple(other for other in run.scenario.do if other is not one)
+    other, _ = run.branch(run.scenario._replace(do=rest))
+    while (not other.events or other.events[-1].at <= at) and other.extend(100):
+        pass
+    return other.events
+
+
+def _consequence(
+    events: list[Event], past: list[int], found: ShownFault, others: list[Event]
+) -> Iterator[int]:
+    """The first event on the way to the violation that does not happen without the fault."""
+    if isinstance(found.one, Request):
+        return
+    had = {(event.node, event.text) for event in others}
+    for seq in past:
+        event = events[seq]
+        new = event.text and (event.node, event.text) not in had
+        if seq > found.seq and event.kind in TELLING and new:
+            yield seq
+            return
+
+
+def _steps_with_bug(run: Run, end: int, past: list[int], lying: set[str]) -> dict[int, str]:
+    """The first and the last step that the deliberate bug changes, with the sentence without it.
+
+    Visible steps on the way to the violation are preferred. A step that omits a message is not on
+    that way, so the others count too.
+    """
+    protocol = run.scenario.protocol
+    if protocol.mutation not in protocol.mutations:
+        return {}
+    found = [one for one in deviations(run, end) if run.events[one.seq].node not in lying]
+    on_the_way = set(past)
+    ranks = [(one.is_visible, one.seq in on_the_way) for one in found]
+    best = max(ranks, default=None)
+    steps = [one for one, rank in zip(found, ranks, strict=True) if rank == best]
+    return {one.seq: one.instead for one in steps[:1] + steps[-1:]}
+
+
+def _leading(events: list[Event], past: list[int], clash: list[int]) -> list[int]:
+    """The last steps before the violation in which a node changed its state and sent a message.
+
+    One step for each node. Nodes that have influenced all contradicting events come first, such as
+    a server that has voted for both leaders.
+    """
+    if not clash:
+        return []
+    known = clocks(events[: clash[-1] + 1])
+    causes = {event.cause for event in events if event.kind == "message-sent"}
+    last = {
+        str(event.node): seq
+        for seq in past
+        if (event := events[seq]).state and event.name in causes and event.kind != "node-started"
+        if seq not in clash and happened_before(known[seq], known[clash[-1]])
+    }
+    ranked = sorted((all(node in known[one] for one in clash), seq) for node, seq in last.items())
+    return [seq for _, seq in ranked[-LEADING_MAX:]]
+
+
+def _reasoned(run: Run, seq: int) -> str:
+    """The sentence of an event with its reason, unless it contains the reason already."""
+    why, text = run.events[seq].why, run.tell(seq)
+    first, _, rest = why.partition(": ")
+    why = rest if first in text else why
+    return f"{text.removesuffix('.')} ({why})." if why and why not in text else text
+
+
+def _takes(run: Run, faults: list[ShownFault]) -> Iterator[Moment]:
+    """How many faults are enough, and the mutation."""
+    protocol = run.scenario.protocol
+    mutation = protocol.mutations.get(protocol.mutation)
+    yield Moment(
+        enough(faults) or f"{'The deliberate bug alone is enough' if mutation else NOTHING}."
+    )
+    if mutation:
+        yield Moment(f"{mutation.plate()}.")
+    if warning := state_warning(protocol):
+        yield Moment(str(warning))
+
+
+def _waiting(run: Run, clash: list[int], end: int) -> Iterator[Moment]:
+    """What the nodes wait for that never get it."""
+    titles = {node: place.seat.title for node, place in run.machine.places.items()}
+    nodes = dict.fromkeys(str(run.events[seq].node) for seq in clash)
+    for node in list(nodes)[:WAITING_MAX]:
+        waits = run.machine.waits(node, run.machine.state(run.world.states[node]))
+        if waits and node not in run.world.down:
+            of = f" from {', '.join(titles[one] for one in waits.of)}" if waits.of else ""
+            yield Moment(f"{titles[node]} waits for {waits.what}{of}.", end)
+
+
+def _wrong(event: Event, broken: Property) -> str:
+    reason = str(dict(event.more)["reason"])
+    seen = broken.nature is Nature.WITNESS
+    return reason if seen else f"{reason} This violates “{broken.title}”."

@@ -1,0 +1,95 @@
+"""What the page shows about a text: the history and its verdicts in words, or the mistake."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from itertools import combinations
+from typing import Any, Final
+
+from protocols.tools.history.checks import Model, Verdict, check
+from protocols.tools.history.notation import Mistake, lines_beside_operations, read_history
+from protocols.tools.history.operations import History
+from protocols.tools.history.reasons import Reason, explain
+
+ADJECTIVES: Final[dict[Model, str]] = {
+    "linearizable": "linearizable",
+    "sequential": "sequentially consistent",
+    "causal": "causally consistent",
+}
+_EXPLAINED: Final[dict[Model, str]] = {
+    "linearizable": "One order of all operations respects real time and explains every result.",
+    "sequential": "One order of all operations respects program order and explains every result.",
+    "causal": "Each client has an order that respects causality and explains its own results.",
+}
+_UNDECIDED: Final = "The search reached its limit. Use fewer operations, or fewer equal values."
+
+
+def answer(text: str) -> dict[str, Any]:
+    """As JSON; `static/js/history/types.js` describes it."""
+    try:
+        history = read_history(text)
+    except Mistake as mistake:
+        return {"mistake": {"line": mistake.line, "sentence": mistake.sentence}}
+    verdicts = check(history) if history.operations else {}
+    return {
+        "history": {
+            "clients": history.clients,
+            "operations": [asdict(one) for one in history.operations],
+            "otherLines": lines_beside_operations(text),
+        },
+        "initial": history.initial,
+        "verdicts": [_in_words(history, model, verdict) for model, verdict in verdicts.items()],
+    }
+
+
+def _in_words(history: History, model: Model, verdict: Verdict) -> dict[str, Any]:
+    adjective = ADJECTIVES[model]
+    match verdict.outcome:
+        case "yes":
+            title, reason = adjective.capitalize(), Reason(_EXPLAINED[model])
+        case "no":
+            title, reason = f"Not {adjective}", explain(history, model, verdict.conflict)
+        case "undecided":
+            title, reason = f"Undecided whether {adjective}", Reason(_UNDECIDED)
+        case "no times":
+            title, reason = "Linearizability cannot be judged", Reason(_missing_times(history))
+    return {
+        "model": model,
+        "outcome": verdict.outcome,
+        "title": title,
+        **reason._asdict(),
+        "conflict": verdict.conflict,
+        "orders": [{"client": one, "order": order} for one, order in verdict.orders.items()],
+        "notes": _notes(history, model, verdict),
+    }
+
+
+def _missing_times(history: History) -> str:
+    missing = [index for index, one in enumerate(history.operations) if one.start is None]
+    if len(missing) == len(history.operations):
+        return "Linearizability depends on when operations start and end, and no times are given."
+    others = f" and {len(missing) - 1} more have" if len(missing) > 1 else " has"
+    return f"Every operation needs a start and an end, but {history.name(missing[0])}{others} none."
+
+
+def _notes(history: History, model: Model, verdict: Verdict) -> list[str]:
+    """The conventions on which an order relies."""
+    operations, name = history.operations, history.name
+    ordered = {index for order in verdict.orders.values() for index in order}
+    notes = [
+        f"{name(index)} never returns; here it {'takes' if index in ordered else 'has no'} effect."
+        for index, one in enumerate(operations)
+        if one.pending and one.writes and verdict.orders
+    ]
+    if model == "linearizable":
+        notes += [
+            f"{name(second)} ends just when {name(first)} starts, which counts as an overlap."
+            for order in verdict.orders.values()
+            for first, second in combinations(order, 2)
+            if operations[second].end == operations[first].start
+        ][:1]
+    if model == "causal" and any(one.kind == "cas" for one in operations):
+        notes.append(
+            "In causal memory a compare-and-set is not atomic: other clients see only its write."
+        )
+    return notes

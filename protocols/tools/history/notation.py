@@ -1,0 +1,328 @@
+"""Reads a history as people write it or paste it from slides; see docs/own-history.md."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from itertools import pairwise
+from typing import Final, NamedTuple
+
+from protocols.tools.history import operation_syntax as syntax
+from protocols.tools.history.limits import CLIENTS_MAX, OPERATIONS_MAX, TEXT_MAX_CHARACTERS
+from protocols.tools.history.operation_syntax import EXAMPLES, VALUE, Times, Unreadable, quoted
+from protocols.tools.history.operations import NIL, History, Operation
+
+DEFAULT_KEY: Final = "x"
+_EVERY_KEY: Final = ""
+_PLAIN: Final = str.maketrans(
+    {
+        **dict.fromkeys("‐‑‒–—―−─", "-"),
+        **dict.fromkeys("⟶⇒⟹➔➝➞↦\uf0e0\uf0ae", "→"),  # the last two come from PowerPoint's fonts
+        **dict.fromkeys("“”„", '"'),
+        **dict.fromkeys("‘’", "'"),
+        **dict.fromkeys("⟂┴", "⊥"),
+        **dict.fromkeys("│├┤", "|"),
+        **dict.fromkeys("✘✕×", "✗"),
+        "✔": "✓",
+    }
+)
+_COMMENT: Final = re.compile(r"(?:#|//).*")
+_INITIAL: Final = re.compile(
+    r" *\(?(?:init(?:ial(?:ly)?)?\b(?: +(?:values?|state))? *[:,]?(?P<named>.*)"
+    r"|(?P<bare>(?![wr][a-z]? *=)\w+ *=[^():]*))",
+    re.IGNORECASE,
+)
+_INITIAL_VALUE: Final = re.compile(rf"[ ,;]*(?:and +)?(?P<keys>(?:\w+ *:?= *)*)(?P<value>{VALUE})")
+_SEPARATORS: Final = re.compile(r"(?:[ ,;.|•·→*]|-+>?)*")
+_CLIENT: Final = re.compile(
+    r"(?P<name>(?:(?:client|process|thread|node|[pct]) +)?\w+) *:(?!=)", re.IGNORECASE
+)
+_CLIENT_WITHOUT_COLON: Final = re.compile(
+    r"(?P<name>(?i:client|process|thread|node) *\w+|[A-Za-z]_?[0-9]*|[A-Z][a-z]+)(?= |\||$)"
+)
+_BAR: Final = re.compile(r"\|-+ *+(?P<inside>[^|]*[^-| ])[- ]*-\|")
+
+
+class Mistake(Exception):
+    """The text is no history. `line` counts from 1."""
+
+    def __init__(self, line: int, sentence: str) -> None:
+        super().__init__(f"Line {line}: {sentence}")
+        self.line = line
+        self.sentence = sentence
+
+
+class _Written(NamedTuple):
+    line: int
+    operation: Operation
+
+
+def read_history(text: str) -> History:
+    """Raises Mistake."""
+    if len(text) > TEXT_MAX_CHARACTERS:
+        sentence = (
+            f"A history can have at most {TEXT_MAX_CHARACTERS:,} characters; this one has more."
+        )
+        raise Mistake(len(_lines(text[:TEXT_MAX_CHARACTERS])), sentence)
+    reader = _Reader()
+    for number, line in enumerate(_lines(text), 1):
+        with _on_line(number):
+            reader.read_line(number, _plain(line))
+    clients = tuple(reader.clients.values())
+    written = _with_keys(reader.written)
+    operations = [one for client in clients for one in _program(client, written)]
+    keys = dict.fromkeys(one.key for one in operations)
+    initial = {key: _initial_value(key, operations, reader.initial) for key in keys}
+    respelled = (_with_initial_spelling(one, operations, initial) for one in operations)
+    return History(clients, tuple(respelled), initial)
+
+
+def lines_beside_operations(text: str) -> list[str]:
+    """The comments and initial values, which stay when the page rewrites the operations."""
+    kept = []
+    for line in _lines(text):
+        if _initial_line(_plain(line)):
+            kept.append(line)
+        elif comment := _COMMENT.search(line):
+            kept.append(comment[0])
+    return kept
+
+
+def _lines(text: str) -> list[str]:
+    return re.split(r"\r\n?|\n", text)
+
+
+def _initial_line(line: str) -> re.Match[str] | None:
+    return _INITIAL.fullmatch(line.rstrip("). "))
+
+
+def _plain(line: str) -> str:
+    """Without a comment, invisible characters, subscripts and typographic variants."""
+    normal = unicodedata.normalize("NFKC", line).translate(_PLAIN).expandtabs()
+    visible = "".join(one for one in normal if unicodedata.category(one) != "Cf")
+    return _COMMENT.sub("", re.sub(r"\s", " ", visible)).rstrip()
+
+
+@contextmanager
+def _on_line(number: int) -> Iterator[None]:
+    try:
+        yield
+    except Unreadable as error:
+        raise Mistake(number, str(error)) from None
+
+
+class _Reader:
+    """Collects what the lines say. Its methods raise Unreadable."""
+
+    def __init__(self) -> None:
+        self.clients: dict[str, str] = {}  # by their names in lower case, without spaces
+        self.written: list[_Written] = []
+        self.initial: dict[str, str] = {}
+        self._named = ""  # the client that the text has named last
+
+    def read_line(self, number: int, line: str) -> None:
+        if len(line) > TEXT_MAX_CHARACTERS:  # a tab is several columns wide
+            raise Unreadable(
+                f"A line can be at most {TEXT_MAX_CHARACTERS:,} columns wide, "
+                f"but this one has {len(line):,}."
+            )
+        if found := _initial_line(line):
+            self._read_initial_values(found["named"] or found["bare"] or "")
+            return
+        client = unnamed = ""
+        for item in _items(line):
+            if isinstance(item, str):
+                client = self._named = self._client(item)
+                continue
+            owner = client or item.client or self._named or unnamed
+            if not owner:  # in a text without names, each line is a client
+                owner = unnamed = f"P{len(self.clients) + 1}"
+            self.written.append(_Written(number, replace(item, client=self._client(owner))))
+            if len(self.written) > OPERATIONS_MAX:
+                raise Unreadable(
+                    f"A history can have at most {OPERATIONS_MAX} operations; this one has more."
+                )
+
+    def _client(self, name: str) -> str:
+        name = syntax.name(" ".join(name.split()))
+        if _INITIAL.fullmatch(name):
+            raise Unreadable("Initial values need a line of their own, such as “initial x=0”.")
+        known = self.clients.setdefault(re.sub("[ _]", "", name.lower()), name)
+        if len(self.clients) > CLIENTS_MAX:
+            raise Unreadable(
+                f"A history can have at most {CLIENTS_MAX} clients; {name} is one more."
+            )
+        return known
+
+    def _read_initial_values(self, text: str) -> None:
+        at = 0
+        while at < len(text) or not at:
+            found = _INITIAL_VALUE.match(text, at)
+            if not found or not (found["keys"] or found[0] == text):
+                raise Unreadable(
+                    "Write initial values as “initial x=0, y=5”, or “initial 0” for every key."
+                )
+            for key in re.findall(r"\w+", found["keys"]) or [_EVERY_KEY]:
+                given = syntax.value(found["value"])
+                if self.initial.setdefault(key, given) != given:
+                    raise Unreadable(
+                        f"{quoted(found[0].lstrip(' ,;'))} gives a second initial value."
+                    )
+            at = found.end()
+
+
+def _items(line: str) -> Iterator[str | Operation]:
+    """The names of clients and the operations on a line."""
+    at, early_times, is_first = 0, None, True
+    while (at := _next_item(line, at)) < len(line):
+        if bar := _BAR.match(line, at):
+            yield _in_bar(bar)
+            at = bar.end()
+        elif (
+            not early_times
+            and not _CLIENT.match(line, at)
+            and (times := syntax.read_times(line, at))
+        ):
+            early_times, at = times
+        elif client := _client_at(line, at, is_first=is_first):
+            yield client["name"]
+            at = client.end()
+        else:
+            one, at = _whole_operation(line, at, early_times)
+            yield one
+            early_times = None
+        is_first = False
+    if early_times:
+        raise Unreadable("Times belong to one operation on the same line, as in W(x)1 [3,10].")
+
+
+def _next_item(line: str, at: int) -> int:
+    found = _SEPARATORS.match(line, at)
+    end = found.end() if found else at
+    bar = _BAR.search(line, at)
+    return min(end, bar.start()) if bar else end
+
+
+def _client_at(line: str, at: int, *, is_first: bool) -> re.Match[str] | None:
+    if found := _CLIENT.match(line, at):
+        is_compact_read = re.match(r"(?i)r[a-z]:(?:[0-9]|nil|⊥)", line[at:])
+        return None if is_compact_read else found
+    found = _CLIENT_WITHOUT_COLON.match(line, at) if is_first else None
+    if not found or syntax.read_operation(line, at):
+        return None
+    following = _next_item(line, found.end())
+    has_operation = _BAR.match(line, following) or syntax.read_operation(line, following)
+    return found if has_operation or found[0][-1].isdigit() else None
+
+
+def _in_bar(bar: re.Match[str]) -> Operation:
+    """In `|--Wx1--|`, the columns of the two ends are the times."""
+    one, end = _whole_operation(bar["inside"], 0, Times(bar.start(), bar.end() - 1))
+    if end < len(bar["inside"]):
+        raise Unreadable(f"A bar holds one operation, as in |--Wx1--|, unlike {quoted(bar[0])}.")
+    return one
+
+
+def _whole_operation(line: str, at: int, times: Times | None) -> tuple[Operation, int]:
+    """An operation with what follows it: its times, and a mark that it never returns."""
+    found = syntax.read_operation(line, at)
+    if not found:
+        raise Unreadable(
+            f"{quoted(line[at:])} is not an operation. Write {EXAMPLES}, "
+            "with times such as [3,10] after it if you have them."
+        )
+    one, end = found
+    written = quoted(line[at:end])
+    marked = syntax.read_pending(line, end)
+    end = marked or end
+    if not times and (later := syntax.read_times(line, len(line) - len(line[end:].lstrip(" ,")))):
+        times, end = later
+        marked = marked or syntax.read_pending(line, end)
+        end = max(end, marked or 0)
+    pending = bool(marked) or (times is not None and times.end is None)
+    _check_result(one, written, pending=pending)
+    start, finish = times or (None, None)
+    return replace(one, pending=pending, start=start, end=None if pending else finish), end
+
+
+def _check_result(one: Operation, written: str, *, pending: bool) -> None:
+    if one.kind == "write":
+        if not one.value:
+            raise Unreadable(f"The write {written} needs a value, as in W(x)1 or write(x, 1).")
+        return
+    has_result = bool(one.value) if one.kind == "read" else not one.pending
+    if has_result and pending:
+        raise Unreadable(f"{written} never returns, so it has no result. Write ? for the result.")
+    if not has_result and not pending:
+        example = "R(x)1 or read(x) → 1" if one.kind == "read" else "CAS(x,1,2)→true or →false"
+        raise Unreadable(f"{written} needs its result, as in {example}, or ? if it never returns.")
+
+
+def _with_keys(written: Sequence[_Written]) -> list[_Written]:
+    """An operation without a key is about the only key of the history."""
+    keys = list(dict.fromkeys(one.key for _, one in written if one.key))
+    for line, one in written:
+        if not one.key and one.value in keys:
+            raise Mistake(line, f"The {one.kind} of {one.value} needs a value, as in W(x)1.")
+        if not one.key and len(keys) > 1:
+            sentence = (
+                f"This history has several keys, so each operation needs one, as in {EXAMPLES}."
+            )
+            raise Mistake(line, sentence)
+    only = keys[0] if keys else DEFAULT_KEY
+    return [_Written(line, replace(one, key=one.key or only)) for line, one in written]
+
+
+def _program(client: str, written: Sequence[_Written]) -> list[Operation]:
+    """The operations of a client: by their times if all have some, and otherwise as written."""
+    own = [one for one in written if one.operation.client == client]
+    if all(one.start is not None for _, one in own):
+        own.sort(key=lambda one: (one.operation.start, one.operation.pending, one.operation.end))
+    for (_, first), (line, second) in pairwise(own):
+        if first.pending:
+            raise Mistake(
+                line,
+                f"{client}’s {first} never returns, so {client} cannot do {second} after it. "
+                "Give the later operation to another client.",
+            )
+    timed = [one for one in own if one.operation.start is not None]
+    for (_, first), (line, second) in pairwise(timed):
+        if (second.start or 0) < (first.end or 0):
+            raise Mistake(
+                line,
+                f"{client} starts {second} before its {first} has ended. A client does one "
+                "operation at a time, so give one of them to another client.",
+            )
+    return [one for _, one in own]
+
+
+def _initial_value(key: str, operations: Sequence[Operation], given: Mapping[str, str]) -> str:
+    """Textbooks start with nil or with 0, often without saying so. The reads tell which.
+
+    If a client begins by writing 0, as in the paper on causal memory, 0 is an ordinary value.
+    """
+    if stated := given.get(key) or given.get(_EVERY_KEY):
+        return stated
+    own = [one for one in operations if one.key == key]
+    found = {one.expected or one.value for one in own if one.reads}
+    first_of_client = {one.client: one for one in reversed(own)}
+    written_first = {one.value for one in first_of_client.values() if one.kind == "write"}
+    return "0" if "0" in found and NIL not in found and "0" not in written_first else NIL
+
+
+def _with_initial_spelling(
+    one: Operation, operations: Sequence[Operation], initial: Mapping[str, str]
+) -> Operation:
+    """If a key starts as 0 or nil, the other of the two means the same, unless it is written."""
+    first = initial[one.key]
+    synonym = {"0": NIL, NIL: "0"}.get(first)
+    if any(
+        other.key == one.key and other.writes and other.value == synonym for other in operations
+    ):
+        return one
+    if one.kind == "read" and one.value == synonym:
+        return replace(one, value=first)
+    return replace(one, expected=first) if one.expected == synonym else one

@@ -1,0 +1,222 @@
+"""The ways to write one operation and its times, such as `W(x)1`, `get(x) → 1` and `[3,10]`."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from typing import Final, NamedTuple
+
+from protocols.tools.history.limits import NAME_MAX_CHARACTERS, TIME_MAX
+from protocols.tools.history.operations import NIL, Kind, Operation
+
+EXAMPLES: Final = "W(x)1, R(x)1 or CAS(x,1,2)→true"
+KINDS: Final[dict[str, Kind]] = {
+    **dict.fromkeys(("w", "wr", "write", "set", "put", "store", "st"), "write"),
+    **dict.fromkeys(("r", "rd", "read", "get", "load", "ld"), "read"),
+    **dict.fromkeys(("cas", "compareandset", "compareandswap"), "cas"),
+}
+_NILS: Final = frozenset({"nil", "null", "none", "undefined", "bot", "⊥", "∅", '""', "''"})
+_SUCCESSES: Final = frozenset({"true", "t", "ok", "success", "succeeded", "succeeds", "yes", "✓"})
+_FAILURES: Final = frozenset({"false", "f", "fail", "failed", "fails", "failure", "no", "✗"})
+
+_NUMBER: Final = r"[0-9]+(?:\.[0-9]+)?"
+VALUE: Final = rf"""(?:-?{_NUMBER}(?!\w)|\w+|"\w*"|'\w*'|[⊥∅])"""
+_PENDING: Final = r"(?:\?|(?:pending|never(?: returns)?|no (?:reply|answer|response)|timeout)\b)"
+_VERBS: Final = ("compare[-_ ]?and[-_ ]?(?:set|swap)", *sorted(KINDS, key=len, reverse=True))
+_VERB: Final = f"(?a:{'|'.join(_VERBS)})"  # without (?a), a dotless ı would match i
+_ARROW: Final = r"(?:[-=]*>|→|==?|:|/|return(?:s|ed)?\b)"
+
+
+def _pattern(text: str) -> re.Pattern[str]:
+    return re.compile(text, re.IGNORECASE)
+
+
+_CALL: Final = _pattern(
+    rf"(?:(?P<key>\w+)\.)?(?P<verb>{_VERB})(?:_?\{{?p?(?P<client>[0-9]+)\}}?)? *"
+    r"(?:\((?P<arguments>[^()]*)\)|\[(?P<square>[^\W\d][^\[\]]*)\])"
+)
+_WORDS: Final = _pattern(
+    rf"(?P<verb>{_VERB})\b(?![(\[])"
+    rf"(?: ++(?!return|from\b|{_PENDING})(?P<arguments>[^\W\d]\w*+)(?! *\())?"
+)
+_COMPACT: Final = _pattern(
+    r"(?P<verb>[wr])(?:(?P<arguments>[a-z])(?=[0-9=:→⊥?-]|[a-z]\b|nil\b)|(?=[0-9]))"
+)
+_ASSIGNMENT: Final = _pattern(rf"(?P<key>\w+) *(?::=|←|<-) *(?P<value>{VALUE})")
+_ARGUMENT_SEPARATOR: Final = _pattern(r"[,;→←]|->|<-|:?=|:| (?=\S)")
+# A PDF may lose the space between two operations, as in W(x)1R(x)2.
+_RESULT: Final = _pattern(
+    rf"(?P<gap> *+(?:{_ARROW} *+)?)"
+    rf"(?P<value>\w+?(?=[wr][0-9]?\()|(?>{VALUE})(?!\(|\.\w+\()|[✓✗])"
+)
+_CONFIRMATION: Final = _pattern(rf" *+(?:{_ARROW} *+)?(?:ok|ack|done|void|success|✓)(?!\w)")
+_NO_RESULT: Final = _pattern(rf"(?: *+(?:{_ARROW} *+)?\(?{_PENDING}\)?)+")
+_OPEN_END: Final = r"∞|inf(?:inity)?\b|never\b|\?|…|\.\.\.|-(?![0-9])"
+_FROM_TO: Final = (
+    rf"(?P<start>{_NUMBER}) *+(?P<to>[,;…→]|->?|\.\.\.?|to\b) *+(?:(?P<end>{_NUMBER})|{_OPEN_END})?"
+)
+_TIMES: Final = (
+    _pattern(rf"@? *+[\[(] *+{_FROM_TO} *+[\])]"),
+    _pattern(rf"(?:@|from\b|t *=) *+(?P<start>{_NUMBER}) *+(?:-|\.\.|to\b) *+(?P<end>{_NUMBER})"),
+    _pattern(rf"@ *+(?P<start>{_NUMBER})(?:-|\.\.)(?:{_OPEN_END})?(?P<end>)"),
+    _pattern(rf"(?P<start>{_NUMBER})(?:-|\.\.)(?P<end>{_NUMBER})"),
+    _pattern(rf"(?:@ *+|\[(?=[0-9.]+\]))(?P<start>(?P<end>{_NUMBER}))\]?"),
+)
+
+
+class Unreadable(Exception):
+    """The message says what is wrong and what is allowed. The caller knows the line."""
+
+
+class Times(NamedTuple):
+    """`end` is None if the operation never returns."""
+
+    start: float
+    end: float | None
+
+
+def read_times(line: str, at: int) -> tuple[Times, int] | None:
+    """The times that begin at this place, and the place after them. Raises Unreadable."""
+    found = next(filter(None, (pattern.match(line, at) for pattern in _TIMES)), None)
+    if not found:
+        return None
+    start, end = float(found["start"]), float(found["end"]) if found["end"] else None
+    if max(start, end or 0) > TIME_MAX:
+        raise Unreadable(f"A time can be at most {TIME_MAX:,}, unlike in {quoted(found[0])}.")
+    if end is not None and end < start:
+        raise Unreadable(f"{quoted(found[0])} ends before it starts. Write [start,end].")
+    return Times(start, end), found.end()
+
+
+def read_operation(line: str, at: int) -> tuple[Operation, int] | None:
+    """The operation that begins at this place, and the place after it. Raises Unreadable.
+
+    Its client, its key and its result are empty if the text has none.
+    """
+    if found := _ASSIGNMENT.match(line, at):
+        return Operation("", "write", name(found["key"]), value(found["value"])), found.end()
+    found = _head(line, at)
+    if not found:
+        return None
+    parts = found.groupdict()
+    kind = KINDS[re.sub("[-_ ]", "", parts["verb"].lower())]
+    arguments = _arguments(parts["arguments"] or parts.get("square") or "", found[0])
+    if parts.get("key"):
+        arguments.insert(0, parts["key"])
+    end, result = found.end(), ""
+    needs_result = kind == "cas" or len(arguments) < 2
+    if needs_result and (following := _result(line, end, kind)):
+        end, result = following.end(), following["value"]
+    one = _operation(kind, arguments, result, line[at:end])
+    if kind == "write" and (confirmed := _CONFIRMATION.match(line, end)):
+        end = confirmed.end()
+    return replace(one, client=name(f"P{parts['client']}") if parts.get("client") else ""), end
+
+
+def read_pending(line: str, at: int) -> int | None:
+    """The place after a mark such as `?` or `pending`, if one begins here."""
+    found = _NO_RESULT.match(line, at)
+    return found.end() if found else None
+
+
+def name(text: str) -> str:
+    """Raises Unreadable if this client, key or value is too long."""
+    if len(text) > NAME_MAX_CHARACTERS:
+        raise Unreadable(
+            f"A name or value can have at most {NAME_MAX_CHARACTERS} characters, "
+            f"but {quoted(text)} has {len(text)}."
+        )
+    return text
+
+
+def value(text: str) -> str:
+    """Without quotes, and with one spelling for nil. Raises Unreadable."""
+    bare = text.strip("\"'")
+    return NIL if {text, bare.lower()} & _NILS else name(bare)
+
+
+def quoted(text: str) -> str:
+    """The start of a text, for a sentence."""
+    text = text.strip()
+    return f"“{text[:30]}…”" if len(text) > 30 else f"“{text}”"
+
+
+def _head(line: str, at: int) -> re.Match[str] | None:
+    return _CALL.match(line, at) or _WORDS.match(line, at) or _COMPACT.match(line, at)
+
+
+def _arguments(text: str, written: str) -> list[str]:
+    arguments = [one.strip() for one in _ARGUMENT_SEPARATOR.split(text) if one.strip()]
+    for one in arguments:
+        if not re.fullmatch(VALUE, one):
+            raise Unreadable(
+                f"Keys and values consist of letters and digits, unlike {quoted(one)} "
+                f"in {quoted(written)}."
+            )
+    return arguments
+
+
+def _result(line: str, at: int, kind: Kind) -> re.Match[str] | None:
+    """The value after an operation, unless that word begins the next thing on the line."""
+    found = _RESULT.match(line, at)
+    if not found or not found["gap"]:
+        return found
+    if _NO_RESULT.match(line, at) or (kind == "write" and _CONFIRMATION.match(line, at)):
+        return None
+    if not found["gap"].isspace():
+        return found
+    start = found.start("value")
+    begins_next = (
+        _head(line, start)
+        or any(pattern.match(line, start) for pattern in _TIMES)
+        or line.startswith(":", found.end())
+    )
+    return None if begins_next else found
+
+
+def _operation(kind: Kind, arguments: list[str], result: str, written: str) -> Operation:
+    if kind == "cas":
+        return _compare_and_set(arguments, result, written)
+    match [*arguments, result] if result else arguments:
+        case [key, given] if given not in ("✓", "✗"):
+            return Operation("", kind, _key(key, written), value(given))
+        case [given] if given not in ("✓", "✗"):
+            # One word alone is a key whose value is missing, except in write(a).
+            is_word = re.fullmatch(r"[^\W\d]\w*", given) and value(given) != NIL
+            if result or not is_word or (kind == "write" and written[1].isalpha()):
+                return Operation("", kind, "", value(given))
+            return Operation("", kind, name(given))
+        case []:
+            return Operation("", kind, "")
+        case _:
+            example = "W(x)1 or write(x, 1)" if kind == "write" else "R(x)1 or read(x) → 1"
+            raise Unreadable(
+                f"A {kind} has one key and one value, as in {example}, unlike {quoted(written)}."
+            )
+
+
+def _compare_and_set(arguments: list[str], result: str, written: str) -> Operation:
+    if len(arguments) not in (2, 3):
+        raise Unreadable(
+            "A compare-and-set has a key, the expected value and the new value, "
+            f"as in CAS(x,1,2)→true, unlike {quoted(written)}."
+        )
+    if result and result.lower() not in _SUCCESSES | _FAILURES:
+        raise Unreadable(f"A compare-and-set returns true or false, not {quoted(result)}.")
+    *key, expected, new = arguments
+    return Operation(
+        "",
+        "cas",
+        _key(key[0], written) if key else "",
+        value(new),
+        value(expected),
+        failed=result.lower() in _FAILURES,
+        pending=not result,
+    )
+
+
+def _key(text: str, written: str) -> str:
+    key = text.strip("\"'")
+    if not re.fullmatch(r"\w+", key):
+        raise Unreadable(f"A key consists of letters and digits, unlike in {quoted(written)}.")
+    return name(key)

@@ -1,0 +1,369 @@
+"""The tours say what their runs show.
+
+The reader of lessons decides each question whose options link to goals. These tests cover the
+answers that are marked with [x], and claims in the explanations.
+"""
+
+import re
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+import protocols
+from protocols.teaching.lessons.reader import read_lesson
+from protocols.teaching.lessons.spans import plain_text
+from protocols.teaching.lessons.tasks import solution_steps
+from tests.support.library.shown import cells_at
+
+FOLDER = Path(protocols.__file__).parent / "teaching/lessons/tours"
+SOURCES = {path.stem: path.read_text("utf-8") for path in sorted(FOLDER.glob("*.md"))}
+FAILURES = [tour for tour in SOURCES if tour.startswith("failure-")]
+INTRODUCTIONS = [tour for tour in SOURCES if tour not in FAILURES]
+
+
+@cache
+def steps_of(tour):
+    return {step["title"]: step for step in read_lesson(SOURCES[tour])["lesson"]["steps"]}
+
+
+def run_of(text):
+    return protocols.Run(protocols.parse(text)).finish()
+
+
+def detours(step):
+    spans = (span for paragraph in step["explanation"] for span in paragraph)
+    return [run_of(span["moment"]["scenario"]) for span in spans if "moment" in span]
+
+
+def violated(run):
+    return {one["name"] for one in run.report()["properties"] if one["status"] == "violated"}
+
+
+def state(run, node):
+    return run.report()["nodes"][node]["state"]
+
+
+def sends(run, since=0):
+    return [event.as_dict() for event in run.events[since:] if event.kind == "message-sent"]
+
+
+def next_send(step, run, node):
+    return next(one for one in sends(run, step["moment"]["count"]) if one["from"] == node)
+
+
+def position(run, kind, node):
+    return [(event.kind, event.node) for event in run.events].index((kind, node))
+
+
+# Each of these functions checks facts of a step's run, and returns the answer that follows.
+
+
+def what_a_knows(step, run):
+    other = run_of(step["moment"]["versus"])
+    assert state(run, "b")["decision"] != state(other, "b")["decision"]
+    assert protocols.same_view(run.events, other.events, "a").whole
+    longer = [run_of(one.scenario.text.replace("r=3", "r=4")).events for one in (run, other)]
+    assert not protocols.same_view(*longer, "a").whole
+    return "Another message from B"
+
+
+def fatal_losses(step, run):
+    losses = [run_of(f"{run.scenario}&do=drop:{one['message']}") for one in sends(run)]
+    decisions = [(state(one, "a")["decision"], state(one, "b")["decision"]) for one in losses]
+    assert decisions == [("hold", "hold")] * 9 + [("hold", "attack")]
+    assert detours(step)[0].scenario == losses[-1].scenario
+    return "One"
+
+
+def winner_of_term_one(_step, run):
+    assert [state(run, server)["led"] for server in ("s1", "s2", "s3")] == [[], [], [2]]
+    return "None of them"
+
+
+def identified_traitor(step, run):
+    [other] = detours(step)
+    assert run.report()["nodes"]["2"]["faulty"]
+    assert other.report()["nodes"]["0"]["faulty"]
+    assert protocols.same_view(run.events, other.events, "1").whole
+    return "Neither"
+
+
+def generals_for_two_traitors(step, _run):
+    outcomes = {len(one.report()["nodes"]): violated(one) for one in detours(step)}
+    assert outcomes == {6: {"ic2"}, 7: set()}
+    return "Seven"
+
+
+def shown_clock(run, kind, node):
+    """The page does not count a node's start as an event."""
+    return protocols.lamport(run.events)[position(run, kind, node)] - 1
+
+
+def clock_after_receiving(_step, run):
+    assert shown_clock(run, "message-sent", "1") == 4
+    assert shown_clock(run, "request-made", "2") == 1
+    return str(shown_clock(run, "message-delivered", "2"))
+
+
+def influence_of_work(_step, run):
+    work, receipt = position(run, "request-made", "2"), position(run, "message-delivered", "1")
+    clocks = protocols.clocks(run.events)
+    assert shown_clock(run, "message-delivered", "1") == 3
+    assert receipt < work
+    assert not protocols.happened_before(clocks[receipt], clocks[work])
+    return "Neither"
+
+
+def early_answer(_step, run):
+    assert run.events[position(run, "message-delivered", "2")].message == "1~2.Post"
+    assert state(run, "2")["delivered"] == ["0: question", "1: answer"]
+    return "It holds the answer back"
+
+
+def what_the_client_knows(_step, run):
+    other = run_of(run.scenario.text.replace("client~gateway.Pay", "gateway~client.Answer"))
+    assert state(run, "p1")["taken"] != state(other, "p1")["taken"]
+    assert protocols.same_view(run.events, other.events, "client").whole
+    return "Nothing"
+
+
+def reused_key(step, run):
+    assert "422: key reused" in next_send(step, run, "gateway")["body"].values()
+    assert state(run, "p1")["taken"] == {"order-1": 1}
+    return "It reports an error"
+
+
+def restarted_gateway(step, run):
+    assert next_send(step, run, "gateway")["message"] == "gateway~p1.Query"
+    return "It asks P1 what happened"
+
+
+def restarted_worker(step, run):
+    assert next_send(step, run, "server")["body"]["activity"] == "ReserveInventory"
+    assert state(run, "payment")["charged"] == 1
+    return "Reserving the goods"
+
+
+def end_of_duel(step, run):
+    assert [state(run, acceptor)["votes"] for acceptor in ("a1", "a2", "a3")] == [[], [], []]
+    assert state(detours(step)[0], "p1")["decision"] == "x"
+    return "No value is chosen"
+
+
+def when_followers_apply(_step, run):
+    assert cells_at(run, 8) == {"s1": ["1a final"], "s2": ["1a"], "s3": ["1a"]}
+    assert cells_at(run, 11) == cells_at(run, 8)
+    assert cells_at(run, 12)["s2"] == cells_at(run, 12)["s3"] == ["1a final"]
+    return "After the next message from S1"
+
+
+def log_of_old_leader(_step, run):
+    [entry] = state(run, "s1")["log"]
+    return f"Only {entry}"
+
+
+def entry_on_a_majority(_step, run):
+    assert [cells_at(run, 45)[server][1] for server in ("s1", "s2", "s3")] == ["2b"] * 3
+    assert state(run, "s2")["log"] == state(run, "s3")["log"] == ["1a", "3c"]
+    return "S5 overwrites it with 3c"
+
+
+def voters_in_term_five(_step, run):
+    [voter] = [one["from"] for one in sends(run) if one["body"] == {"term": 5, "granted": True}]
+    assert state(run, "s5")["log"] == ["1a", "2b", "4d"]
+    return f"Only {voter.upper()}"
+
+
+def replies_needed(_step, run):
+    two = run_of(f"{run.scenario}&do=cut:client/2,3@3")
+    one = run_of(f"{run.scenario}&do=cut:client/1,2,3@3")
+    assert state(two, "client")["results"]
+    assert not state(one, "client")["results"]
+    return "At least one of them is honest"
+
+
+def backups_that_execute(_step, run):
+    replies = [one for one in sends(run) if one["to"] == "client" and one["from"] != "0"]
+    assert {one["body"]["view"] for one in replies} == {1}
+    return "None"
+
+
+def proposal_of_new_primary(step, run):
+    [operation] = next_send(step, run, "1")["body"]["proposed"]
+    assert "agreement" in violated(detours(step)[0])
+    return f"Only {operation}"
+
+
+def vote_despite_a_leader(step, run):
+    reply = next(one for one in sends(run) if one["message"] == "s2~s3.VoteReply")
+    assert reply in sends(run, step["moment"]["count"])
+    assert reply["body"] == {"term": 2, "granted": True}
+    return "It votes for S3"
+
+
+def record_above_the_watermark(step, run):
+    assert state(run, "b1")["high_watermark"] == 1
+    assert next_send(step, run, "b3")["body"]["offset"] == 0
+    return "It deletes the record"
+
+
+def record_after_one_failover(_step, run):
+    return f"The leader's record, {state(run, 'b1')['log'][1]}"
+
+
+def copies_after_the_power_loss(_step, run):
+    assert state(run, "b2")["log"] == state(run, "b3")["log"] == []
+    return "B2 and B3 delete it"
+
+
+def record_after_an_unclean_election(_step, run):
+    assert state(run, "b2")["log"] == state(run, "b3")["log"] == ["1a"]
+    assert "durability" in violated(run)
+    return "It is lost"
+
+
+def moment_of_confirmation(_step, run):
+    order = [(event.kind, event.as_dict().get("message")) for event in run.events]
+    copies = [order.index(("message-delivered", f"r1~{one}.Copy")) for one in ("r2", "r3")]
+    assert order.index(("message-sent", "r1~c1.Ok")) < min(copies)
+    return "Before any replica has the write"
+
+
+def writes_after_healing(_step, run):
+    return " and ".join(write.partition("@")[0] for write in state(run, "r1")["data"])
+
+
+def writes_lost_despite_the_limit(_step, run):
+    limited = run_of(run.scenario.text.replace("min_replicas=0", "min_replicas=1"))
+    [lost] = set(state(limited, "c1")["confirmed"]) - set(state(limited, "r1")["data"])
+    return f"Only {lost.partition('@')[0]}"
+
+
+MARKED = {
+    ("failure-etcd-broken-link", "One link fails"): vote_despite_a_leader,
+    ("failure-kafka-kip-101", "A new leader"): record_above_the_watermark,
+    ("failure-kafka-kip-279", "One failover is harmless"): record_after_one_failover,
+    ("failure-kafka-kip-966", "Two copies are left"): copies_after_the_power_loss,
+    ("failure-kafka-kip-966", "An unclean leader election"): record_after_an_unclean_election,
+    ("failure-redis-split-brain", "Confirm first, copy afterwards"): moment_of_confirmation,
+    ("failure-redis-split-brain", "The partition heals"): writes_after_healing,
+    ("failure-redis-split-brain", "Limit the loss"): writes_lost_despite_the_limit,
+    ("raft-log", "One command, three logs"): when_followers_apply,
+    ("raft-log", "Two entries for one index"): log_of_old_leader,
+    ("raft-log", "Three copies of five"): entry_on_a_majority,
+    ("raft-log", "S5 tries again"): voters_in_term_five,
+    ("pbft", "Whom can the client believe?"): replies_needed,
+    ("pbft", "The primary lies"): backups_that_execute,
+    ("pbft", "A new primary"): proposal_of_new_primary,
+    ("two-generals", "What General A knows"): what_a_knows,
+    ("two-generals", "Ten messages"): fatal_losses,
+    ("raft-election", "Three candidates"): winner_of_term_one,
+    ("byzantine-generals", "Who is lying?"): identified_traitor,
+    ("byzantine-generals", "Two traitors"): generals_for_two_traitors,
+    ("paxos", "A duel"): end_of_duel,
+    ("clocks-and-snapshots", "A message arrives"): clock_after_receiving,
+    ("clocks-and-snapshots", "Lower value, earlier cause?"): influence_of_work,
+    ("clocks-and-snapshots", "One counter for each node"): early_answer,
+    ("payments", "No answer"): what_the_client_knows,
+    ("payments", "Same key, another amount"): reused_key,
+    ("payments", "The Gateway crashes"): restarted_gateway,
+    ("durable-execution", "The Worker crashes"): restarted_worker,
+}
+
+
+@pytest.mark.parametrize(("tour", "title"), MARKED)
+def test_a_marked_answer_follows_from_the_run(tour, title):
+    step = steps_of(tour)[title]
+    marked = step["question"]["options"][step["question"]["right"]]
+    run = run_of(step["moment"]["scenario"])
+    assert plain_text(marked["text"]) == MARKED[tour, title](step, run)
+
+
+def test_every_marked_answer_is_checked():
+    marked = {
+        (tour, section.partition("\n")[0])
+        for tour, source in SOURCES.items()
+        for section in source.split("\n## ")
+        if "- [x]" in section
+    }
+    assert marked == MARKED.keys()
+
+
+def test_the_election_timeouts_are_those_that_the_text_names():
+    run = run_of(steps_of("raft-election")["Three servers, no leader"]["moment"]["scenario"])
+    timers = [run.events[position(run, "timer-set", server)] for server in ("s1", "s2", "s3")]
+    assert [timer.as_dict()["due"] for timer in timers] == [24, 20, 22]
+
+
+def test_the_promises_come_from_the_acceptors_that_the_text_names():
+    run = run_of(steps_of("paxos")["Accepted, but not chosen"]["moment"]["scenario"])
+    assert state(run, "p2")["promises"] == {"a1": [1, "x"], "a2": None}
+
+
+def test_asking_and_voiding_prevent_the_second_charge():
+    steps = steps_of("payments")
+    [solution] = solution_steps(steps["Ask before switching"]["task"]["link"])
+    assert not violated(run_of(solution["moment"]["scenario"]))
+    [voided] = detours(steps["Is asking enough?"])
+    assert state(voided, "p1")["charges"] == {"order-1": "voided"}
+    assert not violated(voided)
+
+
+@pytest.mark.parametrize("tour", SOURCES)
+def test_quoted_views_and_arrow_labels_exist(tour):
+    sections = SOURCES[tour].split("\n## ")[1:]
+    for section, step in zip(sections, steps_of(tour).values(), strict=True):
+        text, scenario = " ".join(section.split()), step["moment"]["scenario"]
+        views = protocols.describe(scenario.partition("/")[0])["views"]
+        quoted = set(re.findall(r"“(\w+ [^”]+\?)”", text))
+        assert len(quoted) <= 1, "a step shows one view"
+        assert quoted <= {view["question"] for view in views if step["view"] in ("", view["name"])}
+        for label, message in re.findall(r"\[“([^”]+)”\]\(#(\S+~\S+?)\)", text):
+            run = run_of(scenario)
+            sent = [event.as_dict().get("message") for event in run.events].index(message)
+            assert run.beside(sent)["arrow"]["label"].startswith(label)
+
+
+@pytest.mark.parametrize("tour", INTRODUCTIONS)
+def test_the_last_step_offers_an_exercise_or_a_solvable_challenge(tour):
+    *_, last = steps_of(tour).values()
+    links = [span.get("href", "") for paragraph in last["text"] for span in paragraph]
+    challenges = [link for link in links if "#goal=" in link]
+    assert challenges or any(link.startswith("/exercises/") for link in links)
+    assert all(solution_steps(link, seconds=float("inf")) for link in challenges)
+
+
+@pytest.mark.parametrize("tour", INTRODUCTIONS)
+def test_a_tour_has_short_steps_two_tasks_and_a_reply_to_each_option(tour):
+    steps = steps_of(tour).values()
+    assert 8 <= len(steps) <= 10
+    assert sum(bool(step["task"]) for step in steps) >= 2
+    for step in steps:
+        prose = [spans for spans in step["text"] if not any("href" in span for span in spans)]
+        if question := step["question"]:
+            prose.append(question["text"])
+            assert all(option["reply"] for option in question["options"]), step["title"]
+        assert 15 <= len(" ".join(map(plain_text, prose)).split()) <= 40, step["title"]
+
+
+@pytest.mark.parametrize("tour", FAILURES)
+def test_a_real_failure_is_short_has_a_question_and_a_task_and_names_its_limits(tour):
+    steps = steps_of(tour).values()
+    assert 4 <= len(steps) <= 6
+    assert any(step["question"] for step in steps)
+    assert any(step["task"] for step in steps)
+    assert "reduced model" in " ".join(SOURCES[tour].partition("\n## ")[0].split())
+    assert re.search(r"https://(?!parley\.example)", SOURCES[tour]), "a link to the source"
+
+
+@pytest.mark.parametrize("tour", FAILURES)
+def test_a_real_failure_begins_with_a_link_to_the_tour_that_it_builds_on(tour):
+    first, *_ = steps_of(tour).values()
+    links = {span.get("href") for paragraph in first["text"][:2] for span in paragraph}
+    assert links & {f"/learn/{other}/1" for other in SOURCES if other != tour}
+
+
+@pytest.mark.parametrize("tour", SOURCES)
+def test_no_step_sends_the_reader_to_the_parameter_form(tour):
+    assert "“Parameters”" not in SOURCES[tour]
