@@ -9,8 +9,8 @@ from protocols.kernel.authoring.free_play import FreePlay, usual_request
 from protocols.kernel.authoring.given_state import given_state
 from protocols.kernel.authoring.handler import on_round, recovered, request, started, timeout, upon
 from protocols.kernel.authoring.message import Arrow, Message, Sending, among, signed, whole
-from protocols.kernel.authoring.moment import Moment
 from protocols.kernel.authoring.mutation import Mutation
+from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.node import Explanation, Node, Reason, buffered, durable, ghost
 from protocols.kernel.authoring.node_status import Lasting, Status, Waits
 from protocols.kernel.authoring.parameter import choice, decimal, param, switch
@@ -41,6 +41,9 @@ from protocols.kernel.authoring.strategy import Lie, Strategy, strategy
 from protocols.kernel.authoring.try_this import try_this
 from protocols.kernel.common.wording import listed, quantity
 
+Moment = NetworkView
+"""The older name of NetworkView. `protocols.Moment` is another class."""
+
 __all__ = [
     "FINAL",
     "GONE",
@@ -68,6 +71,7 @@ __all__ = [
     "Moment",
     "Mutation",
     "Network",
+    "NetworkView",
     "Node",
     "Period",
     "Phase",

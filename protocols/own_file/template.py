@@ -11,9 +11,9 @@ PROTOCOL: Final = Template('''\
 """Each client asks a server to add 1 to a counter, and repeats its request until it is answered."""
 
 from protocols.kernel import (
-    FINAL, MISSING, Budget, Cell, Fault, Grid, Message, Moment, Node, Preset, Problem, Protocol,
-    Scene, Seat, View, faults, liveness, param, safety, situation, started, state_view, timeout,
-    try_this, upon,
+    FINAL, MISSING, Budget, Cell, Fault, Grid, Message, NetworkView, Node, Preset, Problem,
+    Protocol, Scene, Seat, View, faults, liveness, param, safety, situation, started, state_view,
+    timeout, try_this, upon,
 )  # fmt: skip
 
 
@@ -94,7 +94,7 @@ class Counter(Protocol):
         return f"{waiting[0]} has no answer." if waiting else None
 
     @situation
-    def how_things_stand(self, view: Moment) -> str | Problem:
+    def how_things_stand(self, view: NetworkView) -> str | Problem:
         """The big sentence. `blocked` returns a Problem if a needed node is out of reach."""
         waiting = [client for client in view.up(Client) if not client.done]
         if waiting:
@@ -103,7 +103,7 @@ class Counter(Protocol):
         return "No client waits for an answer."
 
     @try_this("The server crashes", "situation=Stuck")
-    def server_crashes(self, view: Moment) -> list[str]:
+    def server_crashes(self, view: NetworkView) -> list[str]:
         """A button in free play. It replays the run with these faults."""
         return ["crash:server@1"]
 

@@ -13,7 +13,7 @@ from protocols.kernel import (
     Cell,
     Explanation,
     Message,
-    Moment,
+    NetworkView,
     Phase,
     Problem,
     Protocol,
@@ -166,7 +166,7 @@ class ElectionRing(Protocol):
         """A node that has missed an election would use its number again."""
         return _best_informed(view.up(RingMember)) or "All nodes are down."
 
-    def situation_with(self, view: Moment, progress: str) -> str | Problem:
+    def situation_with(self, view: NetworkView, progress: str) -> str | Problem:
         """`progress` says how the election stands, in case that one is running."""
         up = view.up(RingMember)
         leaders = [one for one in up if one.is_elected()]
@@ -181,7 +181,9 @@ class ElectionRing(Protocol):
         way_out = self._next_election(view)
         return self._problem(view, leaders, way_out) if way_out else self.result_of(view)
 
-    def _problem(self, view: Moment, leaders: list[RingMember[Any]], way_out: WayOut) -> Problem:
+    def _problem(
+        self, view: NetworkView, leaders: list[RingMember[Any]], way_out: WayOut
+    ) -> Problem:
         """No message is on its way, and the running nodes do not all follow one running leader."""
         up = view.up(RingMember)
         down = [one for one in view.each(RingMember) if one.id in view.down]
@@ -217,7 +219,7 @@ class ElectionRing(Protocol):
         cause = ", because a node has crashed" if view.faulty else ""
         return Problem("Waiting", f"Election {latest} has ended without a leader{cause}.", way_out)
 
-    def _next_election(self, view: Moment) -> WayOut | None:
+    def _next_election(self, view: NetworkView) -> WayOut | None:
         """Also repairs what the election needs. None while all possible starters are paused."""
         everyone, up = list(view.each(RingMember)), view.up(RingMember)
         needed = [] if up and self.skips() else everyone
@@ -230,24 +232,24 @@ class ElectionRing(Protocol):
         return WayOut("Start an election", (request,))
 
     @try_this("The leader crashes", "situation=Waiting", "situation~The leader, Node", when="now")
-    def leader_crashes(self, view: Moment) -> list[str] | str:
+    def leader_crashes(self, view: NetworkView) -> list[str] | str:
         """No node notices the crash before the next election."""
         leaders = [one for one in view.up(RingMember) if one.is_elected()]
         return [f"crash:{leaders[0].id}"] if leaders else "No running node leads."
 
     @try_this("The winner crashes and tells no node", "situation=Waiting")
-    def winner_crashes(self, view: Moment) -> list[str] | str:
+    def winner_crashes(self, view: NetworkView) -> list[str] | str:
         """The announcement has left the node, so it is dropped too."""
         found = self._announcement(view)
         return [f"drop:{found}", f"crash:{found.partition('~')[0]}@{found}"] if found else _TOO_FEW
 
     @try_this("The announcement is lost", "situation~was dropped")
-    def announcement_is_lost(self, view: Moment) -> list[str] | str:
+    def announcement_is_lost(self, view: NetworkView) -> list[str] | str:
         """The leader does not repeat it."""
         found = self._announcement(view)
         return [f"drop:{found}"] if found else _TOO_FEW
 
-    def _announcement(self, view: Moment) -> str:
+    def _announcement(self, view: NetworkView) -> str:
         """The name of the first Elected message; empty with fewer than two running nodes."""
         ring = [one.id for one in view.up(RingMember)]
         if len(ring) < 2:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Any, TypeVar
 
-from protocols.kernel import Message, Moment, Problem
+from protocols.kernel import Message, NetworkView, Problem
 from protocols.services.critical_section import OUTSIDE, WAITING, Requester, unfinished_requests
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
@@ -13,10 +13,10 @@ _R = TypeVar("_R", bound=Requester[Any])
 
 
 def entry_situation(
-    view: Moment,
+    view: NetworkView,
     role: type[_R],
     needs: Callable[[_R], Iterable[str]],
-    obstacle: Callable[[Moment, _R], str],
+    obstacle: Callable[[NetworkView, _R], str],
 ) -> str | Problem | None:
     """`needs(node)` gives the nodes that the node must reach in order to enter.
 
@@ -41,14 +41,14 @@ def entry_situation(
     return _out_of_reach(view, live or nodes, needs) or str(nodes[0].protocol.result_of(view))
 
 
-def _no_repair(view: Moment) -> str:
+def _no_repair(view: NetworkView) -> str:
     """Why the user cannot repair a crash or a loss; it follows the sentence with the cause."""
     if view.faulty:
         return " The algorithm tolerates no such fault: a restart resends nothing."
     return " The algorithm tolerates no loss: it resends nothing." if view.lost(Message) else ""
 
 
-def _at_rest(view: Moment, waiting: list[_R]) -> Problem | None:
+def _at_rest(view: NetworkView, waiting: list[_R]) -> Problem | None:
     """Nodes wait although nothing moves. None leaves mixed faults to the kernel's trial runs."""
     who, lost = nodes_with_verb(waiting, "waits", "wait"), view.lost(Message)
     if held := view.in_flight(Message):
@@ -69,12 +69,12 @@ def _at_rest(view: Moment, waiting: list[_R]) -> Problem | None:
     return Problem("Stuck", f"{who} for each other in a deadlock.")
 
 
-def _named(view: Moment, sender: str, receiver: str, message: Message) -> str:
+def _named(view: NetworkView, sender: str, receiver: str, message: Message) -> str:
     return f"the {message.kind} from {view.name_of(sender)} to {view.name_of(receiver)}"
 
 
 def _out_of_reach(
-    view: Moment, nodes: list[_R], needs: Callable[[_R], Iterable[str]]
+    view: NetworkView, nodes: list[_R], needs: Callable[[_R], Iterable[str]]
 ) -> Problem | None:
     """One cause, with all nodes that it keeps out."""
     problems = {one: view.blocked("", one, needs(one)) for one in nodes}
@@ -87,7 +87,7 @@ def _out_of_reach(
 
 
 def loss_in_words(
-    view: Moment, kind: type[Message], sender: str, receiver: str, **fields: object
+    view: NetworkView, kind: type[Message], sender: str, receiver: str, **fields: object
 ) -> str:
     """“the Reply from Node 1 to Node 2 was dropped”, if the latest such message that did not
     arrive has these fields; otherwise empty.
@@ -101,7 +101,7 @@ def loss_in_words(
 
 
 def is_on_its_way(
-    view: Moment, kind: type[Message], sender: str, receiver: str, **fields: object
+    view: NetworkView, kind: type[Message], sender: str, receiver: str, **fields: object
 ) -> bool:
     """Whether such a message, with these fields, is in flight or held back."""
     flights = view.in_flight(kind)
@@ -112,7 +112,7 @@ def _has(message: Message, fields: dict[str, object]) -> bool:
     return all(getattr(message, name) == value for name, value in fields.items())
 
 
-def requester_and_next(view: Moment) -> tuple[str, str]:
+def requester_and_next(view: NetworkView) -> tuple[str, str]:
     """The node that made the latest request, or else the first node; and the node after it."""
     ids = list(view.nodes)
     node = view.requested or ids[0]

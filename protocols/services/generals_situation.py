@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Final
 
-from protocols.kernel import FINAL, Cell, Message, Moment, Node, Problem, Step, WayOut
+from protocols.kernel import FINAL, Cell, Message, NetworkView, Node, Problem, Step, WayOut
 from protocols.services import generals
 from protocols.services.generals import COMMANDER, GeneralsProtocol
 from protocols.services.shortened_lists import named_or_counted
@@ -15,7 +15,7 @@ _ORDINALS: Final = {2: "second", 3: "third", 4: "fourth", 5: "fifth"}
 
 def situation_of_generals(
     protocol: GeneralsProtocol,
-    view: Moment,
+    view: NetworkView,
     *,
     is_relaying: bool,
     generals_for: Callable[[int], int | None],
@@ -48,7 +48,7 @@ def decision_mark(step: Step) -> Cell | None:
 
 
 def _broken(
-    protocol: GeneralsProtocol, view: Moment, generals_for: Callable[[int], int | None]
+    protocol: GeneralsProtocol, view: NetworkView, generals_for: Callable[[int], int | None]
 ) -> Problem:
     violation = generals.ic1.judge(protocol, view) or generals.ic2.judge(protocol, view)
     faulty, tolerated = len(view.faulty), protocol.budget().nodes

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from protocols.kernel import Moment, Problem
+from protocols.kernel import NetworkView, Problem
 
 
-def left_behind(view: Moment, progress: Mapping[str, int]) -> Problem | None:
+def left_behind(view: NetworkView, progress: Mapping[str, int]) -> Problem | None:
     """The problem if no message of the most advanced replicas can reach another running replica.
 
     `progress` has, for the id of each replica, how much it has executed or decided.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import Any
 
-from protocols.kernel import Moment, Node, Problem, listed
+from protocols.kernel import NetworkView, Node, Problem, listed
 from protocols.services.verb_agreement import with_verb
 
 _NAMED_MAX = 2  # more servers are counted
@@ -21,14 +21,14 @@ def as_far_as_fits(first: str, *remarks: str) -> str:
 
 
 def without_majority(
-    view: Moment,
+    view: NetworkView,
     consequence: str,
     leader: Node[Any] | None,
     voters: Sequence[str],
     needed: int,
     plural: str = "servers",
 ) -> Problem | None:
-    """As `Moment.blocked`, but it counts the crashed voters: “3 of 5 servers are down, so …”."""
+    """As `view.blocked`, but it counts the crashed voters: “3 of 5 servers are down, so …”."""
     problem = view.blocked(consequence, leader, voters, needed)
     down = sum(one in view.down for one in voters)
     if problem and len(voters) - down < needed <= len(voters):
@@ -39,7 +39,7 @@ def without_majority(
 
 
 def successors(
-    view: Moment, voters: Sequence[str], needed: int, loyal: Collection[str] = ()
+    view: NetworkView, voters: Sequence[str], needed: int, loyal: Collection[str] = ()
 ) -> list[str]:
     """The voters that can replace a leader, because they are connected to `needed` voters.
 
@@ -54,7 +54,9 @@ def successors(
     ]
 
 
-def endless_disruption(view: Moment, rivals: Sequence[str], able: Sequence[str]) -> Problem | None:
+def endless_disruption(
+    view: NetworkView, rivals: Sequence[str], able: Sequence[str]
+) -> Problem | None:
     """If one of the rivals reaches the `able` voters, but can never hear of a leader among them."""
     for rival in rivals:
         is_heard = any(view.reaches(rival, one) for one in able)
@@ -68,7 +70,7 @@ def endless_disruption(view: Moment, rivals: Sequence[str], able: Sequence[str])
 
 
 def absent_from(
-    view: Moment, leader: Node[Any], servers: Sequence[Node[Any]], plural: str = "servers"
+    view: NetworkView, leader: Node[Any], servers: Sequence[Node[Any]], plural: str = "servers"
 ) -> str:
     """“S1 is down.”, “A partition separates S4 from S2.”, or nothing if the leader reaches all."""
     absent = [one for one in servers if not view.connected(leader, one)]
@@ -83,13 +85,13 @@ def absent_from(
     return f"A partition separates {leader.title} from {many or listed(titles)}."
 
 
-def partition_around(view: Moment, *nodes: str) -> str:
+def partition_around(view: NetworkView, *nodes: str) -> str:
     """The intervention, without its tick, that separates these nodes from all others."""
     return f"cut:{','.join(nodes)}/{','.join(one for one in view.nodes if one not in nodes)}"
 
 
 def crashes_of_majority(
-    view: Moment, leader: str, voters: Sequence[str], needed: int, tick: int = 1
+    view: NetworkView, leader: str, voters: Sequence[str], needed: int, tick: int = 1
 ) -> list[str] | str:
     """The interventions that leave the leader one voter short, or why none is needed."""
     followers = [one for one in voters if one != leader and one not in view.down]

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import Any, Generic, TypeVar
 
-from protocols.kernel import Moment, Problem, quantity
+from protocols.kernel import NetworkView, Problem, quantity
 from protocols.services import quorums
 from protocols.services.leader_situation import (
     absent_from,
@@ -37,7 +37,12 @@ class RaftCluster(Generic[S]):
     plural = "servers"
 
     def __init__(
-        self, view: Moment, role: type[S], *, is_sticky: bool = False, checks_quorum: bool = False
+        self,
+        view: NetworkView,
+        role: type[S],
+        *,
+        is_sticky: bool = False,
+        checks_quorum: bool = False,
     ) -> None:
         self.view = view
         self.servers = list(view.each(role))

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from protocols.kernel import Message, Moment, Node, Problem
+from protocols.kernel import Message, NetworkView, Node, Problem
 from protocols.services.shortened_lists import named_or_counted
 
 
 def blocked_by_network(
-    view: Moment, waiting: Sequence[Node[Any]], goal: str, *, is_within_budget: bool
+    view: NetworkView, waiting: Sequence[Node[Any]], goal: str, *, is_within_budget: bool
 ) -> Problem | None:
     """Why these nodes of an idle system cannot reach the goal, such as “decide”.
 

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
-from protocols.kernel import Ledger, Message, Moment, Problem, Scene, View, WayOut
+from protocols.kernel import Ledger, Message, NetworkView, Problem, Scene, View, WayOut
 from protocols.services import workflow_history
 from protocols.services._instances import tick_before, transfers_of
 from protocols.services.plain_names import plain_name
@@ -66,7 +66,7 @@ def order_ledger(view: Scene, effects: Mapping[str, str]) -> Ledger:
     )
 
 
-def order_situation(view: Moment, during_timer: str) -> str | Problem:
+def order_situation(view: NetworkView, during_timer: str) -> str | Problem:
     """`during_timer` is the sentence while a timer of the workflow runs; it may name `{order}`."""
     current = current_order(view)
     server = current.get("server", Server)
@@ -98,7 +98,7 @@ def _refusal(server: Server) -> str:
     )
 
 
-def _result_unknown(view: Moment, order: int) -> str | Problem | None:
+def _result_unknown(view: NetworkView, order: int) -> str | Problem | None:
     customer = view.get("customer", Client)
     if customer.knows_result():
         return None
@@ -116,7 +116,7 @@ def _result_unknown(view: Moment, order: int) -> str | Problem | None:
     return Problem("Stuck", said, _POLL)
 
 
-def _workflow_stopped(view: Moment, server: Server) -> Problem | None:
+def _workflow_stopped(view: NetworkView, server: Server) -> Problem | None:
     """Whether the server is down, or would repeat a task for ever."""
     order = f"order {server.instance}"
     if server.id in view.down:
@@ -140,7 +140,7 @@ def _workflow_stopped(view: Moment, server: Server) -> Problem | None:
 
 
 def _stopped(
-    view: Moment, consequence: str, sender: str, receiver: str, kind: type[Message]
+    view: NetworkView, consequence: str, sender: str, receiver: str, kind: type[Message]
 ) -> Problem | None:
     """Whether no message of this kind can get through."""
     if view.reaches(sender, receiver) or _arrives(view, kind, sender, receiver):
@@ -148,14 +148,14 @@ def _stopped(
     return view.blocked(consequence, sender, [receiver])
 
 
-def _arrives(view: Moment, kind: type[Message], sender: str, receiver: str) -> bool:
+def _arrives(view: NetworkView, kind: type[Message], sender: str, receiver: str) -> bool:
     """Whether such a message is on its way, also from a node that has crashed since."""
     is_open = view.reaches(sender, receiver) or not (view.partitioned or receiver in view.down)
     channels = (one[:2] for one in view.in_flight(kind))
     return is_open and (sender, receiver) in channels
 
 
-def _progress(view: Moment, server: Server) -> str:
+def _progress(view: NetworkView, server: Server) -> str:
     order, protocol = server.instance, server.protocol
     if workflow_history.task_repeated(server.history):
         return f"The Server sends the history of order {order} to the Worker again, for a replay."

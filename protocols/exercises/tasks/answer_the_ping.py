@@ -7,7 +7,7 @@ from protocols.kernel import (
     Budget,
     Fault,
     Message,
-    Moment,
+    NetworkView,
     Node,
     Preset,
     Protocol,
@@ -122,14 +122,14 @@ class PingPong(Protocol):
         )
 
     @situation
-    def how_things_stand(self, view: Moment) -> str:
+    def how_things_stand(self, view: NetworkView) -> str:
         """How many pings are answered."""
         client = view.get("client", Client)
         answers = quantity(len(client.answered), "answer")
         return f"Client has {answers} to {quantity(client.sent, 'ping')}."
 
     @try_this("Ping 1 is slow", "termination")
-    def slow_ping(self, view: Moment) -> list[str]:
+    def slow_ping(self, view: NetworkView) -> list[str]:
         """Later pings overtake it."""
         return ["delay:client~server.Ping:5"]
 

@@ -8,7 +8,7 @@ from protocols.kernel import (
     Fault,
     Lasting,
     Message,
-    Moment,
+    NetworkView,
     Node,
     Preset,
     Protocol,
@@ -139,7 +139,7 @@ class Bully(Protocol):
         return f"{waiting[0]} still waits for a leader." if waiting else None
 
     @situation
-    def how_things_stand(self, view: Moment) -> str:
+    def how_things_stand(self, view: NetworkView) -> str:
         """Who leads."""
         live = view.up(Peer)
         if any(peer.electing for peer in live):

@@ -7,7 +7,7 @@ from protocols.kernel import (
     Budget,
     Fault,
     Message,
-    Moment,
+    NetworkView,
     Node,
     Preset,
     Problem,
@@ -180,7 +180,7 @@ class TwoPhaseCommit(Protocol):
         )
 
     @situation
-    def how_things_stand(self, view: Moment) -> str | Problem:
+    def how_things_stand(self, view: NetworkView) -> str | Problem:
         """Sites without a decision are blocked while the coordinator is down."""
         undecided = [site.title for site in view.up(Site) if not site.decision]
         if not undecided:
@@ -192,7 +192,7 @@ class TwoPhaseCommit(Protocol):
         return f"The decision has not reached {listed(undecided)}."
 
     @try_this("Coordinator crashes before it counts", "situation=Waiting")
-    def coordinator_crashes(self, view: Moment) -> list[str]:
+    def coordinator_crashes(self, view: NetworkView) -> list[str]:
         """The votes arrive while it is down."""
         return ["crash:c@2"]
 

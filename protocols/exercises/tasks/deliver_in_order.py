@@ -7,7 +7,7 @@ from protocols.kernel import (
     Budget,
     Fault,
     Message,
-    Moment,
+    NetworkView,
     Node,
     Preset,
     Protocol,
@@ -96,13 +96,13 @@ class FifoDelivery(Protocol):
         return f"Receiver has not delivered item {count + 1}." if count < self.n else None
 
     @situation
-    def how_things_stand(self, view: Moment) -> str:
+    def how_things_stand(self, view: NetworkView) -> str:
         """How far the receiver is."""
         count = len(view.get("receiver", Receiver).delivered)
         return f"Receiver has delivered {count} of {quantity(self.n, 'item')}."
 
     @try_this("Item 1 is slow", "fifo_order")
-    def slow_item(self, view: Moment) -> list[str]:
+    def slow_item(self, view: NetworkView) -> list[str]:
         """The later items overtake it."""
         return ["delay:sender~receiver.Item:3"]
 

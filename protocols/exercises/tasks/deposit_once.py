@@ -7,7 +7,7 @@ from protocols.kernel import (
     Budget,
     Fault,
     Message,
-    Moment,
+    NetworkView,
     Node,
     Preset,
     Protocol,
@@ -126,14 +126,14 @@ class Deposits(Protocol):
         return f"Client has no Ack for deposit {missing[0]}." if missing else None
 
     @situation
-    def how_things_stand(self, view: Moment) -> str:
+    def how_things_stand(self, view: NetworkView) -> str:
         """The balance, and what the client knows of it."""
         balance, confirmed = view.get("bank", Bank).balance, view.get("client", Client).confirmed
         deposits = quantity(self.n, "deposit")
         return f"The balance is {balance}. Client has Acks for {len(confirmed)} of {deposits}."
 
     @try_this("An Ack is lost", "exactly_once")
-    def lost_ack(self, view: Moment) -> list[str]:
+    def lost_ack(self, view: NetworkView) -> list[str]:
         """The client repeats a deposit that the bank has booked."""
         return ["drop:bank~client.Ack"]
 

@@ -7,7 +7,7 @@ from protocols.kernel import (
     Budget,
     Fault,
     Message,
-    Moment,
+    NetworkView,
     Node,
     Preset,
     Protocol,
@@ -89,7 +89,7 @@ class LamportClocks(Protocol):
         return None
 
     @situation
-    def how_things_stand(self, view: Moment) -> str:
+    def how_things_stand(self, view: NetworkView) -> str:
         """All clocks."""
         clocks = [f"{peer.clock} at {peer.title}" for peer in view.each(Peer)]
         return f"The clocks show {listed(clocks)}."

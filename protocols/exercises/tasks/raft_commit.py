@@ -19,7 +19,7 @@ from protocols.kernel import (
     Grid,
     Lasting,
     Message,
-    Moment,
+    NetworkView,
     Node,
     Preset,
     Protocol,
@@ -217,7 +217,7 @@ class RaftCommit(Protocol):
         return f"S1 has committed {first.commit_index} of its {len(first.log)} entries."
 
     @situation
-    def how_things_stand(self, view: Moment) -> str:
+    def how_things_stand(self, view: NetworkView) -> str:
         """How much the first leader has committed."""
         committed = view.get("s1", Server).ever_committed
         return f"S1 has committed {committed} of its {len(LOGS[1])} entries."

@@ -15,7 +15,7 @@ from protocols.kernel import (
     Grid,
     Lasting,
     Message,
-    Moment,
+    NetworkView,
     Node,
     Preset,
     Protocol,
@@ -163,7 +163,7 @@ class RaftElection(Protocol):
         return None
 
     @situation
-    def how_things_stand(self, view: Moment) -> str:
+    def how_things_stand(self, view: NetworkView) -> str:
         """The leader or candidate with the highest term."""
         active = [server for server in view.up(Server) if server.role != "follower"]
         if not active:

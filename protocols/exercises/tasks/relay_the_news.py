@@ -7,7 +7,7 @@ from protocols.kernel import (
     Budget,
     Fault,
     Message,
-    Moment,
+    NetworkView,
     Node,
     Preset,
     Protocol,
@@ -95,14 +95,14 @@ class Relay(Protocol):
         )
 
     @situation
-    def how_things_stand(self, view: Moment) -> str:
+    def how_things_stand(self, view: NetworkView) -> str:
         """How far the news has spread."""
         live = view.up(Peer)
         count = sum(bool(peer.delivered) for peer in live)
         return f"The news has reached {count} of {quantity(len(live), 'live node')}."
 
     @try_this("Node 1 crashes after its first message", "agreement")
-    def source_crashes(self, view: Moment) -> list[str]:
+    def source_crashes(self, view: NetworkView) -> list[str]:
         """Only Node 2 hears the news from the source."""
         return ["crash:1@1~2.News"]
 

@@ -8,7 +8,7 @@ from protocols.kernel import (
     Fault,
     Lasting,
     Message,
-    Moment,
+    NetworkView,
     Node,
     Preset,
     Protocol,
@@ -118,7 +118,7 @@ class RicartAgrawala(Protocol):
         return f"{listed(waiting)} cannot enter the critical section." if waiting else None
 
     @situation
-    def how_things_stand(self, view: Moment) -> str:
+    def how_things_stand(self, view: NetworkView) -> str:
         """Who is inside, and how many nodes wait."""
         inside = [peer.title for peer in view.each(Peer) if peer.state == INSIDE] or ["No node"]
         waiting = sum(peer.state == WAITING for peer in view.each(Peer))

@@ -25,8 +25,8 @@ class TryThis(NamedTuple):
 def try_this(
     label: str, *leads_to: str, when: When = "request"
 ) -> Callable[[Interventions], TryThis]:
-    """`def f(self, view)` gets a Moment. It returns a list of interventions as a link writes them,
-    or a sentence that says why the fault is not possible now.
+    """`def f(self, view)` gets a NetworkView. It returns a list of interventions as a link writes
+    them, or a sentence that says why the fault is not possible now.
 
     - `when="request"` replays the latest usual request; before the first one, the whole run. Ticks
       and the numbers of messages count from that request: `crash:c@2` is two ticks after it, and

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.message import Message
-from protocols.kernel.authoring.moment import Moment
+from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.situation import Problem, WayOut
 from protocols.kernel.common.wording import capitalised, names_or_count, quantity
@@ -26,7 +26,7 @@ class Verdict(NamedTuple):
 
 
 def general_situation(
-    moments: Moments, view: Moment, disturbances: int, known: Verdict
+    moments: Moments, view: NetworkView, disturbances: int, known: Verdict
 ) -> tuple[str | Problem, Verdict]:
     """`disturbances` counts what has happened to the run from outside since its first fault.
 
@@ -51,7 +51,7 @@ def general_situation(
     return Problem("Waiting" if verdict.way_out else "Stuck", sentence, verdict.way_out), verdict
 
 
-def _all_is_well(moments: Moments, view: Moment, waits: str) -> str:
+def _all_is_well(moments: Moments, view: NetworkView, waits: str) -> str:
     protocol = moments.past.machine.protocol
     if (view.idle or not waits) and (result := protocol.result_of(view)):
         return result
@@ -64,7 +64,7 @@ def _all_is_well(moments: Moments, view: Moment, waits: str) -> str:
     return f"All {quantity(count, 'property', 'properties')} hold."
 
 
-def _waits(moments: Moments, view: Moment) -> Iterator[str]:
+def _waits(moments: Moments, view: NetworkView) -> Iterator[str]:
     """A sentence for each running node that waits; first if it waits for one out of reach."""
     past = moments.past
     running = [node for node in view.nodes if node not in view.down | view.traitors]
@@ -76,7 +76,7 @@ def _waits(moments: Moments, view: Moment) -> Iterator[str]:
         yield f"{names_or_count(alike)} {verb} for {found[node].what}."
 
 
-def _tried(moments: Moments, view: Moment) -> tuple[bool, WayOut | None]:
+def _tried(moments: Moments, view: NetworkView) -> tuple[bool, WayOut | None]:
     """Whether the run cannot go on by itself, and the smallest repair that lets it go on."""
     alone = "at rest" if view.idle else outcome_of(moments, ())
     if alone == "reached":
@@ -94,7 +94,7 @@ def _tried(moments: Moments, view: Moment) -> tuple[bool, WayOut | None]:
     return True, everything
 
 
-def _cause(view: Moment, way_out: WayOut | None) -> str:
+def _cause(view: NetworkView, way_out: WayOut | None) -> str:
     """What the way out repairs; without one, the last message that was lost."""
     if way_out is None and (lost := view.lost(Message)):
         sender, _, message, cause = lost[-1]

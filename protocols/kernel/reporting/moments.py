@@ -1,4 +1,4 @@
-"""Follows a run from step to step, and gives the Moment after each step that can matter."""
+"""Follows a run from step to step, and gives the NetworkView after each step that can matter."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from copy import copy
 from typing import Any, Final, Self
 
-from protocols.kernel.authoring.moment import Moment
+from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.property import Nature, View
 from protocols.kernel.reporting.request_button import usual_request_of
@@ -56,7 +56,7 @@ class Moments:
         return made
 
     def read(self, events: Sequence[Event], number: int) -> bool:
-        """Whether the event ends a step after which the protocol may see another Moment.
+        """Whether the event ends a step after which the protocol may see another NetworkView.
 
         Within a step a token is neither held nor sent, for example, so only whole steps count.
         """
@@ -80,11 +80,11 @@ class Moments:
         """The step that is being read counts as a change."""
         self._outdated = True
 
-    def moment(self, broken: frozenset[str] = frozenset()) -> Moment:
+    def moment(self, broken: frozenset[str] = frozenset()) -> NetworkView:
         """The nodes and the network after the last step."""
         past, idle = self.past, self._was_idle
         view = View(self._nodes, past.down, past.faulty, past.traitors, idle, idle)
-        return Moment(view, self.traffic, past.paused, broken, self.requested)
+        return NetworkView(view, self.traffic, past.paused, broken, self.requested)
 
     @property
     def is_starting(self) -> bool:

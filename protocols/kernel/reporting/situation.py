@@ -10,8 +10,8 @@ from copy import copy
 from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.fault import Fault
-from protocols.kernel.authoring.moment import Moment
 from protocols.kernel.authoring.mutation import MUTATION, NONE
+from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.property import Nature, Property
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.situation import WORDS, Problem, WayOut, situation_of
@@ -115,13 +115,13 @@ class SituationReader:
         changed, self._shown = shown != self._shown, shown
         return shown if changed else None
 
-    def _own(self, view: Moment) -> str | Problem | None:
+    def _own(self, view: NetworkView) -> str | Problem | None:
         if self._declared is None:
             return None
         stated = _checked(self._declared.describe(self._protocol, view), self._protocol)
         return None if _word(stated) == "Broken" and not view.broken else stated
 
-    def _general(self, view: Moment) -> str | Problem:
+    def _general(self, view: NetworkView) -> str | Problem:
         try:
             disturbances, known = self._faults.disturbances, self._verdict
             stated, self._verdict = general_situation(self._moments, view, disturbances, known)
@@ -170,7 +170,7 @@ class SituationReader:
         explains = own.word in ("Waiting", "Stuck")
         return own._replace(word="Broken") if explains else Problem("Broken", self._never_reached)
 
-    def _warned(self, sentence: str, view: Moment) -> str:
+    def _warned(self, sentence: str, view: NetworkView) -> str:
         count, most = len(view.traitors), self._budget.nodes
         if count <= most or Fault.TRAITOR not in self._budget.counting:
             return sentence
@@ -189,21 +189,21 @@ class SituationReader:
             return stated
         return str(warning) if warning.reason else f"{stated} {warning.headline}"
 
-    def _at_end(self, sentence: str, view: Moment, events: Sequence[Event]) -> str:
+    def _at_end(self, sentence: str, view: NetworkView, events: Sequence[Event]) -> str:
         """A run with an end says what it has not reached, and how long it was out of service."""
         protocol = self._protocol
         sentence = protocol.outage_of(view, periods(protocol.places, events)) or sentence
         pending = [one.title for one in protocol.properties if one.name in self._moments.pending]
         return f"{pending[0]} is not reached. {sentence}" if pending else sentence
 
-    def _note_if_well(self, stated: str | Problem, view: Moment) -> None:
+    def _note_if_well(self, stated: str | Problem, view: NetworkView) -> None:
         in_force = view.down or view.paused or view.traitors or view.partitioned
         if in_force or isinstance(stated, Problem):
             self._well_since = None if self._faults.disturbances else -1
         elif self._well_since is None and not self._moments.pending:
             self._well_since = self._moments.now
 
-    def _json(self, stated: str | Problem, view: Moment) -> Json:
+    def _json(self, stated: str | Problem, view: NetworkView) -> Json:
         if isinstance(stated, str):
             return {"word": "", "text": str(stated), "way_out": None}
         way_out = stated.way_out or self._usual_way_out(stated, view)
@@ -211,7 +211,7 @@ class SituationReader:
         button["undo_since"] = self._faults.since if way_out is UNDO else None
         return {"word": stated.word, "text": str(stated.sentence), "way_out": button}
 
-    def _usual_way_out(self, problem: Problem, view: Moment) -> WayOut:
+    def _usual_way_out(self, problem: Problem, view: NetworkView) -> WayOut:
         if problem.word == "Waiting" and (repair := view.repair(view.nodes, heal=True)):
             return repair
         bug = self._protocol.mutations.get(self._protocol.mutation)

@@ -7,7 +7,7 @@ from copy import copy
 from itertools import combinations, permutations, product
 from typing import Any, Final, Self
 
-from protocols.kernel.authoring.moment import Sent
+from protocols.kernel.authoring.network_view import Sent
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.live_run import name_parts
 from protocols.kernel.simulation.world_state import Pair

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, listed, quantity, situation, try_this
+from protocols.kernel import NetworkView, Problem, listed, quantity, situation, try_this
 
 from .display import result_of
 from .rules import ASKING, Client
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: AbdRegister, view: Moment) -> str | Problem:
+def how_things_stand(protocol: AbdRegister, view: NetworkView) -> str | Problem:
     busy = [one for one in view.up(Client) if one.doing]
     if problem := _without_quorum(protocol, view, busy):
         return problem
@@ -25,7 +25,7 @@ def how_things_stand(protocol: AbdRegister, view: Moment) -> str | Problem:
     return result_of(protocol, view)
 
 
-def _without_quorum(protocol: AbdRegister, view: Moment, busy: list[Client]) -> Problem | None:
+def _without_quorum(protocol: AbdRegister, view: NetworkView, busy: list[Client]) -> Problem | None:
     for one in busy:
         silent = [server for server in protocol.servers if server not in one.answers]
         what = "read" if one.doing == "read" else "write"
@@ -59,12 +59,12 @@ def _phase(client: Client, quorum: str) -> str:
 
 
 @try_this("A majority of the servers crashes", "situation=Waiting", "not finished")
-def majority_crashes(protocol: AbdRegister, view: Moment) -> list[str]:
+def majority_crashes(protocol: AbdRegister, view: NetworkView) -> list[str]:
     return [f"crash:{one}@1" for one in protocol.servers[-protocol.majority :]]
 
 
 @try_this("A read finds a half-finished write", "situation~C2 writes value", "held=holds")
-def writer_crashes(protocol: AbdRegister, view: Moment) -> list[str] | str:
+def writer_crashes(protocol: AbdRegister, view: NetworkView) -> list[str] | str:
     """The writer crashes when only S1 has its value. The next reader completes the write."""
     writer = view.requested or "c1"
     readers = [one.id for one in view.up(Client) if one.id != writer]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Message, Moment, Problem, WayOut, quantity, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, WayOut, quantity, situation, try_this
 from protocols.services.reliable_channels import blocked_by_network
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
@@ -20,7 +20,7 @@ NODES_MAX: Final = 9
 
 
 @situation
-def how_things_stand(protocol: BenOr, view: Moment) -> str | Problem | None:
+def how_things_stand(protocol: BenOr, view: NetworkView) -> str | Problem | None:
     if view.broken:
         return Problem("Broken", way_out=_enough_nodes(protocol, view))
     peers = view.correct(Peer)
@@ -55,7 +55,7 @@ def how_things_stand(protocol: BenOr, view: Moment) -> str | Problem | None:
     return Problem("Stuck", sentence, _enough_nodes(protocol, view))
 
 
-def _settled(protocol: BenOr, view: Moment) -> str:
+def _settled(protocol: BenOr, view: NetworkView) -> str:
     restarted = [one for one in view.up(Peer) if one.id in view.faulty - view.traitors]
     left_out = [one for one in restarted if one.decision is None]
     if not left_out or view.traitors:
@@ -66,7 +66,7 @@ def _settled(protocol: BenOr, view: Moment) -> str:
     return f"{result_of(protocol, view)} {named_or_counted(left_out)} cannot rejoin after a crash."
 
 
-def _enough_nodes(protocol: BenOr, view: Moment) -> WayOut | None:
+def _enough_nodes(protocol: BenOr, view: NetworkView) -> WayOut | None:
     """The parameters that tolerate the faulty nodes, if those are the cause."""
     f, lies = len(view.faulty), bool(view.traitors) or protocol.against == LIES
     n = max(protocol.n, (5 if lies else 2) * f + 1)
@@ -79,16 +79,16 @@ def _enough_nodes(protocol: BenOr, view: Moment) -> WayOut | None:
 
 
 @try_this("A partition separates all nodes", "situation=Waiting", when="start")
-def slow_network(protocol: BenOr, view: Moment) -> list[str]:
+def slow_network(protocol: BenOr, view: NetworkView) -> list[str]:
     """No node can go ahead, so all nodes go through the phases together after the repair."""
     return [f"hold:{'/'.join(view.nodes)}@0"]
 
 
 @try_this("Two nodes crash", "situation=Stuck", when="start")
-def two_crashes(protocol: BenOr, view: Moment) -> list[str]:
+def two_crashes(protocol: BenOr, view: NetworkView) -> list[str]:
     return ["crash:0@1", "crash:1@1"]
 
 
 @try_this("One node crashes", "situation=plain", "situation~Nodes 0 and 1 decide", when="start")
-def one_crash(protocol: BenOr, view: Moment) -> list[str]:
+def one_crash(protocol: BenOr, view: NetworkView) -> list[str]:
     return [f"crash:{protocol.n - 1}@1"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 from .rules import Coordinator, Election, Peer
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: Bully, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Bully, view: NetworkView) -> str | Problem:
     up, leaders = view.up(Peer), protocol.live_leaders(view)
     if not up:
         return Problem("Waiting", "All nodes are down.")
@@ -47,12 +47,12 @@ def how_things_stand(protocol: Bully, view: Moment) -> str | Problem:
     return protocol.result_of(view)
 
 
-def _election_is_running(view: Moment) -> bool:
+def _election_is_running(view: NetworkView) -> bool:
     is_moving = not view.idle and any(view.in_flight(one) for one in (Election, Coordinator))
     return is_moving or any(one.is_electing() for one in view.up(Peer))
 
 
-def _election(view: Moment) -> WayOut:
+def _election(view: NetworkView) -> WayOut:
     """At the highest node that can take a request, because this election is the shortest."""
     starter = max(view.up(Peer), key=lambda one: (one.id not in view.paused, one.index))
     request = f"request:{starter.id}:elect"
@@ -62,12 +62,12 @@ def _election(view: Moment) -> WayOut:
 
 
 @try_this("The leader crashes", "situation=plain", "situation~next check", "1.leader=4", when="now")
-def leader_crashes(protocol: Bully, view: Moment) -> list[str] | str:
+def leader_crashes(protocol: Bully, view: NetworkView) -> list[str] | str:
     leaders = protocol.live_leaders(view)
     return [f"crash:{leaders[-1].id}"] if leaders else "No running node leads."
 
 
 @try_this("A partition splits the nodes", "situation=Broken", "one_leader=violated", when="now")
-def partition(protocol: Bully, view: Moment) -> list[str]:
+def partition(protocol: Bully, view: NetworkView) -> list[str]:
     nodes, half = list(view.nodes), protocol.n // 2
     return [f"cut:{','.join(nodes[:half])}/{','.join(nodes[half:])}"]

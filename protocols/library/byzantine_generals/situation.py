@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Moment, Problem, situation, try_this
+from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services.generals import COMMANDER
 from protocols.services.generals_situation import situation_of_generals
 
@@ -18,7 +18,7 @@ TRAITORS_MAX: Final = 2
 
 
 @situation
-def how_things_stand(protocol: ByzantineGenerals, view: Moment) -> str | Problem:
+def how_things_stand(protocol: ByzantineGenerals, view: NetworkView) -> str | Problem:
     has_order = [(COMMANDER,) in one.heard for one in view.correct(Lieutenant)]
     return situation_of_generals(
         protocol,
@@ -29,7 +29,7 @@ def how_things_stand(protocol: ByzantineGenerals, view: Moment) -> str | Problem
 
 
 @try_this("The commander and a lieutenant lie", "situation=Broken", when="start")
-def two_traitors(protocol: ByzantineGenerals, view: Moment) -> list[str]:
+def two_traitors(protocol: ByzantineGenerals, view: NetworkView) -> list[str]:
     return [f"traitor:{node}:split" for node in (COMMANDER, min(3, protocol.n - 1))]
 
 
@@ -37,7 +37,7 @@ def two_traitors(protocol: ByzantineGenerals, view: Moment) -> list[str]:
     "The commander gives different orders", "situation=plain",
     "situation~although the commander is a traitor", when="start",
 )  # fmt: skip
-def two_faced_commander(protocol: ByzantineGenerals, view: Moment) -> list[str]:
+def two_faced_commander(protocol: ByzantineGenerals, view: NetworkView) -> list[str]:
     return [f"traitor:{COMMANDER}:mislead"]
 
 
@@ -45,5 +45,5 @@ def two_faced_commander(protocol: ByzantineGenerals, view: Moment) -> list[str]:
     "One lieutenant lies", "situation=plain",
     "situation~as the commander has ordered", when="start",
 )  # fmt: skip
-def lying_lieutenant(protocol: ByzantineGenerals, view: Moment) -> list[str] | str:
+def lying_lieutenant(protocol: ByzantineGenerals, view: NetworkView) -> list[str] | str:
     return ["traitor:2:mislead"] if protocol.m else "The lieutenants relay nothing."

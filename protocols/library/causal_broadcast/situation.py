@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, situation, try_this
+from protocols.kernel import NetworkView, Problem, situation, try_this
 
 from .display import result_of
 from .lines import author_of, text_of
@@ -19,7 +19,7 @@ NO_REPAIR = "The protocol tolerates no such fault: it resends nothing."
 
 
 @situation
-def how_things_stand(protocol: CausalBroadcast, view: Moment) -> str | Problem:
+def how_things_stand(protocol: CausalBroadcast, view: NetworkView) -> str | Problem:
     live = view.up(Peer)
     if not live:
         return Problem("Waiting", "All nodes are down, so none can broadcast.")
@@ -38,7 +38,7 @@ def how_things_stand(protocol: CausalBroadcast, view: Moment) -> str | Problem:
     return _progress(protocol, view)
 
 
-def _behind_partition(view: Moment) -> Problem | None:
+def _behind_partition(view: NetworkView) -> Problem | None:
     """A node holds back a broadcast that depends on one which the partition delays."""
     for sender, receiver, post, _ in view.in_flight(Post):
         me, at = view.get(receiver, Peer), view.get(sender, Peer).index
@@ -50,7 +50,7 @@ def _behind_partition(view: Moment) -> Problem | None:
     return None
 
 
-def _progress(protocol: CausalBroadcast, view: Moment) -> str:
+def _progress(protocol: CausalBroadcast, view: NetworkView) -> str:
     for one in view.up(Peer):
         if line := next((line for line in one.buffer if not one.can_deliver(line)), ""):
             missing = first_missing(one, line)
@@ -62,7 +62,7 @@ def _progress(protocol: CausalBroadcast, view: Moment) -> str:
     return result_of(protocol, view)
 
 
-def _never_delivered(view: Moment, live: list[Peer]) -> Problem | None:
+def _never_delivered(view: NetworkView, live: list[Peer]) -> Problem | None:
     """Stuck if a node holds a broadcast back for one that never comes; until then, Lost."""
     if not (view.faulty or view.lost(Post)):
         return None
@@ -88,7 +88,7 @@ def _never_delivered(view: Moment, live: list[Peer]) -> Problem | None:
     return None
 
 
-def _first_gap(view: Moment, me: Peer, author: Peer) -> int:
+def _first_gap(view: NetworkView, me: Peer, author: Peer) -> int:
     """The number of the author's first broadcast that can no longer reach this node, or 0."""
     at = author.index
     coming = {stamp[at] for line, stamp in me.buffer.items() if author_of(line) == author.id}
@@ -99,7 +99,7 @@ def _first_gap(view: Moment, me: Peer, author: Peer) -> int:
     return next((number for number in made if number not in coming), 0)
 
 
-def _cause(view: Moment, me: Peer, author: Peer, number: int) -> str:
+def _cause(view: NetworkView, me: Peer, author: Peer, number: int) -> str:
     lost = [one for one in view.lost(Post) if one[:2] == (author.id, me.id)]
     if lost and lost[0].message.stamp[author.index] == number:
         return f"“{lost[0].message.text}” from {author.title} {lost[0].cause}"
@@ -112,7 +112,7 @@ def _cause(view: Moment, me: Peer, author: Peer, number: int) -> str:
     return f"{author.title} never sent a broadcast with number {number}"
 
 
-def _post_and_answer(view: Moment) -> tuple[str, str] | str:
+def _post_and_answer(view: NetworkView) -> tuple[str, str] | str:
     """The channel of the latest broadcast to one node, and a broadcast of a third node after it."""
     others = [one.id for one in view.up(Peer) if one.id != view.requested]
     if not view.requested or len(others) < 2:
@@ -123,18 +123,18 @@ def _post_and_answer(view: Moment) -> tuple[str, str] | str:
 
 
 @try_this("A partition delays a broadcast", "situation=Waiting", "held_back")
-def broadcast_is_held(protocol: CausalBroadcast, view: Moment) -> list[str] | str:
+def broadcast_is_held(protocol: CausalBroadcast, view: NetworkView) -> list[str] | str:
     found = _post_and_answer(view)
     return found if isinstance(found, str) else [f"hold:{found[0]}@0", found[1]]
 
 
 @try_this("A broadcast is lost, and another follows", "situation=Stuck", "held_back")
-def broadcast_is_lost(protocol: CausalBroadcast, view: Moment) -> list[str] | str:
+def broadcast_is_lost(protocol: CausalBroadcast, view: NetworkView) -> list[str] | str:
     found = _post_and_answer(view)
     return found if isinstance(found, str) else [f"drop:{found[0]}.Post", found[1]]
 
 
 @try_this("A later broadcast overtakes a slow one", "situation=plain", "held_back")
-def broadcast_is_slow(protocol: CausalBroadcast, view: Moment) -> list[str] | str:
+def broadcast_is_slow(protocol: CausalBroadcast, view: NetworkView) -> list[str] | str:
     found = _post_and_answer(view)
     return found if isinstance(found, str) else [f"delay:{found[0]}.Post:{SLOW_TICKS}", found[1]]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, listed, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
 from protocols.services.client_updates import value_of
 from protocols.services.verb_agreement import with_verb
 
@@ -20,7 +20,7 @@ REJOIN = WayOut("Turn on “Rejoin”", parameters="rejoin=1")
 
 
 @situation
-def how_things_stand(protocol: ChainReplication, view: Moment) -> str | Problem:
+def how_things_stand(protocol: ChainReplication, view: NetworkView) -> str | Problem:
     if view.broken:
         return Problem("Broken")
     master, serving = view.get(MASTER, Master), protocol.serving(view)
@@ -39,7 +39,7 @@ def how_things_stand(protocol: ChainReplication, view: Moment) -> str | Problem:
     )
 
 
-def _chain(protocol: ChainReplication, view: Moment, master: Master) -> list[Server]:
+def _chain(protocol: ChainReplication, view: NetworkView, master: Master) -> list[Server]:
     """Without “Rejoin”, a crashed master has lost the chain, but the servers still know it."""
     ids = master.latest[1]
     if not protocol.rejoin:
@@ -48,7 +48,7 @@ def _chain(protocol: ChainReplication, view: Moment, master: Master) -> list[Ser
 
 
 def _unnoticed(
-    protocol: ChainReplication, view: Moment, master: Master, chain: list[Server]
+    protocol: ChainReplication, view: NetworkView, master: Master, chain: list[Server]
 ) -> str | Problem:
     """A server of the chain has failed, and the master has not changed the chain yet."""
     crashed = [one for one in chain if not one.chain and one.id not in master.joining]
@@ -68,7 +68,7 @@ def _unnoticed(
     return ""
 
 
-def _stale_read(view: Moment, head: Server) -> Problem | None:
+def _stale_read(view: NetworkView, head: Server) -> Problem | None:
     """Only a removed tail gives such an answer."""
     for one in view.up(Client):
         if one.result and one.confirmed and one.confirmed[-1] in head.history:
@@ -80,7 +80,7 @@ def _stale_read(view: Moment, head: Server) -> Problem | None:
 
 
 def _blocked(
-    protocol: ChainReplication, view: Moment, master: Master, chain: list[Server]
+    protocol: ChainReplication, view: NetworkView, master: Master, chain: list[Server]
 ) -> Problem | None:
     clients = list(view.each(Client))
     if not protocol.rejoin and (problem := _not_repeated(view, clients)):
@@ -101,7 +101,7 @@ def _blocked(
     return next(filter(None, problems), None)
 
 
-def _not_repeated(view: Moment, clients: list[Client]) -> Problem | None:
+def _not_repeated(view: NetworkView, clients: list[Client]) -> Problem | None:
     """Without “Rejoin”, the links must be reliable, and no node may restart."""
     if all(not one.chain for one in clients):
         said = "Every client has crashed, and a restarted client takes no part."
@@ -121,7 +121,7 @@ def _not_repeated(view: Moment, clients: list[Client]) -> Problem | None:
     return None
 
 
-def _running(protocol: ChainReplication, view: Moment, serving: list[Server]) -> str:
+def _running(protocol: ChainReplication, view: NetworkView, serving: list[Server]) -> str:
     if empty := [one.title for one in view.up(Server) if protocol.rejoin and not one.chain]:
         joins = with_verb(empty, "joins", "join")
         return f"{joins} at the end of the chain, after a state transfer from the former tail."
@@ -133,7 +133,9 @@ def _running(protocol: ChainReplication, view: Moment, serving: list[Server]) ->
     return ""
 
 
-def _crash(protocol: ChainReplication, view: Moment, place: int, least: int) -> list[str] | str:
+def _crash(
+    protocol: ChainReplication, view: NetworkView, place: int, least: int
+) -> list[str] | str:
     """Crashes a server just before the update reaches it; `place` counts from the head."""
     serving = protocol.serving(view)
     if len(serving) < least:
@@ -142,15 +144,15 @@ def _crash(protocol: ChainReplication, view: Moment, place: int, least: int) -> 
 
 
 @try_this("A middle server crashes", "situation~S2 has crashed", "done=holds")
-def middle_crashes(protocol: ChainReplication, view: Moment) -> list[str] | str:
+def middle_crashes(protocol: ChainReplication, view: NetworkView) -> list[str] | str:
     return _crash(protocol, view, 1, least=3)
 
 
 @try_this("The head crashes", "situation~The chain is S2, S3.", "done=holds")
-def head_crashes(protocol: ChainReplication, view: Moment) -> list[str] | str:
+def head_crashes(protocol: ChainReplication, view: NetworkView) -> list[str] | str:
     return _crash(protocol, view, 0, least=2)
 
 
 @try_this("The tail crashes", "situation~The chain is S1, S2.", "done=holds")
-def tail_crashes(protocol: ChainReplication, view: Moment) -> list[str] | str:
+def tail_crashes(protocol: ChainReplication, view: NetworkView) -> list[str] | str:
     return _crash(protocol, view, -1, least=2)

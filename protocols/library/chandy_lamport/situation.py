@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import nodes_with_verb
 
 from .narration import in_coins
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: ChandyLamport, view: Moment) -> str | Problem:
+def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Problem:
     harm = _lost_coins(protocol, view)
     if view.broken:
         snapshot = complete_snapshot(view)
@@ -38,12 +38,12 @@ def how_things_stand(protocol: ChandyLamport, view: Moment) -> str | Problem:
     return _incomplete(view, name, starter) if starter else f"{name} is not complete."
 
 
-def _markers_move(view: Moment) -> bool:
+def _markers_move(view: NetworkView) -> bool:
     senders = {one.id for one in view.up(Bank) if view.timers(one)}
     return not view.idle and bool(senders or view.in_flight(Marker))
 
 
-def _lost_coins(protocol: ChandyLamport, view: Moment) -> str:
+def _lost_coins(protocol: ChandyLamport, view: NetworkView) -> str:
     """Empty unless coins have left one account and will never reach another."""
     lost = view.lost(Transfer)
     if not lost:
@@ -56,7 +56,7 @@ def _lost_coins(protocol: ChandyLamport, view: Moment) -> str:
     return f"{in_coins(missing)} {are} gone, because {transfer}." if missing > 0 else ""
 
 
-def _incomplete(view: Moment, name: str, starter: Bank) -> Problem:
+def _incomplete(view: NetworkView, name: str, starter: Bank) -> Problem:
     """No Marker is on its way. The algorithm never repeats one, so only a new snapshot helps."""
     request = f"request:{starter.id}:next_snapshot"
     if repair := view.repair(view.nodes, heal=True):
@@ -75,23 +75,23 @@ def _incomplete(view: Moment, name: str, starter: Bank) -> Problem:
     return Problem("Waiting", f"{name} is incomplete: a crash has erased a part of it.", way_out)
 
 
-def _starter(view: Moment) -> Bank:
+def _starter(view: NetworkView) -> Bank:
     return view.get(view.requested or "0", Bank)
 
 
 @try_this("A Marker is lost", "situation=Stuck", "situation~no bank repeats it")
-def marker_is_lost(protocol: ChandyLamport, view: Moment) -> list[str]:
+def marker_is_lost(protocol: ChandyLamport, view: NetworkView) -> list[str]:
     starter = _starter(view)
     return [f"drop:{starter.id}~{starter.outgoing[0]}.Marker"]
 
 
 @try_this("A bank crashes during the snapshot", "situation=Waiting", "situation~is down")
-def bank_crashes(protocol: ChandyLamport, view: Moment) -> list[str]:
+def bank_crashes(protocol: ChandyLamport, view: NetworkView) -> list[str]:
     return [f"crash:{_starter(view).outgoing[0]}@1"]
 
 
 @try_this("A transfer of 10 coins is lost", "situation=Broken", "adds_up=violated")
-def transfer_is_lost(protocol: ChandyLamport, view: Moment) -> list[str] | str:
+def transfer_is_lost(protocol: ChandyLamport, view: NetworkView) -> list[str] | str:
     """The payer has not received a Marker yet, so the snapshot should count the coins."""
     starter = _starter(view)
     payer = starter.incoming[-1]

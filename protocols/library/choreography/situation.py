@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Message, Moment, Problem, View, WayOut, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, View, WayOut, situation, try_this
 from protocols.services.repeated_orders import view_of_order
 
 from .display import message_name
@@ -45,7 +45,7 @@ Hop = tuple[str, str, Message]  # sender, receiver, message
 
 
 @situation
-def how_things_stand(protocol: Choreography, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Choreography, view: NetworkView) -> str | Problem:
     """How far the latest order is, or where it has stopped."""
     if view.broken:
         return Problem("Broken", way_out=None if protocol.dedup else DEDUPLICATE)
@@ -62,7 +62,7 @@ def how_things_stand(protocol: Choreography, view: Moment) -> str | Problem:
     return problem or _repeated(view) or _from_outbox(view) or stage.format(order)
 
 
-def _from_outbox(view: Moment) -> str:
+def _from_outbox(view: NetworkView) -> str:
     """A service that has crashed before is publishing an event."""
     for one in view.up(Service):
         for _, message in one.outbox if one.id in view.faulty and not one.to_tell else ():
@@ -72,11 +72,11 @@ def _from_outbox(view: Moment) -> str:
     return ""
 
 
-def _outboxes(view: Moment) -> list[Hop]:
+def _outboxes(view: NetworkView) -> list[Hop]:
     return [(one.id, to, message) for one in view.each(Sender) for to, message in one.outbox]
 
 
-def _repeated(view: Moment) -> str:
+def _repeated(view: NetworkView) -> str:
     """A message that its sender repeats, because the message or its Ack has not arrived."""
     lost = {one[:3] for one in view.lost(Message)}
     for sender, receiver, message in _outboxes(view) if lost else ():
@@ -88,7 +88,7 @@ def _repeated(view: Moment) -> str:
     return ""
 
 
-def _contradiction(view: Moment, records: View, order: int) -> Problem | None:
+def _contradiction(view: NetworkView, records: View, order: int) -> Problem | None:
     """Without deduplication, one copy of an event can succeed while another one fails."""
     payment, shipped = records.get("payment", Payment), records.get("shipping", Shipping).shipped
     is_cancelled = records.get("order", Order).status == CANCELLED
@@ -98,7 +98,9 @@ def _contradiction(view: Moment, records: View, order: int) -> Problem | None:
     return Problem("Inconsistent", f"{said} {'shipped' if shipped else 'paid'}.", DEDUPLICATE)
 
 
-def _stopped(protocol: Choreography, view: Moment, records: View, order: int) -> Problem | None:
+def _stopped(
+    protocol: Choreography, view: NetworkView, records: View, order: int
+) -> Problem | None:
     """None as long as a message of the order can still bring it further."""
 
     def is_new(hop: Hop) -> bool:
@@ -122,7 +124,7 @@ def _stopped(protocol: Choreography, view: Moment, records: View, order: int) ->
     return None if flying or view.paused else _dead_end(protocol, view, records, order)
 
 
-def _is_awaited(protocol: Choreography, view: Moment, records: View, hop: Hop) -> bool:
+def _is_awaited(protocol: Choreography, view: NetworkView, records: View, hop: Hop) -> bool:
     """Whether the receiver has yet to get the message. The broker keeps no record of its events."""
     _, receiver, message = hop
     if isinstance(message, Ack | Mail):
@@ -134,7 +136,7 @@ def _is_awaited(protocol: Choreography, view: Moment, records: View, hop: Hop) -
     return subject(message) not in records.get(receiver, Service).done
 
 
-def _dead_end(protocol: Choreography, view: Moment, records: View, order: int) -> Problem:
+def _dead_end(protocol: Choreography, view: NetworkView, records: View, order: int) -> Problem:
     payment = records.get("payment", Payment)
     is_paid = payment.charged > payment.refunded and not records.get("shipping", Shipping).shipped
     effect = f"order {order} is paid but never shipped" if is_paid else f"order {order} never ends"
@@ -160,7 +162,7 @@ def _has_failed(records: View) -> bool:
 @try_this(
     "Payment crashes before it publishes", "situation=Waiting", "situation~Payment Service is down"
 )
-def payment_crashes(protocol: Choreography, view: Moment) -> list[str]:
+def payment_crashes(protocol: Choreography, view: NetworkView) -> list[str]:
     """The customer is charged at tick 4. The restarted service finds the event in its outbox."""
     return ["crash:payment@5"]
 
@@ -170,12 +172,12 @@ def payment_crashes(protocol: Choreography, view: Moment) -> list[str]:
     "situation~The Ack for “Order created”",
     "payment.charged=1",
 )
-def ack_is_dropped(protocol: Choreography, view: Moment) -> list[str] | str:
+def ack_is_dropped(protocol: Choreography, view: NetworkView) -> list[str] | str:
     """Deduplication prevents a second charge."""
     return ["drop:payment~broker.Ack"] if protocol.redelivery else "Only redelivery uses Acks."
 
 
 @try_this("Shipping Service refuses all orders", "customer.news=cancelled", "payment.refunded=1")
-def shipping_refuses(protocol: Choreography, view: Moment) -> list[str]:
+def shipping_refuses(protocol: Choreography, view: NetworkView) -> list[str]:
     """The services compensate their steps."""
     return ["request:shipping:refuse@1"]

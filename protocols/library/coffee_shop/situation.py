@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, situation, try_this
+from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services.workflow_situation import order_situation
 
 if TYPE_CHECKING:
@@ -12,25 +12,25 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: CoffeeShop, view: Moment) -> str | Problem:
+def how_things_stand(protocol: CoffeeShop, view: NetworkView) -> str | Problem:
     """How far the current order is, or which node it waits for."""
     return order_situation(view, "The coffee of order {order} is ready for pickup.")
 
 
 @try_this("Worker crashes after the payment", "situation=Waiting", "situation~Worker is down")
-def worker_crashes(protocol: CoffeeShop, view: Moment) -> list[str]:
+def worker_crashes(protocol: CoffeeShop, view: NetworkView) -> list[str]:
     """The result of the payment arrives at tick 6. The restarted worker replays the history."""
     return ["crash:worker@6"]
 
 
 @try_this("The result of the payment is dropped", "situation~retries “Take payment”")
-def result_is_dropped(protocol: CoffeeShop, view: Moment) -> list[str]:
+def result_is_dropped(protocol: CoffeeShop, view: NetworkView) -> list[str]:
     """The idempotency key prevents a second charge."""
     return ["drop:payment~server.ActivityCompleted"]
 
 
 @try_this("Barista crashes while brewing", "situation=Waiting", "situation~Barista is down")
-def barista_crashes(protocol: CoffeeShop, view: Moment) -> list[str] | str:
+def barista_crashes(protocol: CoffeeShop, view: NetworkView) -> list[str] | str:
     """The next attempt continues after the part that the last heartbeat has reported."""
     if protocol.pieces == 1:
         return "Brewing has only one part."

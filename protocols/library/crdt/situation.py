@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import reduce
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, quantity, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 
 from .display import result_of
 from .rules import Replica, Seen, larger
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: Crdt, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Crdt, view: NetworkView) -> str | Problem:
     live = view.up(Replica)
     if not live:
         return Problem("Waiting", "All replicas are down, so none can accept an update.")
@@ -40,7 +40,7 @@ def how_things_stand(protocol: Crdt, view: Moment) -> str | Problem:
     return result_of(protocol, view)
 
 
-def _not_converged(protocol: Crdt, view: Moment, live: list[Replica]) -> str | Problem:
+def _not_converged(protocol: Crdt, view: NetworkView, live: list[Replica]) -> str | Problem:
     if protocol.every or not view.idle:
         return "Some updates have not reached every replica yet. They spread with the next states."
     send = WayOut("Send all states", tuple(f"request:{one.id}:gossip" for one in live))
@@ -48,7 +48,7 @@ def _not_converged(protocol: Crdt, view: Moment, live: list[Replica]) -> str | P
     return Problem("Inconsistent", said, send)
 
 
-def _sources(view: Moment, me: Replica) -> list[Replica]:
+def _sources(view: NetworkView, me: Replica) -> list[Replica]:
     """The replicas whose updates can reach it, also through other replicas."""
     found = [me]
     for one in found:
@@ -70,11 +70,11 @@ def _updates(mine: Seen, theirs: Seen) -> str:
 
 
 @try_this("A partition isolates the updated replica", "situation=Inconsistent")
-def replica_is_cut_off(protocol: Crdt, view: Moment) -> list[str]:
+def replica_is_cut_off(protocol: Crdt, view: NetworkView) -> list[str]:
     node = view.requested or "a"
     return [f"cut:{node}/{','.join(one for one in view.nodes if one != node)}@1"]
 
 
 @try_this("A replica crashes right after its update", "situation~that no live replica has")
-def replica_crashes(protocol: Crdt, view: Moment) -> list[str]:
+def replica_crashes(protocol: Crdt, view: NetworkView) -> list[str]:
     return [f"crash:{view.requested or 'a'}@1"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services import workflow_history
 from protocols.services.workflow_orders import Server
 from protocols.services.workflow_situation import order_situation
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: DurableExecution, view: Moment) -> str | Problem:
+def how_things_stand(protocol: DurableExecution, view: NetworkView) -> str | Problem:
     """How far the current order is, or which node it waits for."""
     stated = order_situation(view, "The workflow of order {order} pauses before shipping.")
     server, code = view.get("server", Server), view.get("worker", Coder).code
@@ -31,19 +31,19 @@ def how_things_stand(protocol: DurableExecution, view: Moment) -> str | Problem:
 
 
 @try_this("Worker crashes after the payment", "situation=Waiting", "situation~Worker is down")
-def worker_crashes(protocol: DurableExecution, view: Moment) -> list[str]:
+def worker_crashes(protocol: DurableExecution, view: NetworkView) -> list[str]:
     """The result of the payment arrives at tick 6. The restarted worker replays the history."""
     return ["crash:worker@6"]
 
 
 @try_this("The result of the payment is dropped", "situation~retries “Process payment”")
-def result_is_dropped(protocol: DurableExecution, view: Moment) -> list[str]:
+def result_is_dropped(protocol: DurableExecution, view: NetworkView) -> list[str]:
     """The idempotency key prevents a second charge."""
     return ["drop:payment~server.ActivityCompleted"]
 
 
 @try_this("Shipping Service refuses all orders", "server.result=cancelled", "payment.refunded=1")
-def shipping_refuses(protocol: DurableExecution, view: Moment) -> list[str] | str:
+def shipping_refuses(protocol: DurableExecution, view: NetworkView) -> list[str] | str:
     """The workflow compensates the reservation and the payment."""
     if SHIP not in STEPS[: protocol.steps]:
         return "This workflow ships no parcel."

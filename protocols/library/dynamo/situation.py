@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
-from protocols.kernel import Moment, Problem, WayOut, quantity, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 
 from .anomalies import has_read_stale, returned_items
 from .client import Client
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: Dynamo, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Dynamo, view: NetworkView) -> str | Problem:
     clients = list(view.each(Client))
     busy = [one for one in clients if one.asking]
     problems = (
@@ -39,7 +39,7 @@ def _kind(client: Client) -> str:
     return GET if client.action == GET else PUT
 
 
-def _blocked(protocol: Dynamo, view: Moment, client: Client) -> Problem | None:
+def _blocked(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | None:
     """The running request cannot end; or without one, the next put or get could not."""
     if client.id in view.down:
         return view.blocked("it cannot use its cart", client, [client])
@@ -66,7 +66,7 @@ def _blocked(protocol: Dynamo, view: Moment, client: Client) -> Problem | None:
     return Problem("Waiting", f"{cause}, so {consequence}.", way_out)
 
 
-def _may_still_end(protocol: Dynamo, view: Moment, client: Client) -> bool:
+def _may_still_end(protocol: Dynamo, view: NetworkView, client: Client) -> bool:
     """Whether messages from before the fault can complete the request."""
     replies: list[Any] = [*view.in_flight(Confirm), *view.in_flight(Result)]
     if any(one.receiver == client.id and one.message.number == client.number for one in replies):
@@ -89,7 +89,7 @@ def _may_still_end(protocol: Dynamo, view: Moment, client: Client) -> bool:
     return False
 
 
-def _anomaly(protocol: Dynamo, view: Moment, client: Client) -> Problem | None:
+def _anomaly(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | None:
     if has_read_stale(client):
         return _stale_read(protocol, client)
     for item in returned_items(client, view):
@@ -114,7 +114,7 @@ def _stale_read(protocol: Dynamo, client: Client) -> Problem:
     return Problem("Inconsistent", said, WayOut("Use strict quorums", parameters="sloppy=0"))
 
 
-def _running(protocol: Dynamo, view: Moment, client: Client) -> str:
+def _running(protocol: Dynamo, view: NetworkView, client: Client) -> str:
     kind, coordinator = _kind(client), view.get(client.asking, Server)
     request = f"the {kind} of cart {client.key}"
     operation = coordinator.operations.get((client.id, client.number))
@@ -132,7 +132,7 @@ def _running(protocol: Dynamo, view: Moment, client: Client) -> str:
     )
 
 
-def _hints(view: Moment) -> str:
+def _hints(view: NetworkView) -> str:
     hints = [(one.id, home) for one in view.each(Server) for _, home in one.hints]
     if not hints:
         return ""
@@ -154,7 +154,7 @@ def _siblings(clients: Iterable[Client]) -> str:
     return ""
 
 
-def _requester(view: Moment) -> tuple[Client, str, list[str]]:
+def _requester(view: NetworkView) -> tuple[Client, str, list[str]]:
     """The client of the latest request, its coordinator, and the other home replicas."""
     client = view.get(view.requested or "c1", Client)
     coordinator = client.asking or client.first_choice(client.key)
@@ -166,13 +166,13 @@ ONE_HOME = "With N = 1, a cart has only one home replica."
 
 
 @try_this("Home replicas crash during a put", "situation=plain", "situation~with a hint")
-def home_replicas_crash(protocol: Dynamo, view: Moment) -> list[str] | str:
+def home_replicas_crash(protocol: Dynamo, view: NetworkView) -> list[str] | str:
     _, _, others = _requester(view)
     return [f"crash:{one}@1" for one in others] or ONE_HOME
 
 
 @try_this("A get misses the last put", "stale_read", "situation=Inconsistent")
-def get_misses_put(protocol: Dynamo, view: Moment) -> list[str] | str:
+def get_misses_put(protocol: Dynamo, view: NetworkView) -> list[str] | str:
     """Substitutes take the put. The get comes before the handoff, and the coordinator is down."""
     client, coordinator, others = _requester(view)
     if not others:
@@ -188,7 +188,7 @@ def get_misses_put(protocol: Dynamo, view: Moment) -> list[str] | str:
 
 
 @try_this("A removed item returns", "item_returns", "siblings", "situation=Inconsistent")
-def removed_item_returns(protocol: Dynamo, view: Moment) -> list[str] | str:
+def removed_item_returns(protocol: Dynamo, view: NetworkView) -> list[str] | str:
     """One client removes the item while the other, with the same context, adds another one."""
     client, _, others = _requester(view)
     rival = next((one for one in view.each(Client) if one.id != client.id), None)

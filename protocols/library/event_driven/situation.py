@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.plain_names import plain_name
 from protocols.services.publish_subscribe import QUEUE, SYNC, Deliver
 
@@ -23,7 +23,7 @@ NO_POISON: Final = WayOut("Create a valid user instead", parameters="story=user"
 
 
 @situation
-def how_things_stand(protocol: EventDriven, view: Moment) -> str | Problem:
+def how_things_stand(protocol: EventDriven, view: NetworkView) -> str | Problem:
     """Which event is stored where, and which node it waits for."""
     if view.broken:
         return Problem("Broken", way_out=_missing_precaution(protocol, view))
@@ -50,7 +50,7 @@ def _quoted(name: str) -> str:
     return f"“{plain_name(name)}”"
 
 
-def _missing_precaution(protocol: EventDriven, view: Moment) -> WayOut | None:
+def _missing_precaution(protocol: EventDriven, view: NetworkView) -> WayOut | None:
     """The first precaution that is off and that a violated property needs."""
     delivery = {"nothing_lost", "no_phantom", "copies_agree"}
     precautions = (
@@ -65,11 +65,11 @@ def _missing_precaution(protocol: EventDriven, view: Moment) -> WayOut | None:
     return next((way for is_on, kept, way in precautions if not is_on and kept & view.broken), None)
 
 
-def _is_unprocessed(view: Moment, subscriber: str, event: str) -> bool:
+def _is_unprocessed(view: NetworkView, subscriber: str, event: str) -> bool:
     return event not in view.get(subscriber, Subscriber).handled
 
 
-def _has_copy(view: Moment, subscriber: str, event: str) -> bool:
+def _has_copy(view: NetworkView, subscriber: str, event: str) -> bool:
     """Whether a repeated Publish gives the event another chance."""
     broker = view.get("broker", Broker)
     line, attempts = broker.queue.get(subscriber, []), broker.protocol.attempts
@@ -81,7 +81,7 @@ def _is_poison(subscriber: str, event: str) -> bool:
     return subscriber == "notes" and event.split()[1] == POISON
 
 
-def _dead_letter(view: Moment, subscriber: str, event: str) -> Problem:
+def _dead_letter(view: NetworkView, subscriber: str, event: str) -> Problem:
     repair = view.repair(view.nodes, heal=True)
     label = "Repair and deliver again" if repair else "Deliver the dead letters again"
     way_out = WayOut(label, (*(repair.do if repair else ()), "request:broker:redrive"))
@@ -89,7 +89,7 @@ def _dead_letter(view: Moment, subscriber: str, event: str) -> Problem:
     return Problem("Stuck", f"{said}, so the event is in the dead-letter queue.", way_out)
 
 
-def _last_delivery_failed(protocol: EventDriven, view: Moment) -> Problem | None:
+def _last_delivery_failed(protocol: EventDriven, view: NetworkView) -> Problem | None:
     """The broker only waits for the Ack timeout before it gives up on the event."""
     for name, line in view.get("broker", Broker).queue.items() if "broker" not in view.down else ():
         for _, event, made in line:
@@ -104,7 +104,7 @@ def _last_delivery_failed(protocol: EventDriven, view: Moment) -> Problem | None
     return None
 
 
-def _event_waits(protocol: EventDriven, view: Moment) -> Problem | None:
+def _event_waits(protocol: EventDriven, view: NetworkView) -> Problem | None:
     """An event in an outbox or in a queue whose next node is out of reach."""
     broker = view.get("broker", Broker)
     for owner in view.each(Owner):
@@ -123,18 +123,18 @@ def _event_waits(protocol: EventDriven, view: Moment) -> Problem | None:
     return None
 
 
-def _delivers(view: Moment, consumer: str, subscriber: str) -> bool:
+def _delivers(view: NetworkView, consumer: str, subscriber: str) -> bool:
     """The consumer is the subscriber itself or one of its workers."""
     return view.reaches("broker", consumer) and view.reaches(consumer, subscriber)
 
 
-def _no_sign_up(protocol: EventDriven, view: Moment) -> Problem | None:
+def _no_sign_up(protocol: EventDriven, view: NetworkView) -> Problem | None:
     """With direct calls, User Service needs every subscriber."""
     called = protocol.subscribers_of("UserCreated") if protocol.mode == SYNC else []
     return view.blocked("no user can sign up", "users", ["client", *called])
 
 
-def _no_ack(view: Moment) -> Problem | None:
+def _no_ack(view: NetworkView) -> Problem | None:
     """Without Acks, each event holds up its queue until the broker gives up on it."""
     for name in view.get("broker", Broker).queue if view.partitioned else ():
         if view.down.isdisjoint((name, "broker")) and not view.reaches(name, "broker"):
@@ -142,7 +142,7 @@ def _no_ack(view: Moment) -> Problem | None:
     return None
 
 
-def _under_way(view: Moment) -> str:
+def _under_way(view: NetworkView) -> str:
     client, broker = view.get("client", Client), view.get("broker", Broker)
     for name, line in broker.queue.items():
         for _, event, made in line:
@@ -162,19 +162,19 @@ def _under_way(view: Moment) -> str:
 
 
 @try_this("A subscriber is down for the event", "situation~stays in the queue")
-def subscriber_is_down(protocol: EventDriven, view: Moment) -> list[str]:
+def subscriber_is_down(protocol: EventDriven, view: NetworkView) -> list[str]:
     """The broker keeps the event until the subscriber restarts."""
     return [f"crash:{protocol.subscribers_of('UserCreated')[-1]}@1"]
 
 
 @try_this("User Service crashes after storing", "situation~cannot be published")
-def publisher_crashes(protocol: EventDriven, view: Moment) -> list[str]:
+def publisher_crashes(protocol: EventDriven, view: NetworkView) -> list[str]:
     """The row is stored at tick 1. The restarted service finds the event in its outbox."""
     return ["crash:users@2"]
 
 
 @try_this("A dropped Ack repeats an event", "situation~ignored 1 duplicate")
-def ack_is_dropped(protocol: EventDriven, view: Moment) -> list[str] | str:
+def ack_is_dropped(protocol: EventDriven, view: NetworkView) -> list[str] | str:
     """Deduplication prevents a second email."""
     if protocol.mode != QUEUE:
         return "Only the transport “queue” repeats events."

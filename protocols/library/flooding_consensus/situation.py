@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, quantity, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 from .display import result_of
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: FloodingConsensus, view: Moment) -> str | Problem:
+def how_things_stand(protocol: FloodingConsensus, view: NetworkView) -> str | Problem:
     if view.broken:
         return _broken(protocol, view)
     if active := [one for one in view.up(Peer) if one.takes_part]:
@@ -25,7 +25,7 @@ def how_things_stand(protocol: FloodingConsensus, view: Moment) -> str | Problem
     return _outcome(protocol, view)
 
 
-def _progress(protocol: FloodingConsensus, view: Moment, active: list[Peer]) -> str:
+def _progress(protocol: FloodingConsensus, view: NetworkView, active: list[Peer]) -> str:
     """Which nodes know the value that would win."""
     if protocol.decided_nodes(view):
         return f"The nodes decide: each takes the {protocol.decide} of the values that it knows."
@@ -41,7 +41,7 @@ def _progress(protocol: FloodingConsensus, view: Moment, active: list[Peer]) -> 
     return f"{when} Only {nodes_with_verb(informed, 'knows', 'know')} {known}."
 
 
-def _outcome(protocol: FloodingConsensus, view: Moment) -> str:
+def _outcome(protocol: FloodingConsensus, view: NetworkView) -> str:
     result = result_of(protocol, view)
     crashed = [one for one in view.each(Peer) if one.decision is None]
     if not crashed:
@@ -51,7 +51,7 @@ def _outcome(protocol: FloodingConsensus, view: Moment) -> str:
     return f"{result} {nodes_with_verb(crashed)} crashed."
 
 
-def _broken(protocol: FloodingConsensus, view: Moment) -> Problem:
+def _broken(protocol: FloodingConsensus, view: NetworkView) -> Problem:
     """Names the assumption that does not hold. With a deliberate bug, the bug is the cause."""
     split = protocol.disagreement(view)
     if not split or protocol.mutation in protocol.mutations:
@@ -72,7 +72,7 @@ def _broken(protocol: FloodingConsensus, view: Moment) -> Problem:
     return Problem("Broken", f"{split} {cause}", way_out)
 
 
-def _missed_message(view: Moment) -> str:
+def _missed_message(view: NetworkView) -> str:
     """Names a message of a round that had a new value, between nodes that have not crashed."""
     for sender, receiver, message, _ in (*view.lost(Values), *view.in_flight(Values)):
         is_new = not view.get(receiver, Peer).known.issuperset(message.values)
@@ -99,7 +99,7 @@ def _winner_crashes(protocol: FloodingConsensus, sends: int) -> str:
     "Two nodes crash while they send", "situation=Broken", "situation~can take 3 rounds",
     when="start",
 )  # fmt: skip
-def two_crashes(protocol: FloodingConsensus, view: Moment) -> list[str] | str:
+def two_crashes(protocol: FloodingConsensus, view: NetworkView) -> list[str] | str:
     """Without rounds, the name of the second message depends on the order of arrivals."""
     if reason := _why_no_second_round(protocol):
         return reason
@@ -111,7 +111,7 @@ def two_crashes(protocol: FloodingConsensus, view: Moment) -> list[str] | str:
     "One node crashes while it sends", "situation=plain", "situation~Node 1 has crashed",
     when="start",
 )  # fmt: skip
-def one_crash(protocol: FloodingConsensus, view: Moment) -> list[str]:
+def one_crash(protocol: FloodingConsensus, view: NetworkView) -> list[str]:
     return [_winner_crashes(protocol, sends=max(1, len(view.nodes) - 2))]
 
 
@@ -119,7 +119,7 @@ def one_crash(protocol: FloodingConsensus, view: Moment) -> list[str]:
     "One crash and one late message", "situation=Broken",
     "situation~from Node 2 to Node 4 was late", when="start",
 )  # fmt: skip
-def late_message(protocol: FloodingConsensus, view: Moment) -> list[str] | str:
+def late_message(protocol: FloodingConsensus, view: NetworkView) -> list[str] | str:
     if reason := _why_no_second_round(protocol):
         return reason
     _, second, *_, last = _from_the_winner(protocol)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Message, Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import named_or_counted
 
 from .narration import named
@@ -22,7 +22,7 @@ Member = Person | Peer
 
 
 @situation
-def how_things_stand(protocol: Gossip, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Gossip, view: NetworkView) -> str | Problem:
     """How far the news has spread, or why it spreads no further."""
     members: list[Member] = [*view.each(Person), *view.each(Peer)]
     everything = {item for one in members for item in one.known}
@@ -66,7 +66,7 @@ def _lack(nodes: list[Member]) -> str:
 
 
 def _after_schedule(
-    protocol: Gossip, view: Moment, people: list[Member], lacking: list[Member]
+    protocol: Gossip, view: NetworkView, people: list[Member], lacking: list[Member]
 ) -> Problem | None:
     """Nobody repeats a scheduled call, so only further calls help."""
     if not view.idle:
@@ -94,7 +94,7 @@ def _missing_calls(caller: Member, people: list[Member]) -> list[str]:
 
 
 def _out_of_reach(
-    protocol: Gossip, view: Moment, members: list[Member], lacking: list[Member]
+    protocol: Gossip, view: NetworkView, members: list[Member], lacking: list[Member]
 ) -> Problem | None:
     """The problem if no chain of contacts can bring some secret or version to a live node."""
     if not (view.down or view.partitioned):
@@ -121,7 +121,7 @@ def _out_of_reach(
     return None
 
 
-def _is_on_its_way(view: Moment, item: str) -> bool:
+def _is_on_its_way(view: NetworkView, item: str) -> bool:
     """The first field of a message has its secrets or versions."""
     sent = (one.message for one in view.in_flight(Message) if one.receiver not in view.down)
     return any(isinstance(message[1], frozenset) and item in message[1] for message in sent)
@@ -130,7 +130,7 @@ def _is_on_its_way(view: Moment, item: str) -> bool:
 @try_this(
     "A partition, and both sides write", "situation=Waiting", "two_versions=holds", when="now"
 )
-def both_sides_write(protocol: Gossip, view: Moment) -> list[str] | str:
+def both_sides_write(protocol: Gossip, view: NetworkView) -> list[str] | str:
     """After the partition heals, all peers agree on one of the two versions."""
     if protocol.mode in (TELEPHONE, PULL):
         return NO_WRITES
@@ -146,7 +146,7 @@ def both_sides_write(protocol: Gossip, view: Moment) -> list[str] | str:
 
 
 @try_this("A peer crashes and misses a write", "situation~live peers hold", when="now")
-def peer_misses_a_write(protocol: Gossip, view: Moment) -> list[str] | str:
+def peer_misses_a_write(protocol: Gossip, view: NetworkView) -> list[str] | str:
     """The peer catches up after its restart."""
     if protocol.mode in (TELEPHONE, PULL):
         return NO_WRITES

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.lagging_replicas import left_behind
 from protocols.services.replicated_log import last_term as view_of
 from protocols.services.shortened_lists import listed_or_counted, nodes_with_verb
@@ -22,7 +22,7 @@ KEEP_RUNNING = WayOut("Let the views go on", parameters="endless=1")
 
 
 @situation
-def how_things_stand(protocol: HotStuff, view: Moment) -> str | Problem:
+def how_things_stand(protocol: HotStuff, view: NetworkView) -> str | Problem:
     """A commit needs a quorum, and several working leaders in a row."""
     running = view.up(Replica)
     blocked = view.blocked("no block gets a quorum of votes", None, view.nodes, protocol.quorum)
@@ -49,7 +49,7 @@ def how_things_stand(protocol: HotStuff, view: Moment) -> str | Problem:
     return _while_ordering(protocol, view, ahead, listed_or_counted(sorted(waiting), "command"))
 
 
-def _while_ordering(protocol: HotStuff, view: Moment, ahead: Replica, commands: str) -> str:
+def _while_ordering(protocol: HotStuff, view: NetworkView, ahead: Replica, commands: str) -> str:
     """A leader enters the next view as it proposes, so both views are named."""
     newest = max(one.now_in for one in view.each(Replica))
     leader, previous = (view.get(protocol.leader(at), Replica) for at in (newest, newest - 1))
@@ -67,7 +67,7 @@ def _while_ordering(protocol: HotStuff, view: Moment, ahead: Replica, commands: 
     return f"The replicas order {commands}. {leads}."
 
 
-def _at_rest(protocol: HotStuff, view: Moment, ahead: Replica) -> str:
+def _at_rest(protocol: HotStuff, view: NetworkView, ahead: Replica) -> str:
     executed = result_of(protocol, view)
     down = [one for one in view.each(Replica) if one.id in view.down]
     if not down:
@@ -79,14 +79,16 @@ def _at_rest(protocol: HotStuff, view: Moment, ahead: Replica) -> str:
     return f"{executed} {are_down}."
 
 
-def _who_leads(protocol: HotStuff, view: Moment, number: int) -> str:
+def _who_leads(protocol: HotStuff, view: NetworkView, number: int) -> str:
     number = min(number, protocol.last_view)
     leader = protocol.leader(number)
     state = ", but is down" if leader in view.down else ""
     return f"{view.name_of(leader)} leads view {number}{state}."
 
 
-def _after_last_view(protocol: HotStuff, view: Moment, blocked: Problem | None) -> str | Problem:
+def _after_last_view(
+    protocol: HotStuff, view: NetworkView, blocked: Problem | None
+) -> str | Problem:
     waiting = [one for one in view.correct(Replica) if not one.executed]
     if not waiting or not view.idle:
         return result_of(protocol, view)
@@ -112,7 +114,7 @@ def _in_a_row(protocol: HotStuff, length: int, faulty: Collection[str]) -> bool:
     return any(all(one not in faulty for one in row) for row in _rotations(protocol, length))
 
 
-def _too_few_leaders(protocol: HotStuff, view: Moment) -> Problem | None:
+def _too_few_leaders(protocol: HotStuff, view: NetworkView) -> Problem | None:
     """There is a quorum, but the faulty replicas are spread over the whole rotation."""
     if not (view.down or view.partitioned) or protocol.mutated("ignores-gaps"):
         return None
@@ -131,7 +133,7 @@ def _too_few_leaders(protocol: HotStuff, view: Moment) -> Problem | None:
     return next(iter(problems.values()), None)
 
 
-def _too_few_honest(protocol: HotStuff, view: Moment) -> Problem | None:
+def _too_few_honest(protocol: HotStuff, view: NetworkView) -> Problem | None:
     """A traitor may also vote honestly, so it is left out only after several views have failed."""
     honest = view.honest(Replica)
     if (
@@ -142,7 +144,9 @@ def _too_few_honest(protocol: HotStuff, view: Moment) -> Problem | None:
     return view.blocked("too few honest replicas vote", None, honest, protocol.quorum)
 
 
-def _stopped_by_traitors(protocol: HotStuff, view: Moment, *, is_blocked: bool) -> Problem | None:
+def _stopped_by_traitors(
+    protocol: HotStuff, view: NetworkView, *, is_blocked: bool
+) -> Problem | None:
     """A traitor may also lead its views correctly, so this counts only after views have failed."""
     if not view.traitors:
         return None
@@ -162,14 +166,14 @@ def _stopped_by_traitors(protocol: HotStuff, view: Moment, *, is_blocked: bool) 
     return Problem("Stuck", f"{lie}, so there are never {needed} honest leaders in a row.")
 
 
-def _next_leader(protocol: HotStuff, view: Moment, later: int = 0) -> str:
+def _next_leader(protocol: HotStuff, view: NetworkView, later: int = 0) -> str:
     """The leader of the view that the replicas are in, or of a later view."""
     current = max(one.led for one in view.each(Replica)) + 1
     return protocol.leader(current + later)
 
 
 @try_this("A leader crashes", "situation~A view has failed")
-def leader_crashes(protocol: HotStuff, view: Moment) -> list[str]:
+def leader_crashes(protocol: HotStuff, view: NetworkView) -> list[str]:
     """While it collects the votes for the block with the command."""
     if not view.requested:
         return [f"crash:{protocol.leader(2)}@2"]
@@ -178,13 +182,13 @@ def leader_crashes(protocol: HotStuff, view: Moment) -> list[str]:
 
 
 @try_this("A leader proposes two different blocks", "situation~A view has failed")
-def leader_equivocates(protocol: HotStuff, view: Moment) -> list[str]:
+def leader_equivocates(protocol: HotStuff, view: NetworkView) -> list[str]:
     """Neither block gets a quorum certificate."""
     return [f"traitor:{_next_leader(protocol, view, 1)}:equivocate@1"]
 
 
 @try_this("A partition leaves no quorum", "situation=Waiting")
-def no_quorum(protocol: HotStuff, view: Moment) -> list[str]:
+def no_quorum(protocol: HotStuff, view: NetworkView) -> list[str]:
     """The replicas stay in their views until the network heals."""
     ids, half = list(view.nodes), protocol.n // 2
     return [f"cut:{','.join(ids[:half])}/{','.join(ids[half:])}@2"]

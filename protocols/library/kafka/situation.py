@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Moment, Problem, WayOut, listed, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
@@ -22,7 +22,7 @@ CONFIRMED_TICKS: Final = 6  # after a record is sent, all brokers know that it i
 
 
 @situation
-def how_things_stand(protocol: Kafka, view: Moment) -> str | Problem | None:
+def how_things_stand(protocol: Kafka, view: NetworkView) -> str | Problem | None:
     if view.broken:
         return Problem("Broken", way_out=_safer_setting(protocol))
     controller = view.get(CONTROLLER, Controller)
@@ -54,7 +54,7 @@ def _safer_setting(protocol: Kafka) -> WayOut | None:
     return None if protocol.fsync else WayOut("Flush every record", parameters="fsync=1")
 
 
-def _in_service(protocol: Kafka, view: Moment, leader: Broker) -> str:
+def _in_service(protocol: Kafka, view: NetworkView, leader: Broker) -> str:
     said = result_of(protocol, view)
     if waiting := view.get(PRODUCER, Producer).waiting:
         leads = f"{leader.title} leads epoch {leader.leader_epoch}."
@@ -68,7 +68,7 @@ def _in_service(protocol: Kafka, view: Moment, leader: Broker) -> str:
     return said
 
 
-def _without_leader(protocol: Kafka, view: Moment, controller: Controller) -> str | Problem:
+def _without_leader(protocol: Kafka, view: NetworkView, controller: Controller) -> str | Problem:
     heard = [one.id for one in protocol.running_brokers(view) if view.reaches(one, controller)]
     eligible = protocol.brokers if protocol.unclean else controller.eligible()
     if set(heard).isdisjoint(eligible):
@@ -80,7 +80,7 @@ def _without_leader(protocol: Kafka, view: Moment, controller: Controller) -> st
     return f"{controller.leader.upper()}, the leader, {state}. The Controller will elect another."
 
 
-def _cannot_commit(protocol: Kafka, view: Moment, leader: Broker) -> Problem | None:
+def _cannot_commit(protocol: Kafka, view: NetworkView, leader: Broker) -> Problem | None:
     """None also if the ISR will grow or shrink by itself until the leader can commit."""
     fetching = [
         one.id
@@ -103,13 +103,13 @@ def _cannot_commit(protocol: Kafka, view: Moment, leader: Broker) -> Problem | N
     return Problem("Waiting", sentence, _repair(view, tuple(missing)))
 
 
-def _knows_leader(view: Moment, broker: Broker, leader: Broker) -> bool:
+def _knows_leader(view: NetworkView, broker: Broker, leader: Broker) -> bool:
     """Now, or after its next heartbeat."""
     knows = broker.role != STARTING and broker.leader_epoch == leader.leader_epoch
     return knows or view.connected(broker, CONTROLLER)
 
 
-def _isolated_producer(protocol: Kafka, view: Moment, leader: Broker) -> Problem | None:
+def _isolated_producer(protocol: Kafka, view: NetworkView, leader: Broker) -> Problem | None:
     """Without retries, the producer gives up by itself."""
     producer = view.get(PRODUCER, Producer)
     if PRODUCER in view.down:
@@ -120,7 +120,7 @@ def _isolated_producer(protocol: Kafka, view: Moment, leader: Broker) -> Problem
     return view.blocked("no record is confirmed", producer, needed)
 
 
-def _repair(view: Moment, brokers: tuple[str, ...]) -> WayOut | None:
+def _repair(view: NetworkView, brokers: tuple[str, ...]) -> WayOut | None:
     """A broker that was shut down cleanly needs a request instead of a restart."""
     if stopped := [one for one in view.up(Broker) if one.id in brokers and one.role == STOPPED]:
         label = f"Start {listed(one.title for one in stopped)}"
@@ -128,19 +128,19 @@ def _repair(view: Moment, brokers: tuple[str, ...]) -> WayOut | None:
     return view.repair(brokers, heal=True)
 
 
-def _running_leader(view: Moment) -> str | None:
+def _running_leader(view: NetworkView) -> str | None:
     leader = view.get(CONTROLLER, Controller).leader
     return None if leader in view.down else leader
 
 
 @try_this("The leader crashes", "situation~will elect another", "situation=plain", when="now")
-def leader_crashes(protocol: Kafka, view: Moment) -> list[str] | str:
+def leader_crashes(protocol: Kafka, view: NetworkView) -> list[str] | str:
     leader = _running_leader(view)
     return [f"crash:{leader}"] if leader else "There is no leader."
 
 
 @try_this("All followers crash", "small_isr", "situation=Waiting", when="now")
-def followers_crash(protocol: Kafka, view: Moment) -> list[str] | str:
+def followers_crash(protocol: Kafka, view: NetworkView) -> list[str] | str:
     leader = _running_leader(view)
     if leader is None:
         return "There is no leader."
@@ -149,7 +149,7 @@ def followers_crash(protocol: Kafka, view: Moment) -> list[str] | str:
 
 
 @try_this("All brokers lose power after a record", "durability=violated", "situation=Broken")
-def power_fails(protocol: Kafka, view: Moment) -> list[str] | str:
+def power_fails(protocol: Kafka, view: NetworkView) -> list[str] | str:
     """The confirmed records are only in the page caches."""
     if not view.requested:
         return "Send a record first."

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, Moment, Problem, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, situation, try_this
 from protocols.services.critical_section import WAITING
 from protocols.services.entry_situation import (
     entry_situation,
@@ -20,15 +20,15 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: LamportMutex, view: Moment) -> str | Problem | None:
+def how_things_stand(protocol: LamportMutex, view: NetworkView) -> str | Problem | None:
     return entry_situation(view, Peer, lambda me: me.others, _obstacle)
 
 
-def _obstacle(view: Moment, me: Peer) -> str:
+def _obstacle(view: NetworkView, me: Peer) -> str:
     return _request_never_released(view, me) or _timestamp_that_never_comes(view, me)
 
 
-def _request_never_released(view: Moment, me: Peer) -> str:
+def _request_never_released(view: NetworkView, me: Peer) -> str:
     """An earlier request in its queue that the requesting node no longer has."""
     for stamp, node in me.queue:
         if node == me.id:
@@ -44,7 +44,7 @@ def _request_never_released(view: Moment, me: Peer) -> str:
     return ""
 
 
-def _timestamp_that_never_comes(view: Moment, me: Peer) -> str:
+def _timestamp_that_never_comes(view: NetworkView, me: Peer) -> str:
     """Any later message replaces a lost Ack, so only silence on both channels is final."""
     if me.section != WAITING:
         return ""
@@ -62,18 +62,18 @@ def _timestamp_that_never_comes(view: Moment, me: Peer) -> str:
 
 
 @try_this("A partition holds back an Ack", "situation=Waiting", "situation~holds back")
-def ack_is_held(protocol: LamportMutex, view: Moment) -> list[str]:
+def ack_is_held(protocol: LamportMutex, view: NetworkView) -> list[str]:
     node, other = requester_and_next(view)
     return [f"hold:{other}~{node}@1"]
 
 
 @try_this("A node crashes before it acknowledges", "situation=Stuck", "situation~arrived while")
-def node_crashes(protocol: LamportMutex, view: Moment) -> list[str]:
+def node_crashes(protocol: LamportMutex, view: NetworkView) -> list[str]:
     _, other = requester_and_next(view)
     return [f"crash:{other}@1"]
 
 
 @try_this("A release is lost", "situation=Inconsistent", "situation~the Release from")
-def release_is_lost(protocol: LamportMutex, view: Moment) -> list[str]:
+def release_is_lost(protocol: LamportMutex, view: NetworkView) -> list[str]:
     node, other = requester_and_next(view)
     return [f"drop:{node}~{other}.Release"]

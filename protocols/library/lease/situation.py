@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.verb_agreement import with_verb
 
 from .display import result_of
@@ -32,7 +32,7 @@ FIX_THE_BUG = WayOut("Fix the bug", parameters="mutation=none")
 
 
 @situation
-def how_things_stand(protocol: Lease, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Lease, view: NetworkView) -> str | Problem:
     busy = [one for one in view.up(Client) if one.phase != IDLE]
     for one in busy:
         if problem := _waits_forever(protocol, view, one):
@@ -45,7 +45,7 @@ def how_things_stand(protocol: Lease, view: Moment) -> str | Problem:
     )
 
 
-def _waits_forever(protocol: Lease, view: Moment, me: Client) -> Problem | None:
+def _waits_forever(protocol: Lease, view: NetworkView, me: Client) -> Problem | None:
     lock = view.get(LOCK, LockService)
     if protocol.mutated("no-lease") and me.id in lock.queue and (holder := lock.holder):
         is_releasing = any(one.sender == holder for one in view.in_flight(Message))
@@ -64,7 +64,7 @@ def _waits_forever(protocol: Lease, view: Moment, me: Client) -> Problem | None:
     return Problem("Stuck", f"{me.title} waits forever, because {cause}.", REPEAT)
 
 
-def _stale_write(view: Moment) -> str:
+def _stale_write(view: NetworkView) -> str:
     """While the storage's refusal is on its way."""
     for one in view.in_flight(Refused):
         client = view.get(one.receiver, Client)
@@ -74,7 +74,7 @@ def _stale_write(view: Moment) -> str:
     return ""
 
 
-def _others_go_on(protocol: Lease, view: Moment, busy: list[Client]) -> str:
+def _others_go_on(protocol: Lease, view: NetworkView, busy: list[Client]) -> str:
     """A holder that is cut off needs no repair until its lease and the others' changes end."""
     lock = view.get(LOCK, LockService)
     cut_off = [one for one in busy if one.token is not None and not view.connected(one, lock)]
@@ -91,7 +91,7 @@ def _others_go_on(protocol: Lease, view: Moment, busy: list[Client]) -> str:
     return ""
 
 
-def _out_of_reach(view: Moment, busy: list[Client]) -> Problem | None:
+def _out_of_reach(view: NetworkView, busy: list[Client]) -> Problem | None:
     """A client needs the lock service also after its write, to release the lock."""
     for one in [*busy, *(view.up(Client) or view.each(Client))]:
         if one.phase == IDLE:
@@ -103,7 +103,7 @@ def _out_of_reach(view: Moment, busy: list[Client]) -> Problem | None:
     return None
 
 
-def _progress(protocol: Lease, view: Moment, busy: list[Client]) -> str:
+def _progress(protocol: Lease, view: NetworkView, busy: list[Client]) -> str:
     lock = view.get(LOCK, LockService)
     said = []
     for one in busy:
@@ -121,7 +121,7 @@ def _progress(protocol: Lease, view: Moment, busy: list[Client]) -> str:
     return " ".join(said) or result_of(protocol, view)
 
 
-def _holder_and_rival(view: Moment) -> tuple[str, str] | str:
+def _holder_and_rival(view: NetworkView) -> tuple[str, str] | str:
     """The client of the latest request, and a request of another client during its lease."""
     if not view.requested:
         return "Change the file first."
@@ -140,7 +140,7 @@ def _holder_and_rival(view: Moment) -> tuple[str, str] | str:
     "The lock holder is cut off", "two_holders", "situation=Waiting", "situation~cannot finish",
     "situation~will expire by itself", "situation~goes on with fencing token",
 )  # fmt: skip
-def holder_is_cut_off(protocol: Lease, view: Moment) -> list[str] | str:
+def holder_is_cut_off(protocol: Lease, view: NetworkView) -> list[str] | str:
     """The lease arrives 2 ticks after the request."""
     if isinstance(found := _holder_and_rival(view), str):
         return found
@@ -152,7 +152,7 @@ def holder_is_cut_off(protocol: Lease, view: Moment) -> list[str] | str:
     "The lock holder pauses beyond its lease", "two_holders", "situation=plain",
     "situation~rejects the late write",
 )  # fmt: skip
-def holder_pauses(protocol: Lease, view: Moment) -> list[str] | str:
+def holder_pauses(protocol: Lease, view: NetworkView) -> list[str] | str:
     """The pause lasts until the lease has expired and the rival has written."""
     if isinstance(found := _holder_and_rival(view), str):
         return found
@@ -161,5 +161,5 @@ def holder_pauses(protocol: Lease, view: Moment) -> list[str] | str:
 
 
 @try_this("The lock service crashes", "situation=Waiting", "situation~Lock Service is down")
-def lock_service_crashes(protocol: Lease, view: Moment) -> list[str]:
+def lock_service_crashes(protocol: Lease, view: NetworkView) -> list[str]:
     return [f"crash:{LOCK}@1"]

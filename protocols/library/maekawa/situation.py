@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, situation, try_this
+from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services.critical_section import OUTSIDE, WAITING
 from protocols.services.entry_situation import (
     entry_situation,
@@ -20,11 +20,11 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: Maekawa, view: Moment) -> str | Problem | None:
+def how_things_stand(protocol: Maekawa, view: NetworkView) -> str | Problem | None:
     return entry_situation(view, Peer, lambda me: me.quorum, _lock_that_never_comes)
 
 
-def _lock_that_never_comes(view: Moment, me: Peer) -> str:
+def _lock_that_never_comes(view: NetworkView, me: Peer) -> str:
     for node in me.quorum:
         if node in me.locks or is_on_its_way(view, Locked, node, me.id):
             continue
@@ -34,7 +34,7 @@ def _lock_that_never_comes(view: Moment, me: Peer) -> str:
     return ""
 
 
-def _unknown_request(view: Moment, me: Peer, owner: Peer) -> str:
+def _unknown_request(view: NetworkView, me: Peer, owner: Peer) -> str:
     known = [request[1] for request in (owner.lent, *owner.queue) if request]
     if me.section != WAITING or me.id in known or is_on_its_way(view, Request, me.id, owner.id):
         return ""
@@ -44,7 +44,7 @@ def _unknown_request(view: Moment, me: Peer, owner: Peer) -> str:
     return f"{owner.title} crashed and forgot the request of {me.title}"
 
 
-def _lock_without_holder(view: Moment, owner: Peer) -> str:
+def _lock_without_holder(view: NetworkView, owner: Peer) -> str:
     """The owner has granted its lock to a node that will never give it back."""
     if owner.lent is None:
         return ""
@@ -63,14 +63,14 @@ def _lock_without_holder(view: Moment, owner: Peer) -> str:
 
 
 @try_this("A partition holds back a lock", "situation=Waiting", "situation~holds back")
-def lock_is_held(protocol: Maekawa, view: Moment) -> list[str]:
+def lock_is_held(protocol: Maekawa, view: NetworkView) -> list[str]:
     """The next node is in the quorum for every size."""
     node, member = requester_and_next(view)
     return [f"hold:{member}~{node}@1"]
 
 
 @try_this("A member of the quorum crashes", "situation=Stuck", "situation~arrived while")
-def member_crashes(protocol: Maekawa, view: Moment) -> list[str]:
+def member_crashes(protocol: Maekawa, view: NetworkView) -> list[str]:
     _, member = requester_and_next(view)
     return [f"crash:{member}@1"]
 
@@ -79,7 +79,7 @@ def member_crashes(protocol: Maekawa, view: Moment) -> list[str]:
     "A node outside the quorum crashes", "everyone_enters", "situation=Waiting",
     "situation~is down, so",
 )  # fmt: skip
-def outsider_crashes(protocol: Maekawa, view: Moment) -> list[str] | str:
+def outsider_crashes(protocol: Maekawa, view: NetworkView) -> list[str] | str:
     needed = {node for one in view.up(Peer) if one.section != OUTSIDE for node in one.quorum}
     outsiders = [one.id for one in view.up(Peer) if one.id not in needed]
     return [f"crash:{outsiders[0]}@1"] if outsiders else "A request needs each of the nodes."

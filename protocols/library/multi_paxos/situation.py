@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.leader_situation import (
     absent_from,
     as_far_as_fits,
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: MultiPaxos, view: Moment) -> str | Problem | None:
+def how_things_stand(protocol: MultiPaxos, view: NetworkView) -> str | Problem | None:
     ids, leader = list(view.nodes), protocol.newest_leader(view)
     loyal = [
         one.id
@@ -45,21 +45,23 @@ def how_things_stand(protocol: MultiPaxos, view: Moment) -> str | Problem | None
     return without_majority(view, consequence, leader, ids, protocol.majority, "replicas")
 
 
-def _progress(protocol: MultiPaxos, view: Moment, leader: Replica) -> str:
+def _progress(protocol: MultiPaxos, view: NetworkView, leader: Replica) -> str:
     if slots := leader.open_slots():
         commands = listed_or_counted([leader.asking_for[slot] for slot in slots], "command")
         return f"{leader.title} leads with ballot {leader.ballot} and proposes {commands}."
     return result_of(protocol, view)
 
 
-def _absent(view: Moment, leader: Replica) -> str:
+def _absent(view: NetworkView, leader: Replica) -> str:
     for old in view.up(Replica):
         if old.phase == LEADING and old is not leader:
             return f"{old.title} still acts as the leader of ballot {old.ballot}."
     return absent_from(view, leader, list(view.each(Replica)), "replicas")
 
 
-def _change_of_leader(protocol: MultiPaxos, view: Moment, able: list[Replica]) -> str | Problem:
+def _change_of_leader(
+    protocol: MultiPaxos, view: NetworkView, able: list[Replica]
+) -> str | Problem:
     if asking := [one for one in able if one.phase == ASKING]:
         candidate = max(asking, key=lambda one: one.ballot)
         return f"{candidate.title} asks for promises, to lead with ballot {candidate.ballot}."
@@ -78,13 +80,13 @@ def _change_of_leader(protocol: MultiPaxos, view: Moment, able: list[Replica]) -
     return Problem("Waiting", f"{cause}, and no replica takes over by itself.", take_over)
 
 
-def _after_accept(view: Moment) -> int:
+def _after_accept(view: NetworkView) -> int:
     """The ticks from the latest command until its Accept messages arrive."""
     return 1 if view.get(view.requested, Replica).phase == LEADING else 3
 
 
 @try_this("The leader crashes during a command", "situation~leader timeout", "situation=plain")
-def leader_crashes(protocol: MultiPaxos, view: Moment) -> list[str] | str:
+def leader_crashes(protocol: MultiPaxos, view: NetworkView) -> list[str] | str:
     """The next leader finds the command in the promises, and proposes it again."""
     if not view.requested:
         return "Send a command first."
@@ -92,13 +94,13 @@ def leader_crashes(protocol: MultiPaxos, view: Moment) -> list[str] | str:
 
 
 @try_this("A partition isolates the leader", "situation~still acts as the leader", when="now")
-def leader_is_isolated(protocol: MultiPaxos, view: Moment) -> list[str] | str:
+def leader_is_isolated(protocol: MultiPaxos, view: NetworkView) -> list[str] | str:
     leader = protocol.newest_leader(view)
     return [partition_around(view, leader.id)] if leader else "There is no leader."
 
 
 @try_this("A majority crashes during a command", "situation=Waiting")
-def majority_crashes(protocol: MultiPaxos, view: Moment) -> list[str] | str:
+def majority_crashes(protocol: MultiPaxos, view: NetworkView) -> list[str] | str:
     if not view.requested:
         return "Send a command first."
     ids, tick = list(view.nodes), _after_accept(view)

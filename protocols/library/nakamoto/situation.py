@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import combinations
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, quantity, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 from protocols.services.replicated_log import common_prefix
 from protocols.services.shortened_lists import listed_or_counted
 
@@ -20,7 +20,7 @@ NO_ATTACK = WayOut("Remove the attacker", parameters=f"attack={NONE}")
 
 
 @situation
-def how_things_stand(protocol: Nakamoto, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Nakamoto, view: NetworkView) -> str | Problem:
     """A fork is normal for a moment. It lasts while a partition separates its branches."""
     shop = view.get(SHOP, Shop)
     if "paid" in view.broken and protocol.mutation not in protocol.mutations:
@@ -44,7 +44,7 @@ def how_things_stand(protocol: Nakamoto, view: Moment) -> str | Problem:
     return f"{news or _payments(protocol, view, shop)}{_aside(view)}"
 
 
-def _fork(protocol: Nakamoto, view: Moment, pair: tuple[Follower, Follower]) -> str:
+def _fork(protocol: Nakamoto, view: NetworkView, pair: tuple[Follower, Follower]) -> str:
     behind, ahead = sorted(pair, key=lambda one: protocol.work(one.whole_chain()))
     short, long = named(behind.chain[-1]), named(ahead.chain[-1])
     if protocol.work(behind.whole_chain()) == protocol.work(ahead.whole_chain()):
@@ -55,7 +55,7 @@ def _fork(protocol: Nakamoto, view: Moment, pair: tuple[Follower, Follower]) -> 
     return f"{more}, but {view.name_of(behind)} can learn that only when a new block is sent."
 
 
-def _reorganisation(protocol: Nakamoto, view: Moment) -> str:
+def _reorganisation(protocol: Nakamoto, view: NetworkView) -> str:
     """Names the blocks that their own miners have discarded, until the next block is found."""
     if protocol.mutation in protocol.mutations:
         return ""
@@ -86,7 +86,7 @@ def _have_forked(one: Follower, two: Follower) -> bool:
     return bool(shared) and first[shared - 1] != second[shared - 1]
 
 
-def _attack(protocol: Nakamoto, view: Moment) -> str:
+def _attack(protocol: Nakamoto, view: NetworkView) -> str:
     for attacker in view.each(Attacker):
         if hidden := len(attacker.own) - attacker.shown:
             purpose = " without the shop's payment" if protocol.attack == DOUBLE else ""
@@ -99,7 +99,7 @@ def _has_lost_payment(shop: Shop) -> bool:
     return 1 < shop.payments == shop.served and not shop.confirmations_of(shop.payments)
 
 
-def _payments(protocol: Nakamoto, view: Moment, shop: Shop) -> str:
+def _payments(protocol: Nakamoto, view: NetworkView, shop: Shop) -> str:
     if shop.payments == 1:
         return result_of(protocol, view)
     payment, count = f"Payment {shop.payments}", shop.confirmations_of(shop.payments)
@@ -112,7 +112,7 @@ def _payments(protocol: Nakamoto, view: Moment, shop: Shop) -> str:
     return f"{payment} has {quantity(count, 'confirmation')}, so the shop has delivered."
 
 
-def _aside(view: Moment) -> str:
+def _aside(view: NetworkView) -> str:
     if view.partitioned:
         return " The network is partitioned."
     down = sum(one.id in view.down for one in view.each(Miner))
@@ -120,14 +120,14 @@ def _aside(view: Moment) -> str:
 
 
 @try_this("A partition splits the miners", "situation=Inconsistent", when="now")
-def miners_split(protocol: Nakamoto, view: Moment) -> list[str]:
+def miners_split(protocol: Nakamoto, view: NetworkView) -> list[str]:
     """The chain forks as soon as both sides have found a block."""
     ids, size = list(view.nodes), 1 + protocol.n // 2
     return [f"cut:{','.join(ids[:size])}/{','.join(ids[size:])}"]
 
 
 @try_this("All miners but one crash", "situation~miners are down", "situation=plain", when="now")
-def miners_crash(protocol: Nakamoto, view: Moment) -> list[str] | str:
+def miners_crash(protocol: Nakamoto, view: NetworkView) -> list[str] | str:
     """The chain still grows, but more slowly: no majority is needed."""
     running = view.up(Miner)
     return [f"crash:{one.id}" for one in running[1:]] or "At most one miner is running."

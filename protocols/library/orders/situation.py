@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.circuit_breaker import CLOSED, OPEN
 
 from .display import is_in_doubt, order_name, order_title, result_of
@@ -22,13 +22,13 @@ COMPENSATE = WayOut("Turn on “Compensation”", parameters="compensation=1")
 
 
 @situation
-def how_things_stand(protocol: Orders, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Orders, view: NetworkView) -> str | Problem:
     if view.broken:
         return Problem("Broken", way_out=_missing_precaution(protocol, view))
     return _blocked(protocol, view) or _running(protocol, view) or _settled(protocol, view)
 
 
-def _missing_precaution(protocol: Orders, view: Moment) -> WayOut | None:
+def _missing_precaution(protocol: Orders, view: NetworkView) -> WayOut | None:
     if "never_below_zero" in view.broken and not protocol.conditional:
         return USE_CONDITION
     is_repeated = any(key_of(one) != one for one in view.get("order", Order).status)
@@ -37,7 +37,7 @@ def _missing_precaution(protocol: Orders, view: Moment) -> WayOut | None:
     return None if protocol.key else USE_KEY
 
 
-def _blocked(protocol: Orders, view: Moment) -> Problem | None:
+def _blocked(protocol: Orders, view: NetworkView) -> Problem | None:
     """The first call on the way of an order that cannot be answered."""
     orders, clients = view.get("order", Order), list(view.each(Client))
     pending = orders.pending_orders()
@@ -78,7 +78,7 @@ def _held_up(protocol: Orders, order: str, step: str) -> str:
     return f"{order_name(protocol, order)} cannot be {goal}"
 
 
-def _running(protocol: Orders, view: Moment) -> str:
+def _running(protocol: Orders, view: NetworkView) -> str:
     orders = view.get("order", Order)
     pending, breaker = orders.pending_orders(), _breaker(view)
     if len(pending) > 1:
@@ -99,7 +99,7 @@ def _running(protocol: Orders, view: Moment) -> str:
     return ""
 
 
-def _compensation(view: Moment, order: str) -> str:
+def _compensation(view: NetworkView, order: str) -> str:
     orders = view.get("order", Order)
     service = orders.service(orders.step[order])
     asks = f"{view.name_of(service)} to {step_in_words(orders.step[order])}"
@@ -110,7 +110,7 @@ def _compensation(view: Moment, order: str) -> str:
     return f"At its next attempt, Order Service will ask {asks}."
 
 
-def _settled(protocol: Orders, view: Moment) -> str | Problem:
+def _settled(protocol: Orders, view: NetworkView) -> str | Problem:
     if breaker := _breaker(view):
         return f"{breaker.strip()} New orders fail without a call to that service."
     short = view.get("product", Product).short_items()
@@ -121,23 +121,23 @@ def _settled(protocol: Orders, view: Moment) -> str | Problem:
     return result_of(protocol, view)
 
 
-def _breaker(view: Moment) -> str:
+def _breaker(view: NetworkView) -> str:
     breakers = view.get("order", Order).breakers
     service = next((name for name, one in breakers.items() if one.state == OPEN), "")
     return service and f" The circuit breaker for {view.name_of(service)} is open."
 
 
 @try_this("Payment Service crashes", "situation=Waiting", "situation~cannot know whether")
-def payment_crashes(protocol: Orders, view: Moment) -> list[str] | str:
+def payment_crashes(protocol: Orders, view: NetworkView) -> list[str] | str:
     return ["crash:payment@1"] if protocol.payment else "“Payment” is turned off."
 
 
 @try_this("The answer “reserved” is dropped", "situation~again to reserve", "once=holds")
-def reservation_unanswered(protocol: Orders, view: Moment) -> list[str]:
+def reservation_unanswered(protocol: Orders, view: NetworkView) -> list[str]:
     reads_first = protocol.path[1].startswith("read")
     return ["drop:product~order.Ok.2" if reads_first else "drop:product~order.Ok"]
 
 
 @try_this("Order Service crashes during an order", "situation=Waiting", "situation~cannot go on")
-def orchestrator_crashes(protocol: Orders, view: Moment) -> list[str]:
+def orchestrator_crashes(protocol: Orders, view: NetworkView) -> list[str]:
     return ["crash:order@order~product.Reserve"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, Moment, Problem, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, situation, try_this
 from protocols.services.paxos_acceptors import Accepted, Acceptor, Learner
 from protocols.services.verb_agreement import with_verb
 
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: Paxos, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Paxos, view: NetworkView) -> str | Problem:
     """A proposer repeats its ballots for ever, unless learners count the votes."""
     proposers = view.up(Proposer)
     active = [one for one in proposers if one.phase not in (IDLE, DONE)]
@@ -39,7 +39,7 @@ def how_things_stand(protocol: Paxos, view: Moment) -> str | Problem:
     return result_of(protocol, view)
 
 
-def _in_a_ballot(protocol: Paxos, view: Moment, me: Proposer) -> str:
+def _in_a_ballot(protocol: Paxos, view: NetworkView, me: Proposer) -> str:
     doing = {
         ASKING: f"collects promises for ballot {me.ballot}",
         ASKED: f"has a majority of promises for ballot {me.ballot}",
@@ -51,7 +51,7 @@ def _in_a_ballot(protocol: Paxos, view: Moment, me: Proposer) -> str:
     return f"{me.title} {doing}. {stands}"
 
 
-def _without_majority(protocol: Paxos, view: Moment, me: Proposer) -> Problem | None:
+def _without_majority(protocol: Paxos, view: NetworkView, me: Proposer) -> Problem | None:
     """Votes that it has, or that are on their way, may still complete its ballot."""
     if not (view.down or view.partitioned):
         return None
@@ -65,7 +65,7 @@ def _without_majority(protocol: Paxos, view: Moment, me: Proposer) -> Problem | 
     return view.blocked(consequence, me, protocol.acceptor_ids, protocol.quorum)
 
 
-def _learners_without_votes(protocol: Paxos, view: Moment) -> Problem | None:
+def _learners_without_votes(protocol: Paxos, view: NetworkView) -> Problem | None:
     """No node sends a vote twice, so only a further proposal helps these learners."""
     learners = [one.title for one in view.up(Learner) if one.decision is None]
     if not (learners and view.idle and protocol.has_proposal(view)):
@@ -77,16 +77,16 @@ def _learners_without_votes(protocol: Paxos, view: Moment) -> Problem | None:
 
 
 @try_this("A majority of the acceptors crashes", "situation=Waiting", "not decided")
-def majority_crashes(protocol: Paxos, view: Moment) -> list[str]:
+def majority_crashes(protocol: Paxos, view: NetworkView) -> list[str]:
     return [f"crash:{one}@1" for one in protocol.acceptor_ids[-protocol.majority :]]
 
 
 @try_this("One acceptor crashes", "decided", "situation=plain", "a3.promised=0", when="start")
-def one_acceptor_crashes(protocol: Paxos, view: Moment) -> list[str]:
+def one_acceptor_crashes(protocol: Paxos, view: NetworkView) -> list[str]:
     return [f"crash:{protocol.acceptor_ids[-1]}@1"]
 
 
 @try_this("P1 crashes after its first Accept", "situation~but A1 has accepted one", when="start")
-def proposer_crashes(protocol: Paxos, view: Moment) -> list[str]:
+def proposer_crashes(protocol: Paxos, view: NetworkView) -> list[str]:
     """The next proposer may have to adopt the value of P1."""
     return ["crash:p1@p1~a1.Accept"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.circuit_breaker import OPEN
 from protocols.services.side_effect_texts import how_often
 
@@ -25,13 +25,13 @@ RECORD_FIRST = WayOut("Turn on “Record first”", parameters="record=1")
 
 
 @situation
-def how_things_stand(protocol: Payments, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Payments, view: NetworkView) -> str | Problem:
     if view.broken:
         return _missing_precaution(protocol, view)
     return _blocked(protocol, view) or _running(view) or _settled(protocol, view)
 
 
-def _missing_precaution(protocol: Payments, view: Moment) -> Problem:
+def _missing_precaution(protocol: Payments, view: NetworkView) -> Problem:
     """Without a sentence or a way out, the property's sentence and the usual button are shown."""
     key, times = next(iter(Counter(protocol.made(view)).most_common(1)), ("", 0))
     did = "the refund was paid" if key.startswith(REFUND) else "the card was charged"
@@ -47,7 +47,7 @@ def _missing_precaution(protocol: Payments, view: Moment) -> Problem:
     return Problem("Broken")
 
 
-def _blocked(protocol: Payments, view: Moment) -> Problem | None:
+def _blocked(protocol: Payments, view: NetworkView) -> Problem | None:
     payers = list(view.each(Payer))
     busy = [one for one in payers if one.is_busy and one.id not in view.down]
     if problem := view.blocked("no payment gets a result", "gateway", busy or payers, 1):
@@ -62,7 +62,7 @@ def _blocked(protocol: Payments, view: Moment) -> Problem | None:
     return view.blocked(consequence, gateway, [provider])
 
 
-def _running(view: Moment) -> str:
+def _running(view: NetworkView) -> str:
     gateway = view.get("gateway", Gateway)
     if gateway.current:
         key, provider = payment_of(gateway.current), view.name_of(gateway.provider)
@@ -79,7 +79,7 @@ def _running(view: Moment) -> str:
     return ""
 
 
-def _settled(protocol: Payments, view: Moment) -> str:
+def _settled(protocol: Payments, view: NetworkView) -> str:
     said = result_of(protocol, view)
     last = max(view.each(Payer), key=lambda one: one.payments)
     if protocol.payments(view) > 1 and last.told == REVIEW:
@@ -89,26 +89,26 @@ def _settled(protocol: Payments, view: Moment) -> str:
     return f"{said}{_breaker(view)}"
 
 
-def _breaker(view: Moment) -> str:
+def _breaker(view: NetworkView) -> str:
     breakers = view.get("gateway", Gateway).breakers
     provider = next((name for name, one in breakers.items() if one.state == OPEN), "")
     return provider and f" The circuit breaker for {view.name_of(provider)} is open."
 
 
-def _payer(view: Moment) -> str:
+def _payer(view: NetworkView) -> str:
     return view.requested or next(view.each(Payer)).id
 
 
 @try_this("P1's answer to a charge is dropped", "charged_once=violated", "situation~charged twice")
-def result_dropped(protocol: Payments, view: Moment) -> list[str]:
+def result_dropped(protocol: Payments, view: NetworkView) -> list[str]:
     return ["drop:p1~gateway.Result"]
 
 
 @try_this("The Gateway's answer is dropped", "charged_once=violated", "situation~charged twice")
-def answer_dropped(protocol: Payments, view: Moment) -> list[str]:
+def answer_dropped(protocol: Payments, view: NetworkView) -> list[str]:
     return [f"drop:gateway~{_payer(view)}.Answer"]
 
 
 @try_this("The network duplicates the request", "charged_once=violated", "situation~charged twice")
-def request_duplicated(protocol: Payments, view: Moment) -> list[str]:
+def request_duplicated(protocol: Payments, view: NetworkView) -> list[str]:
     return [f"copy:{_payer(view)}~gateway.Pay"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services import quorums
 from protocols.services.byzantine_replication import CLIENT, Client, executed_in_words
 from protocols.services.lagging_replicas import left_behind
@@ -20,7 +20,7 @@ KEEP_RUNNING = WayOut("Let the nodes repeat and catch up", parameters="endless=1
 
 
 @situation
-def how_things_stand(protocol: PBFT, view: Moment) -> str | Problem:
+def how_things_stand(protocol: PBFT, view: NetworkView) -> str | Problem:
     """An operation needs a quorum of replicas, and the client needs f + 1 of them."""
     client, replicas = view.get(CLIENT, Client), list(view.each(Replica))
     op = client.asking.partition(" ")[0]
@@ -52,7 +52,7 @@ def how_things_stand(protocol: PBFT, view: Moment) -> str | Problem:
     return _at_rest(view, client, primary, entered)
 
 
-def _at_rest(view: Moment, client: Client[PBFT], primary: Replica, entered: int) -> str:
+def _at_rest(view: NetworkView, client: Client[PBFT], primary: Replica, entered: int) -> str:
     executed = executed_in_words(view)
     if caught_up := [one for one in view.up(Replica) if reporters(one)]:
         return f"{nodes_with_verb(caught_up)} caught up from equal reports. {executed}"
@@ -64,7 +64,7 @@ def _at_rest(view: Moment, client: Client[PBFT], primary: Replica, entered: int)
     return f"{executed.removesuffix('.')}, and the client has its {results}."
 
 
-def _while_ordering(view: Moment, op: str, primary: Replica, running: list[Replica]) -> str:
+def _while_ordering(view: NetworkView, op: str, primary: Replica, running: list[Replica]) -> str:
     entered = max(one.entered for one in running)
     changing = [one.view for one in running if one.view > entered]
     if any(op in one.executed for one in running):
@@ -82,13 +82,13 @@ def _while_ordering(view: Moment, op: str, primary: Replica, running: list[Repli
     return f"{primary.title}, the primary of view {entered}, orders operation {op}."
 
 
-def _client_is_cut_off(protocol: PBFT, view: Moment, client: Client[PBFT]) -> Problem | None:
+def _client_is_cut_off(protocol: PBFT, view: NetworkView, client: Client[PBFT]) -> Problem | None:
     """The request must reach enough replicas to replace a primary, and so must their replies."""
     needed = quorums.one_honest(protocol.f)
     return view.blocked("no request gets a result", client, view.each(Replica), needed)
 
 
-def _stopped_by_traitors(protocol: PBFT, view: Moment, op: str) -> Problem | None:
+def _stopped_by_traitors(protocol: PBFT, view: NetworkView, op: str) -> Problem | None:
     if CLIENT in view.traitors:
         return Problem("Stuck", f"The client lies, and gets no result for its operation {op}.")
     traitors = [one for one in view.each(Replica) if one.id in view.traitors]
@@ -98,7 +98,7 @@ def _stopped_by_traitors(protocol: PBFT, view: Moment, op: str) -> Problem | Non
     return Problem("Stuck", f"{lie}, and {most}, so operation {op} gets no result.")
 
 
-def _has_stalled(view: Moment, client: Client[PBFT]) -> bool:
+def _has_stalled(view: NetworkView, client: Client[PBFT]) -> bool:
     """Traitors may also vote honestly, so they are blamed only after several view changes."""
     return bool(client.asking) and (view.idle or client.tries > len(client.others))
 
@@ -111,25 +111,25 @@ def _nobody_repeats(op: str, blocked: Problem | None) -> Problem:
     return Problem("Stuck", stopped, KEEP_RUNNING)
 
 
-def _primary(view: Moment) -> str:
+def _primary(view: NetworkView) -> str:
     newest = max(view.each(Replica), key=lambda one: one.entered)
     return newest.primary(newest.entered)
 
 
 @try_this("The primary crashes", "situation~must wait for a view change", "situation=plain")
-def primary_crashes(protocol: PBFT, view: Moment) -> list[str]:
+def primary_crashes(protocol: PBFT, view: NetworkView) -> list[str]:
     """Before the request arrives."""
     return [f"crash:{_primary(view)}@1"]
 
 
 @try_this("The primary lies to the backups", "situation~the replicas change to view 1")
-def primary_equivocates(protocol: PBFT, view: Moment) -> list[str]:
+def primary_equivocates(protocol: PBFT, view: NetworkView) -> list[str]:
     """No sequence number gets enough Prepares."""
     return [f"traitor:{_primary(view)}:mislead@1"]
 
 
 @try_this("A partition leaves no quorum", "situation=Waiting")
-def no_quorum(protocol: PBFT, view: Moment) -> list[str]:
+def no_quorum(protocol: PBFT, view: NetworkView) -> list[str]:
     """After the PrePrepares have arrived."""
     ids, size = list(view.nodes), 1 + 2 * protocol.f
     return [f"cut:{','.join(ids[:size])}/{','.join(ids[size:])}@3"]

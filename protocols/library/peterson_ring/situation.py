@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, situation
+from protocols.kernel import NetworkView, Problem, situation
 
 from .rules import Member
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: PetersonRing, view: Moment) -> str | Problem:
+def how_things_stand(protocol: PetersonRing, view: NetworkView) -> str | Problem:
     election, phase = max((one.instance, one.phase) for one in view.each(Member))
     reached = f"Election {election} has reached phase {phase}"
     most = protocol.n // 2 ** (phase - 1)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.client_updates import value_of
 
 from .display import result_of
@@ -18,7 +18,7 @@ NO_PAIR = "This needs a primary and a backup."
 
 
 @situation
-def how_things_stand(protocol: PrimaryBackup, view: Moment) -> str | Problem:
+def how_things_stand(protocol: PrimaryBackup, view: NetworkView) -> str | Problem:
     with_log = [one for one in view.up(Server) if one.duty != EMPTY]
     serving = [one for one in with_log if one.duty != BACKUP]
     if len(serving) > 1:
@@ -38,7 +38,7 @@ def how_things_stand(protocol: PrimaryBackup, view: Moment) -> str | Problem:
     )
 
 
-def _split_brain(protocol: PrimaryBackup, view: Moment, serving: list[Server]) -> Problem:
+def _split_brain(protocol: PrimaryBackup, view: NetworkView, serving: list[Server]) -> Problem:
     """The way out gives up the log of one server, if the other has every confirmed update."""
     confirmed = {update for one in view.each(Client) for update in one.promised}
     keeper = max(
@@ -54,7 +54,7 @@ def _split_brain(protocol: PrimaryBackup, view: Moment, serving: list[Server]) -
     return Problem("Inconsistent", f"{said} clients, so their logs can diverge.", way_out)
 
 
-def _as_backup(protocol: PrimaryBackup, view: Moment, server: Server) -> WayOut | None:
+def _as_backup(protocol: PrimaryBackup, view: NetworkView, server: Server) -> WayOut | None:
     if not protocol.rejoin:
         return None
     restart = (f"crash:{server.id}", f"recover:{server.id}")
@@ -63,7 +63,9 @@ def _as_backup(protocol: PrimaryBackup, view: Moment, server: Server) -> WayOut 
     return WayOut(f"Restart {server.title} as backup", restart)
 
 
-def _unanswered(protocol: PrimaryBackup, view: Moment, with_log: list[Server]) -> Problem | None:
+def _unanswered(
+    protocol: PrimaryBackup, view: NetworkView, with_log: list[Server]
+) -> Problem | None:
     clients = list(view.each(Client))
     waiting = [one for one in clients if one.doing]
     for one in waiting:
@@ -77,7 +79,9 @@ def _unanswered(protocol: PrimaryBackup, view: Moment, with_log: list[Server]) -
     return problems[0] if all(problems) else None
 
 
-def _left_behind(protocol: PrimaryBackup, view: Moment, with_log: list[Server]) -> Problem | None:
+def _left_behind(
+    protocol: PrimaryBackup, view: NetworkView, with_log: list[Server]
+) -> Problem | None:
     """The primary has timed out although the backup is alive."""
     duties = {one.duty: one for one in with_log}
     if duties.keys() != {ALONE, BACKUP}:
@@ -88,7 +92,7 @@ def _left_behind(protocol: PrimaryBackup, view: Moment, with_log: list[Server]) 
     return Problem("Inconsistent", said, _as_backup(protocol, view, backup))
 
 
-def _without_log(protocol: PrimaryBackup, view: Moment, holder: Server) -> str | Problem:
+def _without_log(protocol: PrimaryBackup, view: NetworkView, holder: Server) -> str | Problem:
     empty = next((one for one in view.up(Server) if one.duty == EMPTY), None)
     if empty is None or not protocol.rejoin:
         return ""
@@ -98,7 +102,7 @@ def _without_log(protocol: PrimaryBackup, view: Moment, holder: Server) -> str |
     )
 
 
-def _running(view: Moment, with_log: list[Server]) -> str:
+def _running(view: NetworkView, with_log: list[Server]) -> str:
     for one in with_log:
         peer = view.name_of(one.peer)
         if one.forwarded:
@@ -116,7 +120,7 @@ def _running(view: Moment, with_log: list[Server]) -> str:
     return ""
 
 
-def _settled(protocol: PrimaryBackup, view: Moment, serving: list[Server]) -> str:
+def _settled(protocol: PrimaryBackup, view: NetworkView, serving: list[Server]) -> str:
     said = result_of(protocol, view)
     if not serving:
         return f"{said} It takes over when a client asks it."
@@ -126,26 +130,26 @@ def _settled(protocol: PrimaryBackup, view: Moment, serving: list[Server]) -> st
     return f"{said} {backup.title} has no log." if backup.duty == EMPTY else said
 
 
-def _pair(view: Moment) -> tuple[str, str] | None:
+def _pair(view: NetworkView) -> tuple[str, str] | None:
     """The ids of the primary and the backup, if both are up."""
     duties = {one.duty: one.id for one in view.up(Server)}
     return (duties[PRIMARY], duties[BACKUP]) if duties.keys() == {PRIMARY, BACKUP} else None
 
 
 @try_this("The primary crashes during an update", "situation~takes over unless", "kept=holds")
-def primary_crashes(protocol: PrimaryBackup, view: Moment) -> list[str] | str:
+def primary_crashes(protocol: PrimaryBackup, view: NetworkView) -> list[str] | str:
     pair = _pair(view)
     return [f"crash:{pair[0]}@{pair[0]}~{pair[1]}.Copy"] if pair else NO_PAIR
 
 
 @try_this("The backup crashes", "situation~serves alone", "kept=holds")
-def backup_crashes(protocol: PrimaryBackup, view: Moment) -> list[str] | str:
+def backup_crashes(protocol: PrimaryBackup, view: NetworkView) -> list[str] | str:
     pair = _pair(view)
     return [f"crash:{pair[1]}@1"] if pair else NO_PAIR
 
 
 @try_this("A partition isolates the primary", "kept=violated", "situation~Split brain")
-def primary_isolated(protocol: PrimaryBackup, view: Moment) -> list[str] | str:
+def primary_isolated(protocol: PrimaryBackup, view: NetworkView) -> list[str] | str:
     pair = _pair(view)
     if not pair:
         return NO_PAIR

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, quantity, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 
 from .display import result_of
 from .rules import IDLE, READING, WRITING, Client, Get, Held, Put, Stored
@@ -16,7 +16,7 @@ REPEAT = WayOut("Let the client repeat its request", parameters="retry=10")
 
 
 @situation
-def how_things_stand(protocol: QuorumStore, view: Moment) -> str | Problem:
+def how_things_stand(protocol: QuorumStore, view: NetworkView) -> str | Problem:
     client = view.get("c", Client)
     if view.broken:
         return _stale_read(protocol, client)
@@ -47,7 +47,7 @@ def _stale_read(protocol: QuorumStore, client: Client) -> Problem:
     return Problem("Broken", said, way_out)
 
 
-def _without_quorum(protocol: QuorumStore, view: Moment, client: Client) -> Problem | None:
+def _without_quorum(protocol: QuorumStore, view: NetworkView, client: Client) -> Problem | None:
     if client.id in view.down:
         return view.blocked("nothing is written or read", client, [client])
     if client.phase == IDLE:
@@ -64,21 +64,21 @@ def _without_quorum(protocol: QuorumStore, view: Moment, client: Client) -> Prob
     return view.blocked(consequence, client, silent, missing)
 
 
-def _may_answer(view: Moment, client: Client) -> set[str]:
+def _may_answer(view: NetworkView, client: Client) -> set[str]:
     """The servers to or from which a message of the running kind of request is on its way."""
     ask, answer = (Put, Stored) if client.phase == WRITING else (Get, Held)
     asked = {one.receiver for one in view.in_flight(ask)}
     return asked | {one.sender for one in view.in_flight(answer)}
 
 
-def _repeat(view: Moment, silent: list[str]) -> WayOut:
+def _repeat(view: NetworkView, silent: list[str]) -> WayOut:
     if repair := view.repair(silent, heal=True):
         return repair._replace(label=f"{repair.label}, and retry", parameters=REPEAT.parameters)
     return REPEAT
 
 
 @try_this("A server misses a write, then is read", "reads_its_writes=violated")
-def read_after_missed_write(protocol: QuorumStore, view: Moment) -> list[str] | str:
+def read_after_missed_write(protocol: QuorumStore, view: NetworkView) -> list[str] | str:
     """Only a write quorum gets the value, and its servers are the last to answer the read."""
     written, missed = protocol.servers[: protocol.w], protocol.servers[protocol.w :]
     if not missed:
@@ -91,5 +91,5 @@ def read_after_missed_write(protocol: QuorumStore, view: Moment) -> list[str] | 
 
 
 @try_this("Too many servers crash for a write", "situation=Waiting", "not finished")
-def too_many_crash(protocol: QuorumStore, view: Moment) -> list[str]:
+def too_many_crash(protocol: QuorumStore, view: NetworkView) -> list[str]:
     return [f"crash:{one}@1" for one in protocol.servers[protocol.w - 1 :]]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, situation, try_this
+from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services.raft_situation import RaftCluster
 
 from .initial_logs import NAMED_LOGS
@@ -21,7 +21,7 @@ class _Cluster(RaftCluster[Server]):
 
 
 @situation
-def how_things_stand(protocol: Raft, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Raft, view: NetworkView) -> str | Problem:
     stated, term = _Cluster(view, Server).situation(), protocol.initial_term
     is_given = protocol.logs not in NAMED_LOGS and isinstance(stated, str)
     if is_given and not view.down and all(one.term == term for one in view.each(Server)):
@@ -30,12 +30,12 @@ def how_things_stand(protocol: Raft, view: Moment) -> str | Problem:
 
 
 @try_this("The leader crashes", "situation~the last leader, is down", "situation=plain", when="now")
-def leader_crashes(protocol: Raft, view: Moment) -> list[str] | str:
+def leader_crashes(protocol: Raft, view: NetworkView) -> list[str] | str:
     return _Cluster(view, Server).crash_of_leader()
 
 
 @try_this("A partition isolates the leader", "two_leaders", "situation=plain")
-def leader_is_isolated(protocol: Raft, view: Moment) -> list[str] | str:
+def leader_is_isolated(protocol: Raft, view: NetworkView) -> list[str] | str:
     """Only the old leader has the entry, and deletes it after the partition heals."""
     cuts = _Cluster(view, Server).isolation_of_leader()
     return "Send a command first." if isinstance(cuts, str) else [f"{cut}@1" for cut in cuts]
@@ -44,5 +44,5 @@ def leader_is_isolated(protocol: Raft, view: Moment) -> list[str] | str:
 @try_this(
     "A majority crashes during a command", "situation=Waiting", "situation~cannot commit entry"
 )
-def majority_crashes(protocol: Raft, view: Moment) -> list[str] | str:
+def majority_crashes(protocol: Raft, view: NetworkView) -> list[str] | str:
     return _Cluster(view, Server).crash_of_majority()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services import quorums
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.raft_core import LEADER, shown
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class _Store(RaftCluster[Server]):
-    def __init__(self, protocol: RaftKv, view: Moment) -> None:
+    def __init__(self, protocol: RaftKv, view: NetworkView) -> None:
         is_sticky = protocol.is_sticky or protocol.prevote
         super().__init__(view, Server, is_sticky=is_sticky, checks_quorum=protocol.check_quorum)
         self.protocol = protocol
@@ -101,7 +101,7 @@ def _operation(client: Client) -> str:
 
 
 @situation
-def how_things_stand(protocol: RaftKv, view: Moment) -> str | Problem:
+def how_things_stand(protocol: RaftKv, view: NetworkView) -> str | Problem:
     if view.broken and any(map(protocol.mutated, protocol.mutations)):
         return Problem("Broken")
     if "durability" in view.broken and protocol.confirm == "leader":
@@ -113,7 +113,7 @@ def how_things_stand(protocol: RaftKv, view: Moment) -> str | Problem:
 
 
 @try_this("The leader crashes before it answers", "situation~is down", "situation=plain", "settled")
-def leader_crashes(protocol: RaftKv, view: Moment) -> list[str] | str:
+def leader_crashes(protocol: RaftKv, view: NetworkView) -> list[str] | str:
     """The client repeats its write at the next leader, which applies the write only once."""
     leader = _Store(protocol, view).leader
     if leader is None:
@@ -123,13 +123,13 @@ def leader_crashes(protocol: RaftKv, view: Moment) -> list[str] | str:
 
 
 @try_this("A partition isolates the leader", "situation~A partition separates", when="now")
-def leader_is_isolated(protocol: RaftKv, view: Moment) -> list[str] | str:
+def leader_is_isolated(protocol: RaftKv, view: NetworkView) -> list[str] | str:
     """C1 stays with the leader."""
     return _Store(protocol, view).isolation_of_leader("c1")
 
 
 @try_this("A follower loses its disk", "situation=Inconsistent", when="now")
-def follower_loses_disk(protocol: RaftKv, view: Moment) -> list[str] | str:
+def follower_loses_disk(protocol: RaftKv, view: NetworkView) -> list[str] | str:
     leader = _Store(protocol, view).leader
     if leader is None:
         return "There is no leader."

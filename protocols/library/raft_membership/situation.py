@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, situation, try_this
+from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services import quorums
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.raft_core import CANDIDATE
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 class _Cluster(RaftCluster[Server]):
     plural = "voters"
 
-    def __init__(self, protocol: RaftMembership, view: Moment) -> None:
+    def __init__(self, protocol: RaftMembership, view: NetworkView) -> None:
         super().__init__(view, Server, is_sticky=protocol.sticky)
         self.protocol = protocol
 
@@ -66,7 +66,7 @@ class _Cluster(RaftCluster[Server]):
 
 
 @situation
-def how_things_stand(protocol: RaftMembership, view: Moment) -> str | Problem:
+def how_things_stand(protocol: RaftMembership, view: NetworkView) -> str | Problem:
     return _Cluster(protocol, view).situation()
 
 
@@ -74,7 +74,7 @@ def how_things_stand(protocol: RaftMembership, view: Moment) -> str | Problem:
     "The leader crashes during a change", "situation~the last leader, is down",
     "situation~Voters: S1, S2, S3 and S4", "situation=plain",
 )  # fmt: skip
-def leader_crashes(protocol: RaftMembership, view: Moment) -> list[str] | str:
+def leader_crashes(protocol: RaftMembership, view: NetworkView) -> list[str] | str:
     """It adds a spare, or else removes itself, and crashes after sending the new configuration."""
     leader = _Cluster(protocol, view).leader
     if leader is None:
@@ -85,11 +85,11 @@ def leader_crashes(protocol: RaftMembership, view: Moment) -> list[str] | str:
 
 
 @try_this("A partition isolates the leader", "situation~still acts as the leader", when="now")
-def leader_is_isolated(protocol: RaftMembership, view: Moment) -> list[str] | str:
+def leader_is_isolated(protocol: RaftMembership, view: NetworkView) -> list[str] | str:
     return _Cluster(protocol, view).isolation_of_leader()
 
 
 @try_this("A majority of the voters crashes", "situation=Waiting", "situation~cannot commit entry")
-def majority_crashes(protocol: RaftMembership, view: Moment) -> list[str] | str:
+def majority_crashes(protocol: RaftMembership, view: NetworkView) -> list[str] | str:
     """A spare does not count, although it runs."""
     return _Cluster(protocol, view).crash_of_majority()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final, Literal
 
-from protocols.kernel import Message, Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.reliable_channels import blocked_by_network
 from protocols.services.shortened_lists import named_or_counted
 
@@ -19,7 +19,7 @@ FAULTS_MAX: Final = 3
 
 
 @situation
-def how_things_stand(protocol: ReliableBroadcast, view: Moment) -> str | Problem | None:
+def how_things_stand(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | None:
     if view.broken:
         violation = protocol.consistency.judge(protocol, view)
         violation = violation or protocol.integrity.judge(protocol, view)
@@ -53,7 +53,7 @@ def _progress(protocol: ReliableBroadcast, peers: list[Peer]) -> str:
 
 
 def _too_many(
-    protocol: ReliableBroadcast, view: Moment, word: Literal["Stuck", "Broken"], sentence: str
+    protocol: ReliableBroadcast, view: NetworkView, word: Literal["Stuck", "Broken"], sentence: str
 ) -> Problem:
     """Names the faulty nodes as the cause, if they are more than f."""
     faulty = len(view.faulty)
@@ -67,7 +67,7 @@ def _too_many(
 
 
 @try_this("The sender lies to one isolated node", "situation=Waiting", when="start")
-def misled_node(protocol: ReliableBroadcast, view: Moment) -> list[str]:
+def misled_node(protocol: ReliableBroadcast, view: NetworkView) -> list[str]:
     """The node gets too few equal Echo messages, so only the rule of f + 1 Readies helps it."""
     *others, last = view.nodes
     other_value = B if protocol.value == A else A
@@ -76,7 +76,7 @@ def misled_node(protocol: ReliableBroadcast, view: Moment) -> list[str]:
 
 
 @try_this("The sender and another node lie", "situation=Broken", when="start")
-def two_traitors(protocol: ReliableBroadcast, view: Moment) -> list[str]:
+def two_traitors(protocol: ReliableBroadcast, view: NetworkView) -> list[str]:
     return [f"traitor:{SENDER}:split", "traitor:3:split"]
 
 
@@ -84,5 +84,5 @@ def two_traitors(protocol: ReliableBroadcast, view: Moment) -> list[str]:
     "The sender crashes after its first Init", "situation=plain",
     "situation~No honest node delivers", when="start",
 )  # fmt: skip
-def sender_crashes(protocol: ReliableBroadcast, view: Moment) -> list[str]:
+def sender_crashes(protocol: ReliableBroadcast, view: NetworkView) -> list[str]:
     return [f"crash:{SENDER}@{SENDER}~1.Init"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, situation, try_this
+from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services.critical_section import WAITING
 from protocols.services.entry_situation import (
     entry_situation,
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: RicartAgrawala, view: Moment) -> str | Problem | None:
+def how_things_stand(protocol: RicartAgrawala, view: NetworkView) -> str | Problem | None:
     return entry_situation(view, Peer, _asked_nodes, _reply_that_never_comes)
 
 
@@ -28,7 +28,7 @@ def _asked_nodes(me: Peer) -> tuple[str, ...]:
     return me.missing_permissions() if me.protocol.keep else me.others
 
 
-def _reply_that_never_comes(view: Moment, me: Peer) -> str:
+def _reply_that_never_comes(view: NetworkView, me: Peer) -> str:
     """A reply can come while it or its request is on its way, or while it is postponed."""
     for node in me.missing_permissions() if me.section == WAITING else ():
         other = view.get(node, Peer)
@@ -47,18 +47,18 @@ def _reply_that_never_comes(view: Moment, me: Peer) -> str:
 
 
 @try_this("A partition holds back a reply", "situation=Waiting", "situation~holds back")
-def reply_is_held(protocol: RicartAgrawala, view: Moment) -> list[str]:
+def reply_is_held(protocol: RicartAgrawala, view: NetworkView) -> list[str]:
     node, other = requester_and_next(view)
     return [f"hold:{other}~{node}@1"]
 
 
 @try_this("A node crashes before it replies", "situation=Stuck", "situation~arrived while")
-def node_crashes(protocol: RicartAgrawala, view: Moment) -> list[str]:
+def node_crashes(protocol: RicartAgrawala, view: NetworkView) -> list[str]:
     _, other = requester_and_next(view)
     return [f"crash:{other}@1"]
 
 
 @try_this("A reply is lost", "situation=Stuck", "situation~the Reply from")
-def reply_is_lost(protocol: RicartAgrawala, view: Moment) -> list[str]:
+def reply_is_lost(protocol: RicartAgrawala, view: NetworkView) -> list[str]:
     node, other = requester_and_next(view)
     return [f"drop:{other}~{node}.Reply"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, situation
+from protocols.kernel import NetworkView, Problem, situation
 
 from .rules import HS, Member
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: RingElection, view: Moment) -> str | Problem:
+def how_things_stand(protocol: RingElection, view: NetworkView) -> str | Problem:
     latest = max(one.instance for one in view.each(Member))
     candidates = [one for one in view.up(Member) if one.instance == latest and one.candidate]
     progress = f"Election {latest} is running."

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import takewhile
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Moment, Problem, WayOut, listed, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
 from protocols.services.leader_situation import absent_from, as_far_as_fits, partition_around
 from protocols.services.shortened_lists import listed_or_counted, named_or_counted
 from protocols.services.verb_agreement import quantity_with_verb
@@ -26,7 +26,7 @@ FAILOVER_TICKS: Final = 25  # from the first suspicion until two masters have be
 
 
 @situation
-def how_things_stand(protocol: RedisSentinel, view: Moment) -> str | Problem | None:
+def how_things_stand(protocol: RedisSentinel, view: NetworkView) -> str | Problem | None:
     """What blocks the writes comes first, then two masters, then the writes that are lost."""
     master = current_master(view)
     is_running = master in running_masters(view)
@@ -43,7 +43,7 @@ def how_things_stand(protocol: RedisSentinel, view: Moment) -> str | Problem | N
     )
 
 
-def _in_service(protocol: RedisSentinel, view: Moment, master: Server) -> str:
+def _in_service(protocol: RedisSentinel, view: NetworkView, master: Server) -> str:
     if old := [one.title for one in running_masters(view) if one is not master]:
         return f"{master.title} is the new master. No Sentinel has told {listed(old)} yet."
     absent = absent_from(view, master, [*view.each(Server), *view.each(Sentinel)], "nodes")
@@ -55,7 +55,7 @@ def _in_service(protocol: RedisSentinel, view: Moment, master: Server) -> str:
     return as_far_as_fits(resent, result, absent) if resent else as_far_as_fits(result, absent)
 
 
-def _resent(protocol: RedisSentinel, view: Moment, master: Server) -> str:
+def _resent(protocol: RedisSentinel, view: NetworkView, master: Server) -> str:
     """Empty unless the master's latest writes are those that a client has repeated."""
     for client in view.up(Client) if protocol.retries else ():
         # A value that was confirmed twice may be a new write.
@@ -69,7 +69,7 @@ def _resent(protocol: RedisSentinel, view: Moment, master: Server) -> str:
     return ""
 
 
-def _failover(protocol: RedisSentinel, view: Moment, master: Server) -> str:
+def _failover(protocol: RedisSentinel, view: NetworkView, master: Server) -> str:
     """Empty unless the Sentinels can replace the master, and have a reason to."""
     running = view.up(Sentinel)
     doubting = [one for one in running if not (master.is_master and view.connected(one, master))]
@@ -98,7 +98,7 @@ def _promotable(protocol: RedisSentinel, master: Server) -> list[str]:
     return [one for one in protocol.servers if one != master.id and protocol.priority_of(one)]
 
 
-def _no_failover(protocol: RedisSentinel, view: Moment, master: Server) -> Problem | None:
+def _no_failover(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
     consequence = f"the failed master {master.title} is not replaced"
     if problem := view.blocked(consequence, None, protocol.sentinels, protocol.votes_needed):
         return problem
@@ -109,14 +109,14 @@ def _no_failover(protocol: RedisSentinel, view: Moment, master: Server) -> Probl
     )
 
 
-def _too_few_replicas(protocol: RedisSentinel, view: Moment, master: Server) -> Problem | None:
+def _too_few_replicas(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
     if len(master.replicas) >= protocol.min_replicas:
         return None
     replicas = [one for one in protocol.servers if one != master.id]
     return view.blocked(f"{master.title} refuses writes", master, replicas, protocol.min_replicas)
 
 
-def _two_masters(protocol: RedisSentinel, view: Moment, master: Server) -> Problem | None:
+def _two_masters(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
     """An old master does no harm if it has no write of its own and cannot get one."""
     informed = [one for one in view.up(Sentinel) if view.connected(one, master)]
     for old in running_masters(view):
@@ -140,7 +140,7 @@ def _two_masters(protocol: RedisSentinel, view: Moment, master: Server) -> Probl
     return None
 
 
-def _isolated_client(protocol: RedisSentinel, view: Moment, master: Server) -> Problem | None:
+def _isolated_client(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
     for client in view.up(Client):
         repeats = protocol.retries and (client.unsent or client.unanswered)
         consequence = f"{client.title} cannot write"
@@ -154,7 +154,7 @@ def _isolated_client(protocol: RedisSentinel, view: Moment, master: Server) -> P
     return view.blocked("no client can write", None, view.each(Client), 1)
 
 
-def _lost(protocol: RedisSentinel, view: Moment, master: Server) -> Problem | None:
+def _lost(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
     lost = list(lost_writes(view))
     if not lost:
         return None
@@ -171,7 +171,7 @@ def _lost(protocol: RedisSentinel, view: Moment, master: Server) -> Problem | No
     return Problem("Lost", sentence, repair)
 
 
-def _were_written_alone(protocol: RedisSentinel, view: Moment, writes: list[str]) -> bool:
+def _were_written_alone(protocol: RedisSentinel, view: NetworkView, writes: list[str]) -> bool:
     """Whether their master no longer heard any replica, and so sent no Copy of them.
 
     Only then does min-replicas-to-write prevent the loss.
@@ -189,7 +189,7 @@ def _were_written_alone(protocol: RedisSentinel, view: Moment, writes: list[str]
     "situation~2 confirmed writes are gone",
     "situation=Lost",
 )
-def master_is_isolated(protocol: RedisSentinel, view: Moment) -> list[str] | str:
+def master_is_isolated(protocol: RedisSentinel, view: NetworkView) -> list[str] | str:
     """Client 1 writes twice to the old master, and then the partition heals."""
     if protocol.n - 1 < protocol.votes_needed:
         return "The other Sentinels would be too few for a failover."
@@ -205,13 +205,13 @@ def master_is_isolated(protocol: RedisSentinel, view: Moment) -> list[str] | str
 
 
 @try_this("The master crashes", "situation~leads the failover", "situation=plain", when="now")
-def master_crashes(protocol: RedisSentinel, view: Moment) -> list[str] | str:
+def master_crashes(protocol: RedisSentinel, view: NetworkView) -> list[str] | str:
     master = current_master(view).id
     return "The master is already down." if master in view.down else [f"crash:{master}"]
 
 
 @try_this("The master crashes after its OK", "situation=Lost", "lost_write")
-def write_is_not_copied(protocol: RedisSentinel, view: Moment) -> list[str] | str:
+def write_is_not_copied(protocol: RedisSentinel, view: NetworkView) -> list[str] | str:
     """The master crashes directly after its Ok, before it has sent a Copy."""
     if not view.requested:
         return "Write a value first."

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Message, Moment, Problem, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, situation, try_this
 from protocols.services.generals import ATTACK, COMMANDER, RETREAT
 from protocols.services.generals_situation import situation_of_generals
 from protocols.services.shortened_lists import named_or_counted
@@ -19,7 +19,7 @@ RELAYS_MAX: Final = 4
 
 
 @situation
-def how_things_stand(protocol: SignedGenerals, view: Moment) -> str | Problem:
+def how_things_stand(protocol: SignedGenerals, view: NetworkView) -> str | Problem:
     def generals_for(traitors: int) -> int | None:
         return traitors + 2 if traitors <= RELAYS_MAX and protocol.check_length else None
 
@@ -31,7 +31,7 @@ def how_things_stand(protocol: SignedGenerals, view: Moment) -> str | Problem:
     return said
 
 
-def _late_order(protocol: SignedGenerals, view: Moment) -> str:
+def _late_order(protocol: SignedGenerals, view: NetworkView) -> str:
     """How a traitor has divided the loyal lieutenants in the last round; empty if none has."""
     if not protocol.m or view.broken != {"ic1"} or view.faulty != view.traitors:
         return ""
@@ -53,7 +53,7 @@ def _late_order(protocol: SignedGenerals, view: Moment) -> str:
     "The commander and a lieutenant conspire", "situation=Broken",
     "situation~only to Lieutenant 1, too late to relay", when="start",
 )  # fmt: skip
-def conspiracy(protocol: SignedGenerals, view: Moment) -> list[str] | str:
+def conspiracy(protocol: SignedGenerals, view: NetworkView) -> list[str] | str:
     """Only the accomplice gets “retreat”, and he shows that order to only one lieutenant."""
     if protocol.n < 4:
         return "This needs at least 4 generals."
@@ -70,5 +70,5 @@ def conspiracy(protocol: SignedGenerals, view: Moment) -> list[str] | str:
     "The commander signs two different orders", "situation=plain",
     "situation~although the commander is a traitor", when="start",
 )  # fmt: skip
-def two_faced_commander(protocol: SignedGenerals, view: Moment) -> list[str]:
+def two_faced_commander(protocol: SignedGenerals, view: NetworkView) -> list[str]:
     return [f"traitor:{COMMANDER}:split"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, Moment, Problem, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, situation, try_this
 from protocols.services.critical_section import OUTSIDE, WAITING
 from protocols.services.entry_situation import entry_situation, loss_in_words, requester_and_next
 
@@ -17,7 +17,7 @@ NO_MOVE = "The latest request moves no token."
 
 
 @situation
-def how_things_stand(protocol: SuzukiKasami, view: Moment) -> str | Problem | None:
+def how_things_stand(protocol: SuzukiKasami, view: NetworkView) -> str | Problem | None:
     """A node needs only the node that has the token, or to which the token is on its way."""
     places = _nodes_with_token(view)
     if not places:
@@ -26,12 +26,12 @@ def how_things_stand(protocol: SuzukiKasami, view: Moment) -> str | Problem | No
     return entry_situation(view, Peer, lambda _: places[:1], _request_never_served)
 
 
-def _nodes_with_token(view: Moment) -> list[str]:
+def _nodes_with_token(view: NetworkView) -> list[str]:
     holders = [one.id for one in view.up(Peer) if one.token]
     return holders + [one.receiver for one in view.in_flight(Token)]
 
 
-def _how_it_was_lost(view: Moment) -> str:
+def _how_it_was_lost(view: NetworkView) -> str:
     for _, receiver, _, cause in view.lost(Token)[-1:]:
         way = "" if cause.startswith("arrived while") else f" on its way to Node {receiver}"
         return f"It {cause}{way}."
@@ -39,7 +39,7 @@ def _how_it_was_lost(view: Moment) -> str:
     return f"{crashed[0] if len(crashed) == 1 else 'A node'} crashed with it."
 
 
-def _request_never_served(view: Moment, me: Peer) -> str:
+def _request_never_served(view: NetworkView, me: Peer) -> str:
     """An idle holder sends the token only when a request arrives."""
     holders = [one for one in view.up(Peer) if one.token]
     may_move = bool(view.in_flight(Message))
@@ -53,7 +53,7 @@ def _request_never_served(view: Moment, me: Peer) -> str:
     return f"{holder.title} keeps the token and does not look for open requests"
 
 
-def _next_token(view: Moment) -> str:
+def _next_token(view: NetworkView) -> str:
     """The channel of the next Token, or empty. An idle holder serves an earlier request first."""
     node, _ = requester_and_next(view)
     senders = _nodes_with_token(view)
@@ -66,18 +66,18 @@ def _next_token(view: Moment) -> str:
 
 
 @try_this("A partition holds back the token", "situation=Waiting", "situation~holds back")
-def token_is_held(protocol: SuzukiKasami, view: Moment) -> list[str] | str:
+def token_is_held(protocol: SuzukiKasami, view: NetworkView) -> list[str] | str:
     channel = _next_token(view)
     return [f"hold:{channel}@1"] if channel else NO_MOVE
 
 
 @try_this("The token is lost", "situation=Stuck", "situation~It was dropped on its way")
-def token_is_lost(protocol: SuzukiKasami, view: Moment) -> list[str] | str:
+def token_is_lost(protocol: SuzukiKasami, view: NetworkView) -> list[str] | str:
     channel = _next_token(view)
     return [f"drop:{channel}.Token"] if channel else NO_MOVE
 
 
 @try_this("A node crashes with the token", "situation=Stuck", "situation~crashed with it")
-def holder_crashes(protocol: SuzukiKasami, view: Moment) -> list[str] | str:
+def holder_crashes(protocol: SuzukiKasami, view: NetworkView) -> list[str] | str:
     holders = [one.id for one in view.up(Peer) if one.token]
     return [f"crash:{holders[0]}@1"] if holders else "No node had the token at the latest request."

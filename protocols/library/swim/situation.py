@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import nodes_with_verb
 
 from .rules import Member
@@ -17,7 +17,7 @@ NAMED_MAX: Final = 3  # members; a sentence only counts more
 
 
 @situation
-def how_things_stand(protocol: Swim, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Swim, view: NetworkView) -> str | Problem:
     """What the live members believe, compared with who is really down."""
     live = view.up(Member)
     if view.broken:
@@ -39,7 +39,7 @@ def how_things_stand(protocol: Swim, view: Moment) -> str | Problem:
 
 
 def _declared_dead(
-    protocol: Swim, view: Moment, live: list[Member], wronged: list[Member]
+    protocol: Swim, view: NetworkView, live: list[Member], wronged: list[Member]
 ) -> str | Problem:
     said = f"{_are(wronged)} running, but still declared dead"
     if protocol.mutated("resurrects"):
@@ -54,7 +54,7 @@ def _declared_dead(
     return _unheard_restart(view, live, wronged) or overrides
 
 
-def _unheard_restart(view: Moment, live: list[Member], doubted: list[Member]) -> str:
+def _unheard_restart(view: NetworkView, live: list[Member], doubted: list[Member]) -> str:
     """Empty unless the only doubted member has restarted and all doubts are out of date."""
     me = doubted[0]
     judges = [one for one in live if me.id in {*one.doubts, *one.dead()}]
@@ -67,7 +67,7 @@ def _unheard_restart(view: Moment, live: list[Member], doubted: list[Member]) ->
     return f"{me.title} has restarted. {who} not heard yet that it is alive."
 
 
-def _detection(view: Moment, live: list[Member]) -> str:
+def _detection(view: NetworkView, live: list[Member]) -> str:
     down = _are([one for one in view.each(Member) if one.id in view.down])
     them = "them" if len(view.down) > 1 else "it"
     sure = sum(view.down <= one.dead() for one in live)
@@ -87,14 +87,14 @@ def _are(members: list[Member]) -> str:
 
 
 @try_this("A member crashes", "situation~every live member has declared it dead", when="now")
-def member_crashes(protocol: Swim, view: Moment) -> list[str] | str:
+def member_crashes(protocol: Swim, view: NetworkView) -> list[str] | str:
     """The others suspect the member, and then declare it dead."""
     live = view.up(Member)
     return [f"crash:{live[-1].id}"] if live[1:] else "Fewer than two members are running."
 
 
 @try_this("One link fails, and helpers step in", "situation~but no member is suspected", when="now")
-def link_fails(protocol: Swim, view: Moment) -> list[str] | str:
+def link_fails(protocol: Swim, view: NetworkView) -> list[str] | str:
     """Indirect pings prevent a false suspicion."""
     live = view.up(Member)
     if view.partitioned:
@@ -103,7 +103,7 @@ def link_fails(protocol: Swim, view: Moment) -> list[str] | str:
 
 
 @try_this("A partition splits the group", "situation=Broken", "accuracy=violated", when="now")
-def group_splits(protocol: Swim, view: Moment) -> list[str]:
+def group_splits(protocol: Swim, view: NetworkView) -> list[str]:
     """Each side declares the other side dead."""
     members = list(view.nodes)
     half = len(members) // 2

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.lagging_replicas import left_behind
 from protocols.services.shortened_lists import nodes_with_verb
 
@@ -19,7 +19,7 @@ KEEP_RUNNING = WayOut("Let the rounds go on", parameters="endless=1")
 
 
 @situation
-def how_things_stand(protocol: Tendermint, view: Moment) -> str | Problem:
+def how_things_stand(protocol: Tendermint, view: NetworkView) -> str | Problem:
     """A decision needs more than two thirds of the validators, and a round with a proposal."""
     running = view.up(Validator)
     undecided = [one for one in running if one.decision is None]
@@ -54,7 +54,7 @@ def how_things_stand(protocol: Tendermint, view: Moment) -> str | Problem:
     )
 
 
-def _in_round(protocol: Tendermint, view: Moment, ahead: Validator) -> str:
+def _in_round(protocol: Tendermint, view: NetworkView, ahead: Validator) -> str:
     at = f" of height {ahead.height}" if protocol.endless else ""
     proposer = ahead.proposer(ahead.round)
     who = f"{view.name_of(proposer)}, the proposer of round {ahead.round}{at},"
@@ -66,7 +66,9 @@ def _in_round(protocol: Tendermint, view: Moment, ahead: Validator) -> str:
     return f"{failed}{view.name_of(proposer)} is the proposer of round {ahead.round}{at}."
 
 
-def _after_last_round(protocol: Tendermint, view: Moment, undecided: list[Validator]) -> Problem:
+def _after_last_round(
+    protocol: Tendermint, view: NetworkView, undecided: list[Validator]
+) -> Problem:
     sentence = f"{nodes_with_verb(undecided)} not decided, and round {protocol.last} was the last."
     if protocol.mutated("forgets-valid") or protocol.mutated("this-round-only"):
         return Problem("Stuck", sentence, WayOut("Fix the bug", parameters="mutation=none"))
@@ -75,7 +77,7 @@ def _after_last_round(protocol: Tendermint, view: Moment, undecided: list[Valida
 
 
 def _stopped_by_traitors(
-    protocol: Tendermint, view: Moment, undecided: list[Validator]
+    protocol: Tendermint, view: NetworkView, undecided: list[Validator]
 ) -> Problem | None:
     """Traitors may also vote honestly, so this counts only after they have cost several rounds."""
     if len(view.traitors) <= protocol.f:
@@ -86,26 +88,26 @@ def _stopped_by_traitors(
     return Problem("Stuck", f"{lie}, so too few honest validators are left for a decision.")
 
 
-def _proposer(view: Moment) -> str:
+def _proposer(view: NetworkView) -> str:
     """The proposer of the newest height."""
     newest = max(view.each(Validator), key=lambda one: one.height)
     return newest.proposer(0)
 
 
 @try_this("The proposer crashes", "situation~time out and vote for nil", "situation=plain")
-def proposer_crashes(protocol: Tendermint, view: Moment) -> list[str]:
+def proposer_crashes(protocol: Tendermint, view: NetworkView) -> list[str]:
     """Before it proposes. At the start, the first proposer is down from tick 0 on."""
     return [f"crash:{_proposer(view)}@{int(bool(view.requested))}"]
 
 
 @try_this("The proposer sends two values", "situation~is a traitor", "agreement=holds")
-def proposer_equivocates(protocol: Tendermint, view: Moment) -> list[str]:
+def proposer_equivocates(protocol: Tendermint, view: NetworkView) -> list[str]:
     """It also votes for both."""
     return [f"traitor:{_proposer(view)}:split@{int(bool(view.requested))}"]
 
 
 @try_this("A partition leaves no quorum", "situation=Waiting")
-def no_quorum(protocol: Tendermint, view: Moment) -> list[str]:
+def no_quorum(protocol: Tendermint, view: NetworkView) -> list[str]:
     """While the validators vote."""
     ids, half = list(view.nodes), protocol.n // 2
     return [f"cut:{','.join(ids[:half])}/{','.join(ids[half:])}@3"]

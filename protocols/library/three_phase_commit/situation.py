@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.atomic_commitment import ABORTED, COORDINATOR, PREPARED, WORKING
 from protocols.services.shortened_lists import nodes_with_verb
 
@@ -18,7 +18,7 @@ KEEP_ASKING = WayOut("Let restarted nodes keep asking", parameters="keep_asking=
 
 
 @situation
-def how_things_stand(protocol: ThreePhaseCommit, view: Moment) -> str | Problem:
+def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Problem:
     if (
         "agreement" in view.broken
         and view.partitioned
@@ -37,7 +37,7 @@ def how_things_stand(protocol: ThreePhaseCommit, view: Moment) -> str | Problem:
     return _why_blocked(protocol, view, f"{restarted} restarted and cannot learn the outcome")
 
 
-def _progress(view: Moment, undecided: list[Leader]) -> str:
+def _progress(view: NetworkView, undecided: list[Leader]) -> str:
     """While a node has a timeout that will lead to a decision."""
     coordinator = view.get(COORDINATOR, Coordinator)
     transaction = f"transaction {coordinator.instance}"
@@ -62,7 +62,7 @@ def _progress(view: Moment, undecided: list[Leader]) -> str:
     return f"{nodes_with_verb(waiting)} not heard from the Coordinator and will time out."
 
 
-def _why_aborted(view: Moment) -> str:
+def _why_aborted(view: NetworkView) -> str:
     """While the Coordinator is down, if a site has found all sites in doubt; otherwise empty."""
     if COORDINATOR not in view.down:
         return ""
@@ -75,7 +75,7 @@ def _why_aborted(view: Moment) -> str:
     return ""
 
 
-def _is_being_told(view: Moment, node: Leader) -> bool:
+def _is_being_told(view: NetworkView, node: Leader) -> bool:
     outcomes = (
         one for one in view.in_flight(Message) if isinstance(one.message, (DoCommit, Abort))
     )
@@ -83,7 +83,7 @@ def _is_being_told(view: Moment, node: Leader) -> bool:
     return any(one in view.down or view.reaches(one, node) for one in senders)
 
 
-def _will_learn(protocol: ThreePhaseCommit, view: Moment, node: Leader) -> bool:
+def _will_learn(protocol: ThreePhaseCommit, view: NetworkView, node: Leader) -> bool:
     """Whether a restarted node gets the outcome although no other node is about to decide."""
     if _is_being_told(view, node):
         return True
@@ -104,7 +104,7 @@ def _will_learn(protocol: ThreePhaseCommit, view: Moment, node: Leader) -> bool:
     )
 
 
-def _why_blocked(protocol: ThreePhaseCommit, view: Moment, what: str) -> Problem:
+def _why_blocked(protocol: ThreePhaseCommit, view: NetworkView, what: str) -> Problem:
     down = [one for one in view.each(Leader) if one.id in view.down]
     way_out = view.repair(down, heal=True)
     if way_out is None:
@@ -121,7 +121,7 @@ def _why_blocked(protocol: ThreePhaseCommit, view: Moment, what: str) -> Problem
     "situation=plain", "situation~are not blocked", "situation~No site had received PreCommit",
     "p1.state=aborted", "p3.state=aborted",
 )  # fmt: skip
-def crashes_before_precommit(protocol: ThreePhaseCommit, view: Moment) -> list[str]:
+def crashes_before_precommit(protocol: ThreePhaseCommit, view: NetworkView) -> list[str]:
     """All sites have voted yes, so two-phase commit would block."""
     return ["crash:c@2"]
 
@@ -130,7 +130,7 @@ def crashes_before_precommit(protocol: ThreePhaseCommit, view: Moment) -> list[s
     "Coordinator crashes after 1 PreCommit",
     "situation=plain", "situation~Site 1 has taken over", "p3.state=committed",
 )  # fmt: skip
-def crashes_after_precommit(protocol: ThreePhaseCommit, view: Moment) -> list[str]:
+def crashes_after_precommit(protocol: ThreePhaseCommit, view: NetworkView) -> list[str]:
     return ["crash:c@c~p1.PreCommit"]
 
 
@@ -138,6 +138,6 @@ def crashes_after_precommit(protocol: ThreePhaseCommit, view: Moment) -> list[st
     "A partition isolates Site 1",
     "situation=Broken", "agreement=violated", "c.state=committed", "p1.state=aborted",
 )  # fmt: skip
-def isolates_a_site(protocol: ThreePhaseCommit, view: Moment) -> list[str]:
+def isolates_a_site(protocol: ThreePhaseCommit, view: NetworkView) -> list[str]:
     """The votes have arrived, and PreCommit is on its way."""
     return [f"cut:p1/{','.join(view.nodes['p1'].others)}@3"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.critical_section import WAITING, unfinished_requests
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
@@ -19,13 +19,13 @@ REGENERATE = WayOut("Regenerate the token", parameters="regeneration=1")
 
 
 @situation
-def how_things_stand(protocol: TokenRing, view: Moment) -> str | Problem:
+def how_things_stand(protocol: TokenRing, view: NetworkView) -> str | Problem:
     if view.broken:
         return Problem("Broken", way_out=_missing_precaution(protocol, view))
     return _state_of_the_ring(protocol, view)
 
 
-def _missing_precaution(protocol: TokenRing, view: Moment) -> WayOut | None:
+def _missing_precaution(protocol: TokenRing, view: NetworkView) -> WayOut | None:
     if "in_order" in view.broken and not protocol.fencing:
         return WayOut("Fence the resource", parameters="fencing=1")
     if protocol.regeneration and not protocol.generations:
@@ -33,7 +33,7 @@ def _missing_precaution(protocol: TokenRing, view: Moment) -> WayOut | None:
     return None if protocol.seqs else WayOut("Check for duplicates", parameters="seqs=1")
 
 
-def _state_of_the_ring(protocol: TokenRing, view: Moment) -> str | Problem:
+def _state_of_the_ring(protocol: TokenRing, view: NetworkView) -> str | Problem:
     """A token exists while a node holds it, it is on its way, or its sender would send it again."""
     live = view.up(Station)
     if not live and (protocol.regeneration or view.in_flight(Token)):
@@ -61,14 +61,14 @@ def _state_of_the_ring(protocol: TokenRing, view: Moment) -> str | Problem:
     return f"The token circulates. {result_of(protocol, view)}"
 
 
-def _with_regeneration(view: Moment) -> WayOut:
+def _with_regeneration(view: NetworkView) -> WayOut:
     """A new token would be lost at the same gap in the ring, so this closes the gap too."""
     if repair := view.repair(view.nodes, heal=True):
         return REGENERATE._replace(label="Repair and regenerate the token", do=repair.do)
     return REGENERATE
 
 
-def _how_it_was_lost(view: Moment) -> str:
+def _how_it_was_lost(view: NetworkView) -> str:
     last = max(view.each(Station), key=lambda one: number_parts(one.seen))
     for _, receiver, token, cause in reversed(view.lost(Token)):
         if number_parts(f"{token.generation}.{token.seq}") > number_parts(last.seen):
@@ -77,7 +77,7 @@ def _how_it_was_lost(view: Moment) -> str:
     return f"{last.title} crashed with it." if last.id in view.faulty else ""
 
 
-def _skipped_for_ever(protocol: TokenRing, view: Moment, places: list[str]) -> list[Station]:
+def _skipped_for_ever(protocol: TokenRing, view: NetworkView, places: list[str]) -> list[Station]:
     """The waiting nodes outside the token's route. Only a restart or a token timeout rejoins."""
     may_change = view.down or view.paused or view.partitioned
     if not protocol.ack or protocol.regeneration or may_change:
@@ -93,14 +93,14 @@ def _skipped_for_ever(protocol: TokenRing, view: Moment, places: list[str]) -> l
     return [one for one in view.up(Station) if one.section == WAITING and one.id not in route]
 
 
-def _may_be_dropped(protocol: TokenRing, view: Moment) -> bool:
+def _may_be_dropped(protocol: TokenRing, view: NetworkView) -> bool:
     """Whether healing may come too late for the only token. A token that is held back is idle."""
     if protocol.ack or protocol.regeneration or view.idle or not view.partitioned:
         return False
     return any(not view.reaches(one.sender, one.receiver) for one in view.in_flight(Token))
 
 
-def _gap_in_the_ring(protocol: TokenRing, view: Moment) -> Problem | None:
+def _gap_in_the_ring(protocol: TokenRing, view: NetworkView) -> Problem | None:
     """With acknowledgements, the nodes close a gap themselves."""
     ring = list(view.each(Station))
     gaps = [pair for pair in pairwise([*ring, ring[0]]) if not view.reaches(*pair)]
@@ -115,7 +115,7 @@ def _gap_in_the_ring(protocol: TokenRing, view: Moment) -> Problem | None:
     return Problem("Waiting", said, view.repair(down, heal=True))
 
 
-def _resource_out_of_reach(view: Moment) -> Problem | None:
+def _resource_out_of_reach(view: NetworkView) -> Problem | None:
     if "resource" in view.down:
         said = "The Resource is down, so no node can write to it."
         return Problem("Waiting", said, view.repair(["resource"]))
@@ -125,23 +125,23 @@ def _resource_out_of_reach(view: Moment) -> Problem | None:
     return None
 
 
-def _token_to_requester(protocol: TokenRing, view: Moment) -> str:
+def _token_to_requester(protocol: TokenRing, view: NetworkView) -> str:
     node = int(view.requested or 1)
     return f"{(node - 1) % protocol.n}~{node}.Token"
 
 
 @try_this("The token is lost", "situation=Stuck", "situation~It was dropped on its way")
-def token_is_lost(protocol: TokenRing, view: Moment) -> list[str]:
+def token_is_lost(protocol: TokenRing, view: NetworkView) -> list[str]:
     return [f"drop:{_token_to_requester(protocol, view)}"]
 
 
 @try_this("A node crashes with the token", "situation=Stuck", "situation~crashed with it")
-def holder_crashes(protocol: TokenRing, view: Moment) -> list[str] | str:
+def holder_crashes(protocol: TokenRing, view: NetworkView) -> list[str] | str:
     if not (node := view.requested):
         return "Request entry first."
     return [f"crash:{node}@{node}~resource.Write"]
 
 
 @try_this("The network duplicates the token", "destroyed", "situation=plain")
-def token_is_duplicated(protocol: TokenRing, view: Moment) -> list[str]:
+def token_is_duplicated(protocol: TokenRing, view: NetworkView) -> list[str]:
     return [f"copy:{_token_to_requester(protocol, view)}"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from protocols.kernel import Message, Moment
+from protocols.kernel import Message, NetworkView
 
 from .deliveries import not_delivered, not_received
 from .member import Broadcast, Member
@@ -23,7 +23,7 @@ class Awaited(NamedTuple):
     receiver: str
 
 
-def awaited(view: Moment) -> Iterator[Awaited]:
+def awaited(view: NetworkView) -> Iterator[Awaited]:
     """Read from the members' fields, because a crash can also keep a message from being sent."""
     for me in view.each(Member):
         for name in not_received(me, view.each(Member)):
@@ -32,7 +32,7 @@ def awaited(view: Moment) -> Iterator[Awaited]:
     yield from _awaited_numbers(view)
 
 
-def _awaited_priorities(view: Moment) -> Iterator[Awaited]:
+def _awaited_priorities(view: NetworkView) -> Iterator[Awaited]:
     for me in view.each(IsisMember):
         for name in me.queue:
             sender = view.get(sender_of(name), IsisMember)
@@ -42,7 +42,7 @@ def _awaited_priorities(view: Moment) -> Iterator[Awaited]:
                 yield Awaited(Proposal, name, me.id, sender.id)
 
 
-def _awaited_numbers(view: Moment) -> Iterator[Awaited]:
+def _awaited_numbers(view: NetworkView) -> Iterator[Awaited]:
     for sequencer in view.each(Sequencer):
         for me in view.each(Follower):
             for name in not_delivered(me, view.each(Member)):
@@ -50,7 +50,7 @@ def _awaited_numbers(view: Moment) -> Iterator[Awaited]:
                     yield Awaited(Order, name, sequencer.id, me.id)
 
 
-def on_their_way(view: Moment) -> list[Awaited]:
+def on_their_way(view: NetworkView) -> list[Awaited]:
     return [_awaited_of(*one[:3]) for one in view.in_flight(Message)]
 
 
@@ -59,7 +59,7 @@ def _awaited_of(sender: str, receiver: str, message: Message) -> Awaited:
     return Awaited(type(message), message.name, sender, receiver)
 
 
-def in_words(view: Moment, one: Awaited) -> str:
+def in_words(view: NetworkView, one: Awaited) -> str:
     sender, receiver = view.name_of(one.sender), view.name_of(one.receiver)
     return {
         Broadcast: f"broadcast {one.name} to {receiver}",
@@ -69,7 +69,7 @@ def in_words(view: Moment, one: Awaited) -> str:
     }[one.kind]
 
 
-def cause_of_loss(view: Moment, gone: Awaited) -> str:
+def cause_of_loss(view: NetworkView, gone: Awaited) -> str:
     """The view knows the cause only for the latest loss on each channel."""
     what = in_words(view, gone)
     losses = [one for one in view.lost(gone.kind) if one[:2] == (gone.sender, gone.receiver)]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Message, Moment, Problem, WayOut, listed, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, WayOut, listed, situation, try_this
 from protocols.services.shortened_lists import nodes_with_verb
 
 from .account import DEPOSIT, INTEREST
@@ -23,7 +23,7 @@ USE_ISIS: Final = WayOut("Order the broadcasts with ISIS", parameters="ordering=
 
 
 @situation
-def how_things_stand(protocol: TotalOrderBroadcast, view: Moment) -> str | Problem:
+def how_things_stand(protocol: TotalOrderBroadcast, view: NetworkView) -> str | Problem:
     if view.broken and protocol.ordering == "none":
         return Problem("Broken", _divergence(view), USE_ISIS)
     coming = on_their_way(view)
@@ -34,7 +34,7 @@ def how_things_stand(protocol: TotalOrderBroadcast, view: Moment) -> str | Probl
     return _progress(view) or result_of(protocol, view)
 
 
-def _divergence(view: Moment) -> str:
+def _divergence(view: NetworkView) -> str:
     """Empty if only the orders differ: the property's own sentence says that."""
     pair = find_divergence(list(view.each(Member)))
     found = pair and find_disorder(pair)
@@ -46,7 +46,7 @@ def _divergence(view: Moment) -> str:
 
 
 def _never_delivered(
-    protocol: TotalOrderBroadcast, view: Moment, coming: list[Awaited]
+    protocol: TotalOrderBroadcast, view: NetworkView, coming: list[Awaited]
 ) -> Problem | None:
     """No member sends a message again, so one missing message is final."""
     if not (view.faulty or view.lost(Message)):
@@ -55,7 +55,7 @@ def _never_delivered(
     return min(problems, key=lambda one: one.word != "Stuck", default=None)
 
 
-def _loss(protocol: TotalOrderBroadcast, view: Moment, gone: Awaited) -> Problem:
+def _loss(protocol: TotalOrderBroadcast, view: NetworkView, gone: Awaited) -> Problem:
     name, receiver = gone.name, view.name_of(gone.receiver)
     cause = f"{cause_of_loss(view, gone)}. Nothing is resent."
     if protocol.ordering == "isis" and gone.kind is not Agreed:
@@ -68,7 +68,9 @@ def _loss(protocol: TotalOrderBroadcast, view: Moment, gone: Awaited) -> Problem
     return Problem("Lost", f"{receiver} never delivers {name}: {cause}")
 
 
-def _blocked(protocol: TotalOrderBroadcast, view: Moment, delayed: list[Awaited]) -> Problem | None:
+def _blocked(
+    protocol: TotalOrderBroadcast, view: NetworkView, delayed: list[Awaited]
+) -> Problem | None:
     """The crash or partition that keeps an idle group from going on."""
     members = list(view.each(Member))
     repair = view.repair(members, heal=True)
@@ -89,7 +91,7 @@ def _blocked(protocol: TotalOrderBroadcast, view: Moment, delayed: list[Awaited]
     return None
 
 
-def _consequence(view: Moment, delayed: Awaited) -> str:
+def _consequence(view: NetworkView, delayed: Awaited) -> str:
     name, receiver = delayed.name, view.get(delayed.receiver, Member)
     if receiver.has_delivered(name):
         return f"{view.name_of(delayed.sender)} cannot reach {receiver.title}"
@@ -101,7 +103,7 @@ def _consequence(view: Moment, delayed: Awaited) -> str:
     return f"{receiver.title} cannot deliver {name}"
 
 
-def _progress(view: Moment) -> str | None:
+def _progress(view: NetworkView) -> str | None:
     """The most telling reason why a broadcast is not delivered everywhere yet."""
     live = view.up(Member)
     for me in live:
@@ -120,7 +122,7 @@ def _progress(view: Moment) -> str | None:
     return None
 
 
-def _next_needed(view: Moment, me: Member, name: str) -> str:
+def _next_needed(view: NetworkView, me: Member, name: str) -> str:
     sender = view.get(sender_of(name), Member)
     if name not in me.queue:
         return f"the broadcast {name} from {sender.title}"
@@ -130,14 +132,14 @@ def _next_needed(view: Moment, me: Member, name: str) -> str:
     return f"the agreed priority{agreed} of {name}"
 
 
-def _bystanders(protocol: TotalOrderBroadcast, view: Moment) -> list[str]:
+def _bystanders(protocol: TotalOrderBroadcast, view: NetworkView) -> list[str]:
     """The running members but the latest sender; a sequencer comes first."""
     others = [one for one in view.up(Member) if one.id != view.requested]
     return [one.id for one in sorted(others, key=lambda one: not isinstance(one, Sequencer))]
 
 
 @try_this("A partition delays a message", "situation=Waiting", "situation~A partition delays")
-def broadcast_is_held(protocol: TotalOrderBroadcast, view: Moment) -> list[str] | str:
+def broadcast_is_held(protocol: TotalOrderBroadcast, view: NetworkView) -> list[str] | str:
     """A third member broadcasts the other operation, which must then wait or overtake."""
     others = _bystanders(protocol, view)
     if not view.requested or len(others) < 2:
@@ -147,7 +149,7 @@ def broadcast_is_held(protocol: TotalOrderBroadcast, view: Moment) -> list[str] 
     return [f"hold:{channel}@0", f"request:{third}:submit:operation={_other_operation(view)}@3"]
 
 
-def _other_operation(view: Moment) -> str:
+def _other_operation(view: NetworkView) -> str:
     """The one that does not commute with the latest broadcast."""
     me = view.get(view.requested, Member)
     own = [name for name in me.delivered + me.queue if sender_of(name) == me.id]
@@ -155,7 +157,7 @@ def _other_operation(view: Moment) -> str:
 
 
 @try_this("The member that fixes the order crashes", "situation=Stuck", "situation~was down")
-def orderer_crashes(protocol: TotalOrderBroadcast, view: Moment) -> list[str] | str:
+def orderer_crashes(protocol: TotalOrderBroadcast, view: NetworkView) -> list[str] | str:
     """In ISIS that is the sender. A sequencer crashes after it has told only one member."""
     if not view.requested:
         return "This needs a broadcast."
@@ -168,7 +170,7 @@ def orderer_crashes(protocol: TotalOrderBroadcast, view: Moment) -> list[str] | 
 
 
 @try_this("Another member crashes", "situation=Stuck", "situation~was down")
-def member_crashes(protocol: TotalOrderBroadcast, view: Moment) -> list[str] | str:
+def member_crashes(protocol: TotalOrderBroadcast, view: NetworkView) -> list[str] | str:
     others = _bystanders(protocol, view)
     if not view.requested or not others:
         return "This needs a broadcast and two running members."

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, quantity, situation, try_this
+from protocols.kernel import NetworkView, Problem, quantity, situation, try_this
 
 from .constants import ATTACK, CHAIN, HOLD
 from .display import result_of
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: TwoGenerals, view: Moment) -> str | Problem:
+def how_things_stand(protocol: TwoGenerals, view: NetworkView) -> str | Problem:
     a, b = view.each(General)
     if "agreement" in view.broken:
         return Problem("Broken", _alone(protocol, *((a, b) if a.decision == ATTACK else (b, a))))
@@ -40,7 +40,7 @@ def _alone(protocol: TwoGenerals, bold: General, timid: General) -> str:
 
 
 @try_this("The last message is lost", "situation=Broken", when="start")
-def last_message_lost(protocol: TwoGenerals, view: Moment) -> list[str] | str:
+def last_message_lost(protocol: TwoGenerals, view: NetworkView) -> list[str] | str:
     return _drop(protocol, protocol.r)
 
 
@@ -48,7 +48,7 @@ def last_message_lost(protocol: TwoGenerals, view: Moment) -> list[str] | str:
     "The first message is lost", "situation=plain", "situation~Neither general attacks",
     when="start",
 )  # fmt: skip
-def first_message_lost(protocol: TwoGenerals, view: Moment) -> list[str] | str:
+def first_message_lost(protocol: TwoGenerals, view: NetworkView) -> list[str] | str:
     return _drop(protocol, 1)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.atomic_commitment import COORDINATOR, PREPARED, VERB
 from protocols.services.shortened_lists import all_or_named, nodes_with_verb
 
@@ -17,7 +17,7 @@ KEEP_ASKING = WayOut("Let the sites keep asking", parameters=f"tries={UNLIMITED}
 
 
 @situation
-def how_things_stand(protocol: TwoPhaseCommit, view: Moment) -> str | Problem:
+def how_things_stand(protocol: TwoPhaseCommit, view: NetworkView) -> str | Problem:
     coordinator = view.get(COORDINATOR, Coordinator)
     in_doubt = [one for one in view.up(Participant) if one.state == PREPARED]
     if blocked := _blocked(protocol, view, in_doubt):
@@ -38,7 +38,7 @@ def how_things_stand(protocol: TwoPhaseCommit, view: Moment) -> str | Problem:
 
 
 def _blocked(
-    protocol: TwoPhaseCommit, view: Moment, in_doubt: list[Participant]
+    protocol: TwoPhaseCommit, view: NetworkView, in_doubt: list[Participant]
 ) -> list[Participant]:
     """The sites in doubt that will not learn the decision unless the user repairs something."""
     blocked = [one for one in in_doubt if not _will_be_told(view, one)]
@@ -47,7 +47,7 @@ def _blocked(
     return blocked
 
 
-def _will_be_told(view: Moment, site: Participant) -> bool:
+def _will_be_told(view: NetworkView, site: Participant) -> bool:
     """Whether the decision is on its way to the site, or the Coordinator has yet to send it."""
     coordinator = view.get(COORDINATOR, Coordinator)
     will_send = coordinator.instance == site.instance and bool(view.timers(coordinator))
@@ -58,7 +58,7 @@ def _will_be_told(view: Moment, site: Participant) -> bool:
 
 
 def _finds_out(
-    protocol: TwoPhaseCommit, view: Moment, site: Participant, blocked: list[Participant]
+    protocol: TwoPhaseCommit, view: NetworkView, site: Participant, blocked: list[Participant]
 ) -> bool:
     """Whether the site still asks, and can reach a node that is not blocked as well."""
     will_time_out = "decision" in view.timers(site)
@@ -73,7 +73,9 @@ def _finds_out(
     )
 
 
-def _why_blocked(protocol: TwoPhaseCommit, view: Moment, blocked: list[Participant]) -> Problem:
+def _why_blocked(
+    protocol: TwoPhaseCommit, view: NetworkView, blocked: list[Participant]
+) -> Problem:
     voted = f"{_sites(protocol, blocked, 'voted', 'voted')} yes and cannot decide"
     is_apart = any(not view.connected(one, COORDINATOR) for one in blocked)
     way_out = view.repair([COORDINATOR], heal=is_apart)
@@ -101,7 +103,7 @@ def _sites(protocol: TwoPhaseCommit, sites: list[Participant], singular: str, pl
 
 
 @try_this("Coordinator crashes and tells no site", "situation=Waiting", "c.log~committed")
-def tells_no_site(protocol: TwoPhaseCommit, view: Moment) -> list[str] | str:
+def tells_no_site(protocol: TwoPhaseCommit, view: NetworkView) -> list[str] | str:
     """In the tick between logging the decision and sending it."""
     return "Turn off “Logging takes no time” first." if protocol.instant else ["crash:c@3"]
 
@@ -110,10 +112,10 @@ def tells_no_site(protocol: TwoPhaseCommit, view: Moment) -> list[str] | str:
     "Coordinator crashes after telling Site 1",
     "situation=plain", "situation~can ask the other sites", "p3.state=committed",
 )  # fmt: skip
-def tells_one_site(protocol: TwoPhaseCommit, view: Moment) -> list[str]:
+def tells_one_site(protocol: TwoPhaseCommit, view: NetworkView) -> list[str]:
     return ["crash:c@c~p1.Decision"]
 
 
 @try_this("The vote of Site 3 is lost", "situation=plain", "c.state=aborted", "p3.state=aborted")
-def vote_is_lost(protocol: TwoPhaseCommit, view: Moment) -> list[str] | str:
+def vote_is_lost(protocol: TwoPhaseCommit, view: NetworkView) -> list[str] | str:
     return ["drop:p3~c.Vote"] if "p3" in view.nodes else "Needs 3 participants or more."

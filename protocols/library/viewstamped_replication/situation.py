@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.client_updates import value_of
 from protocols.services.leader_situation import (
     absent_from,
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: ViewstampedReplication, view: Moment) -> str | Problem | None:
+def how_things_stand(protocol: ViewstampedReplication, view: NetworkView) -> str | Problem | None:
     """A replica that is down or recovering has lost its log, and counts for no majority."""
     if view.broken and not protocol.saves_view:
         return Problem("Broken", way_out=WayOut("Save the view number", parameters="saves_view=1"))
@@ -46,7 +46,7 @@ def how_things_stand(protocol: ViewstampedReplication, view: Moment) -> str | Pr
     return view.blocked("no operation can be committed", primary, ids, protocol.majority)
 
 
-def _in_service(protocol: ViewstampedReplication, view: Moment, primary: Replica) -> str:
+def _in_service(protocol: ViewstampedReplication, view: NetworkView, primary: Replica) -> str:
     said = result_of(protocol, view)
     if client := next((one for one in view.up(Client) if one.pending), None):
         waits = f"{client.title} waits for the reply to operation {value_of(client.pending[0])}."
@@ -56,14 +56,14 @@ def _in_service(protocol: ViewstampedReplication, view: Moment, primary: Replica
     return as_far_as_fits(said, absent_from(view, primary, list(view.each(Replica)), "replicas"))
 
 
-def _isolated_client(view: Moment, primary: Replica) -> Problem | None:
+def _isolated_client(view: NetworkView, primary: Replica) -> Problem | None:
     waiting = (one for one in view.up(Client) if one.pending)
     found = (view.blocked(f"{one.title} gets no reply", one, [primary]) for one in waiting)
     no_client = view.blocked("no client can send a request", None, view.each(Client), 1)
     return next(filter(None, found), no_client)
 
 
-def _view_change(protocol: ViewstampedReplication, view: Moment, able: list[Replica]) -> str:
+def _view_change(protocol: ViewstampedReplication, view: NetworkView, able: list[Replica]) -> str:
     latest = max(able, key=lambda one: one.view)
     primary = view.get(latest.primary(), Replica)
     if latest.status == VIEW_CHANGE:
@@ -74,7 +74,7 @@ def _view_change(protocol: ViewstampedReplication, view: Moment, able: list[Repl
 
 
 def _too_many_crashes(
-    protocol: ViewstampedReplication, view: Moment, intact: list[Replica]
+    protocol: ViewstampedReplication, view: NetworkView, intact: list[Replica]
 ) -> str | Problem:
     for one in view.up(Replica):
         if one.status == RECOVERING and _may_recover(protocol, view, one, intact):
@@ -87,7 +87,7 @@ def _too_many_crashes(
 
 
 def _may_recover(
-    protocol: ViewstampedReplication, view: Moment, replica: Replica, intact: list[Replica]
+    protocol: ViewstampedReplication, view: NetworkView, replica: Replica, intact: list[Replica]
 ) -> bool:
     """Replicas may have answered it before they crashed."""
     if protocol.mutated("joins-while-recovering") and intact:
@@ -102,7 +102,7 @@ def _may_recover(
 
 
 @try_this("The primary crashes before it replies", "situation~change to view 1", "situation=plain")
-def primary_crashes(protocol: ViewstampedReplication, view: Moment) -> list[str] | str:
+def primary_crashes(protocol: ViewstampedReplication, view: NetworkView) -> list[str] | str:
     """The backups receive the Prepare, so the operation survives the view change."""
     primary = protocol.latest_primary(view.up(Replica))
     if not view.requested:
@@ -111,13 +111,13 @@ def primary_crashes(protocol: ViewstampedReplication, view: Moment) -> list[str]
 
 
 @try_this("A partition isolates the primary", "two_primaries", "situation=plain", when="now")
-def primary_is_isolated(protocol: ViewstampedReplication, view: Moment) -> list[str] | str:
+def primary_is_isolated(protocol: ViewstampedReplication, view: NetworkView) -> list[str] | str:
     primary = protocol.latest_primary(view.up(Replica))
     return [partition_around(view, primary.id)] if primary else "There is no primary."
 
 
 @try_this("A majority crashes and restarts", "situation=Stuck")
-def majority_restarts(protocol: ViewstampedReplication, view: Moment) -> list[str] | str:
+def majority_restarts(protocol: ViewstampedReplication, view: NetworkView) -> list[str] | str:
     """The primary keeps its log, so no operation is lost."""
     backups = [one.id for one in view.up(Replica) if not one.is_primary()][: protocol.majority]
     crashes = [f"crash:{one}@6" for one in backups]

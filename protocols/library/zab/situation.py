@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Moment, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.leader_situation import (
     absent_from,
     as_far_as_fits,
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 
 @situation
-def how_things_stand(protocol: Zab, view: Moment) -> str | Problem | None:
+def how_things_stand(protocol: Zab, view: NetworkView) -> str | Problem | None:
     """A leader without a majority gives up by itself."""
     if "durability" in view.broken and not protocol.force_sync:
         return Problem("Broken", way_out=WayOut("Flush the history", parameters="force_sync=1"))
@@ -47,21 +47,21 @@ def how_things_stand(protocol: Zab, view: Moment) -> str | Problem | None:
     return _election(view, able)
 
 
-def _progress(protocol: Zab, view: Moment, leader: Server) -> str:
+def _progress(protocol: Zab, view: NetworkView, leader: Server) -> str:
     if proposed := leader.history[leader.committed :]:
         transactions = listed_or_counted(proposed, "transaction")
         return f"{leader.title} leads epoch {leader.current_epoch} and proposes {transactions}."
     return result_of(protocol, view)
 
 
-def _last_read(view: Moment) -> str:
+def _last_read(view: NetworkView) -> str:
     answer = view.get("client", Client).answer
     if answer == "refused":
         return "The last read was refused."
     return f"The last read returned {answer}." if answer not in ("", "reading") else ""
 
 
-def _election(view: Moment, able: list[Server]) -> str:
+def _election(view: NetworkView, able: list[Server]) -> str:
     if any(one.role == LOOKING for one in able):
         return "There is no leader. The servers vote for the server with the newest history."
     old = view.get(able[0].leader or "", Server)
@@ -69,12 +69,12 @@ def _election(view: Moment, able: list[Server]) -> str:
     return f"{old.title}, the leader, {state}. Its followers wait for their timeout."
 
 
-def _leader_of_write(protocol: Zab, view: Moment) -> Server | None:
+def _leader_of_write(protocol: Zab, view: NetworkView) -> Server | None:
     return protocol.newest_leader(view.up(Server)) if view.requested else None
 
 
 @try_this("The leader crashes", "situation~the leader, is down", "situation=plain", when="now")
-def leader_crashes(protocol: Zab, view: Moment) -> list[str] | str:
+def leader_crashes(protocol: Zab, view: NetworkView) -> list[str] | str:
     leader = protocol.newest_leader(view.up(Server))
     return [f"crash:{leader.id}"] if leader else "No leader is ready."
 
@@ -82,14 +82,14 @@ def leader_crashes(protocol: Zab, view: Moment) -> list[str] | str:
 @try_this(
     "The leader is isolated during a write", "situation~A partition separates", "situation=plain"
 )
-def leader_is_isolated(protocol: Zab, view: Moment) -> list[str] | str:
+def leader_is_isolated(protocol: Zab, view: NetworkView) -> list[str] | str:
     """Only the old leader has the transaction, and deletes it after the partition heals."""
     leader = _leader_of_write(protocol, view)
     return [f"{partition_around(view, leader.id)}@1"] if leader else "Write a value first."
 
 
 @try_this("A majority crashes during a write", "situation=Waiting")
-def majority_crashes(protocol: Zab, view: Moment) -> list[str] | str:
+def majority_crashes(protocol: Zab, view: NetworkView) -> list[str] | str:
     leader = _leader_of_write(protocol, view)
     if leader is None:
         return "Write a value first."

@@ -32,7 +32,7 @@ from typing import Final
 from protocols.kernel import (
     Budget,
     Fault,
-    Moment,
+    NetworkView,
     Preset,
     Protocol,
     Seat,
@@ -145,6 +145,6 @@ class OwnDiagram(Protocol):
         return SUMMARY
 
     @situation
-    def summary(self, view: Moment) -> str:  # noqa: ARG002
+    def summary(self, view: NetworkView) -> str:  # noqa: ARG002
         """The figure has the sentence that the page shows."""
         return SUMMARY

@@ -36,7 +36,7 @@ class Traffic(typing.Protocol):
     def blocked(self) -> frozenset[tuple[str, str]]: ...
 
 
-class Moment(View):
+class NetworkView(View):
     """A View that also knows the network. It knows nothing that is planned, so `quiet` is `idle`.
 
     `paused` has the ids of the paused nodes, which resume by themselves. `broken` has the names of
@@ -57,7 +57,7 @@ class Moment(View):
         broken: frozenset[str],
         requested: str,
     ) -> Self:
-        """Only the kernel creates a Moment."""
+        """Only the kernel creates a NetworkView."""
         made = super().__new__(cls, *view)
         made._traffic, made.paused, made.broken, made.requested = traffic, paused, broken, requested
         return made
