@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from math import ceil
 from typing import Final, cast
 
+from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.drawn import Drawn
-from protocols.kernel.authoring.protocol import declared_in
 from protocols.kernel.graphics.shapes import Shape, Text, above
 from protocols.kernel.graphics.text_width import wrap
 from protocols.kernel.run import Run

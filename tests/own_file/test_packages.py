@@ -1,5 +1,6 @@
 """A protocol that is a package: edited in a link, in a folder, or in a .zip."""
 
+import re
 import subprocess
 import sys
 import zipfile
@@ -125,6 +126,42 @@ def test_a_failing_display_function_or_view_names_its_line(old, tmp_path, capsys
     assert f"pings/display.py, line {line}: ZeroDivisionError" in capsys.readouterr().err
 
 
+def with_parts(parts="(display,)", more="", wiring=""):
+    """Pings whose class names `parts`, with more text at the end of display.py."""
+    init = INIT.replace("(Protocol):", f"(Protocol, parts={parts}):")
+    init = init.replace("    counts = display.counts\n", wiring)
+    return PINGS | {"__init__.py": init, "display.py": PINGS["display.py"] + more}
+
+
+def test_the_parts_of_a_class_give_it_their_views_and_their_result():
+    more = (
+        "@state_view('Again?')\ndef again(protocol, view):\n    return Grid({'a': {1: Cell(1)}})\n"
+    )
+    more += "def result_of(protocol, view):\n    return 'Counted.'\n"
+    use(with_parts(more=more + "def seats(protocol):\n    return []\n"))
+    assert [one.name for one in protocols.get("pings").state_views] == ["counts", "again"]
+    assert "Counted." in str(whole("pings/?seed=1").report()["result"])
+    assert protocols.own_warnings() == ()
+
+
+@pytest.mark.parametrize(
+    ("files", "file", "line", "said"),
+    [
+        (with_parts("display"), "__init__.py", "class Pings", "Write `parts=(display,)`"),
+        (with_parts(wiring="    counts = 3\n"), "__init__.py", "counts = 3", "declares `counts`"),
+        (
+            with_parts(more="@state_view('?')\ndef rounds(protocol, view): ...\n"),
+            "display.py", "def rounds", "A view cannot be called `rounds`",
+        ),
+    ],
+)  # fmt: skip
+def test_a_mistake_about_parts_names_its_file_and_line(files, file, line, said):
+    with pytest.raises(ProtocolMistake, match=re.escape(said)) as raised:
+        use(files)
+    assert raised.value.file == f"library/pings/{file}"
+    assert raised.value.line == line_of(files[file], line)
+
+
 @pytest.mark.parametrize(
     ("file", "old", "new", "said"),
     [
@@ -133,7 +170,7 @@ def test_a_failing_display_function_or_view_names_its_line(old, tmp_path, capsys
         ("rules.py", COUNT, "narration.SEEN = 1", "shared by all nodes"),
         (
             "display.py", "@display_of", "more = state_view('?')(lambda a, b: None)\n@display_of",
-            "Write `more = display.more` in the class Pings",
+            "Add `display` to `parts=(…)` of the class Pings",
         ),
     ],
 )  # fmt: skip

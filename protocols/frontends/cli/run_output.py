@@ -10,8 +10,9 @@ import warnings
 from typing import Final
 
 from protocols import Refused, Run, errors, pictures
+from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.free_play import usual_requests_of
-from protocols.kernel.authoring.situation import situation_of
+from protocols.kernel.authoring.situation import DeclaredSituation
 from protocols.kernel.authoring.try_this import tries_of
 
 FORMAT_OF_SUFFIX: Final = {
@@ -89,7 +90,11 @@ def display_mistakes(run: Run) -> list[str]:
     A limit is no mistake.
     """
     protocol = type(run.scenario.protocol)
-    declared = (usual_requests_of(protocol), situation_of(protocol), tries_of(protocol))
+    declared = (
+        usual_requests_of(protocol),
+        declared_in(protocol, DeclaredSituation),
+        tries_of(protocol),
+    )
     if not (protocol.state_views or any(declared)):
         return []
     changes = (

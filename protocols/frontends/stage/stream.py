@@ -12,8 +12,8 @@ from typing import Any, Final, NamedTuple
 from protocols.frontends.stage.diff import Claim, Entry, Held, RunDiff
 from protocols.frontends.stage.digests import continued_digest
 from protocols.frontends.stage.rolling_run import RollingRun
+from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.drawn import Drawn
-from protocols.kernel.authoring.protocol import declared_in
 from protocols.kernel.reporting.protocol_json import header
 from protocols.kernel.reporting.storyboard_ticks import default_ticks
 from protocols.kernel.run import Run

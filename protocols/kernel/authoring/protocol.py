@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
-from typing import Any, ClassVar, Final, NamedTuple, TypeVar
+from types import ModuleType
+from typing import Any, ClassVar, Final, NamedTuple
 
+from protocols.kernel.authoring.declarations import declarations_in
 from protocols.kernel.authoring.fault import AnyFault, Budget, Fault, Timing
 from protocols.kernel.authoring.formula import Formula
 from protocols.kernel.authoring.given_state import completed
@@ -23,7 +25,6 @@ from protocols.kernel.authoring.strategy import GENERAL, Strategy
 from protocols.kernel.common.errors import BadParameter, Misdeclared
 
 HORIZON: Final = 400
-Declared = TypeVar("Declared")
 
 
 class Network(NamedTuple):
@@ -42,6 +43,9 @@ class Protocol:
     the guarantees cover. `mutations` names the common mistakes: if there is one, the protocol gets
     the parameter `mutation` (`none` by default), and a handler asks `self.mutated("its-name")`
     where the mistake would be made. For a run with a mutation nothing is guaranteed.
+
+    In a package, `class Lock(Protocol, parts=(display, situation))` adds what those modules
+    declare, such as state views, and their functions `result_of` and `outage_of`.
     """
 
     title: ClassVar[str]
@@ -68,8 +72,13 @@ class Protocol:
     mutation: str = NONE
     _slug: ClassVar[str] = ""  # set for the second and later protocols of one file
 
-    def __init_subclass__(cls) -> None:
+    def __init_subclass__(cls, parts: Sequence[ModuleType] = ()) -> None:
         """Collects parameters (its own, then the base class's), properties, formulas and views."""
+        for name, value in declarations_in(parts).items():
+            if vars(cls).get(name, value) is not value:
+                said = f"A part of {cls.__name__} declares `{name}` too. Keep one of the two."
+                raise Misdeclared(said, cls, name)
+            setattr(cls, name, value)
         body = list(cls.__dict__.items())
         found = [value._replace(name=name) for name, value in body if isinstance(value, Parameter)]
         for parameter in found:
@@ -174,9 +183,3 @@ class Protocol:
             said = f"`seats()` gives two nodes the id “{twice}”. Give each node its own."
             raise Misdeclared(said, type(self), "seats")
         return {s.id: Place(s, i, everyone, titles, self) for i, s in enumerate(seats)}
-
-
-def declared_in(protocol: type, kind: type[Declared]) -> Declared | None:
-    """The declaration of that kind in the class, or else in a base class. It may have any name."""
-    members = (one for base in protocol.__mro__ for one in vars(base).values())
-    return next((one for one in members if isinstance(one, kind)), None)

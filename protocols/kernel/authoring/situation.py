@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Final, Literal, NamedTuple, get_args
 
-from protocols.kernel.authoring.protocol import declared_in
-
 Word = Literal["Waiting", "Stuck", "Lost", "Inconsistent", "Broken"]
 WORDS: Final = get_args(Word)
 
@@ -56,8 +54,3 @@ def situation(describe: Describe) -> DeclaredSituation:
     the properties and from what the nodes wait for.
     """
     return DeclaredSituation(describe)
-
-
-def situation_of(protocol: type) -> DeclaredSituation | None:
-    """The declaration of the class, or else that of a base class. It may have any name."""
-    return declared_in(protocol, DeclaredSituation)

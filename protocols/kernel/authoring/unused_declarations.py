@@ -10,8 +10,8 @@ from difflib import get_close_matches
 from types import ModuleType
 from typing import Any, Final, TypeGuard
 
+from protocols.kernel.authoring.declarations import OF_PROTOCOL, declared_in
 from protocols.kernel.authoring.diagram import DeclaredLabels, DeclaredPhases
-from protocols.kernel.authoring.formula import Formula
 from protocols.kernel.authoring.free_play import (
     FreePlay,
     UsualRequest,
@@ -20,31 +20,15 @@ from protocols.kernel.authoring.free_play import (
 )
 from protocols.kernel.authoring.handler import MARK
 from protocols.kernel.authoring.node import Node
-from protocols.kernel.authoring.parameter import Parameter
-from protocols.kernel.authoring.property import Property
-from protocols.kernel.authoring.protocol import Protocol, declared_in
-from protocols.kernel.authoring.situation import DeclaredSituation, situation_of
-from protocols.kernel.authoring.state_view import StateView
-from protocols.kernel.authoring.try_this import TryThis, tries_of
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.authoring.situation import DeclaredSituation
+from protocols.kernel.authoring.try_this import tries_of
 from protocols.kernel.common.author_lines import place_of
 from protocols.kernel.common.errors import ProtocolWarning
 from protocols.kernel.common.source_modules import modules_with
 
 Unused = Iterator[tuple[Any, str, str]]
 """a class or a module, a name in it, and the sentence about that name"""
-OF_PROTOCOL: Final = (
-    FreePlay,
-    UsualRequest,
-    DeclaredSituation,
-    DeclaredPhases,
-    DeclaredLabels,
-    TryThis,
-    StateView,
-    Property,
-    Formula,
-    Parameter,
-)
-"""what counts only in the class of a protocol"""
 READ_BY_NAME: Final = {
     Protocol: (*dir(Protocol), "free_play"),
     Node: ("shown_as", "waits_for", "display", "chips", "options"),
@@ -78,9 +62,9 @@ def _misplaced(
     roles = [base for one in classes if issubclass(one, Node) for base in one.__mro__]
     in_protocols = [value for one in kinds for value in vars(one).values()]
     in_protocols += [usual for one in protocols for usual in usual_requests_of(one)]
-    in_protocols += [found for one in protocols for found in (situation_of(one), *tries_of(one))]
-    of_diagram = (DeclaredPhases, DeclaredLabels)
-    in_protocols += [declared_in(one, kind) for one in protocols for kind in of_diagram]
+    in_protocols += [found for one in protocols for found in tries_of(one)]
+    single = (DeclaredSituation, DeclaredPhases, DeclaredLabels)
+    in_protocols += [declared_in(one, kind) for one in protocols for kind in single]
     in_roles = [value for one in roles for value in vars(one).values()]
     for owner in (*modules, *classes):
         defaults = {one.name: one.default for one in owner.fields} if _is_role(owner) else {}
@@ -88,8 +72,8 @@ def _misplaced(
             said = f"`{name}` has no effect here. Move it into the class"
             if isinstance(value, OF_PROTOCOL) and not any(value is one for one in in_protocols):
                 if owner in modules[1:]:
-                    line = f"{name} = {owner.__name__.rpartition('.')[2]}.{name}"
-                    said = f"`{name}` has no effect yet. Write `{line}` in the class"
+                    part = owner.__name__.rpartition(".")[2]
+                    said = f"`{name}` has no effect yet. Add `{part}` to `parts=(…)` of the class"
                 yield owner, name, f"{said} {protocols[0].__name__}."
             elif hasattr(value, MARK) and not any(value is one for one in in_roles):
                 yield owner, name, f"{said} of a role."

@@ -82,7 +82,7 @@ def place_of(owner: Any, *names: object) -> tuple[str, int]:
 
     A name is that of a class, a function or a variable, or it is a constant. One that is not found
     is left out. The search follows a variable whose value comes from another file of the package,
-    as in `presets = PRESETS`.
+    as in `presets = PRESETS`, and it follows the `parts` of a class.
     """
     is_module = isinstance(owner, ModuleType)
     module = owner.__name__ if is_module else owner.__module__
@@ -100,12 +100,13 @@ def place_of(owner: Any, *names: object) -> tuple[str, int]:
 
 
 def _searched(module: str, node: ast.AST) -> Iterator[tuple[str, ast.AST]]:
-    """The node, and then the files of its package from which an assignment takes its value."""
+    """The node, and then the files of its package that an assignment or `parts` names."""
     yield module, node
     spec = _spec(module)
-    if spec is None or not isinstance(node, ast.Assign | ast.AnnAssign):
+    if spec is None or not isinstance(node, ast.Assign | ast.AnnAssign | ast.ClassDef):
         return
-    used = {one.id for one in ast.walk(node) if isinstance(one, ast.Name)}
+    values = node.keywords if isinstance(node, ast.ClassDef) else [node]
+    used = {one.id for value in values for one in ast.walk(value) if isinstance(one, ast.Name)}
     for one in ast.parse(source(module)).body:
         if isinstance(one, ast.ImportFrom) and one.level == 1:
             for alias in one.names:

@@ -15,13 +15,13 @@ from copy import copy
 from functools import partial
 from typing import Any, Final, Self
 
+from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.diagram import DeclaredPhases, Phase
 from protocols.kernel.authoring.free_play import FreePlay, free_play_of
 from protocols.kernel.authoring.message import Message, Sending, instance_of
 from protocols.kernel.authoring.node import Node, Reason
 from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import Violation
-from protocols.kernel.authoring.protocol import declared_in
 from protocols.kernel.authoring.state_view import MISSING
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.execution.state_machine import StateMachine

@@ -6,6 +6,7 @@ import re
 from typing import Any
 
 from protocols.kernel.authoring.challenge import Challenge
+from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.drawn import Drawn
 from protocols.kernel.authoring.fault import Fault, in_order
 from protocols.kernel.authoring.handler import Request
@@ -14,7 +15,7 @@ from protocols.kernel.authoring.mutation import MUTATION
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.parameter import Parameter
 from protocols.kernel.authoring.preset import Preset
-from protocols.kernel.authoring.protocol import Protocol, declared_in
+from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.authoring.strategy import Strategy, title_of

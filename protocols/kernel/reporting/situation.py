@@ -9,12 +9,13 @@ from collections.abc import Sequence
 from copy import copy
 from typing import Any, Final, NamedTuple, Self
 
+from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.mutation import MUTATION, NONE
 from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.property import Nature, Property
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.authoring.situation import WORDS, Problem, WayOut, situation_of
+from protocols.kernel.authoring.situation import WORDS, DeclaredSituation, Problem, WayOut
 from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import Interrupted, ProtocolMistake, Refused
@@ -58,7 +59,7 @@ class SituationReader:
         self._breaks_fifo = breaks_fifo
         self._moments, self._is_live = moments, is_live
         self._protocol = moments.past.machine.protocol
-        self._declared = situation_of(type(self._protocol))
+        self._declared = declared_in(type(self._protocol), DeclaredSituation)
         self._budget = self._protocol.budget()
         self._state_warning = state_warning(self._protocol)
         self._began_broken = False  # whether a safety property was violated at tick 0

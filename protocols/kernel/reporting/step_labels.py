@@ -6,8 +6,8 @@ import re
 from collections.abc import Hashable
 from typing import Any, Final
 
+from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.diagram import DeclaredLabels, Step
-from protocols.kernel.authoring.protocol import declared_in
 from protocols.kernel.authoring.state_view import FINAL, Cell, CellState
 from protocols.kernel.common.limits import view_text_max_chars
 from protocols.kernel.common.values import freeze, text

@@ -5,10 +5,11 @@ from __future__ import annotations
 from functools import partial
 from typing import Any, Final
 
+from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.diagram import DeclaredLabels
 from protocols.kernel.authoring.drawn import Drawn
 from protocols.kernel.authoring.node import Node
-from protocols.kernel.authoring.protocol import Protocol, declared_in
+from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.scene import Scene
 from protocols.kernel.authoring.state_view import Cell, Grid, Ledger, StateView, state_view
 from protocols.kernel.common.values import freeze, order, text

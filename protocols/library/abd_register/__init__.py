@@ -102,7 +102,7 @@ from .rules import IDLE, Ack, Client, Read, Server, Value, Write
 from .timestamps import Stamp
 
 
-class AbdRegister(Protocol):
+class AbdRegister(Protocol, parts=(display, situation)):
     """The register of Attiya, Bar-Noy and Dolev, for one writer or for several."""
 
     title = "ABD register"
@@ -263,12 +263,4 @@ class AbdRegister(Protocol):
 
     free_play = FreePlay("wait=10&do=request:c1:write:value=a@0")
 
-    how_things_stand = situation.how_things_stand
-    writer_crashes = situation.writer_crashes
-    majority_crashes = situation.majority_crashes
-
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    history = display.history
     presets = PRESETS

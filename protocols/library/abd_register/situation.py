@@ -58,11 +58,6 @@ def _phase(client: Client, quorum: str) -> str:
     return f"{client.title} {_does(client)} and waits for {quorum} to store it."
 
 
-@try_this("A majority of the servers crashes", "situation=Waiting", "not finished")
-def majority_crashes(protocol: AbdRegister, view: NetworkView) -> list[str]:
-    return [f"crash:{one}@1" for one in protocol.servers[-protocol.majority :]]
-
-
 @try_this("A read finds a half-finished write", "situation~C2 writes value", "held=holds")
 def writer_crashes(protocol: AbdRegister, view: NetworkView) -> list[str] | str:
     """The writer crashes when only S1 has its value. The next reader completes the write."""
@@ -71,3 +66,8 @@ def writer_crashes(protocol: AbdRegister, view: NetworkView) -> list[str] | str:
     if not readers or protocol.n < 2:
         return "This needs two clients and two servers."
     return [f"crash:{writer}@{writer}~s1.Write", f"request:{readers[0]}:read@5"]
+
+
+@try_this("A majority of the servers crashes", "situation=Waiting", "not finished")
+def majority_crashes(protocol: AbdRegister, view: NetworkView) -> list[str]:
+    return [f"crash:{one}@1" for one in protocol.servers[-protocol.majority :]]

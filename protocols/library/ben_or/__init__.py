@@ -117,7 +117,7 @@ def always_minority(lie: Lie) -> Message | None:
     return lie.message.but(value=min((ZERO, ONE), key=count.__getitem__))
 
 
-class BenOr(Protocol):
+class BenOr(Protocol, parts=(display, situation)):
     """The paper's protocols A, which tolerates crashes, and B, which tolerates lies."""
 
     title = "Ben-Or"
@@ -276,13 +276,5 @@ class BenOr(Protocol):
     }  # fmt: skip
 
     free_play = FreePlay("seed=8")  # all nodes toss a coin, and decide in phase 2
-    how_things_stand = situation.how_things_stand
-    slow_network = situation.slow_network
-    two_crashes = situation.two_crashes
-    one_crash = situation.one_crash
 
-    result_of = display.result_of
-    message_phases = display.message_phases
-    labels = display.labels
-    estimates = display.estimates
     presets = PRESETS

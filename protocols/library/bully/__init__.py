@@ -121,7 +121,7 @@ SKIPPING_IS_UNSAFE = (
 )
 
 
-class Bully(Protocol):
+class Bully(Protocol, parts=(display, situation)):
     """The textbook form with three kinds of message: Election, Ok and Coordinator."""
 
     title = "Bully election"
@@ -282,14 +282,7 @@ class Bully(Protocol):
         return _both(leaders) if len(leaders) > 1 else None
 
     free_play = FreePlay("checks=1")
-    how_things_stand = situation.how_things_stand
-    leader_crashes = situation.leader_crashes
-    partition = situation.partition
 
-    result_of = display.result_of
-    leaders = display.leaders
-    phases = display.phases
-    labels = display.labels
     presets = PRESETS
 
 

@@ -134,7 +134,7 @@ def mislead(lie: Lie) -> Message | None:
     return lie.message.but(value=RETREAT if lie.message.value == ATTACK else ATTACK)
 
 
-class ByzantineGenerals(GeneralsProtocol):
+class ByzantineGenerals(GeneralsProtocol, parts=(display, situation)):
     """The algorithm OM(m) for oral messages: its nodes, parameters, properties and presets."""
 
     title = "Byzantine generals"
@@ -199,13 +199,5 @@ class ByzantineGenerals(GeneralsProtocol):
     decided = generals.decided
 
     free_play = FreePlay("net=3", strategy="mislead")
-    how_things_stand = situation.how_things_stand
-    two_traitors = situation.two_traitors
-    two_faced_commander = situation.two_faced_commander
-    lying_lieutenant = situation.lying_lieutenant
 
-    phases = display.phases
-    labels = display.labels
-    reports = display.reports
-    majorities = display.majorities
     presets = PRESETS

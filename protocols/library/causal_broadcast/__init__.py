@@ -113,7 +113,7 @@ from .presets import PRESETS
 from .rules import BUTTON_WORDS, Note, Peer, Post
 
 
-class CausalBroadcast(Protocol):
+class CausalBroadcast(Protocol, parts=(display, situation)):
     """The protocol of Birman, Schiper and Stephenson, for a group with fixed members."""
 
     title = "Causal broadcast"
@@ -232,13 +232,6 @@ class CausalBroadcast(Protocol):
 
     free_play = FreePlay("do=request:0:write:text=question@0&do=request:1:write:text=answer@4")
 
-    result_of = display.result_of
-    deliveries = display.deliveries
-    labels = display.labels
-    how_things_stand = situation.how_things_stand
-    broadcast_is_held = situation.broadcast_is_held
-    broadcast_is_lost = situation.broadcast_is_lost
-    broadcast_is_slow = situation.broadcast_is_slow
     presets = PRESETS
 
 

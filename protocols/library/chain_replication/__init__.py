@@ -135,7 +135,7 @@ from .rules import (
 )
 
 
-class ChainReplication(Protocol):
+class ChainReplication(Protocol, parts=(display, situation)):
     """One chain of servers, its master, and the clients."""
 
     title = "Chain replication"
@@ -325,14 +325,6 @@ class ChainReplication(Protocol):
 
     free_play = FreePlay("rejoin=1&do=request:c1:update:value=a@0")
 
-    how_things_stand = situation.how_things_stand
-    middle_crashes = situation.middle_crashes
-    head_crashes = situation.head_crashes
-    tail_crashes = situation.tail_crashes
-
-    result_of = display.result_of
-    labels = display.labels
-    updates = display.updates
     presets = PRESETS
 
 

@@ -115,7 +115,7 @@ from .rules import ALL, RING, Bank, Marker, Transfer
 from .snapshot import best_informed, complete_snapshot
 
 
-class ChandyLamport(Protocol):
+class ChandyLamport(Protocol, parts=(display, situation)):
     """Snapshots of banks that send money to each other."""
 
     title = "Chandy-Lamport"
@@ -272,13 +272,5 @@ class ChandyLamport(Protocol):
         "persist=1&do=request:0:next_snapshot@1&do=request:1:pay:to=0,amount=10@1",
         instance="Snapshot",
     )
-    how_things_stand = situation.how_things_stand
-    marker_is_lost = situation.marker_is_lost
-    bank_crashes = situation.bank_crashes
-    transfer_is_lost = situation.transfer_is_lost
 
-    result_of = display.result_of
-    snapshot_total = display.snapshot_total
-    phases = display.phases
-    labels = display.labels
     presets = PRESETS

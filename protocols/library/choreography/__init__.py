@@ -130,7 +130,7 @@ from .rules import (
 from .subscriptions import COMPENSATORS, LISTENERS, subject
 
 
-class Choreography(Protocol):
+class Choreography(Protocol, parts=(display, situation)):
     """Orders that pass through several services, with three precautions to turn on."""
 
     title = "Choreography"
@@ -239,14 +239,6 @@ class Choreography(Protocol):
 
     free_play = FreePlay("redelivery=1&dedup=1&compensation=1", instance="Order")
 
-    how_things_stand = situation.how_things_stand
-    payment_crashes = situation.payment_crashes
-    ack_is_dropped = situation.ack_is_dropped
-    shipping_refuses = situation.shipping_refuses
-    result_of = display.result_of
-    steps = display.steps
-    phases = display.phases
-    labels = display.labels
     presets = PRESETS
 
 

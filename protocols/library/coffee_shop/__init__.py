@@ -131,7 +131,7 @@ from .rules import (
 BOOKS = ("payment.charged", "payment.refunded", "barista.brewed", "inventory.stock")
 
 
-class CoffeeShop(WorkflowProtocol):
+class CoffeeShop(WorkflowProtocol, parts=(display, situation)):
     """Coffee orders, each of which a workflow with four activities processes."""
 
     title = "Coffee shop"
@@ -274,12 +274,4 @@ class CoffeeShop(WorkflowProtocol):
 
     free_play = FreePlay("poll=1", instance="Order")
 
-    how_things_stand = situation.how_things_stand
-    worker_crashes = situation.worker_crashes
-    result_is_dropped = situation.result_is_dropped
-    barista_crashes = situation.barista_crashes
-    result_of = display.result_of
-    history = display.history
-    phases = display.phases
-    labels = display.labels
     presets = PRESETS

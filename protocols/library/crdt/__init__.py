@@ -100,7 +100,7 @@ AMOUNTS = (5, 3, 2, 4, 1)  # what A, B, C, … have counted before the run
 ROLES: dict[str, type[Replica]] = {G_COUNTER: GCounter, PN_COUNTER: PNCounter, OR_SET: ORSet}
 
 
-class Crdt(Protocol):
+class Crdt(Protocol, parts=(display, situation)):
     """State-based CRDTs: replicas send and merge their whole states."""
 
     title = "CRDTs"
@@ -235,10 +235,4 @@ class Crdt(Protocol):
 
     free_play = FreePlay()
 
-    result_of = display.result_of
-    replica_states = display.replica_states
-    labels = display.labels
-    how_things_stand = situation.how_things_stand
-    replica_is_cut_off = situation.replica_is_cut_off
-    replica_crashes = situation.replica_crashes
     presets = PRESETS

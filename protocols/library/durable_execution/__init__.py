@@ -150,7 +150,7 @@ from .rules import (
 BOOKS = ("payment.charged", "payment.refunded", "inventory.reserved", "shipping.shipped")
 
 
-class DurableExecution(WorkflowProtocol):
+class DurableExecution(WorkflowProtocol, parts=(display, situation)):
     """Orders, each of which a workflow with four activities processes."""
 
     title = "Durable execution"
@@ -297,14 +297,6 @@ class DurableExecution(WorkflowProtocol):
 
     free_play = FreePlay("poll=1", instance="Order")
 
-    how_things_stand = situation.how_things_stand
-    worker_crashes = situation.worker_crashes
-    result_is_dropped = situation.result_is_dropped
-    shipping_refuses = situation.shipping_refuses
-    result_of = display.result_of
-    history = display.history
-    phases = display.phases
-    labels = display.labels
     presets = PRESETS
 
 

@@ -125,7 +125,7 @@ CLIENT_TIMEOUT_IN_SERVER_TIMEOUTS: Final = 4
 SERVERS_MAX: Final = len(SERVER_POSITIONS)
 
 
-class Dynamo(Protocol):
+class Dynamo(Protocol, parts=(display, situation)):
     """Shopping carts on a ring of servers, and clients that change and merge them."""
 
     title = "Dynamo"
@@ -284,14 +284,4 @@ class Dynamo(Protocol):
 
     free_play = FreePlay("do=request:c1:add:key=x,item=milk@0")
 
-    how_things_stand = situation.how_things_stand
-    home_replicas_crash = situation.home_replicas_crash
-    get_misses_put = situation.get_misses_put
-    removed_item_returns = situation.removed_item_returns
-
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    copies = display.copies
-    ring_view = display.ring_view
     presets = PRESETS

@@ -118,7 +118,7 @@ def _creation_of(about: str) -> str:
     return f"{'Note' if '/' in about else 'User'}Created {about}"
 
 
-class EventDriven(Protocol):
+class EventDriven(Protocol, parts=(display, situation)):
     """Users, notes and emails; each precaution can be switched off."""
 
     title = "Event-driven services"
@@ -387,11 +387,6 @@ class EventDriven(Protocol):
 
     free_play = FreePlay("story=user")
 
-    how_things_stand = situation.how_things_stand
-    subscriber_is_down = situation.subscriber_is_down
-    publisher_crashes = situation.publisher_crashes
-    ack_is_dropped = situation.ack_is_dropped
-
     def unprocessed(self, view: View, *, published: bool = False) -> list[tuple[str, str]]:
         """Each subscriber with each committed event that it has not processed.
 
@@ -412,8 +407,4 @@ class EventDriven(Protocol):
         """Idle, with no node down and no dead letters: now the copies must agree."""
         return view.idle and not view.down and not view.get("broker", Broker).dead
 
-    result_of = display.result_of
-    events = display.events
-    phases = display.phases
-    labels = display.labels
     presets = PRESETS

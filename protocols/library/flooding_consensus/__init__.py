@@ -127,7 +127,7 @@ from .proposals import read_proposals
 from .rules import Peer, Proposal, Relay, RoundPeer, TimeoutPeer, Values
 
 
-class FloodingConsensus(Protocol):
+class FloodingConsensus(Protocol, parts=(display, situation)):
     """Consensus in a synchronous system with crashes: in rounds, or with a timeout."""
 
     title = "Flooding consensus"
@@ -273,13 +273,5 @@ class FloodingConsensus(Protocol):
     }  # fmt: skip
 
     free_play = FreePlay("net=3&d=3&timeout=6")
-    how_things_stand = situation.how_things_stand
-    two_crashes = situation.two_crashes
-    one_crash = situation.one_crash
-    late_message = situation.late_message
 
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    known_values = display.known_values
     presets = PRESETS

@@ -157,7 +157,7 @@ def rounds_of(mode: str) -> Formula:
     return declared(lambda one, loss: mean_rounds(one.n, mode, loss) if loss < 1 else None)
 
 
-class Gossip(Protocol):
+class Gossip(Protocol, parts=(display, situation)):
     """Telephone calls in a fixed order, and rounds with random contacts."""
 
     title = "Gossip"
@@ -332,13 +332,6 @@ class Gossip(Protocol):
 
     free_play = FreePlay("n=5&mode=anti-entropy&endless=1")
 
-    how_things_stand = situation.how_things_stand
-    both_sides_write = situation.both_sides_write
-    peer_misses_a_write = situation.peer_misses_a_write
-    result_of = display.result_of
-    known_secrets = display.known_secrets
-    latest_news = display.latest_news
-    labels = display.labels
     presets = PRESETS
 
 

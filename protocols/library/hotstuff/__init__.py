@@ -146,7 +146,7 @@ def _another(command: str, among: str) -> str:
     return next(one for one in among if one != command)
 
 
-class HotStuff(Protocol):
+class HotStuff(Protocol, parts=(display, situation)):
     """Chained HotStuff; the replicas take turns as the leader."""
 
     title = "HotStuff"
@@ -302,14 +302,5 @@ class HotStuff(Protocol):
     }  # fmt: skip
 
     free_play = FreePlay("n=6&endless=1", strategy="equivocate")
-    how_things_stand = situation.how_things_stand
-    leader_crashes = situation.leader_crashes
-    leader_equivocates = situation.leader_equivocates
-    no_quorum = situation.no_quorum
 
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    block_tree = display.block_tree
-    newest_blocks = display.newest_blocks
     presets = PRESETS

@@ -154,7 +154,7 @@ from .producer import Producer
 from .rules import LEADER, STOPPED, Broker
 
 
-class Kafka(Protocol):
+class Kafka(Protocol, parts=(display, situation)):
     """One partition with its brokers, one producer and one controller."""
 
     title = "Kafka replication"
@@ -356,12 +356,4 @@ class Kafka(Protocol):
 
     free_play = FreePlay("retries=1&do=request:p:produce:value=a@2")
 
-    how_things_stand = situation.how_things_stand
-    leader_crashes = situation.leader_crashes
-    followers_crash = situation.followers_crash
-    power_fails = situation.power_fails
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    logs = display.logs
     presets = PRESETS

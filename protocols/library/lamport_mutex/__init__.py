@@ -75,7 +75,7 @@ from .presets import PRESETS
 from .rules import Ack, Peer, Release, Request
 
 
-class LamportMutex(MutualExclusionWithN):
+class LamportMutex(MutualExclusionWithN, parts=(display, situation)):
     """The algorithm, with a switch for the acknowledgements that are not needed."""
 
     title = "Lamport's mutual exclusion"
@@ -127,10 +127,4 @@ class LamportMutex(MutualExclusionWithN):
 
     free_play = FreePlay("do=request:1:want@0&do=request:2:want@1")
 
-    queues = display.queues
-    labels = display.labels
-    how_things_stand = situation.how_things_stand
-    ack_is_held = situation.ack_is_held
-    node_crashes = situation.node_crashes
-    release_is_lost = situation.release_is_lost
     presets = PRESETS

@@ -97,7 +97,7 @@ from .rules import (
 )
 
 
-class Lease(Protocol):
+class Lease(Protocol, parts=(display, situation)):
     """A lock service that grants leases, and a storage that checks their fencing tokens."""
 
     title = "Lease"
@@ -235,11 +235,4 @@ class Lease(Protocol):
 
     free_play = FreePlay("retry=15&do=request:c1:change:value=a@0")
 
-    result_of = display.result_of
-    leases = display.leases
-    labels = display.labels
-    how_things_stand = situation.how_things_stand
-    holder_is_cut_off = situation.holder_is_cut_off
-    holder_pauses = situation.holder_pauses
-    lock_service_crashes = situation.lock_service_crashes
     presets = PRESETS

@@ -99,7 +99,7 @@ from .presets import PRESETS
 from .rules import Fail, Inquire, Locked, Peer, Release, Request, Yield
 
 
-class Maekawa(MutualExclusionProtocol):
+class Maekawa(MutualExclusionProtocol, parts=(display, situation)):
     """The algorithm with quorums from perfect difference sets."""
 
     title = "Maekawa"
@@ -177,10 +177,4 @@ class Maekawa(MutualExclusionProtocol):
 
     free_play = FreePlay("k=3&do=request:1:want@0&do=request:2:want@1")
 
-    held_locks = display.held_locks
-    labels = display.labels
-    how_things_stand = situation.how_things_stand
-    lock_is_held = situation.lock_is_held
-    member_crashes = situation.member_crashes
-    outsider_crashes = situation.outsider_crashes
     presets = PRESETS

@@ -128,7 +128,7 @@ from .rules import (
 LEADER_TIMEOUT_MIN_TICKS: Final = 4  # a heartbeat must arrive before the timeout that it prevents
 
 
-class MultiPaxos(Protocol):
+class MultiPaxos(Protocol, parts=(display, situation)):
     """Each replica is proposer, acceptor and learner; a replica sends no messages to itself."""
 
     title = "Multi-Paxos"
@@ -262,14 +262,6 @@ class MultiPaxos(Protocol):
 
     free_play = FreePlay("t=8&wait=8&do=request:r1:submit:command=a@0")
 
-    how_things_stand = situation.how_things_stand
-    leader_crashes = situation.leader_crashes
-    leader_is_isolated = situation.leader_is_isolated
-    majority_crashes = situation.majority_crashes
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    slots = display.slots
     presets = PRESETS
 
 

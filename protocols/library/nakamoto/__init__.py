@@ -118,7 +118,7 @@ from .rules import (
 HARD = 4  # the work in an honest block, where the attacker's have 1
 
 
-class Nakamoto(Protocol):
+class Nakamoto(Protocol, parts=(display, situation)):
     """Miners, a shop that is paid, and perhaps an attacker."""
 
     title = "Nakamoto consensus"
@@ -316,12 +316,5 @@ class Nakamoto(Protocol):
     }  # fmt: skip
 
     free_play = FreePlay("n=4&interval=10&fetch=1&seed=743")
-    how_things_stand = situation.how_things_stand
-    miners_split = situation.miners_split
-    miners_crash = situation.miners_crash
 
-    result_of = display.result_of
-    labels = display.labels
-    block_tree = display.block_tree
-    newest_blocks = display.newest_blocks
     presets = PRESETS

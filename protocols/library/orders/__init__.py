@@ -112,7 +112,7 @@ from .rules import (
 )
 
 
-class Orders(Protocol):
+class Orders(Protocol, parts=(display, situation)):
     """Orders that several services fill together; each precaution can be switched off."""
 
     title = "Order services"
@@ -357,13 +357,4 @@ class Orders(Protocol):
 
     free_play = FreePlay("a=9&basket=1A&threshold=2&rest=14&patience=25")
 
-    how_things_stand = situation.how_things_stand
-    payment_crashes = situation.payment_crashes
-    reservation_unanswered = situation.reservation_unanswered
-    orchestrator_crashes = situation.orchestrator_crashes
-
-    result_of = display.result_of
-    books = display.books
-    phases = display.phases
-    labels = display.labels
     presets = PRESETS

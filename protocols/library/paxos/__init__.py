@@ -116,7 +116,7 @@ from .presets import PRESETS
 from .rules import Proposer
 
 
-class Paxos(AcceptorProtocol):
+class Paxos(AcceptorProtocol, parts=(display, situation)):
     """Single-decree Paxos, with separate nodes for proposers, acceptors and learners."""
 
     title = "Paxos"
@@ -316,14 +316,6 @@ class Paxos(AcceptorProtocol):
 
     free_play = FreePlay("do=request:p1:propose:value=x@0")
 
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    ballots = display.ballots
-    how_things_stand = situation.how_things_stand
-    majority_crashes = situation.majority_crashes
-    one_acceptor_crashes = situation.one_acceptor_crashes
-    proposer_crashes = situation.proposer_crashes
     presets = PRESETS
 
 

@@ -133,7 +133,7 @@ def _lines_of(view: View, key: str) -> dict[tuple[str, str, int], str]:
     return {(one.id, key, n): "" for one in providers for n in range(one.taken.get(key, 0))}
 
 
-class Payments(ServiceCalls):
+class Payments(ServiceCalls, parts=(display, situation)):
     """Payments through a gateway to two providers; each precaution can be switched off."""
 
     title = "Payment gateway"
@@ -336,14 +336,4 @@ class Payments(ServiceCalls):
 
     free_play = FreePlay("keys=0")
 
-    how_things_stand = situation.how_things_stand
-    result_dropped = situation.result_dropped
-    answer_dropped = situation.answer_dropped
-    request_duplicated = situation.request_duplicated
-
-    result_of = display.result_of
-    books = display.books
-    latest_books = display.latest_books
-    phases = display.phases
-    labels = display.labels
     presets = PRESETS

@@ -133,7 +133,7 @@ def mislead(lie: Lie) -> Message | None:
     return message
 
 
-class PBFT(byzantine_replication.ReplicatedService):
+class PBFT(byzantine_replication.ReplicatedService, parts=(display, situation)):
     """Normal case and view change; checkpoints and state transfer if the replicas keep running."""
 
     title = "PBFT"
@@ -222,15 +222,5 @@ class PBFT(byzantine_replication.ReplicatedService):
     }  # fmt: skip
 
     free_play = FreePlay("endless=1", strategy="mislead")
-    how_things_stand = situation.how_things_stand
-    primary_crashes = situation.primary_crashes
-    primary_equivocates = situation.primary_equivocates
-    no_quorum = situation.no_quorum
 
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    quorum_votes = display.quorum_votes
-    executions = display.executions
-    newest_executions = display.newest_executions
     presets = PRESETS

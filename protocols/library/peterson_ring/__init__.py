@@ -115,7 +115,7 @@ from .rules import LEADER, Elected, Member, Number
 RISING, FALLING, ALTERNATING = "rising", "falling", "alternating"
 
 
-class PetersonRing(ElectionRing):
+class PetersonRing(ElectionRing, parts=(display, situation)):
     """The first version of Peterson's algorithm, with an announcement of the leader."""
 
     title = "Peterson's ring election"
@@ -201,12 +201,7 @@ class PetersonRing(ElectionRing):
     }  # fmt: skip
 
     free_play = FreePlay("n=4&order=alternating&skip=4", instance="Election")
-    how_things_stand = situation.how_things_stand
 
-    result_of = display.result_of
-    phases = display.phases
-    message_phases = display.message_phases
-    labels = display.labels
     presets = PRESETS
 
 

@@ -102,7 +102,7 @@ from .presets import PRESETS
 from .rules import BACKUP, EMPTY, Ack, Client, Copy, Done, Forward, Join, Server, State, Update
 
 
-class PrimaryBackup(Protocol):
+class PrimaryBackup(Protocol, parts=(display, situation)):
     """A primary, a backup, and their clients."""
 
     title = "Primary-backup"
@@ -209,12 +209,4 @@ class PrimaryBackup(Protocol):
 
     free_play = FreePlay("rejoin=1&do=request:c1:update:value=a@0")
 
-    how_things_stand = situation.how_things_stand
-    primary_crashes = situation.primary_crashes
-    backup_crashes = situation.backup_crashes
-    primary_isolated = situation.primary_isolated
-
-    result_of = display.result_of
-    labels = display.labels
-    updates = display.updates
     presets = PRESETS

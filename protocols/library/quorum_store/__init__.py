@@ -86,7 +86,7 @@ from .presets import PRESETS
 from .rules import IDLE, INITIAL, WRITING, Client, Get, Held, Put, Server, Stored
 
 
-class QuorumStore(Protocol):
+class QuorumStore(Protocol, parts=(display, situation)):
     """One value on several servers, and one client that writes and reads the value."""
 
     title = "Quorum store"
@@ -192,12 +192,4 @@ class QuorumStore(Protocol):
 
     free_play = FreePlay("r=1&retry=10&do=request:c:write:value=a@0")
 
-    how_things_stand = situation.how_things_stand
-    read_after_missed_write = situation.read_after_missed_write
-    too_many_crash = situation.too_many_crash
-
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    history = display.history
     presets = PRESETS

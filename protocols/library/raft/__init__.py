@@ -153,7 +153,7 @@ from .presets import PRESETS
 from .rules import AppendEntries, AppendReply, RequestVote, Server, VoteReply
 
 
-class Raft(Protocol):
+class Raft(Protocol, parts=(display, situation)):
     """Leader election and log replication, without membership changes and without snapshots."""
 
     title = "Raft"
@@ -374,16 +374,6 @@ class Raft(Protocol):
 
     free_play = FreePlay("n=5&t=6&h=3&seed=8")  # one candidate, at tick 6
 
-    how_things_stand = situation.how_things_stand
-    leader_crashes = situation.leader_crashes
-    leader_is_isolated = situation.leader_is_isolated
-    majority_crashes = situation.majority_crashes
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    outage_of = display.outage_of
-    log_entries = display.log_entries
-    majorities = display.majorities
     presets = PRESETS
 
 

@@ -158,7 +158,7 @@ from .presets import PRESETS
 from .rules import Server
 
 
-class RaftKv(RaftProtocol):
+class RaftKv(RaftProtocol, parts=(display, situation)):
     """A store with one key on Raft: clients, reads, PreVote, CheckQuorum and leader transfer."""
 
     title = "Key-value store on Raft"
@@ -389,15 +389,6 @@ class RaftKv(RaftProtocol):
 
     free_play = FreePlay("prevote=1&check_quorum=1&do=request:s1:campaign@1")
 
-    how_things_stand = situation.how_things_stand
-    leader_crashes = situation.leader_crashes
-    leader_is_isolated = situation.leader_is_isolated
-    follower_loses_disk = situation.follower_loses_disk
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    outage_of = display.outage_of
-    log_entries = display.log_entries
     presets = PRESETS
 
 

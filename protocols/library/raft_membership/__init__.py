@@ -135,7 +135,7 @@ from .presets import PRESETS
 from .rules import InstallSnapshot, Server
 
 
-class RaftMembership(RaftProtocol):
+class RaftMembership(RaftProtocol, parts=(display, situation)):
     """Raft with membership changes, learners and snapshots."""
 
     title = "Raft: membership and snapshots"
@@ -345,15 +345,6 @@ class RaftMembership(RaftProtocol):
 
     free_play = FreePlay("n=4&t=6&h=3&snapshot_count=5&seed=4")
 
-    how_things_stand = situation.how_things_stand
-    leader_crashes = situation.leader_crashes
-    leader_is_isolated = situation.leader_is_isolated
-    majority_crashes = situation.majority_crashes
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    log_entries = display.log_entries
-    configurations = display.configurations
     presets = PRESETS
 
 

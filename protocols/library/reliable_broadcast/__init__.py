@@ -103,7 +103,7 @@ def never_ready(lie: Lie) -> Message | None:
     return None if isinstance(lie.message, Ready) else lie.message
 
 
-class ReliableBroadcast(Protocol):
+class ReliableBroadcast(Protocol, parts=(display, situation)):
     """Bracha's protocol for n > 3f nodes: its parameters, properties, bugs and presets."""
 
     title = "Reliable broadcast"
@@ -230,13 +230,5 @@ class ReliableBroadcast(Protocol):
     }  # fmt: skip
 
     free_play = FreePlay()
-    how_things_stand = situation.how_things_stand
-    misled_node = situation.misled_node
-    two_traitors = situation.two_traitors
-    sender_crashes = situation.sender_crashes
 
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    vote_counts = display.vote_counts
     presets = PRESETS

@@ -75,7 +75,7 @@ from .presets import PRESETS
 from .rules import Peer, Reply, Request
 
 
-class RicartAgrawala(MutualExclusionWithN):
+class RicartAgrawala(MutualExclusionWithN, parts=(display, situation)):
     """The algorithm, with a switch for the variant that keeps permissions."""
 
     title = "Ricart-Agrawala"
@@ -136,10 +136,4 @@ class RicartAgrawala(MutualExclusionWithN):
 
     free_play = FreePlay("do=request:1:want@0&do=request:2:want@1")
 
-    replies = display.replies
-    labels = display.labels
-    how_things_stand = situation.how_things_stand
-    reply_is_held = situation.reply_is_held
-    node_crashes = situation.node_crashes
-    reply_is_lost = situation.reply_is_lost
     presets = PRESETS

@@ -135,7 +135,7 @@ FIGURE = (3, 17, 24, 1, 28, 15, 9, 4)  # Coulouris et al., figure 15.7
 STRIDE = 2_654_435_761  # a prime, so that each `deal` gives a different order of up to 8 numbers
 
 
-class RingElection(ElectionRing):
+class RingElection(ElectionRing, parts=(display, situation)):
     """The algorithm of Chang and Roberts, and that of Hirschberg and Sinclair as a variant."""
 
     title = "Ring election"
@@ -308,10 +308,5 @@ class RingElection(ElectionRing):
     }  # fmt: skip
 
     free_play = FreePlay("skip=4", instance="Election")
-    how_things_stand = situation.how_things_stand
 
-    result_of = display.result_of
-    candidates = display.candidates
-    phases = display.phases
-    labels = display.labels
     presets = PRESETS

@@ -143,7 +143,7 @@ from .server import Server
 USUAL_PRIORITY: Final = 100
 
 
-class RedisSentinel(Protocol):
+class RedisSentinel(Protocol, parts=(display, situation)):
     """Asynchronous replication, and failover by elected monitors."""
 
     title = "Redis Sentinel"
@@ -359,13 +359,4 @@ class RedisSentinel(Protocol):
 
     free_play = FreePlay("retries=1&do=request:c1:write:value=a@1")
 
-    how_things_stand = situation.how_things_stand
-    master_is_isolated = situation.master_is_isolated
-    master_crashes = situation.master_crashes
-    write_is_not_copied = situation.write_is_not_copied
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    writes = display.writes
-    support = display.support
     presets = PRESETS

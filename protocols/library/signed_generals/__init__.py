@@ -96,7 +96,7 @@ def confide(lie: Lie) -> Message | None:
     return lie.message if lie.to == fresh[0] else None
 
 
-class SignedGenerals(GeneralsProtocol):
+class SignedGenerals(GeneralsProtocol, parts=(display, situation)):
     """The algorithm SM(m) for signed messages: its nodes, parameters, properties and presets."""
 
     title = "Signed generals"
@@ -181,10 +181,5 @@ class SignedGenerals(GeneralsProtocol):
         return f"{misled.title} {held}." if misled else None
 
     free_play = FreePlay("net=3", button=False)
-    how_things_stand = situation.how_things_stand
-    conspiracy = situation.conspiracy
-    two_faced_commander = situation.two_faced_commander
 
-    labels = display.labels
-    signed_orders = display.signed_orders
     presets = PRESETS

@@ -77,7 +77,7 @@ from .presets import PRESETS
 from .rules import ASCENDING, CYCLIC, Peer, Request, Token
 
 
-class SuzukiKasami(MutualExclusionWithN):
+class SuzukiKasami(MutualExclusionWithN, parts=(display, situation)):
     """The algorithm, in which every node can send the token to every other node."""
 
     title = "Suzuki-Kasami"
@@ -168,10 +168,4 @@ class SuzukiKasami(MutualExclusionWithN):
 
     free_play = FreePlay("do=request:1:want@0&do=request:2:want@3")
 
-    token_and_requests = display.token_and_requests
-    labels = display.labels
-    how_things_stand = situation.how_things_stand
-    token_is_held = situation.token_is_held
-    token_is_lost = situation.token_is_lost
-    holder_crashes = situation.holder_crashes
     presets = PRESETS

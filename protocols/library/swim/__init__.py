@@ -111,7 +111,7 @@ ONE_PERIOD = "period=12&until=12&do=choose:a.target:f"  # A pings F, the others 
 ONE_PERIOD += "".join(f"&do=choose:{one}.target:a" for one in "bcde")
 
 
-class Swim(Protocol):
+class Swim(Protocol, parts=(display, situation)):
     """SWIM with suspicion; members ping random members or all members in turn."""
 
     title = "SWIM"
@@ -316,13 +316,6 @@ class Swim(Protocol):
 
     free_play = FreePlay("period=9&patience=1&rejoin=1")  # a crash is detected in about 30 ticks
 
-    how_things_stand = situation.how_things_stand
-    member_crashes = situation.member_crashes
-    link_fails = situation.link_fails
-    group_splits = situation.group_splits
-    result_of = display.result_of
-    membership = display.membership
-    labels = display.labels
     presets = PRESETS
 
 

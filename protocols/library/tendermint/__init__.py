@@ -113,7 +113,7 @@ def amnesia(lie: Lie) -> Message | None:
     return lie.message.but(value=value if value in LIES else NIL)
 
 
-class Tendermint(Protocol):
+class Tendermint(Protocol, parts=(display, situation)):
     """The decision about one block, or a chain: parameters, properties, bugs and presets."""
 
     title = "Tendermint"
@@ -253,14 +253,5 @@ class Tendermint(Protocol):
     }  # fmt: skip
 
     free_play = FreePlay("endless=1&distinct=1", strategy="split", instance="Height")
-    how_things_stand = situation.how_things_stand
-    proposer_crashes = situation.proposer_crashes
-    proposer_equivocates = situation.proposer_equivocates
-    no_quorum = situation.no_quorum
 
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    locks = display.locks
-    quorum_votes = display.quorum_votes
     presets = PRESETS

@@ -118,7 +118,7 @@ from .rules import (
 )
 
 
-class ThreePhaseCommit(Transactions):
+class ThreePhaseCommit(Transactions, parts=(display, situation)):
     """With Skeen's termination protocol."""
 
     title = "Three-phase commit"
@@ -175,12 +175,5 @@ class ThreePhaseCommit(Transactions):
     accidents = atomic_commitment.accidents("PreCommit")
 
     free_play = FreePlay("keep_asking=1", instance="Transaction")
-    how_things_stand = situation.how_things_stand
-    crashes_before_precommit = situation.crashes_before_precommit
-    crashes_after_precommit = situation.crashes_after_precommit
-    isolates_a_site = situation.isolates_a_site
 
-    phases = display.phases
-    labels = display.labels
-    progress = display.progress
     presets = PRESETS

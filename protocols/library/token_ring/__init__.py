@@ -108,7 +108,7 @@ from .rules import (
 )
 
 
-class TokenRing(Protocol):
+class TokenRing(Protocol, parts=(display, situation)):
     """A token ring with a switch for each precaution."""
 
     title = "Token ring"
@@ -274,11 +274,4 @@ class TokenRing(Protocol):
 
     free_play = FreePlay("do=request:1:want@0&do=request:3:want@0")
 
-    result_of = display.result_of
-    tokens = display.tokens
-    labels = display.labels
-    how_things_stand = situation.how_things_stand
-    token_is_lost = situation.token_is_lost
-    holder_crashes = situation.holder_crashes
-    token_is_duplicated = situation.token_is_duplicated
     presets = PRESETS

@@ -130,7 +130,7 @@ MEMBERS_MAX = 6
 MESSAGES_PER_RECEIVER = {"isis": 3, "sequencer": 2, "none": 1}
 
 
-class TotalOrderBroadcast(Protocol):
+class TotalOrderBroadcast(Protocol, parts=(display, situation)):
     """The ISIS algorithm, a fixed sequencer, or no ordering, for a group with fixed members."""
 
     title = "Total-order broadcast"
@@ -292,13 +292,4 @@ class TotalOrderBroadcast(Protocol):
 
     free_play = FreePlay(AT_THE_SAME_TIME)
 
-    result_of = display.result_of
-    queues = display.queues
-    proposals = display.proposals
-    phases = display.phases
-    labels = display.labels
-    how_things_stand = situation.how_things_stand
-    broadcast_is_held = situation.broadcast_is_held
-    orderer_crashes = situation.orderer_crashes
-    member_crashes = situation.member_crashes
     presets = PRESETS

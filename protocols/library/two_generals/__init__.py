@@ -95,7 +95,7 @@ from .presets import PRESETS
 from .rules import Ack, Attack, ChainGeneral, General, Level, RandomGeneral
 
 
-class TwoGenerals(Protocol):
+class TwoGenerals(Protocol, parts=(display, situation)):
     """The coordinated attack: a chain of acknowledgements, or RandomAttack."""
 
     title = "Two generals"
@@ -226,11 +226,5 @@ class TwoGenerals(Protocol):
         return "General A and General B do not attack." if found else None
 
     free_play = FreePlay()
-    how_things_stand = situation.how_things_stand
-    last_message_lost = situation.last_message_lost
-    first_message_lost = situation.first_message_lost
 
-    result_of = display.result_of
-    labels = display.labels
-    knowledge = display.knowledge
     presets = PRESETS

@@ -107,7 +107,7 @@ from .presets import PRESETS
 from .rules import UNLIMITED, Ack, Coordinator, Decision, DecisionReq, Participant, Prepare
 
 
-class TwoPhaseCommit(Transactions):
+class TwoPhaseCommit(Transactions, parts=(display, situation)):
     """With one coordinator, logs on disk and cooperative termination."""
 
     title = "Two-phase commit"
@@ -185,12 +185,5 @@ class TwoPhaseCommit(Transactions):
     accidents = atomic_commitment.accidents("Decision")
 
     free_play = FreePlay(f"tries={UNLIMITED}", instance="Transaction")
-    how_things_stand = situation.how_things_stand
-    tells_no_site = situation.tells_no_site
-    tells_one_site = situation.tells_one_site
-    vote_is_lost = situation.vote_is_lost
 
-    phases = display.phases
-    labels = display.labels
-    outcomes = display.outcomes
     presets = PRESETS

@@ -147,7 +147,7 @@ from .rules import Replica
 from .states import INITIAL_STATES, NORMAL, RECOVERING
 
 
-class ViewstampedReplication(Protocol):
+class ViewstampedReplication(Protocol, parts=(display, situation)):
     """Normal operation, view change, recovery and state transfer, without reconfiguration."""
 
     title = "Viewstamped Replication"
@@ -351,15 +351,6 @@ class ViewstampedReplication(Protocol):
 
     free_play = FreePlay("n=3&t=8&h=4&retry=12&do=request:c1:submit:operation=a@1")
 
-    how_things_stand = situation.how_things_stand
-    primary_crashes = situation.primary_crashes
-    primary_is_isolated = situation.primary_is_isolated
-    majority_restarts = situation.majority_restarts
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    logs = display.logs
-    majorities = display.majorities
     presets = PRESETS
 
 

@@ -172,7 +172,7 @@ DISKS: Final[dict[str, tuple[tuple[int, tuple[str, ...], int], ...]]] = {
 }
 
 
-class Zab(Protocol):
+class Zab(Protocol, parts=(display, situation)):
     """ZooKeeper's election, discovery, synchronisation and broadcast, with local reads."""
 
     title = "Zab (ZooKeeper)"
@@ -391,15 +391,6 @@ class Zab(Protocol):
 
     free_play = FreePlay("n=3")
 
-    how_things_stand = situation.how_things_stand
-    leader_crashes = situation.leader_crashes
-    leader_is_isolated = situation.leader_is_isolated
-    majority_crashes = situation.majority_crashes
-    result_of = display.result_of
-    phases = display.phases
-    labels = display.labels
-    histories = display.histories
-    candidates = display.candidates
     presets = PRESETS
 
 

@@ -10,8 +10,8 @@ from urllib.parse import unquote
 
 import protocols
 from protocols import Scenario
+from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.drawn import Drawn
-from protocols.kernel.authoring.protocol import declared_in
 from protocols.kernel.common.errors import Malformed
 from protocols.kernel.scenario.link_text import as_slug, query_pieces
 from protocols.search.analysis.goals import read_goal
