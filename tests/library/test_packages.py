@@ -60,3 +60,11 @@ def test_imports_go_in_one_direction_and_rules_need_no_display(package):
     TopologicalSorter(imported).prepare()  # raises CycleError
     for name in modules.keys() - NOT_RULES:
         assert not imported[name] & {"display", "situation", "presets", "challenges"}, name
+
+
+@pytest.mark.parametrize("package", PACKAGES)
+def test_sentences_are_called_through_their_module(package):
+    for name, module in modules_of(package).items():
+        imports = (one for one in module.body if isinstance(one, ast.ImportFrom))
+        sentences = [a.name for one in imports for a in one.names if a.name.startswith("why_")]
+        assert name == "narration" or not sentences, name

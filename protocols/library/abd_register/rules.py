@@ -6,25 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import Explanation, Message, Node, durable, ghost, request, timeout, upon
 
-from .narration import (
-    ASK,
-    STORE,
-    why_acknowledge,
-    why_answer,
-    why_ask_before_write,
-    why_ask_for_read,
-    why_finish,
-    why_keep_value,
-    why_need_more,
-    why_receive_ack,
-    why_retry,
-    why_set_retry_timer,
-    why_still_busy,
-    why_store,
-    why_use_next_number,
-    why_use_own_number,
-    why_write_back,
-)
+from . import narration
 from .timestamps import FIRST, Stamp
 
 if TYPE_CHECKING:
@@ -82,26 +64,26 @@ class Client(Node["AbdRegister"]):
     def write(self, value: str) -> None:
         """{self} starts to write value {wish}."""
         if self.phase != IDLE:
-            self.because(why_still_busy(self))
+            self.because(narration.why_still_busy(self))
             return
         if not self.protocol.many and self.id != "c1":
             self.narrate(f"{self.title} does not write: C1 is the only writer.")
             return
         self.doing, self.wish, self.result = f"write {value}", value, None
         if self.protocol.many:
-            self.start_asking(why_ask_before_write(self))
+            self.start_asking(narration.why_ask_before_write(self))
         else:
             self.counter += 1
-            self.start_storing((self.counter, self.id), value, why_use_own_number(self))
+            self.start_storing((self.counter, self.id), value, narration.why_use_own_number(self))
 
     @request("Read")
     def read(self) -> None:
         """{self} starts a read."""
         if self.phase != IDLE:
-            self.because(why_still_busy(self))
+            self.because(narration.why_still_busy(self))
             return
         self.doing, self.result = "read", None
-        self.start_asking(why_ask_for_read())
+        self.start_asking(narration.why_ask_for_read())
 
     # First phase: find the highest timestamp at a majority
 
@@ -121,7 +103,7 @@ class Client(Node["AbdRegister"]):
         if answer.stamp >= self.stamp:
             self.stamp, self.value = answer.stamp, answer.value
         if len(self.answers) < self.protocol.quorum:
-            self.because(why_need_more(self, "answer"), ASK)
+            self.because(narration.why_need_more(self, "answer"), narration.ASK)
         elif self.doing == "read":
             self.write_back()
         else:
@@ -136,13 +118,13 @@ class Client(Node["AbdRegister"]):
             self.because(f"{self.title} returns the newest answer without a write-back")
             self.finish()
         else:
-            self.start_storing(self.stamp, self.value, why_write_back(self))
+            self.start_storing(self.stamp, self.value, narration.why_write_back(self))
 
     def write_with_next_number(self) -> None:
         number, writer = self.stamp[0] + 1, self.id
         if self.mutated("forgets-name"):
             writer = FIRST[1]
-        self.start_storing((number, writer), self.wish, why_use_next_number(self, number))
+        self.start_storing((number, writer), self.wish, narration.why_use_next_number(self, number))
 
     # Second phase: store the value at a majority
 
@@ -158,19 +140,21 @@ class Client(Node["AbdRegister"]):
     @upon(Ack)
     def on_ack(self, sender: str, ack: Ack) -> None:
         """{self} ends its request as soon as a majority of the servers has sent an Ack."""
-        self.because(why_receive_ack(self, sender))
+        self.because(narration.why_receive_ack(self, sender))
         if ack.number != self.number or self.phase != STORING:
             self.because(f"{self.title} no longer needs this Ack")
             return
         self.answers[sender] = self.stamp
         if len(self.answers) < self.protocol.quorum:
-            self.because(why_need_more(self, "Ack"), STORE)
+            self.because(narration.why_need_more(self, "Ack"), narration.STORE)
         else:
-            self.because(f"{self.title} now has enough Acks, so its request can end", STORE)
+            self.because(
+                f"{self.title} now has enough Acks, so its request can end", narration.STORE
+            )
             self.finish()
 
     def finish(self) -> None:
-        self.because(why_finish(self))
+        self.because(narration.why_finish(self))
         self.result = self.value
         self.finished.append((*self.stamp, self.value))
         self.phase, self.doing, self.answers = IDLE, "", {}
@@ -183,13 +167,18 @@ class Client(Node["AbdRegister"]):
         """{self} repeats its request to the servers that have not answered."""
         silent = [one for one in self.protocol.servers if one not in self.answers]
         if self.phase == STORING:
-            self.send(silent, Write(self.number, self.stamp, self.value), why_retry(self), STORE)
+            self.send(
+                silent,
+                Write(self.number, self.stamp, self.value),
+                narration.why_retry(self),
+                narration.STORE,
+            )
         else:
-            self.send(silent, Read(self.number), why_retry(self), ASK)
+            self.send(silent, Read(self.number), narration.why_retry(self), narration.ASK)
         self.set_retry_timer()
 
     def set_retry_timer(self) -> None:
-        self.set_timer("again", self.protocol.wait, why=why_set_retry_timer(self))
+        self.set_timer("again", self.protocol.wait, why=narration.why_set_retry_timer(self))
 
 
 class Server(Node["AbdRegister"]):
@@ -202,7 +191,7 @@ class Server(Node["AbdRegister"]):
     @upon(Read)
     def on_read(self, sender: str, read: Read) -> None:
         """{self} answers {sender} with value {value}."""
-        self.send(sender, Value(read.number, self.stamp, self.value), why_answer(self))
+        self.send(sender, Value(read.number, self.stamp, self.value), narration.why_answer(self))
 
     @upon(Write)
     def on_write(self, sender: str, write: Write) -> None:
@@ -211,8 +200,8 @@ class Server(Node["AbdRegister"]):
         if self.mutated("overwrites"):
             is_newer = True
         if is_newer:
-            self.because(why_store(self, write))
+            self.because(narration.why_store(self, write))
             self.stamp, self.value = write.stamp, write.value
         else:
-            self.because(why_keep_value(self, write))
-        self.send(sender, Ack(write.number), why_acknowledge(self))
+            self.because(narration.why_keep_value(self, write))
+        self.send(sender, Ack(write.number), narration.why_acknowledge(self))

@@ -7,19 +7,8 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message, Node, among, durable, started, upon
 
+from . import narration
 from .constants import ONE, UNSURE, ZERO
-from .narration import (
-    named,
-    why_adopt,
-    why_begin,
-    why_count_decision,
-    why_count_vote,
-    why_decide,
-    why_ignore_late_vote,
-    why_propose,
-    why_steps,
-    why_toss_coin,
-)
 
 if TYPE_CHECKING:
     from . import BenOr
@@ -72,22 +61,22 @@ class Peer(Node["BenOr"]):
     @started
     def on_start(self) -> None:
         """{self} begins with estimate {estimate}."""
-        self.start_phase(why_begin(self))
+        self.start_phase(narration.why_begin(self))
 
     @upon(Report, Proposal)
     def on_vote(self, sender: str, vote: Report | Proposal) -> None:
         """Counts the message, unless the node has already finished this step."""
         if self.has_finished_step(vote):
-            self.because(why_ignore_late_vote(self, sender, vote))
+            self.because(narration.why_ignore_late_vote(self, sender, vote))
             return
         self.store_vote(vote.kind, vote.phase, sender, vote.value)
-        self.because(why_count_vote(self, sender, vote))
+        self.because(narration.why_count_vote(self, sender, vote))
         self.finish_steps()
 
     @upon(Decided)
     def on_decided(self, sender: str, decided: Decided) -> None:
         """Counts the decision as two votes in the next phase."""
-        self.because(why_count_decision(self, sender, decided))
+        self.because(narration.why_count_decision(self, sender, decided))
         if self.awaits and decided.phase + 1 >= self.phase:
             for kind in (REPORT, PROPOSAL):
                 self.store_vote(kind, decided.phase + 1, sender, decided.value)
@@ -99,7 +88,7 @@ class Peer(Node["BenOr"]):
         while self.awaits and len(self.votes()) >= self.protocol.enough:
             count = Counter(self.votes().values())
             actions.append(self.propose(count) if self.awaits == REPORT else self.end_phase(count))
-        self.because(why_steps(self, actions))
+        self.because(narration.why_steps(self, actions))
 
     # The steps of a phase. Steps 2 and 3 return their part of the narration.
 
@@ -115,10 +104,10 @@ class Peer(Node["BenOr"]):
         value = max((ZERO, ONE), key=reports.__getitem__)
         if reports[value] < self.protocol.majority:
             value = UNSURE
-        why = why_propose(self, reports)
+        why = narration.why_propose(self, reports)
         self.because(why)
         self.send_vote(Proposal(self.phase, value), why)
-        return f"proposes {named(value)}"
+        return f"proposes {narration.named(value)}"
 
     def end_phase(self, proposals: Counter[str]) -> str:
         """Step 3: decides, or adopts a proposed value, or tosses a coin."""
@@ -126,14 +115,14 @@ class Peer(Node["BenOr"]):
         if self.mutated("unsure-counts"):
             value = max((ZERO, ONE, UNSURE), key=proposals.__getitem__)
         if proposals[value] >= self.protocol.certain:
-            self.decide(value, why_decide(self, proposals))
-            return f"decides {named(value)}"
+            self.decide(value, narration.why_decide(self, proposals))
+            return f"decides {narration.named(value)}"
         if proposals[value] >= self.protocol.support:
             self.estimate = value
-            why, action = why_adopt(self, proposals)
+            why, action = narration.why_adopt(self, proposals)
         else:
             self.estimate = self.choose("coin", (ZERO, ONE))
-            why, action = why_toss_coin(self, proposals)
+            why, action = narration.why_toss_coin(self, proposals)
         self.because(why)
         self.start_phase(why)
         return action

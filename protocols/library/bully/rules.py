@@ -16,32 +16,7 @@ from protocols.kernel import (
     upon,
 )
 
-from .narration import (
-    ANSWER,
-    ASK,
-    why_answer_check,
-    why_answer_ok,
-    why_check,
-    why_continue_after_ok,
-    why_continue_despite_lower_leader,
-    why_continue_despite_suspicion,
-    why_elect_after_check,
-    why_elect_after_restart,
-    why_elect_again,
-    why_elect_on_request,
-    why_first_leader,
-    why_follow,
-    why_give_way,
-    why_ignore_check,
-    why_ignore_ok,
-    why_lead_as_highest,
-    why_lead_without_ok,
-    why_replace_lower_leader,
-    why_stop_waiting,
-    why_take_over_election,
-    why_wait_for_coordinator,
-    why_wait_for_ok,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import Bully
@@ -85,21 +60,21 @@ class Peer(Node["Bully"], added=("is_settled",)):
     def on_start(self) -> None:
         """{self} starts and assumes that the node with the highest id leads."""
         self.leader = self.everyone[-1]
-        self.because(why_first_leader(self, self.leader))
+        self.because(narration.why_first_leader(self, self.leader))
         self.schedule_check()
 
     @recovered
     def on_restart(self) -> None:
         """{self} restarts and holds an election."""
-        self.hold_election(why_elect_after_restart(self))
+        self.hold_election(narration.why_elect_after_restart(self))
 
     @request("Suspect the leader")
     def elect(self) -> None:
         """{self} holds an election."""
         if self.is_electing():
-            self.because(why_continue_despite_suspicion(self))
+            self.because(narration.why_continue_despite_suspicion(self))
         else:
-            self.hold_election(why_elect_on_request(self), suspected=self.leader)
+            self.hold_election(narration.why_elect_on_request(self), suspected=self.leader)
 
     def is_electing(self) -> bool:
         """A node holds one election at a time; otherwise their number would grow exponentially."""
@@ -115,15 +90,15 @@ class Peer(Node["Bully"], added=("is_settled",)):
         skipped = suspected if self.protocol.skips else None
         if asked := [one for one in self.above if one != skipped]:
             self.leader, self.electing = None, AN_OK
-            self.send(asked, Election(), why.why, ASK)
-            self.set_timer("answer", self.protocol.t_ok, why=why_wait_for_ok(self))
+            self.send(asked, Election(), why.why, narration.ASK)
+            self.set_timer("answer", self.protocol.t_ok, why=narration.why_wait_for_ok(self))
         else:
-            self.become_leader(why_lead_as_highest(self))
+            self.become_leader(narration.why_lead_as_highest(self))
 
     @timeout("answer", title="Ok timeout", countdown=True)
     def on_ok_timeout(self) -> None:
         """{self} has received no Ok and becomes the leader."""
-        self.become_leader(why_lead_without_ok(self))
+        self.become_leader(narration.why_lead_without_ok(self))
 
     def become_leader(self, why: Explanation) -> None:
         self.because(why)
@@ -136,46 +111,48 @@ class Peer(Node["Bully"], added=("is_settled",)):
     def on_ok(self, sender: str, ok: Ok) -> None:
         """{self} receives Ok from {sender} and waits for a new leader."""
         if not self.awaits_ok():
-            self.because(why_ignore_ok(self, sender))
+            self.because(narration.why_ignore_ok(self, sender))
             return
-        self.because(why_give_way(self, sender))
+        self.because(narration.why_give_way(self, sender))
         self.electing = A_COORDINATOR
         self.cancel_timer("answer", why=f"{self.name_of(sender)} has answered Ok")
-        self.set_timer("coordinator", self.protocol.t_coord, why=why_wait_for_coordinator(self))
+        self.set_timer(
+            "coordinator", self.protocol.t_coord, why=narration.why_wait_for_coordinator(self)
+        )
 
     @timeout("coordinator", title="Coordinator timeout", countdown=True)
     def on_coordinator_timeout(self) -> None:
         """{self} has received no Coordinator message and holds a new election."""
-        self.hold_election(why_elect_again(self))
+        self.hold_election(narration.why_elect_again(self))
 
     @upon(Election)
     def on_election(self, sender: str, election: Election) -> None:
         """{self} answers {sender} with Ok and holds an election of its own."""
-        self.send(sender, Ok(), why_answer_ok(self, sender), ANSWER)
+        self.send(sender, Ok(), narration.why_answer_ok(self, sender), narration.ANSWER)
         if self.is_electing():
-            self.because(why_continue_after_ok(self, sender))
+            self.because(narration.why_continue_after_ok(self, sender))
         else:
-            self.hold_election(why_take_over_election(self, sender))
+            self.hold_election(narration.why_take_over_election(self, sender))
 
     @upon(Coordinator)
     def on_coordinator(self, sender: str, coordinator: Coordinator) -> None:
         """{self} follows {sender} as the leader."""
         if sender in self.above:
-            self.because(why_follow(self, sender))
+            self.because(narration.why_follow(self, sender))
             self.leader, self.electing = sender, NOTHING
-            self.cancel_timer("answer", "coordinator", why=why_stop_waiting(self, sender))
-            self.stop_checking(why_stop_waiting(self, sender))
+            self.cancel_timer("answer", "coordinator", why=narration.why_stop_waiting(self, sender))
+            self.stop_checking(narration.why_stop_waiting(self, sender))
             self.schedule_check()
         elif self.is_electing():
-            self.because(why_continue_despite_lower_leader(self, sender))
+            self.because(narration.why_continue_despite_lower_leader(self, sender))
         else:
-            self.hold_election(why_replace_lower_leader(self, sender))
+            self.hold_election(narration.why_replace_lower_leader(self, sender))
 
     # Noticing a crash: with the parameter `checks`, each follower checks on its leader.
 
     def schedule_check(self) -> None:
         if self.protocol.checks:
-            self.set_timer("check", self.protocol.check_interval, why=why_check(self))
+            self.set_timer("check", self.protocol.check_interval, why=narration.why_check(self))
 
     def stop_checking(self, why: str) -> None:
         self.is_settled = False
@@ -185,7 +162,7 @@ class Peer(Node["Bully"], added=("is_settled",)):
     def on_check_timer(self) -> None:
         """{self} checks on its leader."""
         if self.leader in self.above:
-            self.send(self.leader, AreYouThere(), why_check(self))
+            self.send(self.leader, AreYouThere(), narration.why_check(self))
             self.set_timer("here", self.protocol.t_ok, why="a running leader answers in time")
         else:
             self.is_settled = True
@@ -195,9 +172,9 @@ class Peer(Node["Bully"], added=("is_settled",)):
     def on_check(self, sender: str, check: AreYouThere) -> None:
         """{self} tells {sender} that it is still the leader."""
         if self.leader == self.id:
-            self.send(sender, Here(), why_answer_check(self))
+            self.send(sender, Here(), narration.why_answer_check(self))
         else:
-            self.because(why_ignore_check(self, sender))
+            self.because(narration.why_ignore_check(self, sender))
 
     @upon(Here)
     def on_here(self, sender: str, here: Here) -> None:
@@ -212,4 +189,4 @@ class Peer(Node["Bully"], added=("is_settled",)):
     @timeout("here", title="check timeout", countdown=True)
     def on_check_timeout(self) -> None:
         """{self} receives no answer from its leader and holds an election."""
-        self.hold_election(why_elect_after_check(self), suspected=self.leader)
+        self.hold_election(narration.why_elect_after_check(self), suspected=self.leader)

@@ -8,16 +8,7 @@ from typing import TYPE_CHECKING, ClassVar
 from protocols.kernel import Message, Node, among, on_round, upon
 from protocols.services.generals import ATTACK, COMMANDER, RETREAT
 
-from .narration import (
-    why_command,
-    why_decide,
-    why_ignore_copy,
-    why_obey_own_order,
-    why_relay,
-    why_relay_round,
-    why_send_nothing,
-    why_store,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import ByzantineGenerals
@@ -51,16 +42,16 @@ class Commander(Node["ByzantineGenerals"]):
     @on_round(1)
     def on_first_round(self, number: int, inbox: object) -> None:
         """{self} has to send the order “{order}” to every lieutenant."""
-        self.broadcast(Order((COMMANDER,), self.order), why_command(self))
+        self.broadcast(Order((COMMANDER,), self.order), narration.why_command(self))
 
     @on_round()
     def on_round_start(self, number: int, inbox: object) -> None:
         """{self} decides to {order}."""
         if number == self.protocol.m + 2:  # the last round is over
             self.decision = self.order
-            self.because(why_obey_own_order(self))
+            self.because(narration.why_obey_own_order(self))
         else:
-            self.because(why_send_nothing(self, number))
+            self.because(narration.why_send_nothing(self, number))
 
 
 class Lieutenant(Node["ByzantineGenerals"]):
@@ -75,10 +66,10 @@ class Lieutenant(Node["ByzantineGenerals"]):
     def on_order(self, sender: str, order: Order) -> None:
         """Stores the first value that arrives along each path, and ignores copies."""
         if order.path in self.heard:
-            self.because(why_ignore_copy(self, sender, order))
+            self.because(narration.why_ignore_copy(self, sender, order))
         else:
             self.heard[order.path] = order.value
-            self.because(why_store(self, sender, order))
+            self.because(narration.why_store(self, sender, order))
 
     @on_round()
     def on_round_start(self, number: int, inbox: object) -> None:
@@ -91,13 +82,13 @@ class Lieutenant(Node["ByzantineGenerals"]):
         if number == self.protocol.m + 2:  # the last round is over
             votes = self.votes((COMMANDER,))
             self.decision = _majority(votes)
-            self.because(why_decide(self, votes, missing))
+            self.because(narration.why_decide(self, votes, missing))
             return
-        self.because(why_relay_round(self, number - 1, missing))
+        self.because(narration.why_relay_round(self, number - 1, missing))
         for path in self.paths(number - 1):
             report = Order((*path, self.id), self.heard[path])
             receivers = [other for other in self.everyone if other not in report.path]
-            self.send(receivers, report, why_relay(self, path, missing))
+            self.send(receivers, report, narration.why_relay(self, path, missing))
 
     def votes(self, path: Path) -> list[str]:
         """The value that came along the path, and what each other lieutenant received along it."""

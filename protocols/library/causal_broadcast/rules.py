@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, Node, request, upon
 
+from . import narration
 from .lines import author_of, line_of
-from .narration import why_broadcast, why_deliver, why_hold_back, why_ignore_copy, why_pass_note
 
 if TYPE_CHECKING:
     from . import CausalBroadcast
@@ -45,7 +45,7 @@ class Peer(Node["CausalBroadcast"]):
         if line_of(self.id, text) in self.delivered:
             text = f"{text} {self.vector[self.index]}"
         self.delivered.append(line_of(self.id, text))
-        why = why_broadcast(self)
+        why = narration.why_broadcast(self)
         self.because(why)
         self.broadcast(Post(text, self.vector), why)
 
@@ -55,15 +55,15 @@ class Peer(Node["CausalBroadcast"]):
         line, author = line_of(sender, post.text), self.everyone.index(sender)
         is_copy = post.stamp[author] <= self.vector[author] or line in self.buffer
         if is_copy:
-            self.because(why_ignore_copy(self, sender, post.text, post.stamp[author]))
+            self.because(narration.why_ignore_copy(self, sender, post.text, post.stamp[author]))
             return
         self.buffer[line] = list(post.stamp)
         if not self.can_deliver(line):
-            self.because(why_hold_back(self, line))
+            self.because(narration.why_hold_back(self, line))
             return
         self.deliver(line)
         released = self.deliver_from_buffer()
-        self.because(why_deliver(self, line, released))
+        self.because(narration.why_deliver(self, line, released))
 
     def can_deliver(self, line: str) -> bool:
         """Whether this node has delivered everything on which a buffered broadcast depends."""
@@ -106,7 +106,7 @@ class Peer(Node["CausalBroadcast"]):
     def pass_note(self, readers_left: int) -> None:
         if readers_left:
             next_node = (*self.above, *self.below)[0]
-            self.send(next_node, Note(readers_left - 1), why_pass_note(readers_left))
+            self.send(next_node, Note(readers_left - 1), narration.why_pass_note(readers_left))
 
     @request("Work alone")
     def work(self) -> None:

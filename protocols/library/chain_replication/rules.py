@@ -18,46 +18,7 @@ from protocols.kernel import (
 )
 from protocols.services.client_updates import AboutUpdate, client_of
 
-from .narration import (
-    MASTER_RULE,
-    why_acknowledge,
-    why_acknowledged,
-    why_add_tail,
-    why_adopt_chain,
-    why_adopt_state,
-    why_answer,
-    why_apply_and_forward,
-    why_apply_at_tail,
-    why_ask_new_server,
-    why_discard_history,
-    why_extend,
-    why_forward,
-    why_heartbeat,
-    why_ignore_ack,
-    why_ignore_answer,
-    why_ignore_chain,
-    why_ignore_client_update,
-    why_ignore_forward,
-    why_ignore_second_reply,
-    why_ignore_without_history,
-    why_join,
-    why_keep_last_server,
-    why_keep_restarted_server,
-    why_not_apply_again,
-    why_query_is_answered,
-    why_remove_server,
-    why_repeat_request,
-    why_reply,
-    why_reply_as_head,
-    why_reply_as_new_tail,
-    why_resend,
-    why_send_request,
-    why_set_reply_timer,
-    why_stay_out,
-    why_transfer,
-    why_update_is_done,
-    why_watch,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import ChainReplication
@@ -193,20 +154,22 @@ class Master(Node["ChainReplication"], added=("stored", "joining")):
             self.watch(sender)
 
     def watch(self, server: str) -> None:
-        self.set_timer(f"watch_{server[1:]}", self.protocol.patience, why=why_watch(self, server))
+        self.set_timer(
+            f"watch_{server[1:]}", self.protocol.patience, why=narration.why_watch(self, server)
+        )
 
     @timeout(*SERVER_TIMERS, title=SERVER_TIMER_TITLE, countdown=True)
     def on_heartbeat_timeout(self, timer: str) -> None:
         """{self} removes a server without a heartbeat from the chain."""
         server = f"s{timer.partition('_')[2]}"
         if self.is_last_with_history(server):
-            self.because(why_keep_last_server(self, server))
+            self.because(narration.why_keep_last_server(self, server))
             if self.protocol.rejoin:  # another server may still receive the history
                 self.watch(server)
             return
         self.chain.remove(server)
         self.joining.discard(server)
-        self.announce(why_remove_server(self, server))
+        self.announce(narration.why_remove_server(self, server))
 
     def is_last_with_history(self, server: str) -> bool:
         return {*self.chain} - self.joining == {server}
@@ -240,21 +203,23 @@ class Master(Node["ChainReplication"], added=("stored", "joining")):
     def on_join(self, sender: str, join: Join) -> None:
         """{self} learns that {sender} still has no history."""
         if self.is_last_with_history(sender):
-            self.because(why_keep_restarted_server(self, sender))
+            self.because(narration.why_keep_restarted_server(self, sender))
             return
         if sender not in self.joining:
             self.chain = [*(one for one in self.chain if one != sender), sender]
             self.joining.add(sender)
-            self.announce(why_add_tail(self, sender))
+            self.announce(narration.why_add_tail(self, sender))
         self.watch(sender)
         predecessor = self.chain[self.chain.index(sender) - 1]
-        self.send(predecessor, Extend(self.number, tuple(self.chain)), why_extend(self, sender))
+        self.send(
+            predecessor, Extend(self.number, tuple(self.chain)), narration.why_extend(self, sender)
+        )
 
     @recovered
     def on_restart(self) -> None:
         """{self} restarts with the chain that it has stored."""
         if not self.protocol.rejoin:
-            self.because(why_stay_out(self))
+            self.because(narration.why_stay_out(self))
             return
         self.number, self.chain = self.latest[0], list(self.latest[1])
         for server in self.chain:
@@ -284,30 +249,30 @@ class Server(Node["ChainReplication"]):
         """{self} applies an update and forwards it to its successor; the tail replies instead."""
         entry = update.entry
         if not self.chain:
-            self.because(why_ignore_without_history(self))
+            self.because(narration.why_ignore_without_history(self))
             return
         is_from_client = sender not in self.protocol.servers
         if is_from_client and not self.is_head():
-            self.because(why_ignore_client_update(self, entry))
+            self.because(narration.why_ignore_client_update(self, entry))
             return
         is_repeated = entry in self.history
         if self.mutated("carries-out-twice"):
             is_repeated = False
         if is_repeated:
-            self.because(why_not_apply_again(self, entry))
+            self.because(narration.why_not_apply_again(self, entry))
             self.acknowledge()
             if self.protocol.rejoin and is_from_client and entry not in self.sent:
-                self.reply(entry, why_reply_as_head(self))
+                self.reply(entry, narration.why_reply_as_head(self))
             return
         self.history.append(entry)
         if self.is_tail():
-            self.because(why_apply_at_tail(self, entry))
-            self.reply(entry, why_reply(self))
+            self.because(narration.why_apply_at_tail(self, entry))
+            self.reply(entry, narration.why_reply(self))
             self.acknowledge()
             return
         self.sent.append(entry)
-        self.because(why_apply_and_forward(self, entry))
-        self.forward(entry, why_forward(self))
+        self.because(narration.why_apply_and_forward(self, entry))
+        self.forward(entry, narration.why_forward(self))
         if self.mutated("head-replies") and self.is_head():
             self.reply(entry, Explanation(f"{self.title} does not wait for the tail"))
 
@@ -329,32 +294,32 @@ class Server(Node["ChainReplication"]):
         acknowledged_count = len(self.history) - len(self.sent)
         if acknowledged_count > 0 and not self.is_head():
             last = self.history[acknowledged_count - 1]
-            self.send(self.predecessor(), Ack(last), why_acknowledge(self, last))
+            self.send(self.predecessor(), Ack(last), narration.why_acknowledge(self, last))
 
     @upon(Ack)
     def on_ack(self, sender: str, ack: Ack) -> None:
         """{self} removes the acknowledged updates from Sent and tells its predecessor."""
         if ack.entry in self.sent:
-            self.because(why_acknowledged(self, ack))
+            self.because(narration.why_acknowledged(self, ack))
             # An Ack clears its update and all earlier ones from Sent.
             self.sent = self.sent[self.sent.index(ack.entry) + 1 :]
             self.acknowledge()
             if not self.sent:
                 self.cancel_timer("resend", why="every forwarded update has an Ack")
         else:
-            self.because(why_ignore_ack(self, sender))
+            self.because(narration.why_ignore_ack(self, sender))
 
     @upon(Query)
     def on_query(self, sender: str, query: Query) -> None:
         """{self} answers the query of {sender}."""
         if not self.chain:
-            self.because(why_ignore_without_history(self))
+            self.because(narration.why_ignore_without_history(self))
             return
         if self.protocol.rejoin and not self.is_tail() and not self.mutated("reads-at-head"):
             self.narrate(f"{self.title} ignores the query: only the tail answers queries.")
             return
         last = self.history[-1] if self.history else None
-        self.send(sender, Answer(query.number, last), why_answer(self, last))
+        self.send(sender, Answer(query.number, last), narration.why_answer(self, last))
 
     # Crashes of other servers
 
@@ -366,28 +331,28 @@ class Server(Node["ChainReplication"]):
         self.send_heartbeat()
 
     def send_heartbeat(self) -> None:
-        why = why_heartbeat(self)
+        why = narration.why_heartbeat(self)
         if not self.protocol.rejoin:
-            self.send(MASTER, Alive(), why, MASTER_RULE)
+            self.send(MASTER, Alive(), why, narration.MASTER_RULE)
         elif self.chain:
-            self.send(MASTER, Heartbeat(self.number), why, MASTER_RULE)
+            self.send(MASTER, Heartbeat(self.number), why, narration.MASTER_RULE)
         else:
-            self.send(MASTER, Join(), why_join(self))
+            self.send(MASTER, Join(), narration.why_join(self))
         self.set_timer("alive", self.protocol.beat, why=why)
 
     @upon(Chain)
     def on_chain(self, sender: str, chain: Chain) -> None:
         """{self} adopts the new chain and takes over the work of a crashed neighbour."""
         if not self.chain:
-            self.because(why_ignore_without_history(self))
+            self.because(narration.why_ignore_without_history(self))
             return
         if self.protocol.rejoin and chain.number > self.number and self.id not in chain.servers:
             self.discard_history()
             return
         if chain.number <= self.number or self.id not in chain.servers:
-            self.because(why_ignore_chain(self, chain))
+            self.because(narration.why_ignore_chain(self, chain))
             return
-        self.because(why_adopt_chain(self, chain))
+        self.because(narration.why_adopt_chain(self, chain))
         old_successor = self.successor()
         # The head has crashed: its successor is now first in the chain, and so is the head.
         self.chain, self.number = list(chain.servers), chain.number
@@ -402,7 +367,7 @@ class Server(Node["ChainReplication"]):
 
     def reply_as_new_tail(self) -> None:
         for entry in self.sent:
-            self.reply(entry, why_reply_as_new_tail(self))
+            self.reply(entry, narration.why_reply_as_new_tail(self))
         self.sent = []
         self.cancel_timer("resend", why="the tail forwards no updates")
 
@@ -412,7 +377,7 @@ class Server(Node["ChainReplication"]):
         if self.mutated("hands-on-once"):
             return
         for entry in self.sent:
-            self.forward(entry, why_resend(self, entry))
+            self.forward(entry, narration.why_resend(self, entry))
 
     # With “Rejoin”: a server without a history becomes the new tail
 
@@ -422,10 +387,10 @@ class Server(Node["ChainReplication"]):
         if self.protocol.rejoin:
             self.send_heartbeat()
         else:
-            self.because(why_stay_out(self))
+            self.because(narration.why_stay_out(self))
 
     def discard_history(self) -> None:
-        self.because(why_discard_history(self))
+        self.because(narration.why_discard_history(self))
         self.chain, self.history, self.sent = [], [], []
         self.cancel_timer("resend", why=f"{self.title} has left the chain")
         self.send_heartbeat()
@@ -436,7 +401,7 @@ class Server(Node["ChainReplication"]):
         if not self.chain or extend.number > self.number:  # the Chain message may be lost
             self.on_chain(sender, Chain(extend.number, extend.servers))
         if self.chain and not self.is_tail():
-            why = why_transfer(self)
+            why = narration.why_transfer(self)
             self.because(why)
             state = State(self.number, tuple(self.chain), tuple(self.history), tuple(self.sent))
             self.send(self.successor(), state, why)
@@ -448,7 +413,7 @@ class Server(Node["ChainReplication"]):
             return
         self.number, self.chain = state.number, list(state.servers)
         self.history, self.sent = list(state.history), list(state.sent)
-        self.because(why_adopt_state(self, sender))
+        self.because(narration.why_adopt_state(self, sender))
         if self.is_tail():
             self.reply_as_new_tail()
         self.acknowledge()
@@ -459,11 +424,13 @@ class Server(Node["ChainReplication"]):
     def on_forward(self, sender: str, forward: Forward) -> None:
         """{self} applies an update of its predecessor, unless an earlier update is missing."""
         if not self.chain:
-            self.because(why_ignore_without_history(self))
+            self.because(narration.why_ignore_without_history(self))
         elif self.is_head() or sender != self.predecessor():
-            self.because(why_ignore_forward(self, f"{self.name_of(sender)} is not its predecessor"))
+            self.because(
+                narration.why_ignore_forward(self, f"{self.name_of(sender)} is not its predecessor")
+            )
         elif forward.position > len(self.history):
-            self.because(why_ignore_forward(self, "an earlier update is missing"))
+            self.because(narration.why_ignore_forward(self, "an earlier update is missing"))
         else:
             self.on_update(sender, Update(forward.entry))
 
@@ -506,7 +473,7 @@ class Client(Node["ChainReplication"], added=("stored_counter",)):
     def on_restart(self) -> None:
         """{self} restarts and asks the master for the chain."""
         if not self.protocol.rejoin:
-            self.because(why_stay_out(self))
+            self.because(narration.why_stay_out(self))
             return
         self.chain, self.counter = list(self.protocol.servers), self.stored_counter
         self.send(MASTER, WhichChain(), f"{self.title} has forgotten the chain in its crash")
@@ -526,18 +493,18 @@ class Client(Node["ChainReplication"], added=("stored_counter",)):
             self.narrate(f"{self.title} starts nothing new: it still waits for a reply.")
             return
         if not self.chain:
-            self.because(why_stay_out(self))
+            self.because(narration.why_stay_out(self))
             return
         self.counter += 1
         if self.protocol.rejoin:
             self.stored_counter = self.counter
         self.doing, self.result = update_or_query, None
-        self.send_request(why_send_request(self))
+        self.send_request(narration.why_send_request(self))
 
     def send_request(self, why: Explanation) -> None:
         message = Query(self.counter) if self.is_querying() else Update(self.doing)
         self.send(self.server_to_ask(), message, why)
-        self.set_timer("again", self.reply_timeout(), why=why_set_reply_timer(self))
+        self.set_timer("again", self.reply_timeout(), why=narration.why_set_reply_timer(self))
 
     def is_querying(self) -> bool:
         return self.doing == QUERY
@@ -553,9 +520,9 @@ class Client(Node["ChainReplication"], added=("stored_counter",)):
     def on_reply(self, sender: str, reply: Reply) -> None:
         """{self} learns that its update is done."""
         if reply.entry != self.doing:
-            self.because(why_ignore_second_reply(self, reply))
+            self.because(narration.why_ignore_second_reply(self, reply))
             return
-        self.because(why_update_is_done(self, reply))
+        self.because(narration.why_update_is_done(self, reply))
         self.confirmed.append(reply.entry)
         self.finish_request(f"{reply.entry} {IS_DONE}")
 
@@ -563,12 +530,12 @@ class Client(Node["ChainReplication"], added=("stored_counter",)):
     def on_answer(self, sender: str, answer: Answer) -> None:
         """{self} learns from the answer to its query which update was the last."""
         if self.is_querying() and answer.number == self.counter:
-            self.because(why_query_is_answered(self, answer))
+            self.because(narration.why_query_is_answered(self, answer))
             if answer.last:
                 self.seen.append(answer.last)
             self.finish_request(answer.last or NO_UPDATE)
         else:
-            self.because(why_ignore_answer(self, sender))
+            self.because(narration.why_ignore_answer(self, sender))
 
     def finish_request(self, result: str) -> None:
         self.doing, self.result = "", result
@@ -580,16 +547,16 @@ class Client(Node["ChainReplication"], added=("stored_counter",)):
         if chain.number <= self.number or not self.chain:
             self.narrate(f"{self.title} learns nothing new about the chain.")
             return
-        self.because(why_adopt_chain(self, chain))
+        self.because(narration.why_adopt_chain(self, chain))
         old_server = self.server_to_ask()
         self.chain, self.number = list(chain.servers), chain.number
         if self.doing and self.server_to_ask() != old_server:
-            self.send_request(why_ask_new_server(self, old_server))
+            self.send_request(narration.why_ask_new_server(self, old_server))
 
     @timeout("again", title="reply timeout", countdown=True)
     def on_reply_timeout(self) -> None:
         """{self} has received no reply and sends its request again."""
-        self.send_request(why_repeat_request(self))
+        self.send_request(narration.why_repeat_request(self))
         if self.protocol.rejoin:
             self.send(MASTER, WhichChain(), f"{self.title} may have missed a change of the chain")
 

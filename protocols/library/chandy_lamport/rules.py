@@ -6,19 +6,8 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, Repeating, durable, ghost, recovered, request, timeout, upon
 
+from . import narration
 from .initial_coins import COINS_MAX, MONEY
-from .narration import (
-    why_book_transfer,
-    why_delay_markers,
-    why_first_marker,
-    why_ignore_copy,
-    why_pay,
-    why_record_transfer,
-    why_refuse_payment,
-    why_send_markers,
-    why_start_snapshot,
-    why_stop_recording,
-)
 
 if TYPE_CHECKING:
     from . import ChandyLamport
@@ -60,11 +49,11 @@ class Bank(Repeating["ChandyLamport"], added=("saved",)):
     def pay(self, to: str, amount: str) -> None:
         """{self} pays {amount} coins to Bank {to}."""
         if not self.protocol.allows_overdraft and int(amount) > self.money:
-            self.because(why_refuse_payment(self, amount))
+            self.because(narration.why_refuse_payment(self, amount))
             return
         self.book(-int(amount))
         self.known[self.id] = self.known.get(self.id, 0) + 1
-        why = why_pay(self, to, amount)
+        why = narration.why_pay(self, to, amount)
         self.because(why)
         self.send(to, Transfer(int(amount), self.known[self.id]), why)
 
@@ -84,7 +73,7 @@ class Bank(Repeating["ChandyLamport"], added=("saved",)):
         """{self} starts a snapshot and records {recorded} coins."""
         if self.recorded is None:
             self.record_state()
-            self.because(why_start_snapshot(self))
+            self.because(narration.why_start_snapshot(self))
         else:
             self.narrate(f"{self.title} already takes part in a snapshot and starts no other one.")
 
@@ -101,9 +90,9 @@ class Bank(Repeating["ChandyLamport"], added=("saved",)):
         self.recorded, self.cut = self.money, self.known
         self.awaited = list(self.incoming)
         if self.mutated("late-markers"):
-            self.set_timer("markers", LATE, why=why_delay_markers(LATE))
+            self.set_timer("markers", LATE, why=narration.why_delay_markers(LATE))
         else:
-            self.send(self.outgoing, Marker(), why_send_markers(self))
+            self.send(self.outgoing, Marker(), narration.why_send_markers(self))
 
     @upon(Marker)
     def on_marker(self, sender: str, marker: Marker) -> None:
@@ -111,12 +100,12 @@ class Bank(Repeating["ChandyLamport"], added=("saved",)):
         if self.recorded is None:
             self.record_state()
             self.awaited.remove(sender)  # this channel is recorded as empty
-            self.because(why_first_marker(self, sender))
+            self.because(narration.why_first_marker(self, sender))
         elif sender in self.awaited:
             self.awaited.remove(sender)
-            self.because(why_stop_recording(self, sender))
+            self.because(narration.why_stop_recording(self, sender))
         else:
-            self.because(why_ignore_copy(self, sender))
+            self.because(narration.why_ignore_copy(self, sender))
 
     @upon(Transfer)
     def on_transfer(self, sender: str, transfer: Transfer) -> None:
@@ -125,9 +114,9 @@ class Bank(Repeating["ChandyLamport"], added=("saved",)):
         self.known[sender] = max(transfer.number, self.known.get(sender, 0))
         if self.is_recording(sender):
             self.channels.setdefault(f"{sender}→{self.id}", []).append(transfer.amount)
-            self.because(why_record_transfer(self, sender, transfer))
+            self.because(narration.why_record_transfer(self, sender, transfer))
         else:
-            self.because(why_book_transfer(self, sender, transfer))
+            self.because(narration.why_book_transfer(self, sender, transfer))
 
     def is_recording(self, sender: str) -> bool:
         """A bank records a channel from the recording of its account to the channel's Marker."""
@@ -140,7 +129,7 @@ class Bank(Repeating["ChandyLamport"], added=("saved",)):
     @timeout("markers", title="Marker timer")
     def on_marker_timer(self) -> None:
         """{self} sends its Markers too late."""
-        self.send(self.outgoing, Marker(), why_send_markers(self))
+        self.send(self.outgoing, Marker(), narration.why_send_markers(self))
 
     @property
     def outgoing(self) -> tuple[str, ...]:

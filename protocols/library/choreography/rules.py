@@ -21,28 +21,7 @@ from protocols.kernel import (
 )
 from protocols.services.repeated_orders import OrderKeeper
 
-from .narration import (
-    why_acknowledge,
-    why_cancel,
-    why_charge,
-    why_create_order,
-    why_decline,
-    why_discard,
-    why_forward,
-    why_ignore_duplicate,
-    why_mail,
-    why_not_forward_copy,
-    why_not_reserve,
-    why_not_ship,
-    why_place_order,
-    why_refund,
-    why_release,
-    why_report,
-    why_resend,
-    why_reserve,
-    why_ship,
-    why_wait_for_ack,
-)
+from . import narration
 from .subscriptions import subject
 
 if TYPE_CHECKING:
@@ -131,14 +110,14 @@ class Sender(OrderKeeper["Choreography"]):
         if not self.outbox:  # only after a restart: the timer runs as long as there is a message
             self.narrate(f"{self.title} restarts, and its outbox is empty.")
         for to, message in self.outbox:
-            self.transmit(to, message, why_resend(self, to, message))
+            self.transmit(to, message, narration.why_resend(self, to, message))
 
     def transmit(self, to: str, message: Message, why: Explanation) -> None:
         """Sends the message; with redelivery, the timer will repeat it."""
         self.send_in(message.instance, to, message, why)
         self.store_in_outbox(to, message)
         if self.protocol.redelivery:
-            self.set_timer("again", self.protocol.retry, why=why_wait_for_ack(self))
+            self.set_timer("again", self.protocol.retry, why=narration.why_wait_for_ack(self))
 
     def store_in_outbox(self, to: str, message: Message) -> None:
         if self.protocol.redelivery and (to, message) not in self.outbox:
@@ -146,7 +125,9 @@ class Sender(OrderKeeper["Choreography"]):
 
     def acknowledge(self, sender: str, message: Message) -> None:
         if self.protocol.redelivery:
-            self.send(sender, Ack(subject(message)), why_acknowledge(self, sender, message))
+            self.send(
+                sender, Ack(subject(message)), narration.why_acknowledge(self, sender, message)
+            )
 
 
 class Customer(Sender):
@@ -158,7 +139,7 @@ class Customer(Sender):
     @started
     def on_start(self) -> None:
         """{self} places an order."""
-        self.transmit("order", PlaceOrder(), why_place_order())
+        self.transmit("order", PlaceOrder(), narration.why_place_order())
 
     @request("Place the next order")
     def next_order(self) -> None:
@@ -167,7 +148,7 @@ class Customer(Sender):
             self.narrate(f"{self.title} still waits for an email about order {self.instance}.")
             return
         self.begin_instance(self.instance + 1)
-        self.transmit("order", PlaceOrder().of_instance(self.instance), why_place_order())
+        self.transmit("order", PlaceOrder().of_instance(self.instance), narration.why_place_order())
 
     @upon(Mail)
     def on_mail(self, sender: str, mail: Mail) -> None:
@@ -185,11 +166,11 @@ class Broker(Sender):
         self.acknowledge(sender, event)
         subscriber = self.protocol.subscriber_of(event)
         if subscriber is None:
-            self.because(why_discard(self, event))
+            self.because(narration.why_discard(self, event))
         elif (subscriber, event) in self.outbox:
-            self.because(why_not_forward_copy(self, subscriber, event))
+            self.because(narration.why_not_forward_copy(self, subscriber, event))
         else:
-            why = why_forward(self, subscriber, event)
+            why = narration.why_forward(self, subscriber, event)
             self.narrate(why.narration)
             self.transmit(subscriber, event, why)
 
@@ -204,7 +185,7 @@ class Service(Sender):
         """Acknowledges and records the event; False for a copy that deduplication filters out."""
         self.acknowledge(sender, event)
         if self.protocol.dedup and subject(event) in self.done:
-            self.because(why_ignore_duplicate(self, event))
+            self.because(narration.why_ignore_duplicate(self, event))
             return False
         self.done.add(subject(event))
         return True
@@ -222,7 +203,7 @@ class Service(Sender):
         """{self} reports that its step is finished."""
         results, self.to_tell = self.to_tell, []
         for to, result in results:
-            self.transmit(to, result, why_report(self, to))
+            self.transmit(to, result, narration.why_report(self, to))
 
 
 class Step(Service):
@@ -257,14 +238,14 @@ class Order(Service):
         """{self} accepts the customer's order."""
         if self.accept(sender, order):
             self.status = "placed"
-            self.finish_step(OrderCreated(), why_create_order())
+            self.finish_step(OrderCreated(), narration.why_create_order())
 
     @upon(PaymentRefunded, PaymentProcessed)
     def on_payment_failed_or_refunded(self, sender: str, event: Message) -> None:
         """{self} cancels the order."""
         if self.accept(sender, event):
             self.status = CANCELLED
-            self.finish_step(Mail(CANCELLED), why_cancel(event), to="customer")
+            self.finish_step(Mail(CANCELLED), narration.why_cancel(event), to="customer")
 
 
 class Payment(Step):
@@ -281,17 +262,17 @@ class Payment(Step):
         if not self.accept(sender, event):
             return
         if self.refuses:
-            self.finish_step(PaymentProcessed(FAILED), why_decline(self))
+            self.finish_step(PaymentProcessed(FAILED), narration.why_decline(self))
         else:
             self.charged += 1
-            self.finish_step(PaymentProcessed(OK), why_charge(self))
+            self.finish_step(PaymentProcessed(OK), narration.why_charge(self))
 
     @upon(InventoryReserved, InventoryReleased)
     def on_reservation_failed_or_released(self, sender: str, event: Message) -> None:
         """{self} refunds the customer."""
         if self.accept(sender, event):
             self.refunded += 1
-            self.finish_step(PaymentRefunded(), why_refund(event))
+            self.finish_step(PaymentRefunded(), narration.why_refund(event))
 
 
 class Inventory(Step):
@@ -315,17 +296,17 @@ class Inventory(Step):
         if not self.accept(sender, event):
             return
         if self.refuses or not self.stock:
-            self.finish_step(InventoryReserved(FAILED), why_not_reserve(self))
+            self.finish_step(InventoryReserved(FAILED), narration.why_not_reserve(self))
         else:
             self.stock, self.reserved = self.stock - 1, self.reserved + 1
-            self.finish_step(InventoryReserved(OK), why_reserve(self))
+            self.finish_step(InventoryReserved(OK), narration.why_reserve(self))
 
     @upon(OrderShipped)
     def on_shipping_failed(self, sender: str, event: OrderShipped) -> None:
         """{self} puts the reserved goods back into stock."""
         if self.accept(sender, event):
             self.stock, self.reserved = self.stock + 1, self.reserved - 1
-            self.finish_step(InventoryReleased(), why_release())
+            self.finish_step(InventoryReleased(), narration.why_release())
 
 
 class Shipping(Step):
@@ -341,10 +322,10 @@ class Shipping(Step):
         if not self.accept(sender, event):
             return
         if self.refuses:
-            self.finish_step(OrderShipped(FAILED), why_not_ship(self))
+            self.finish_step(OrderShipped(FAILED), narration.why_not_ship(self))
         else:
             self.shipped += 1
-            self.finish_step(OrderShipped(OK), why_ship(self))
+            self.finish_step(OrderShipped(OK), narration.why_ship(self))
 
 
 class Notification(Service):
@@ -359,4 +340,4 @@ class Notification(Service):
         """{self} writes an email to the customer."""
         if self.accept(sender, event):
             self.mails += 1
-            self.finish_step(Mail(SHIPPED), why_mail(self), to="customer")
+            self.finish_step(Mail(SHIPPED), narration.why_mail(self), to="customer")

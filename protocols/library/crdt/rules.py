@@ -16,16 +16,8 @@ from protocols.kernel import (
     upon,
 )
 
+from . import narration
 from .constants import IN, OUT
-from .narration import (
-    why_add,
-    why_decrement,
-    why_gossip,
-    why_increment,
-    why_merge,
-    why_remove,
-    why_set_gossip_timer,
-)
 
 if TYPE_CHECKING:
     from . import Crdt
@@ -67,7 +59,7 @@ class Replica(Node["Crdt"]):
     @request("Send its state")
     def gossip(self) -> None:
         """{self} sends its state to all other replicas."""
-        self.broadcast(State(self.entries, self.seen), why_gossip(self))
+        self.broadcast(State(self.entries, self.seen), narration.why_gossip(self))
         if self.mutated("forgets-tombstones"):
             self.entries = {tag: mark for tag, mark in self.entries.items() if mark != OUT}
         self.set_gossip_timer()
@@ -76,7 +68,7 @@ class Replica(Node["Crdt"]):
         """The first interval is shorter, so that the replicas take turns."""
         if self.protocol.every:
             ticks = max(1, self.protocol.every * part // of)
-            self.set_timer("gossip", ticks, why=why_set_gossip_timer(self))
+            self.set_timer("gossip", ticks, why=narration.why_set_gossip_timer(self))
 
     @upon(State)
     def on_state(self, sender: str, state: State) -> None:
@@ -87,7 +79,7 @@ class Replica(Node["Crdt"]):
             self.entries = added(mine, theirs)
         self.seen = larger(self.seen, dict(state.seen))
         self.value = self.value_of()
-        self.because(why_merge(self, sender, mine))
+        self.because(narration.why_merge(self, sender, mine))
 
     def value_of(self) -> int | str:
         """The value that the entries stand for."""
@@ -112,7 +104,7 @@ class GCounter(Replica):
         """{self} adds {by} to the counter and now shows {value}."""
         self.entries[self.id] = self.entries.get(self.id, 0) + int(by)
         self.record_update(int(by))
-        self.because(why_increment(self))
+        self.because(narration.why_increment(self))
 
     def value_of(self) -> int:
         """The sum of what was added, minus the sum of what was subtracted."""
@@ -132,7 +124,7 @@ class PNCounter(GCounter):
         entry = f"{self.id} down"
         self.entries[entry] = self.entries.get(entry, 0) + int(by)
         self.record_update(-int(by))
-        self.because(why_decrement(self, entry))
+        self.because(narration.why_decrement(self, entry))
 
 
 class ORSet(Replica):
@@ -154,7 +146,7 @@ class ORSet(Replica):
         tag = f"{item} {self.id}{self.number}"
         self.entries.setdefault(tag, IN)
         self.record_update((IN, item, {}))
-        self.because(why_add(self, item))
+        self.because(narration.why_add(self, item))
 
     @request("Remove", item=ITEMS[:3])
     def remove(self, item: str) -> None:
@@ -165,7 +157,7 @@ class ORSet(Replica):
             return
         self.entries.update(dict.fromkeys(observed, OUT))
         self.record_update((OUT, item, dict(self.seen)))
-        self.because(why_remove(self, item, observed))
+        self.because(narration.why_remove(self, item, observed))
 
     def value_of(self) -> str:
         """The items with at least one tag that is not removed."""

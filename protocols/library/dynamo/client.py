@@ -6,18 +6,8 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Node, durable, ghost, recovered, request, timeout, upon
 
+from . import narration
 from .messages import Confirm, Get, Put, Result
-from .narration import (
-    why_ask_next_server,
-    why_finish,
-    why_get,
-    why_ignore_late_reply,
-    why_no_home_replica,
-    why_not_in_cart,
-    why_put,
-    why_resume,
-    why_still_busy,
-)
 from .operation import GET, PUT
 from .ring import KEYS
 from .versions import ITEMS, Cart, Vector, Versions, cart_with, context_of, join, merged_cart
@@ -53,7 +43,7 @@ class Client(Node["Dynamo"]):
     def remove(self, key: str, item: str) -> None:
         """{self} removes {item} from cart {key}."""
         if not self.asking and item not in self.cart(key):
-            self.because(why_not_in_cart(self, key, item))
+            self.because(narration.why_not_in_cart(self, key, item))
             return
         self.begin(REMOVE, key, item)
 
@@ -71,14 +61,14 @@ class Client(Node["Dynamo"]):
     def route(self, key: str, server: str) -> None:
         """{self} chooses the coordinator for cart {key}."""
         if server not in self.protocol.homes(key):
-            self.because(why_no_home_replica(self, key, server))
+            self.because(narration.why_no_home_replica(self, key, server))
             return
         self.coordinators[key] = server
         self.narrate(f"{self.title} will send requests for cart {key} to {self.name_of(server)}.")
 
     def begin(self, action: str, key: str, item: str = "") -> None:
         if self.asking:
-            self.because(why_still_busy(self))
+            self.because(narration.why_still_busy(self))
             return
         self.number += 1
         self.action, self.key, self.item = action, key, item
@@ -89,10 +79,10 @@ class Client(Node["Dynamo"]):
     def ask(self, server: str) -> None:
         self.asking = server
         if self.action == GET:
-            self.send(server, Get(self.number, self.key), why_get(self))
+            self.send(server, Get(self.number, self.key), narration.why_get(self))
         else:
             put = Put(self.number, self.key, self.new_cart(), self.context(self.key))
-            self.send(server, put, why_put(self))
+            self.send(server, put, narration.why_put(self))
         self.set_timer("reply", self.protocol.client_timeout, why="the coordinator may be down")
 
     @timeout("reply", title="client timeout")
@@ -100,28 +90,28 @@ class Client(Node["Dynamo"]):
         """{self} asks the next server of the preference list."""
         servers = self.protocol.preference_list(self.key)
         following = servers[(servers.index(self.asking) + 1) % len(servers)]
-        self.because(why_ask_next_server(self, following))
+        self.because(narration.why_ask_next_server(self, following))
         self.ask(following)
 
     @upon(Confirm, Result)
     def on_reply(self, sender: str, reply: Confirm | Result) -> None:
         """{self} keeps the versions of the reply: they are the context of its next put."""
         if not self.asking or reply.number != self.number:
-            self.because(why_ignore_late_reply(self, sender))
+            self.because(narration.why_ignore_late_reply(self, sender))
             return
         self.seen[self.key], self.asking = reply.versions, ""
         if sender in self.protocol.homes(self.key):
             self.coordinators[self.key] = sender
         if isinstance(reply, Confirm):
             self.note_confirmed(((sender, reply.counter),))
-        self.because(why_finish(self))
+        self.because(narration.why_finish(self))
         self.cancel_timer("reply", why="the reply has arrived")
 
     @recovered
     def on_restart(self) -> None:
         """{self} restarts with the carts that it has seen."""
         if self.asking:
-            self.because(why_resume(self))
+            self.because(narration.why_resume(self))
             self.ask(self.asking)
 
     def first_choice(self, key: str) -> str:

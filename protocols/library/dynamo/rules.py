@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Node, durable, ghost, recovered, timeout, upon
 
+from . import narration
 from .messages import (
     Confirm,
     Found,
@@ -18,24 +19,6 @@ from .messages import (
     Store,
     Stored,
     Taken,
-)
-from .narration import (
-    why_answer_read,
-    why_ask,
-    why_confirm_store,
-    why_coordinate_get,
-    why_count_answer,
-    why_create_version,
-    why_delete_hint,
-    why_hand_off,
-    why_ignore_answer,
-    why_ignore_old_put,
-    why_keep_hint,
-    why_repair,
-    why_repeat_put,
-    why_reply,
-    why_store,
-    why_time_out,
 )
 from .operation import GET, PUT, Operation
 from .versions import (
@@ -73,15 +56,15 @@ class Server(Node["Dynamo"]):
         """{self} stores a new version and sends it to the other home replicas."""
         last_number, counter = self.last_puts.get(sender, (0, 0))
         if put.number < last_number:
-            self.because(why_ignore_old_put(self, sender))
+            self.because(narration.why_ignore_old_put(self, sender))
             return
         versions = self.reconcile(self.versions_of(put.key), self.coordinated.get(put.key, ()))
         if put.number == last_number:
-            self.because(why_repeat_put(self, sender))
+            self.because(narration.why_repeat_put(self, sender))
         else:
             counter = counter_of(self.id, join(context_of(versions), put.context)) + 1
             version = Version(self.id, counter, put.context, put.cart)
-            self.because(why_create_version(self, put, version, versions))
+            self.because(narration.why_create_version(self, put, version, versions))
             versions = self.reconcile(versions, (version,))
             self.last_puts[sender] = (put.number, counter)
         if self.stands_for(put.key) != self.id:
@@ -92,7 +75,7 @@ class Server(Node["Dynamo"]):
     @upon(Get)
     def on_get(self, sender: str, get: Get) -> None:
         """{self} asks the other home replicas for their versions."""
-        self.because(why_coordinate_get(self, sender, get))
+        self.because(narration.why_coordinate_get(self, sender, get))
         self.coordinate(Operation(GET, sender, get.number, get.key), self.versions_of(get.key))
 
     def coordinate(self, operation: Operation, own: Versions) -> None:
@@ -108,7 +91,7 @@ class Server(Node["Dynamo"]):
         for server, home in servers_for_homes:
             store = Store(client, number, key, self.result_of(operation), home)
             message = store if operation.kind == PUT else Read(client, number, key)
-            self.send(server, message, why_ask(self, operation, server, home))
+            self.send(server, message, narration.why_ask(self, operation, server, home))
         if servers_for_homes:
             self.set_timer("answers", self.protocol.timeout, why="a server may be unreachable")
         return operation._replace(asked=(*operation.asked, *servers_for_homes))
@@ -118,11 +101,13 @@ class Server(Node["Dynamo"]):
         """{self} counts the answer of {sender}."""
         operation = self.operations.get((answer.client, answer.number))
         if operation is None or sender in operation.answered:
-            self.because(why_ignore_answer(self, sender, is_repeated=operation is not None))
+            self.because(
+                narration.why_ignore_answer(self, sender, is_repeated=operation is not None)
+            )
             return
         versions = answer.versions if isinstance(answer, Found) else ()
         operation = operation.with_answer(sender, versions)
-        self.because(why_count_answer(self, operation, sender))
+        self.because(narration.why_count_answer(self, operation, sender))
         self.advance(operation)
 
     def advance(self, operation: Operation) -> None:
@@ -132,7 +117,7 @@ class Server(Node["Dynamo"]):
             versions = self.result_of(operation)
             confirm = Confirm(operation.number, versions, operation.counter)
             reply = confirm if operation.kind == PUT else Result(operation.number, versions)
-            self.send(operation.client, reply, why_reply(self, operation))
+            self.send(operation.client, reply, narration.why_reply(self, operation))
         if not operation.silent_homes:
             self.finish(operation)
         if not self.operations:
@@ -141,7 +126,7 @@ class Server(Node["Dynamo"]):
     @timeout("answers", title="server timeout")
     def on_timeout(self) -> None:
         """{self} asks a substitute for each home replica that has not answered (section 4.6)."""
-        self.because(why_time_out(self))
+        self.because(narration.why_time_out(self))
         for name, operation in list(self.operations.items()):
             if substitutes := self.substitutes_for(operation):
                 self.operations[name] = self.ask(operation, substitutes)
@@ -183,12 +168,12 @@ class Server(Node["Dynamo"]):
             if server == self.id:
                 self.keep(key, result, self.id)
             else:
-                self.send(server, Repair(key, result), why_repair(self, server, versions))
+                self.send(server, Repair(key, result), narration.why_repair(self, server, versions))
 
     @upon(Repair)
     def on_repair(self, sender: str, repair: Repair) -> None:
         """{self} stores the versions that a get has found elsewhere."""
-        self.because(why_store(self, repair.key, repair.versions, self.id))
+        self.because(narration.why_store(self, repair.key, repair.versions, self.id))
         self.keep(repair.key, repair.versions, self.id)
 
     # --- Replica (section 4.4) ---
@@ -196,15 +181,15 @@ class Server(Node["Dynamo"]):
     @upon(Store)
     def on_store(self, sender: str, store: Store) -> None:
         """{self} stores the versions, with a hint if it is a substitute."""
-        self.because(why_store(self, store.key, store.versions, store.home))
+        self.because(narration.why_store(self, store.key, store.versions, store.home))
         self.keep(store.key, store.versions, store.home)
-        self.send(sender, Stored(store.client, store.number), why_confirm_store(self))
+        self.send(sender, Stored(store.client, store.number), narration.why_confirm_store(self))
 
     @upon(Read)
     def on_read(self, sender: str, read: Read) -> None:
         """{self} sends {sender} its versions of cart {key}."""
         found = Found(read.client, read.number, self.versions_of(read.key))
-        self.send(sender, found, why_answer_read(self, read.key))
+        self.send(sender, found, narration.why_answer_read(self, read.key))
 
     def keep(self, key: str, versions: Versions, home: str) -> None:
         if home == self.id:
@@ -240,7 +225,7 @@ class Server(Node["Dynamo"]):
     def on_handoff_timer(self) -> None:
         """{self} tries to hand off its hinted copies."""
         for (key, home), versions in self.hints.items():
-            self.send(home, Handoff(key, versions), why_hand_off(self, home))
+            self.send(home, Handoff(key, versions), narration.why_hand_off(self, home))
         if self.mutated("deletes-hint-early"):
             self.hints = {}
         if self.hints:
@@ -249,17 +234,17 @@ class Server(Node["Dynamo"]):
     @upon(Handoff)
     def on_handoff(self, sender: str, handoff: Handoff) -> None:
         """{self} stores the copy that {sender} has kept for it."""
-        self.because(why_store(self, handoff.key, handoff.versions, self.id))
+        self.because(narration.why_store(self, handoff.key, handoff.versions, self.id))
         self.keep(handoff.key, handoff.versions, self.id)
-        self.send(sender, Taken(handoff.key, handoff.versions), why_confirm_store(self))
+        self.send(sender, Taken(handoff.key, handoff.versions), narration.why_confirm_store(self))
 
     @upon(Taken)
     def on_taken(self, sender: str, taken: Taken) -> None:
         """{self} deletes the hinted copy, unless it has changed since the handoff."""
         if self.hints.get((taken.key, sender)) != taken.versions:
-            self.because(why_keep_hint(self, taken.key, sender))
+            self.because(narration.why_keep_hint(self, taken.key, sender))
             return
-        self.because(why_delete_hint(self, taken.key, sender))
+        self.because(narration.why_delete_hint(self, taken.key, sender))
         del self.hints[taken.key, sender]
         if not self.hints:
             self.cancel_timer("handoff", why="no hinted copy is left")

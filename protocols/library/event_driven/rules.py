@@ -12,19 +12,7 @@ from protocols.kernel import Message, Node, durable, recovered, request, started
 from protocols.services import message_broker, publish_subscribe
 from protocols.services.publish_subscribe import CALL
 
-from .narration import (
-    named,
-    why_confirm,
-    why_fail_on_poison,
-    why_give_up,
-    why_ignore_late_event,
-    why_no_command,
-    why_receive_command,
-    why_reject_change,
-    why_reject_stranger,
-    why_send_command,
-    why_wait_for_answer,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import EventDriven
@@ -88,18 +76,20 @@ class Client(Node["EventDriven"], added=("signed_up",)):
     def send_next_command(self) -> None:
         """{self} sends its next command, and repeats it if no answer arrives."""
         if not self.todo:
-            self.because(why_no_command(self))
+            self.because(narration.why_no_command(self))
             return
         command = self.todo[0]
         if self.tries == TRIES:
-            self.because(why_give_up(self, command))
+            self.because(narration.why_give_up(self, command))
             self.finish_command("no answer")
             return
         self.tries += 1
-        why = why_send_command(self, command, TRIES)
+        why = narration.why_send_command(self, command, TRIES)
         self.narrate(why.narration)
         self.send("users" if "User" in command else "notes", Command(command), why)
-        self.set_timer("next", self.protocol.patience, why=why_wait_for_answer(self, command))
+        self.set_timer(
+            "next", self.protocol.patience, why=narration.why_wait_for_answer(self, command)
+        )
 
     @upon(Answer)
     def on_answer(self, sender: str, answer: Answer) -> None:
@@ -141,17 +131,19 @@ class Owner(publish_subscribe.Publisher):
     @upon(Command)
     def on_command(self, sender: str, command: Command) -> None:
         """{self} executes the command {wish} and publishes an event about the change."""
-        self.because(why_receive_command(self, command.wish))
+        self.because(narration.why_receive_command(self, command.wish))
         verb, about = command.wish.split()
         row = self.rows.get(about, UNKNOWN)
         wanted = CREATED if verb.startswith("Create") else DELETED
         rejected = Answer(command.wish, "rejected")
         if not self.knows_owner_of(about):
-            self.send(sender, rejected, why_reject_stranger(self, owner_of(about)))
+            self.send(sender, rejected, narration.why_reject_stranger(self, owner_of(about)))
         elif row == wanted:
-            self.send(sender, Answer(command.wish, "ok"), f"{named(about)} is already {row}")
+            self.send(
+                sender, Answer(command.wish, "ok"), f"{narration.named(about)} is already {row}"
+            )
         elif (row, wanted) not in ((UNKNOWN, CREATED), (CREATED, DELETED)):
-            self.send(sender, rejected, why_reject_change(about, row, wanted))
+            self.send(sender, rejected, narration.why_reject_change(about, row, wanted))
         elif not self.at_work:
             self.begin(event_for(command.wish))
 
@@ -163,7 +155,9 @@ class Owner(publish_subscribe.Publisher):
         what, about = event.split()
         self.rows[about] = CREATED if what.endswith("Created") else DELETED
         self.committed.append(event)
-        self.send("client", Answer(command_for(event), "ok"), why_confirm(self, about), rule)
+        self.send(
+            "client", Answer(command_for(event), "ok"), narration.why_confirm(self, about), rule
+        )
 
     def failed(self, event: str, why: str) -> None:
         self.send("client", Answer(command_for(event), "failed"), why, CALL)
@@ -178,13 +172,13 @@ class Subscriber(publish_subscribe.Consumer):
 
     def reason_to_reject(self, event: str) -> str:
         is_poison = self.id == "notes" and event.split()[1] == POISON
-        return why_fail_on_poison(self, POISON) if is_poison else ""
+        return narration.why_fail_on_poison(self, POISON) if is_poison else ""
 
     def ignores(self, event: str) -> bool:
         about = event.split()[1]
         is_deleted = about in self.tombstones or owner_of(about) in self.tombstones
         if is_deleted:
-            self.because(why_ignore_late_event(event, owner_of(about)))
+            self.because(narration.why_ignore_late_event(event, owner_of(about)))
         return is_deleted
 
     def apply(self, event: str) -> None:

@@ -16,17 +16,8 @@ from protocols.kernel import (
     upon,
 )
 
+from . import narration
 from .constants import NEW_VALUES
-from .narration import (
-    why_decide,
-    why_ignore,
-    why_learn,
-    why_propose,
-    why_relay,
-    why_send_values,
-    why_stay_out,
-    why_wait,
-)
 
 if TYPE_CHECKING:
     from . import FloodingConsensus
@@ -69,7 +60,7 @@ class Peer(Node["FloodingConsensus"]):
     @recovered
     def on_restart(self) -> None:
         """A crash is final in this algorithm, so a restarted node takes no further part."""
-        self.because(why_stay_out(self))
+        self.because(narration.why_stay_out(self))
 
     @property
     def takes_part(self) -> bool:
@@ -88,7 +79,7 @@ class Peer(Node["FloodingConsensus"]):
     def decide(self, occasion: str) -> None:
         """All nodes apply the same rule, so equal sets of values give equal decisions."""
         self.decision = self.winner
-        self.because(why_decide(self, occasion))
+        self.because(narration.why_decide(self, occasion))
 
 
 class RoundPeer(Peer):
@@ -106,7 +97,7 @@ class RoundPeer(Peer):
     def on_round_start(self, number: int, inbox: object) -> None:
         """Sends values to all nodes; after the last round, decides."""
         if not self.takes_part:
-            self.because(why_ignore(self))
+            self.because(narration.why_ignore(self))
             return
         if number > self.protocol.rounds():
             self.decide(f"round {self.round} was the last round")
@@ -120,7 +111,7 @@ class RoundPeer(Peer):
             values = values & {self.proposal}
         self.round, self.sent = number, set(self.known)
         message = Values(number, self.protocol.ranked(values))
-        why = why_send_values(self, message)
+        why = narration.why_send_values(self, message)
         self.because(why)
         self.send_to_all(message, why)
 
@@ -128,9 +119,9 @@ class RoundPeer(Peer):
     def on_values(self, sender: str, message: Values) -> None:
         """Adds the values to those that the node knows."""
         if not self.takes_part:
-            self.because(why_ignore(self))
+            self.because(narration.why_ignore(self))
             return
-        self.because(why_learn(self, sender, message.values))
+        self.because(narration.why_learn(self, sender, message.values))
         self.known |= set(message.values)
 
 
@@ -141,23 +132,23 @@ class TimeoutPeer(Peer):
     def on_start(self) -> None:
         """{self} proposes value {proposal}."""
         self.known = {self.proposal}
-        self.set_timer("decide", self.protocol.timeout, why=why_wait(self))
-        self.send_to_all(Proposal(self.proposal), why_propose(self))
+        self.set_timer("decide", self.protocol.timeout, why=narration.why_wait(self))
+        self.send_to_all(Proposal(self.proposal), narration.why_propose(self))
 
     @upon(Proposal, Relay)
     def on_value(self, sender: str, message: Proposal | Relay) -> None:
         """Stores a new value, and relays it to all nodes."""
         if not self.takes_part:
-            self.because(why_ignore(self))
+            self.because(narration.why_ignore(self))
             return
-        self.because(why_learn(self, sender, (message.value,)))
+        self.because(narration.why_learn(self, sender, (message.value,)))
         if message.value in self.known:
             return
         self.known.add(message.value)
         if self.mutated("never-relays"):
             return
         relay = Relay(message.value, is_winning=message.value == self.winner)
-        self.send_to_all(relay, why_relay(self, message.value))
+        self.send_to_all(relay, narration.why_relay(self, message.value))
 
     @timeout("decide", title="decision timeout", countdown=True)
     def on_timeout(self) -> None:

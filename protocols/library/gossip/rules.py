@@ -17,22 +17,7 @@ from protocols.kernel import (
     upon,
 )
 
-from .narration import (
-    CALL,
-    why_connect,
-    why_contact,
-    why_learn_news,
-    why_learn_secrets,
-    why_no_contact,
-    why_nothing_to_tell,
-    why_random_call,
-    why_reply,
-    why_scheduled_call,
-    why_tell,
-    why_this_peer,
-    why_wait_for_call,
-    why_write,
-)
+from . import narration
 from .versions import age
 
 if TYPE_CHECKING:
@@ -122,11 +107,13 @@ class Person(Node["Gossip"]):
         """
         turns = self.protocol.turns.get(self.id, [])
         if self.turn < len(turns) and turns[self.turn][0] == now:
-            self.dial(turns[self.turn][1], why_scheduled_call(self))
+            self.dial(turns[self.turn][1], narration.why_scheduled_call(self))
             self.turn += 1
         if self.turn < len(turns):
             slots = turns[self.turn][0] - now
-            self.set_timer("call", slots * 2 * self.protocol.bound, why=why_scheduled_call(self))
+            self.set_timer(
+                "call", slots * 2 * self.protocol.bound, why=narration.why_scheduled_call(self)
+            )
 
     @request("Call …", to=lambda person: person.protocol.people_but(person.id))
     def call(self, to: str) -> None:
@@ -138,17 +125,19 @@ class Person(Node["Gossip"]):
     def on_connect(self, sender: str, connect: Connect) -> None:
         """{self} calls the person whom the operator has picked."""
         self.narrate(f"{self.title} calls {self.name_of(connect.to)}, as the operator asks.")
-        self.dial(connect.to, why_random_call(self, connect.to))
+        self.dial(connect.to, narration.why_random_call(self, connect.to))
 
     def dial(self, callee: str, why: str) -> None:
         self.calls += 1
-        self.send(callee, Call(frozenset(self.known), len(self.known)), why, CALL)
+        self.send(callee, Call(frozenset(self.known), len(self.known)), why, narration.CALL)
 
     @upon(Call)
     def on_call(self, sender: str, call: Call) -> None:
         """{self} answers the call of {sender}."""
         self.learn(sender, call.secrets)
-        self.send(sender, Reply(frozenset(self.known), len(self.known)), why_reply(self, sender))
+        self.send(
+            sender, Reply(frozenset(self.known), len(self.known)), narration.why_reply(self, sender)
+        )
 
     @upon(Reply)
     def on_reply(self, sender: str, reply: Reply) -> None:
@@ -158,7 +147,7 @@ class Person(Node["Gossip"]):
     def learn(self, sender: str, secrets: frozenset[str]) -> None:
         new = secrets - self.known
         self.known |= new
-        self.because(why_learn_secrets(self, sender, new))
+        self.because(narration.why_learn_secrets(self, sender, new))
 
 
 class Operator(Node["Gossip"]):
@@ -171,9 +160,9 @@ class Operator(Node["Gossip"]):
         """{self} picks two people at random for the next call."""
         caller = self.choose("caller", self.protocol.people)
         callee = self.choose("callee", self.protocol.people_but(caller))
-        self.send(caller, Connect(callee), why_connect(self, caller, callee))
+        self.send(caller, Connect(callee), narration.why_connect(self, caller, callee))
         ticks = 3 * self.protocol.bound
-        self.set_timer("draw", ticks, why=why_wait_for_call(ticks))
+        self.set_timer("draw", ticks, why=narration.why_wait_for_call(ticks))
 
 
 class Peer(Node["Gossip"]):
@@ -198,12 +187,12 @@ class Peer(Node["Gossip"]):
         elif not self.known and mode in (PULL, PUSH_PULL):
             self.contact_random_peer(Ask(frozenset()))
         else:
-            self.because(why_no_contact(self))
+            self.because(narration.why_no_contact(self))
 
     def contact_random_peer(self, message: Push | Ask | Compare) -> None:
         peer = self.choose("peer", self.others)
-        self.because(why_contact(self, peer, message))
-        self.send(peer, message, why_this_peer(self, peer))
+        self.because(narration.why_contact(self, peer, message))
+        self.send(peer, message, narration.why_this_peer(self, peer))
 
     @upon(Ask, Compare)
     def on_ask_or_compare(self, sender: str, message: Ask | Compare) -> None:
@@ -211,11 +200,11 @@ class Peer(Node["Gossip"]):
         # Pull and anti-entropy: the answer contains what the sender lacks.
         lacking = self.at_start - message.news
         if lacking:
-            why = why_tell(self, sender, lacking)
+            why = narration.why_tell(self, sender, lacking)
             self.because(why)
             self.send(sender, Tell(frozenset(lacking)), why)
         else:
-            self.because(why_nothing_to_tell(self, sender))
+            self.because(narration.why_nothing_to_tell(self, sender))
         # Anti-entropy works in both directions: a Compare also brings the sender's versions.
         if message.news - self.known:
             self.learn(sender, message.news)
@@ -228,7 +217,7 @@ class Peer(Node["Gossip"]):
     def learn(self, sender: str, news: frozenset[str]) -> None:
         new = news - self.known
         self.merge(new)
-        self.because(why_learn_news(self, sender, new))
+        self.because(narration.why_learn_news(self, sender, new))
 
     def merge(self, versions: Iterable[str]) -> None:
         """Keeps every version, and uses the newest."""
@@ -239,5 +228,5 @@ class Peer(Node["Gossip"]):
     def write(self) -> None:
         """{self} writes a new version with the name {holds}."""
         number = age(self.holds)[0] + 1 if self.holds else 1
-        self.because(why_write(self, number))
+        self.because(narration.why_write(self, number))
         self.merge({f"v{number}-{self.id}"})

@@ -18,15 +18,7 @@ from protocols.kernel import (
 )
 from protocols.services.replicated_log import last_term as view_of
 
-from .narration import (
-    why_ask_for_blocks,
-    why_catch_up,
-    why_join_view,
-    why_leader_lacks_new_view,
-    why_report,
-    why_send_blocks,
-    why_set_view_timer,
-)
+from . import narration
 from .rules import COMMANDS, EMPTY, Chain, NewView, Proposal, Replica, Vote
 
 RECENT_BLOCKS = 6  # that a proposal, a vote or a NewView names; they stand for the whole chain
@@ -170,7 +162,7 @@ class EndlessReplica(Replica):
     def chain_or_ask(self, sender: str, message: Proposal | Vote | NewView) -> Chain | None:
         chain = self.whole_chain(message.certified)
         if chain is None:
-            why = why_ask_for_blocks(self, sender, message)
+            why = narration.why_ask_for_blocks(self, sender, message)
             self.because(why)
             self.send(sender, self.status(), why)
         return chain
@@ -184,7 +176,7 @@ class EndlessReplica(Replica):
     @timeout("status", title="status timer")
     def on_status_timeout(self) -> None:
         """{self} tells all replicas its view and how far its chain goes."""
-        self.broadcast(self.status(), why_report(self))
+        self.broadcast(self.status(), narration.why_report(self))
         self.timed = 0
         self.end_event([])
 
@@ -197,7 +189,7 @@ class EndlessReplica(Replica):
         actions = self.join_later_view()
         if not actions and sender == self.protocol.leader(self.now_in) and self.is_busy():
             new_view = NewView(self.now_in, self.proof_of(self.high))
-            self.send(sender, new_view, why_leader_lacks_new_view(self, sender))
+            self.send(sender, new_view, narration.why_leader_lacks_new_view(self, sender))
         self.end_event(actions + self.propose_if_leader())
 
     def send_missing_blocks(self, receiver: str, status: Status) -> None:
@@ -210,7 +202,9 @@ class EndlessReplica(Replica):
             shared = self.high.index(status.newest) + 1
         after, blocks = "".join(self.high[:shared][-1:]), self.high[shared : shared + BATCH_BLOCKS]
         self.send(
-            receiver, Blocks(after, blocks, len(self.executed)), why_send_blocks(self, receiver)
+            receiver,
+            Blocks(after, blocks, len(self.executed)),
+            narration.why_send_blocks(self, receiver),
         )
 
     @upon(Blocks)
@@ -224,7 +218,7 @@ class EndlessReplica(Replica):
         self.lock = max(self.lock, chain[:-1], key=view_of)
         actions = []
         if new := self.execute(chain[: message.committed]):
-            why, action = why_catch_up(self, sender, new)
+            why, action = narration.why_catch_up(self, sender, new)
             self.because(why)
             actions.append(action)
         if len(message.blocks) == BATCH_BLOCKS and self.status() != before:
@@ -239,7 +233,7 @@ class EndlessReplica(Replica):
         if len(later) <= self.protocol.f:
             return []
         view = later[self.protocol.f]
-        why = why_join_view(self, view)
+        why = narration.why_join_view(self, view)
         self.because(why)
         return [f"moves to view {view}", *self.enter_view(view, why)]
 
@@ -264,7 +258,7 @@ class EndlessReplica(Replica):
         if timed == self.now_in:
             self.cancel_timer("status", why=f"{self.title} expects a block of view {timed}")
             ticks = patience * 2 ** min(self.failed, DOUBLINGS_MAX)
-            self.set_timer("view", ticks, why=why_set_view_timer(self))
+            self.set_timer("view", ticks, why=narration.why_set_view_timer(self))
         else:
             self.cancel_timer("view", why=f"{self.title} has executed every command that it knows"
                 if timed == IDLE else f"a quorum must reach view {self.now_in} first")  # fmt: skip

@@ -21,20 +21,7 @@ from protocols.services.byzantine_replication import Executor
 from protocols.services.replicated_log import common_prefix, term_of
 from protocols.services.replicated_log import last_term as view_of
 
-from .narration import (
-    SAFE,
-    why_actions,
-    why_count_vote,
-    why_execute,
-    why_leave_view,
-    why_note_vote,
-    why_pass_certificate,
-    why_propose,
-    why_refuse_second_vote,
-    why_refuse_unsafe,
-    why_set_view_timer,
-    why_vote,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import HotStuff
@@ -112,7 +99,9 @@ class Replica(Executor["HotStuff"]):
         """{self} votes for block {view}{command} if it is safe, and learns its certificate."""
         certified = below(proposal)
         if certified is None:
-            self.because(f"the proposal proves no certified block of view {proposal.parent}", SAFE)
+            self.because(
+                f"the proposal proves no certified block of view {proposal.parent}", narration.SAFE
+            )
             self.end_event([f"ignores block {proposal.view}{proposal.command}"])
         else:
             self.end_event(self.receive_block(proposal.view, proposal.command, certified))
@@ -120,7 +109,7 @@ class Replica(Executor["HotStuff"]):
     @upon(Vote)
     def on_vote(self, sender: str, vote: Vote) -> None:
         """{self} counts the vote of {sender}; n - f votes certify block {view}{command}."""
-        self.because(why_note_vote(self, sender, vote))
+        self.because(narration.why_note_vote(self, sender, vote))
         certified = below(vote)
         if certified is not None:
             self.end_event(self.count_vote(sender, (*certified, f"{vote.view}{vote.command}")))
@@ -134,7 +123,7 @@ class Replica(Executor["HotStuff"]):
     @timeout("view", title="view timeout", countdown=True)
     def on_view_timeout(self) -> None:
         """{self} times out and moves to the next view."""
-        why = why_leave_view(self)
+        why = narration.why_leave_view(self)
         self.because(why)
         self.failed += 1
         self.end_event(self.enter_view(self.now_in + 1, why))
@@ -145,15 +134,15 @@ class Replica(Executor["HotStuff"]):
         """Votes for a block or refuses, and learns from the quorum certificate in the proposal."""
         block, may_vote = (*certified, f"{view}{command}"), False
         if self.has_voted_in(view):
-            self.because(why_refuse_second_vote(self))
+            self.because(narration.why_refuse_second_vote(self))
         elif not self.safe_node(block):
-            self.because(why_refuse_unsafe(self, view, block))
+            self.because(narration.why_refuse_unsafe(self, view, block))
         else:
             may_vote = True
         executed = self.update(view, certified)
         actions = self.vote(view, block) if may_vote else [f"does not vote for block {block[-1]}"]
         if executed:
-            why, action = why_execute(self, certified, executed)
+            why, action = narration.why_execute(self, certified, executed)
             self.because(why)
             actions.append(action)
         return actions
@@ -175,7 +164,7 @@ class Replica(Executor["HotStuff"]):
         return block[: len(self.lock)] == self.lock
 
     def vote(self, view: int, block: Chain) -> list[str]:
-        why = why_vote(self, view, block)
+        why = narration.why_vote(self, view, block)
         self.because(why)
         self.voted = max(view, self.voted)
         self.now_in = max(view + 1, self.now_in)
@@ -232,7 +221,7 @@ class Replica(Executor["HotStuff"]):
         voters = self.votes.setdefault(block, [])
         if voter not in voters:
             voters.append(voter)
-        self.because(why_count_vote(self, block))
+        self.because(narration.why_count_vote(self, block))
         if len(voters) < self.protocol.quorum or view_of(block) <= view_of(self.high):
             return []
         self.high = block
@@ -240,7 +229,7 @@ class Replica(Executor["HotStuff"]):
         leader = self.protocol.leader(next_view)
         if leader != self.id and next_view <= self.protocol.last_view:
             new_view = NewView(next_view, self.proof_of(block))
-            self.send(leader, new_view, why_pass_certificate(self, leader, block))
+            self.send(leader, new_view, narration.why_pass_certificate(self, leader, block))
         return [f"has {len(voters)} votes for block {block[-1]}", *self.propose_if_leader()]
 
     # The pacemaker (Algorithm 5)
@@ -275,7 +264,7 @@ class Replica(Executor["HotStuff"]):
             return []
         self.led = view
         proposal = Proposal(view, command, parent, self.proof_of(self.high))
-        self.broadcast(proposal, why_propose(self, view))
+        self.broadcast(proposal, narration.why_propose(self, view))
         _own_vote, *later_actions = self.receive_block(view, command, self.high)
         return [f"proposes block {view}{command}", *later_actions]
 
@@ -288,7 +277,7 @@ class Replica(Executor["HotStuff"]):
         return COMMANDS[(len(self.high) + self.returns) % len(COMMANDS)]
 
     def end_event(self, actions: list[str]) -> None:
-        self.because(why_actions(self, actions))
+        self.because(narration.why_actions(self, actions))
         self.set_view_timer()
 
     def set_view_timer(self) -> None:
@@ -298,7 +287,7 @@ class Replica(Executor["HotStuff"]):
         elif self.timed != self.now_in:
             self.timed = self.now_in
             ticks = self.protocol.patience * 2 ** min(self.failed, 5)
-            self.set_timer("view", ticks, why=why_set_view_timer(self))
+            self.set_timer("view", ticks, why=narration.why_set_view_timer(self))
 
 
 def below(message: Proposal | Vote) -> Chain | None:

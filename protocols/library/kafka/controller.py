@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import Node, durable, recovered, request, started, timeout, upon
 
+from . import narration
 from .messages import (
     BROKERS,
     FIRST_LEADER,
@@ -16,15 +17,6 @@ from .messages import (
     Metadata,
     Register,
     ShuttingDown,
-)
-from .narration import (
-    why_fence,
-    why_note_earlier_shutdown,
-    why_note_heartbeat,
-    why_note_repeated_registration,
-    why_publish,
-    why_refuse_move,
-    why_reject_proposal,
 )
 
 if TYPE_CHECKING:
@@ -56,7 +48,7 @@ class Controller(Node["Kafka"]):
     @upon(Heartbeat)
     def on_heartbeat(self, sender: str, heartbeat: Heartbeat) -> None:
         """{self} renews the session of {sender}."""
-        self.because(why_note_heartbeat(self, sender))
+        self.because(narration.why_note_heartbeat(self, sender))
         if heartbeat.broker_epoch == self.broker_epochs[sender]:
             self.renew_session(sender, heartbeat.partition_epoch)
 
@@ -69,7 +61,7 @@ class Controller(Node["Kafka"]):
             if not register.clean:
                 self.elr = tuple(one for one in self.elr if one != sender)
         else:
-            self.because(why_note_repeated_registration(self, sender))
+            self.because(narration.why_note_repeated_registration(self, sender))
         if register.broker_epoch == self.broker_epochs[sender]:
             self.renew_session(sender, known_epoch=0)
 
@@ -82,7 +74,7 @@ class Controller(Node["Kafka"]):
             self.fence(sender)
             self.publish(why)
         else:
-            self.because(why_note_earlier_shutdown(self, sender))
+            self.because(narration.why_note_earlier_shutdown(self, sender))
 
     def renew_session(self, broker: str, known_epoch: int) -> None:
         self.set_session_timer(broker)
@@ -102,7 +94,7 @@ class Controller(Node["Kafka"]):
         """{self} fences a broker."""
         broker = timer.removeprefix("session_")
         self.fence(broker)
-        self.publish(why_fence(self, broker))
+        self.publish(narration.why_fence(self, broker))
 
     def fence(self, broker: str) -> None:
         self.fenced.add(broker)
@@ -128,14 +120,14 @@ class Controller(Node["Kafka"]):
             self.change_isr(proposal.isr)
             self.publish(f"the leader, {self.name_of(sender)}, has proposed this ISR")
         else:
-            self.because(why_reject_proposal(self, sender))
+            self.because(narration.why_reject_proposal(self, sender))
             self.send(sender, self.metadata(), "the proposal is based on outdated metadata")
 
     @request("Move the leadership", to=lambda me: me.protocol.brokers)
     def move(self, to: str) -> None:
         """{self} moves the leadership to another member of the ISR."""
         if to == self.leader or to not in self.isr or to in self.fenced:
-            self.because(why_refuse_move(self))
+            self.because(narration.why_refuse_move(self))
             return
         self.leader = None
         self.publish(f"an operator moves the leadership to {self.name_of(to)}", preferred=to)
@@ -143,7 +135,7 @@ class Controller(Node["Kafka"]):
     def publish(self, cause: str, preferred: str | None = None) -> None:
         """Ends every change: elects a leader if there is none, and tells the brokers."""
         elected = None if self.leader else preferred or self.candidate()
-        why = why_publish(self, cause, elected)
+        why = narration.why_publish(self, cause, elected)
         if elected:
             self.elect(elected)
         self.partition_epoch += 1

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, ClassVar, Final
 
 from protocols.kernel import Node, durable, ghost, request, timeout, upon
 
+from . import narration
 from .messages import (
     CONTROLLER,
     FIRST_LEADER,
@@ -16,13 +17,6 @@ from .messages import (
     Produce,
     Produced,
     Refused,
-)
-from .narration import (
-    why_keep_leader,
-    why_learn_leader,
-    why_note_confirmation,
-    why_repeat_after_timeout,
-    why_send_record,
 )
 
 if TYPE_CHECKING:
@@ -44,7 +38,7 @@ class Producer(Node["Kafka"]):
     @request("Send a record", value=tuple(ascii_lowercase))
     def produce(self, value: str) -> None:
         """{self} sends record {value}."""
-        self.send(self.leader, Produce(value), why_send_record(self))
+        self.send(self.leader, Produce(value), narration.why_send_record(self))
         if not self.waiting:
             self.await_answer()
         self.waiting.append(value)
@@ -52,7 +46,7 @@ class Producer(Node["Kafka"]):
     @upon(Produced)
     def on_produced(self, sender: str, reply: Produced) -> None:
         """{self} learns that {sender} has confirmed a record."""
-        self.because(why_note_confirmation(self, sender, reply))
+        self.because(narration.why_note_confirmation(self, sender, reply))
         self.confirmed.append((reply.offset, reply.record))
         self.stop_waiting_for(reply.record[-1])
 
@@ -68,7 +62,7 @@ class Producer(Node["Kafka"]):
     def on_request_timeout(self) -> None:
         """{self} times out and stops waiting for its unconfirmed records."""
         if self.protocol.retries:
-            self.because(why_repeat_after_timeout(self))
+            self.because(narration.why_repeat_after_timeout(self))
             self.repeat_records("no confirmation arrived in time")
         else:
             self.waiting = []
@@ -79,11 +73,11 @@ class Producer(Node["Kafka"]):
         """{self} learns which broker is the new leader."""
         if metadata.leader and metadata.leader_epoch > self.leader_epoch:
             self.leader, self.leader_epoch = metadata.leader, metadata.leader_epoch
-            self.because(why_learn_leader(self))
+            self.because(narration.why_learn_leader(self))
             if self.protocol.retries and self.waiting:
                 self.repeat_records("the earlier leader has not confirmed this record")
         else:
-            self.because(why_keep_leader(self))
+            self.because(narration.why_keep_leader(self))
 
     def repeat_records(self, why: str) -> None:
         for value in self.waiting:

@@ -22,6 +22,7 @@ from protocols.kernel import (
 from protocols.services.replicated_log import last_term as last_epoch
 from protocols.services.replicated_log import term_of as epoch_of
 
+from . import narration
 from .messages import (
     BROKERS,
     CONTROLLER,
@@ -40,32 +41,6 @@ from .messages import (
     Refused,
     Register,
     ShuttingDown,
-)
-from .narration import (
-    isr_is_too_small,
-    why_adopt,
-    why_answer_fetch,
-    why_commit,
-    why_confirm_at_once,
-    why_diverged,
-    why_fetch_more,
-    why_follow,
-    why_heartbeat,
-    why_ignore_metadata,
-    why_ignore_other_epoch,
-    why_ignore_reply,
-    why_lagging,
-    why_miss_message,
-    why_note_fetch,
-    why_propose,
-    why_refuse_as_follower,
-    why_refuse_small_isr,
-    why_register,
-    why_repeat_fetch,
-    why_store,
-    why_truncate,
-    why_truncate_at_watermark,
-    why_watch_lag,
 )
 
 if TYPE_CHECKING:
@@ -150,10 +125,12 @@ class Broker(Node["Kafka"]):
     def contact_controller(self) -> None:
         """{self} contacts the controller."""
         if self.role == STARTING:
-            self.send(CONTROLLER, Register(self.broker_epoch, self.clean), why_register(self))
+            self.send(
+                CONTROLLER, Register(self.broker_epoch, self.clean), narration.why_register(self)
+            )
         else:
             heartbeat = Heartbeat(self.broker_epoch, self.partition_epoch)
-            self.send(CONTROLLER, heartbeat, why_heartbeat(self))
+            self.send(CONTROLLER, heartbeat, narration.why_heartbeat(self))
         self.set_heartbeat_timer()
 
     def set_heartbeat_timer(self) -> None:
@@ -164,12 +141,12 @@ class Broker(Node["Kafka"]):
         """{self} adopts the leader and the ISR that the controller announces."""
         is_registered = self.role != STARTING or (self.id, self.broker_epoch) in metadata.unfenced
         if self.role == STOPPED:
-            self.because(why_miss_message(self))
+            self.because(narration.why_miss_message(self))
         elif is_registered and metadata.partition_epoch > self.partition_epoch:
-            self.because(why_adopt(self, metadata))
+            self.because(narration.why_adopt(self, metadata))
             self.adopt(metadata)
         else:
-            self.because(why_ignore_metadata(self))
+            self.because(narration.why_ignore_metadata(self))
 
     def adopt(self, metadata: Metadata) -> None:
         is_new = (metadata.leader, metadata.leader_epoch) != (self.leader, self.leader_epoch)
@@ -207,10 +184,10 @@ class Broker(Node["Kafka"]):
             self.cancel_timer("fetch", why="the partition has no leader")
             return
         if self.mutated("cuts-at-watermark"):
-            self.because(why_truncate_at_watermark(self))
+            self.because(narration.why_truncate_at_watermark(self))
             self.truncate(self.high_watermark)
             self.trusts_log = True
-        self.send_fetch(why_follow(self))
+        self.send_fetch(narration.why_follow(self))
 
     # The leader
 
@@ -219,20 +196,24 @@ class Broker(Node["Kafka"]):
         """{self} appends record {value} to its log."""
         waits_for_all = self.protocol.acks == "all"
         if self.role == STOPPED:
-            self.because(why_miss_message(self))
+            self.because(narration.why_miss_message(self))
             return
         if self.role != LEADER:
-            self.refuse(produce.value, NOT_LEADER, why_refuse_as_follower(self, produce))
+            self.refuse(produce.value, NOT_LEADER, narration.why_refuse_as_follower(self, produce))
             return
         if waits_for_all and not self.has_min_isr():
-            self.refuse(produce.value, TOO_FEW_REPLICAS, why_refuse_small_isr(self, produce))
+            self.refuse(
+                produce.value, TOO_FEW_REPLICAS, narration.why_refuse_small_isr(self, produce)
+            )
             return
         offset = len(self.log)
         self.append([f"{self.leader_epoch}{produce.value}"])
         if waits_for_all:
             self.unconfirmed.append(offset)
         else:
-            self.send(sender, Produced(offset, self.log[offset]), why_confirm_at_once(self))
+            self.send(
+                sender, Produced(offset, self.log[offset]), narration.why_confirm_at_once(self)
+            )
         self.advance_high_watermark()
         self.answer_fetches()
 
@@ -251,15 +232,15 @@ class Broker(Node["Kafka"]):
         progress = (fetch.broker_epoch, fetch.offset)
         position = (fetch.leader_epoch, fetch.offset, fetch.last_epoch)
         if self.role != LEADER or fetch.leader_epoch != self.leader_epoch:
-            self.because(why_ignore_other_epoch(self, sender, fetch))
+            self.because(narration.why_ignore_other_epoch(self, sender, fetch))
         elif progress < self.fetched.get(sender, progress):
             self.narrate(f"{self.title} ignores a late fetch of {self.name_of(sender)}.")
         elif divergence := self.divergence(fetch):
-            why = why_diverged(self, sender, fetch)
+            why = narration.why_diverged(self, sender, fetch)
             self.because(why)
             self.send(sender, Diverged(position, *divergence), why)
         else:
-            self.because(why_note_fetch(self, sender, fetch))
+            self.because(narration.why_note_fetch(self, sender, fetch))
             self.fetched[sender], self.held[sender] = progress, position
             if fetch.offset >= self.expected.get(sender, 0):
                 self.lagging.discard(sender)
@@ -286,7 +267,7 @@ class Broker(Node["Kafka"]):
     def answer_fetch(self, follower: str) -> None:
         position = self.held.pop(follower)
         reply = Fetched(position, tuple(self.log[position[1] :]), self.high_watermark)
-        self.send(follower, reply, why_answer_fetch(self, follower, reply))
+        self.send(follower, reply, narration.why_answer_fetch(self, follower, reply))
 
     def has_min_isr(self) -> bool:
         return len(self.isr) >= self.protocol.min_isr
@@ -298,12 +279,12 @@ class Broker(Node["Kafka"]):
     def advance_high_watermark(self) -> None:
         """The controller may have accepted a proposed ISR already, so its members count too."""
         if not self.has_min_isr():
-            self.refuse_unconfirmed(TOO_FEW_REPLICAS, isr_is_too_small(self))
+            self.refuse_unconfirmed(TOO_FEW_REPLICAS, narration.isr_is_too_small(self))
             return
         stored = min(map(self.stored_by, self.isr + self.proposed_isr))
         if stored <= self.high_watermark:
             return
-        why = why_commit(self, stored)
+        why = narration.why_commit(self, stored)
         self.because(why)
         self.high_watermark = stored
         while self.unconfirmed and self.unconfirmed[0] < stored:
@@ -312,13 +293,15 @@ class Broker(Node["Kafka"]):
         self.answer_fetches()
 
     def set_lag_timer(self, follower: str) -> None:
-        self.set_timer(f"lag_{follower}", self.protocol.lag, why=why_watch_lag(self, follower))
+        self.set_timer(
+            f"lag_{follower}", self.protocol.lag, why=narration.why_watch_lag(self, follower)
+        )
 
     @timeout(*(f"lag_{broker}" for broker in BROKERS), title="lag timeout", countdown=True)
     def on_lag_timeout(self, timer: str) -> None:
         """{self} finds that a follower lags."""
         follower = timer.removeprefix("lag_")
-        self.because(why_lagging(self, follower))
+        self.because(narration.why_lagging(self, follower))
         self.lagging.add(follower)
         self.propose_isr()
 
@@ -332,7 +315,11 @@ class Broker(Node["Kafka"]):
     @timeout("proposal", title="proposal timeout")
     def send_proposal(self) -> None:
         """{self} repeats its proposal."""
-        self.send(CONTROLLER, AlterIsr(self.partition_epoch, self.proposed_isr), why_propose(self))
+        self.send(
+            CONTROLLER,
+            AlterIsr(self.partition_epoch, self.proposed_isr),
+            narration.why_propose(self),
+        )
         self.set_timer("proposal", self.protocol.h, why="the proposal or its answer may get lost")
 
     def is_in_sync(self, broker: str) -> bool:
@@ -350,7 +337,7 @@ class Broker(Node["Kafka"]):
     @timeout("fetch", title="fetch timer")
     def on_fetch_timeout(self) -> None:
         """{self} repeats its fetch."""
-        self.send_fetch(why_repeat_fetch(self))
+        self.send_fetch(narration.why_repeat_fetch(self))
 
     def position(self) -> tuple[int, int, int | None]:
         """What a fetch says now. A reply to any other fetch is outdated."""
@@ -367,28 +354,28 @@ class Broker(Node["Kafka"]):
     def on_fetched(self, sender: str, reply: Fetched) -> None:
         """{self} appends the fetched records to its log, and fetches again."""
         if sender != self.leader or reply.fetch != self.position():
-            self.because(why_ignore_reply(self, sender))
+            self.because(narration.why_ignore_reply(self, sender))
             return
         if not reply.records and reply.high_watermark <= self.high_watermark:
-            self.because(why_ignore_reply(self, sender))
+            self.because(narration.why_ignore_reply(self, sender))
             return
-        self.because(why_store(self, reply))
+        self.because(narration.why_store(self, reply))
         self.high_watermark = max(self.high_watermark, reply.high_watermark)
         self.append(reply.records)
-        self.send_fetch(why_fetch_more(self))
+        self.send_fetch(narration.why_fetch_more(self))
 
     @upon(Diverged)
     def on_diverged(self, sender: str, reply: Diverged) -> None:
         """{self} truncates its log where it differs from the log of {sender}."""
         if sender != self.leader or reply.fetch != self.position():
-            self.because(why_ignore_reply(self, sender))
+            self.because(narration.why_ignore_reply(self, sender))
             return
         end = min(reply.end, end_of_epoch(self.log, reply.epoch))
         if self.mutated("end-without-epoch"):
             end, self.trusts_log = reply.end, True
-        self.because(why_truncate(self, end))
+        self.because(narration.why_truncate(self, end))
         self.truncate(end)
-        self.send_fetch(why_fetch_more(self))
+        self.send_fetch(narration.why_fetch_more(self))
 
     # The disk
 

@@ -12,15 +12,7 @@ from protocols.services.critical_section import (
     ToRequester,
 )
 
-from .narration import (
-    why_ack,
-    why_enter,
-    why_release,
-    why_request,
-    why_skip_ack,
-    why_wait_for_release,
-    why_wait_for_timestamps,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import LamportMutex
@@ -73,7 +65,7 @@ class Peer(Requester["LamportMutex"]):
         """Adds the request to the own queue and sends it to all other nodes."""
         stamp = self.tick()
         self.enqueue((stamp, self.id))
-        why = why_request(self, stamp)
+        why = narration.why_request(self, stamp)
         self.because(why)
         self.send_stamped(self.others, Request(stamp), why)
         self.try_to_enter()
@@ -84,9 +76,9 @@ class Peer(Requester["LamportMutex"]):
         self.receive_stamp(sender, request.stamp)
         self.enqueue((request.stamp, sender))
         if self.protocol.spare and self.has_sent_later_message(sender, request):
-            self.because(why_skip_ack(self, sender))
+            self.because(narration.why_skip_ack(self, sender))
         else:
-            self.send_stamped((sender,), Ack(self.tick()), why_ack(self, sender, request))
+            self.send_stamped((sender,), Ack(self.tick()), narration.why_ack(self, sender, request))
         self.try_to_enter()
 
     def has_sent_later_message(self, requester: str, request: Request) -> bool:
@@ -105,7 +97,7 @@ class Peer(Requester["LamportMutex"]):
         """Removes its own request from the queue and asks all other nodes to do the same."""
         stamp, _ = self.own_request()
         self.queue.remove((stamp, self.id))
-        why = why_release(self, stamp)
+        why = narration.why_release(self, stamp)
         self.because(why)
         self.send_stamped(self.others, Release(self.tick(), stamp), why)
 
@@ -128,11 +120,11 @@ class Peer(Requester["LamportMutex"]):
         if self.mutated("no-waiting"):
             silent = ()
         if silent:
-            self.because(why_wait_for_timestamps(self, silent))
+            self.because(narration.why_wait_for_timestamps(self, silent))
         elif not is_first:
-            self.because(why_wait_for_release(self, request))
+            self.because(narration.why_wait_for_release(self, request))
         else:
-            why = why_enter(self, request)
+            why = narration.why_enter(self, request)
             self.enter("is first in its queue", why.why, why.rule)
 
     def silent_since(self, request: tuple[int, str]) -> tuple[str, ...]:

@@ -16,28 +16,7 @@ from protocols.kernel import (
     upon,
 )
 
-from .narration import (
-    why_accept_write,
-    why_acquire,
-    why_acquire_again,
-    why_expired,
-    why_grant,
-    why_grant_on_request,
-    why_hold_lease,
-    why_ignore_release,
-    why_next_token,
-    why_reject_write,
-    why_release,
-    why_released,
-    why_repeat_acquire,
-    why_repeat_write,
-    why_set_lease_timer,
-    why_set_retry_timer,
-    why_set_work_timer,
-    why_still_busy,
-    why_wait_in_queue,
-    why_write,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import Lease
@@ -111,10 +90,10 @@ class Client(Node["Lease"]):
     def change(self, value: str) -> None:
         """{self} wants to write the value {wish} and asks for the lock."""
         if self.phase != IDLE:
-            self.because(why_still_busy(self))
+            self.because(narration.why_still_busy(self))
             return
         self.wish = value
-        self.acquire(why_acquire(self))
+        self.acquire(narration.why_acquire(self))
 
     def acquire(self, why: Explanation) -> None:
         self.phase, self.token = ASKING, None
@@ -128,14 +107,14 @@ class Client(Node["Lease"]):
             self.narrate(f"{self.title} does not need the lock any more.")
             return
         self.phase, self.token = HOLDING, granted.token
-        self.because(why_hold_lease(self))
+        self.because(narration.why_hold_lease(self))
         self.cancel_timer("retry", why=f"{self.title} has received the lock")
-        self.set_timer("work", self.protocol.work, why=why_set_work_timer(self))
+        self.set_timer("work", self.protocol.work, why=narration.why_set_work_timer(self))
 
     @timeout("work")
     def on_work_done(self) -> None:
         """{self} believes that it has the lock and writes the value {wish}."""
-        self.write(why_write(self))
+        self.write(narration.why_write(self))
 
     def write(self, why: Explanation) -> None:
         assert self.token is not None
@@ -148,27 +127,27 @@ class Client(Node["Lease"]):
         """{self} learns that the value {wish} is stored and releases the lock."""
         if self.phase == WRITING and written.token == self.token:
             self.phase, self.token = IDLE, None
-            self.send(LOCK, Release(written.token), why_release(self))
+            self.send(LOCK, Release(written.token), narration.why_release(self))
             self.cancel_timer("retry", why=f"the storage has confirmed the write of {self.title}")
 
     @upon(Refused)
     def on_refused(self, sender: str, refused: Refused) -> None:
         """{self} learns that its write was rejected and asks for the lock again."""
         if self.phase == WRITING and refused.token == self.token:
-            self.acquire(why_acquire_again(self, refused))
+            self.acquire(narration.why_acquire_again(self, refused))
 
     def set_retry_timer(self) -> None:
         if self.protocol.retry:
-            self.set_timer("retry", self.protocol.retry, why=why_set_retry_timer(self))
+            self.set_timer("retry", self.protocol.retry, why=narration.why_set_retry_timer(self))
 
     @timeout("retry", title="client timeout", countdown=True)
     def on_retry_timeout(self) -> None:
         """{self} has received no answer and repeats its last message."""
         if self.phase == ASKING:
-            why = why_repeat_acquire(self)
+            why = narration.why_repeat_acquire(self)
             self.acquire(why)
         else:
-            why = why_repeat_write(self)
+            why = narration.why_repeat_write(self)
             self.write(why)
         self.because(why)
 
@@ -188,7 +167,7 @@ class LockService(Node["Lease"]):
         """{self} restarts and no longer knows which client has the lock."""
         if self.mutated("forgets-token"):
             self.last = 0
-        self.because(why_next_token(self))
+        self.because(narration.why_next_token(self))
 
     @upon(Acquire)
     def on_acquire(self, sender: str, acquire: Acquire) -> None:
@@ -197,26 +176,26 @@ class LockService(Node["Lease"]):
             self.queue.append(sender)
         if self.holder is None or self.holder == sender:
             self.grant_next_lease()
-            self.because(why_grant_on_request(self))
+            self.because(narration.why_grant_on_request(self))
         else:
-            self.because(why_wait_in_queue(self, sender, self.holder))
+            self.because(narration.why_wait_in_queue(self, sender, self.holder))
 
     @upon(Release)
     def on_release(self, sender: str, release: Release) -> None:
         """{self} learns that {sender} has released the lock."""
         if sender != self.holder or release.token != self.last:
-            self.because(why_ignore_release(self, sender))
+            self.because(narration.why_ignore_release(self, sender))
             return
         self.cancel_timer("expiry", why=f"{self.name_of(sender)} has released the lock")
         self.grant_next_lease()
-        self.because(why_released(self, sender))
+        self.because(narration.why_released(self, sender))
 
     @timeout("expiry", title="lease timeout", countdown=True)
     def on_lease_timeout(self) -> None:
         """{self} takes the lock back, because the lease has expired."""
         old_holder = self.holder
         self.grant_next_lease()
-        self.because(why_expired(self, old_holder))
+        self.because(narration.why_expired(self, old_holder))
 
     def grant_next_lease(self) -> None:
         """Grants a lease to the first client in the queue, if there is one."""
@@ -227,8 +206,8 @@ class LockService(Node["Lease"]):
         self.last += 1
         self.given.append((self.last, self.holder))
         if not self.mutated("no-lease"):
-            self.set_timer("expiry", self.protocol.lease, why=why_set_lease_timer(self))
-        self.send(self.holder, Granted(self.last), why_grant(self, self.holder))
+            self.set_timer("expiry", self.protocol.lease, why=narration.why_set_lease_timer(self))
+        self.send(self.holder, Granted(self.last), narration.why_grant(self, self.holder))
 
 
 class Storage(Node["Lease"]):
@@ -246,11 +225,11 @@ class Storage(Node["Lease"]):
         if self.mutated("no-fencing"):
             is_stale = False
         if is_stale:
-            why = why_reject_write(self, sender, write)
+            why = narration.why_reject_write(self, sender, write)
             self.because(why)
             self.send(sender, Refused(write.token, self.newest), why)
             return
-        self.because(why_accept_write(self, write))
+        self.because(narration.why_accept_write(self, write))
         self.value, self.newest = write.value, max(self.newest, write.token)
         self.writes.append((write.token, write.value))
         self.send(sender, Written(write.token), f"{self.title} has stored the value {write.value}")

@@ -13,27 +13,7 @@ from protocols.services.critical_section import (
     ToRequester,
 )
 
-from .narration import (
-    ENTER,
-    LOCK,
-    why_count_locks,
-    why_fail,
-    why_fail_overtaken,
-    why_grant,
-    why_ignore_answer,
-    why_ignore_yield,
-    why_inquire,
-    why_keep_lock_for_now,
-    why_keep_lock_inside,
-    why_need_more_locks,
-    why_nothing_to_yield,
-    why_receive_lock,
-    why_receive_release,
-    why_release,
-    why_request,
-    why_wait_for_lock,
-    why_yield,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import Maekawa
@@ -105,30 +85,32 @@ class Peer(Requester["Maekawa"]):
         """Sends a request with a new timestamp to every node in its quorum."""
         self.clock += 1
         self.stamp, self.locks, self.refused, self.inquiries = self.clock, [], [], []
-        self.send_to_quorum(Request(self.stamp), why_request(self))
+        self.send_to_quorum(Request(self.stamp), narration.why_request(self))
 
     @upon(Locked)
     def on_locked(self, sender: str, _: Locked) -> None:
         """{self} collects the lock of {sender}, and enters with the locks of its whole quorum."""
-        self.because(why_receive_lock(self, sender))
+        self.because(narration.why_receive_lock(self, sender))
         if not self.awaits_lock_of(sender):
-            self.because(why_ignore_answer(self))
+            self.because(narration.why_ignore_answer(self))
             return
         self.locks.append(sender)
         self.refused = [one for one in self.refused if one != sender]
         if len(self.locks) == len(self.quorum):
             self.inquiries = []
-            self.enter("receives the last missing lock", why_count_locks(self), ENTER)
+            self.enter(
+                "receives the last missing lock", narration.why_count_locks(self), narration.ENTER
+            )
         else:
-            self.because(why_need_more_locks(self, sender))
+            self.because(narration.why_need_more_locks(self, sender))
 
     @upon(Fail)
     def on_fail(self, sender: str, _: Fail) -> None:
         """{self} learns that it must wait for the lock of {sender}."""
         if not self.awaits_lock_of(sender):
-            self.because(why_ignore_answer(self))
+            self.because(narration.why_ignore_answer(self))
             return
-        self.because(why_wait_for_lock(self, sender))
+        self.because(narration.why_wait_for_lock(self, sender))
         self.refused.append(sender)
         unanswered, self.inquiries = self.inquiries, []
         for owner in unanswered:
@@ -144,24 +126,24 @@ class Peer(Requester["Maekawa"]):
         if self.mutated("yields-inside") and self.section == INSIDE:
             must_keep, must_yield = False, True
         if must_keep:
-            self.because(why_keep_lock_inside(self, sender))
+            self.because(narration.why_keep_lock_inside(self, sender))
         elif sender not in self.locks:
-            self.because(why_nothing_to_yield(self, sender))
+            self.because(narration.why_nothing_to_yield(self, sender))
         elif must_yield:
             self.yield_lock(sender)
         else:
-            self.because(why_keep_lock_for_now(self, sender))
+            self.because(narration.why_keep_lock_for_now(self, sender))
             self.inquiries.append(sender)
 
     def yield_lock(self, owner: str) -> None:
         self.locks.remove(owner)
         self.refused.append(owner)
-        self.send_to(owner, Yield(), why_yield(self, owner))
+        self.send_to(owner, Yield(), narration.why_yield(self, owner))
 
     def release(self) -> None:
         """Gives all locks back."""
         self.locks = []
-        self.send_to_quorum(Release(), why_release(self))
+        self.send_to_quorum(Release(), narration.why_release(self))
 
     # The node that grants its lock
 
@@ -176,24 +158,24 @@ class Peer(Requester["Maekawa"]):
             return
         first, second, *_ = sorted([self.lent, *self.queue], key=self.rank)
         if new != first:
-            self.send_to(sender, Fail(), why_fail(self, first, new))
+            self.send_to(sender, Fail(), narration.why_fail(self, first, new))
             return
         overtakes_waiting_request = second != self.lent
         if self.mutated("forgets-the-overtaken"):
             overtakes_waiting_request = False
         if overtakes_waiting_request:
-            self.send_to(second[1], Fail(), why_fail_overtaken(self, new, second))
+            self.send_to(second[1], Fail(), narration.why_fail_overtaken(self, new, second))
         if self.mutated("never-inquires"):
             return
         if not self.asked_back:
             self.asked_back = True
-            self.send_to(self.lent[1], Inquire(), why_inquire(self, new, self.lent))
+            self.send_to(self.lent[1], Inquire(), narration.why_inquire(self, new, self.lent))
 
     @upon(Yield)
     def on_yield(self, sender: str, _: Yield) -> None:
         """{self} queues the request of {sender} again and grants its lock to the earliest one."""
         if self.lent is None or self.lent[1] != sender:
-            self.because(why_ignore_yield(self, sender))
+            self.because(narration.why_ignore_yield(self, sender))
             return
         self.enqueue(self.lent)
         self.grant_lock_to_first()
@@ -201,7 +183,7 @@ class Peer(Requester["Maekawa"]):
     @upon(Release)
     def on_release(self, sender: str, _: Release) -> None:
         """{self} takes its lock back from {sender} and grants it to the earliest request."""
-        self.because(why_receive_release(self, sender))
+        self.because(narration.why_receive_release(self, sender))
         self.queue = [one for one in self.queue if one[1] != sender]
         if self.lent is not None and self.lent[1] == sender:
             self.grant_lock_to_first()
@@ -210,9 +192,9 @@ class Peer(Requester["Maekawa"]):
         self.lent, self.asked_back = None, False
         if self.queue:
             self.lent = self.queue.pop(0)
-            self.send_to(self.lent[1], Locked(), why_grant(self, self.lent))
+            self.send_to(self.lent[1], Locked(), narration.why_grant(self, self.lent))
         else:
-            self.because(f"no request waits for the lock of {self.title}", LOCK)
+            self.because(f"no request waits for the lock of {self.title}", narration.LOCK)
 
     def enqueue(self, request: Wish) -> None:
         self.queue = sorted([*self.queue, request], key=self.rank)

@@ -17,39 +17,11 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services import paxos_ballots
-from protocols.services.paxos_acceptors import PROMISE, REFUSAL, VOTE, Nack, why_promise, why_refuse
+from protocols.services import paxos_acceptors, paxos_ballots
+from protocols.services.paxos_acceptors import PROMISE, REFUSAL, VOTE, Nack
 from protocols.services.paxos_ballots import Vote
 
-from .narration import (
-    why_all_chosen,
-    why_already_known,
-    why_ask_again,
-    why_ask_for_missed,
-    why_count_promise,
-    why_count_vote,
-    why_execute,
-    why_fill_gap,
-    why_forget_promise,
-    why_give_up,
-    why_hear_leader,
-    why_heartbeat,
-    why_ignore_nack,
-    why_keep_command,
-    why_leader_silent,
-    why_no_leader,
-    why_prepare,
-    why_propose_again,
-    why_propose_waiting,
-    why_reject_command,
-    why_send_missed,
-    why_start_ballot,
-    why_stop_retrying,
-    why_use_free_slot,
-    why_vote,
-    why_wait_for_majority,
-    why_watch_leader,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import MultiPaxos
@@ -154,7 +126,7 @@ class Replica(Node["MultiPaxos"]):
     def on_restart(self) -> None:
         """{self} restarts and reads its promise and its accepted values from disk."""
         if self.mutated("forgets-promise"):
-            self.because(why_forget_promise(self))
+            self.because(narration.why_forget_promise(self))
             self.promised = 0
         self.reset_leader_timer()
 
@@ -164,14 +136,14 @@ class Replica(Node["MultiPaxos"]):
         if self.phase == LEADING:
             slot = max(self.asking_for, default=self.known()) + 1
             self.narrate(f"{self.title}, the leader, proposes command {command} in slot {slot}.")
-            self.propose(slot, command, why_use_free_slot(self, slot, command))
+            self.propose(slot, command, narration.why_use_free_slot(self, slot, command))
         elif self.phase == IDLE and self.leader not in (None, self.id):
-            self.because(why_reject_command(self, command))
+            self.because(narration.why_reject_command(self, command))
         else:
             self.waiting.append(command)
-            self.because(why_keep_command(self, command))
+            self.because(narration.why_keep_command(self, command))
             if self.phase == IDLE:
-                self.start_ballot(why_no_leader(self, command))
+                self.start_ballot(narration.why_no_leader(self, command))
 
     @request("Take over")
     def take_over(self) -> None:
@@ -190,8 +162,8 @@ class Replica(Node["MultiPaxos"]):
         self.phase, self.leader, self.asking_for, self.accepts = ASKING, self.id, {}, {}
         first = self.known() + 1
         self.promised, self.promises = self.ballot, {self.id: self.accepted_from(first)}
-        self.because(why_start_ballot(self, why))
-        self.broadcast(Prepare(self.ballot, first), why_prepare(self, why, first))
+        self.because(narration.why_start_ballot(self, why))
+        self.broadcast(Prepare(self.ballot, first), narration.why_prepare(self, why, first))
         self.cancel_timer("leader", why=f"{self.title} wants to lead itself")
         self.reset_retry_timer()
 
@@ -201,7 +173,9 @@ class Replica(Node["MultiPaxos"]):
         if prepare.ballot <= self.promised:
             self.refuse(sender, prepare.ballot, PROMISE)
             return
-        why = Explanation(why_promise(self.title, self.promised, prepare.ballot), PROMISE)
+        why = Explanation(
+            paxos_acceptors.why_promise(self.title, self.promised, prepare.ballot), PROMISE
+        )
         self.promised = prepare.ballot
         self.become_follower(sender)
         self.because(why)
@@ -217,7 +191,7 @@ class Replica(Node["MultiPaxos"]):
             self.because(f"{self.title} needs no more promises for ballot {promise.ballot}")
             return
         self.promises[sender] = dict(promise.votes)
-        self.because(why_count_promise(self))
+        self.because(narration.why_count_promise(self))
         if len(self.promises) >= self.protocol.majority:
             self.become_leader()
 
@@ -233,11 +207,11 @@ class Replica(Node["MultiPaxos"]):
         for slot in range(self.known() + 1, last + 1):
             if highest := paxos_ballots.reported_vote(votes.get(slot) for votes in reports):
                 _ballot, value = highest
-                self.propose(slot, value, why_propose_again(self, slot, value))
+                self.propose(slot, value, narration.why_propose_again(self, slot, value))
             else:
-                self.propose(slot, NO_OP, why_fill_gap(self, slot))
+                self.propose(slot, NO_OP, narration.why_fill_gap(self, slot))
         for slot, command in enumerate(self.waiting, last + 1):
-            self.propose(slot, command, why_propose_waiting(self, command))
+            self.propose(slot, command, narration.why_propose_waiting(self, command))
         self.waiting = []
         self.set_heartbeat_timer()
 
@@ -246,7 +220,7 @@ class Replica(Node["MultiPaxos"]):
         if (self.phase, self.leader) == (IDLE, leader):
             return
         if self.phase != IDLE:
-            self.cancel_timer("retry", "heartbeat", why=why_stop_retrying(self, leader))
+            self.cancel_timer("retry", "heartbeat", why=narration.why_stop_retrying(self, leader))
         self.phase, self.leader, self.waiting = IDLE, leader, []
         self.promises, self.asking_for, self.accepts = {}, {}, {}
 
@@ -276,7 +250,7 @@ class Replica(Node["MultiPaxos"]):
             return
         self.accept(accept.ballot, accept.slot, accept.value)
         lacks = self.learn_up_to(accept.upto, accept.ballot)
-        why = why_vote(self, accept, lacks)
+        why = narration.why_vote(self, accept, lacks)
         self.because(why)
         self.send(sender, Accepted(accept.ballot, accept.slot, lacks), why)
 
@@ -297,7 +271,7 @@ class Replica(Node["MultiPaxos"]):
         voters, value = self.accepts[slot], self.asking_for[slot]
         if sender not in voters:
             voters.append(sender)
-        why = why_count_vote(self, slot)
+        why = narration.why_count_vote(self, slot)
         self.because(why)
         if slot not in self.chosen and len(voters) >= self.protocol.majority:
             self.narrate(f"{self.title} learns that command {value} is chosen in slot {slot}.")
@@ -305,7 +279,7 @@ class Replica(Node["MultiPaxos"]):
             if self.protocol.commits:
                 self.broadcast(Commit(slot, value), why)
             if not self.open_slots():
-                self.cancel_timer("retry", why=why_all_chosen(self))
+                self.cancel_timer("retry", why=narration.why_all_chosen(self))
 
     def open_slots(self) -> list[int]:
         """The slots in which this replica has proposed a command that is not chosen yet."""
@@ -321,7 +295,7 @@ class Replica(Node["MultiPaxos"]):
     def learn(self, slot: int, value: str) -> None:
         """Executes the chosen commands in the order of their slots, up to the first hole."""
         if slot in self.chosen:
-            self.because(why_already_known(self, slot, value))
+            self.because(narration.why_already_known(self, slot, value))
             return
         self.chosen[slot] = value
         self.learnt.setdefault(slot, value)
@@ -329,7 +303,7 @@ class Replica(Node["MultiPaxos"]):
         if self.mutated("skips-holes"):
             ready = [value]
         self.executed += ready
-        self.because(why_execute(self, slot, ready))
+        self.because(narration.why_execute(self, slot, ready))
 
     def learn_up_to(self, upto: int, leaders_ballot: int) -> int:
         """The leader says that these slots are chosen. Returns the first unknown one, or 0."""
@@ -342,7 +316,7 @@ class Replica(Node["MultiPaxos"]):
     def send_missed(self, follower: str, first: int) -> None:
         for slot in range(first, self.known() + 1):
             commit = Commit(slot, self.chosen[slot])
-            self.send(follower, commit, why_send_missed(self, follower, first))
+            self.send(follower, commit, narration.why_send_missed(self, follower, first))
 
     def known(self) -> int:
         """The last slot up to which this replica knows every chosen value."""
@@ -351,7 +325,7 @@ class Replica(Node["MultiPaxos"]):
     # Refusals and timeouts
 
     def refuse(self, sender: str, ballot: int, rule: str) -> None:
-        why = why_refuse(self.title, self.promised, ballot)
+        why = paxos_acceptors.why_refuse(self.title, self.promised, ballot)
         self.because(why, rule)
         self.narrate(f"{self.title} refuses ballot {ballot} of {self.name_of(sender)}.")
         self.send(sender, Nack(ballot, self.promised), why, REFUSAL)
@@ -361,9 +335,9 @@ class Replica(Node["MultiPaxos"]):
         """{self} gives up its ballot, because {sender} has promised ballot {promised}."""
         self.promised = max(self.promised, nack.promised)
         if nack.ballot != self.ballot or self.phase == IDLE:
-            self.because(why_ignore_nack(self, sender, nack))
+            self.because(narration.why_ignore_nack(self, sender, nack))
             return
-        self.because(why_give_up(self, sender, nack))
+        self.because(narration.why_give_up(self, sender, nack))
         ballot_owner = self.everyone[(nack.promised - 1) % self.protocol.n]
         self.become_follower(ballot_owner)
 
@@ -375,21 +349,21 @@ class Replica(Node["MultiPaxos"]):
             return
         for slot in self.open_slots():
             silent = [one for one in self.others if one not in self.accepts[slot]]
-            self.send_accept(silent, slot, why_ask_again(self, slot))
+            self.send_accept(silent, slot, narration.why_ask_again(self, slot))
 
     def reset_retry_timer(self) -> None:
-        self.set_timer("retry", self.protocol.wait, why=why_wait_for_majority(self))
+        self.set_timer("retry", self.protocol.wait, why=narration.why_wait_for_majority(self))
 
     # Watching the leader, only with a leader timeout
 
     def reset_leader_timer(self) -> None:
         if ticks := self.protocol.t:
-            self.set_timer("leader", ticks, 2 * ticks, why_watch_leader(self))
+            self.set_timer("leader", ticks, 2 * ticks, narration.why_watch_leader(self))
 
     @timeout("leader", title="leader timeout", countdown=True)
     def on_leader_timeout(self) -> None:
         """{self} hears from no leader and starts ballot {ballot}."""
-        self.start_ballot(why_leader_silent(self))
+        self.start_ballot(narration.why_leader_silent(self))
 
     def set_heartbeat_timer(self) -> None:
         if ticks := self.protocol.t:
@@ -398,7 +372,7 @@ class Replica(Node["MultiPaxos"]):
     @timeout("heartbeat", title="heartbeat timer")
     def on_heartbeat_timeout(self) -> None:
         """{self}, the leader, sends a heartbeat to the other replicas."""
-        self.broadcast(Heartbeat(self.ballot, self.known()), why_heartbeat(self))
+        self.broadcast(Heartbeat(self.ballot, self.known()), narration.why_heartbeat(self))
         self.set_heartbeat_timer()
 
     @upon(Heartbeat)
@@ -408,10 +382,10 @@ class Replica(Node["MultiPaxos"]):
             self.refuse(sender, heartbeat.ballot, PROMISE)
             return
         self.promised = heartbeat.ballot
-        self.because(why_hear_leader(self, sender))
+        self.because(narration.why_hear_leader(self, sender))
         self.become_follower(sender)
         if lacks := self.learn_up_to(heartbeat.upto, heartbeat.ballot):
-            self.send(sender, Missing(lacks), why_ask_for_missed(self, lacks))
+            self.send(sender, Missing(lacks), narration.why_ask_for_missed(self, lacks))
 
     @upon(Missing)
     def on_missing(self, sender: str, missing: Missing) -> None:

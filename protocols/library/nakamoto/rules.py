@@ -21,26 +21,8 @@ from protocols.kernel import (
 )
 from protocols.services.replicated_log import common_prefix
 
+from . import narration
 from .constants import PAYS
-from .narration import (
-    named,
-    why_accept_block,
-    why_ask_for_blocks,
-    why_deliver_goods,
-    why_deliver_order,
-    why_first_secret_block,
-    why_give_up,
-    why_keep_chain,
-    why_keep_lead,
-    why_keep_secret,
-    why_keep_secret_despite,
-    why_mine,
-    why_publish_block,
-    why_receive_block,
-    why_reveal,
-    why_take_payment_back,
-    why_win_tie,
-)
 
 if TYPE_CHECKING:
     from . import Nakamoto
@@ -107,7 +89,7 @@ class Follower(Node["Nakamoto"], added=("parents", "archive")):
             self.parents |= _parents_in(block.blocks)
             start, *chain = self.known_chain(block.block)
             if start != GENESIS:
-                why = why_ask_for_blocks(self, sender, block, start)
+                why = narration.why_ask_for_blocks(self, sender, block, start)
                 self.because(why)
                 self.send(sender, GetBlocks(block.block, start), why)
                 return
@@ -116,10 +98,10 @@ class Follower(Node["Nakamoto"], added=("parents", "archive")):
                 self.send_tip(sender, f"{self.name_of(sender)} follows a chain with less work")
             block = block.but(blocks=tuple(chain))
         if self.beats(block.blocks, mine):
-            self.because(why_accept_block(self, block, _discarded(mine, block.blocks)))
+            self.because(narration.why_accept_block(self, block, _discarded(mine, block.blocks)))
             self.follow(block.blocks)
         else:
-            self.because(why_keep_chain(self, block))
+            self.because(narration.why_keep_chain(self, block))
 
     @upon(GetBlocks)
     def on_get_blocks(self, sender: str, asked: GetBlocks) -> None:
@@ -219,7 +201,7 @@ class Shop(Follower, added=("payments", "served")):
         self.confirmations = self.protocol.confirmations(self.whole_chain())
         if self.goods == STOCKED and self.confirmations >= self.protocol.enough:
             self.goods, self.confirmed = DELIVERED, self.confirmations
-            self.because(why_deliver_goods(self))
+            self.because(narration.why_deliver_goods(self))
 
     def follow_payments(self) -> None:
         """Delivers for confirmed payments, and repeats those that the new chain lacks."""
@@ -227,7 +209,7 @@ class Shop(Follower, added=("payments", "served")):
         confirmed = last_payment(chain[: max(0, len(chain) - self.protocol.enough + 1)])
         if confirmed > self.served:
             self.served = confirmed
-            self.because(why_deliver_order(self))
+            self.because(narration.why_deliver_order(self))
         if last_payment(chain) < self.payments:
             why = f"payment {self.payments} is in no block of the shop's chain"
             self.broadcast(Payment(self.payments), why)
@@ -254,7 +236,7 @@ class Miner(Follower, added=("mempool",)):
     def mine(self) -> None:
         """{self} starts mining."""
         if odds := self.protocol.odds(self.id):
-            self.set_chance("block", odds, why=why_mine(self, odds))
+            self.set_chance("block", odds, why=narration.why_mine(self, odds))
 
     @timeout("block", title="mining timer")
     def on_block_found(self) -> None:
@@ -264,8 +246,8 @@ class Miner(Follower, added=("mempool",)):
             block = f"{block}{PAYS}{self.mempool}"
         chain.append(block)
         self.follow(chain)
-        self.publish(chain, why_publish_block(self, block))
-        self.narrate(f"{self.title} finds block {named(block)}.")
+        self.publish(chain, narration.why_publish_block(self, block))
+        self.narrate(f"{self.title} finds block {narration.named(block)}.")
         self.mine()
 
     def next_block(self) -> str:
@@ -295,7 +277,7 @@ class Attacker(Miner):
         """{self} starts mining."""
         if self.protocol.attack == DOUBLE:
             self.set_own_chain([self.next_block()], published=0)
-            self.because(why_first_secret_block(self))
+            self.because(narration.why_first_secret_block(self))
         self.mine()
 
     @upon(Block)
@@ -304,11 +286,11 @@ class Attacker(Miner):
         old_chain = self.whole_chain()
         super().on_block(sender, block)
         if self.whole_chain() == old_chain:
-            self.because(why_receive_block(self, block))
+            self.because(narration.why_receive_block(self, block))
         if self.over:
             return
         if self.protocol.attack == DOUBLE:
-            self.because(why_keep_secret_despite(self, block))
+            self.because(narration.why_keep_secret_despite(self, block))
             self.try_double_spend()
         elif len(self.whole_chain()) > len(old_chain):
             self.answer_public_block()
@@ -322,12 +304,12 @@ class Attacker(Miner):
         was_tied = self.shown == len(self.own) and self.own != self.whole_chain()
         self.set_own_chain([*self.own, self.next_block()], published=self.shown)
         if self.protocol.attack == DOUBLE:
-            self.because(why_keep_secret(self))
+            self.because(narration.why_keep_secret(self))
             self.try_double_spend()
         elif was_tied:
-            self.reveal(len(self.own), why_win_tie())
+            self.reveal(len(self.own), narration.why_win_tie())
         else:
-            self.because(why_keep_lead(self))
+            self.because(narration.why_keep_lead(self))
         self.mine()
 
     def try_double_spend(self) -> None:
@@ -337,11 +319,11 @@ class Attacker(Miner):
         has_delivered = self.protocol.confirmations(public) >= self.protocol.enough
         if has_delivered and self.beats(self.own, public):
             self.over = True
-            self.reveal(len(self.own), why_take_payment_back())
+            self.reveal(len(self.own), narration.why_take_payment_back())
         elif behind >= self.protocol.patience:
             self.over = True
             self.set_own_chain([], published=0)
-            self.because(why_give_up(self, behind))
+            self.because(narration.why_give_up(self, behind))
 
     def answer_public_block(self) -> None:
         """Selfish mining: publishes just enough to make the other miners waste their work."""
@@ -350,9 +332,9 @@ class Attacker(Miner):
         if lead < 0:
             self.set_own_chain(public, published=len(public))
         elif lead <= 1:
-            self.reveal(len(self.own), why_reveal(lead))
+            self.reveal(len(self.own), narration.why_reveal(lead))
         else:
-            self.reveal(len(public), why_reveal(lead))
+            self.reveal(len(public), narration.why_reveal(lead))
 
     def reveal(self, count: int, why: Explanation) -> None:
         """Publishes the first `count` blocks of the attacker's chain."""
@@ -360,7 +342,9 @@ class Attacker(Miner):
         revealed = self.own[:count]
         self.publish(revealed, why)
         self.because(why)
-        self.narrate(f"{self.title} publishes its chain up to block {named(revealed[-1])}.")
+        self.narrate(
+            f"{self.title} publishes its chain up to block {narration.named(revealed[-1])}."
+        )
         if self.beats(revealed, self.whole_chain()):
             self.follow(revealed)
 

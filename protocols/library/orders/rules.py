@@ -13,41 +13,8 @@ from protocols.kernel import Message, Node, durable, recovered, request, started
 from protocols.services import saga
 from protocols.services.saga import CONFIRMED, ENDS, FAILED, PENDING, Orchestrator
 
+from . import narration
 from .names import client_of, key_of, named
-from .narration import (
-    REPLY,
-    step_in_words,
-    why_already_paid,
-    why_already_reserved,
-    why_answer_about_customer,
-    why_continue_sagas,
-    why_expire,
-    why_forward,
-    why_give_up,
-    why_half_open,
-    why_ignore_reply,
-    why_not_order_again,
-    why_not_order_now,
-    why_not_restock,
-    why_not_sell,
-    why_out_of_stock,
-    why_paid,
-    why_place_order,
-    why_receive_bill,
-    why_receive_confirm,
-    why_receive_order,
-    why_receive_reserve,
-    why_refund,
-    why_refuse_closed_order,
-    why_release,
-    why_repeat_reply,
-    why_reply,
-    why_reserve,
-    why_restock,
-    why_sell,
-    why_wait_for_confirm,
-    why_wait_for_result,
-)
 
 if TYPE_CHECKING:
     from . import Orders
@@ -179,7 +146,7 @@ class Client(Node["Orders"], added=("number",)):
     def on_start(self) -> None:
         """{self} starts and has an order to place."""
         if self.told:
-            self.because(why_not_order_again(self))
+            self.because(narration.why_not_order_again(self))
         else:
             self.set_timer("ask", self.start, why=f"{self.title} has an order to place")
 
@@ -187,7 +154,7 @@ class Client(Node["Orders"], added=("number",)):
     def order(self) -> None:
         """{self} places a new order."""
         if not self.told:
-            self.because(why_not_order_now(self))
+            self.because(narration.why_not_order_now(self))
             return
         self.number += 1
         self.asked, self.told = 0, ""
@@ -197,18 +164,18 @@ class Client(Node["Orders"], added=("number",)):
     def on_order_timer(self) -> None:
         """{self} places its order."""
         if self.asked == self.protocol.asks:
-            self.because(why_give_up(self))
+            self.because(narration.why_give_up(self))
             self.told = GAVE_UP
             return
         self.asked += 1
-        self.send("gateway", CreateOrder(self.key), why_place_order(self))
-        self.set_timer("ask", self.protocol.patience, why=why_wait_for_result(self))
+        self.send("gateway", CreateOrder(self.key), narration.why_place_order(self))
+        self.set_timer("ask", self.protocol.patience, why=narration.why_wait_for_result(self))
 
     @upon(Reply)
     def on_reply(self, sender: str, reply: Reply) -> None:
         """{self} receives the result of its order: {status}."""
         if reply.key != self.key:
-            self.because(why_ignore_reply(self, reply))
+            self.because(narration.why_ignore_reply(self, reply))
         elif reply.status != FAILED and self.told in ("", GAVE_UP):  # failed: it may try again
             self.told = reply.status
             self.cancel_timer("ask", why=f"the order of {self.title} is {reply.status}")
@@ -221,7 +188,7 @@ class Gateway(Node["Orders"]):
     def on_order_or_reply(self, sender: str, message: CreateOrder | Reply) -> None:
         """{self} forwards an order to Order Service, or a result to its client."""
         to = client_of(message.key) if sender == "order" else "order"
-        why = why_forward(self, sender, to)
+        why = narration.why_forward(self, sender, to)
         self.narrate(why.narration)
         self.send(to, message, why)
 
@@ -234,7 +201,7 @@ class Order(Orchestrator):
     @upon(CreateOrder)
     def on_create_order(self, sender: str, ask: CreateOrder) -> None:
         """{self} starts a saga for the order, unless it recognises a repeated order."""
-        self.because(why_receive_order(self, ask.key))
+        self.because(narration.why_receive_order(self, ask.key))
         earlier = [order for order in self.status if key_of(order) == ask.key]
         is_repeat = self.protocol.key and bool(earlier)
         if not is_repeat:
@@ -243,7 +210,9 @@ class Order(Orchestrator):
             self.begin(order)
         elif self.status[ask.key] != PENDING:
             self.send(
-                "gateway", Reply(ask.key, self.status[ask.key]), why_repeat_reply(self, ask.key)
+                "gateway",
+                Reply(ask.key, self.status[ask.key]),
+                narration.why_repeat_reply(self, ask.key),
             )
 
     @recovered
@@ -254,13 +223,13 @@ class Order(Orchestrator):
     @timeout(*CLIENTS, title="answer timeout", countdown=True)
     def on_answer_timeout(self, client: str) -> None:
         """{self} repeats an unanswered call, or compensates the order after the last attempt."""
-        self.narrate(why_continue_sagas(self, client).narration)
+        self.narrate(narration.why_continue_sagas(self, client).narration)
         self.continue_sagas(client)
 
     @timeout("user", "product", "payment", title="breaker timer ({timer} service)", countdown=True)
     def on_breaker_timer(self, service: str) -> None:
         """{self} may make a test call."""
-        self.because(why_half_open(self, service))
+        self.because(narration.why_half_open(self, service))
         self.cooldown_is_over(service)
 
     def service(self, step: str) -> str:
@@ -273,7 +242,7 @@ class Order(Orchestrator):
         return named(order)
 
     def in_words(self, step: str) -> str:
-        return step_in_words(step)
+        return narration.step_in_words(step)
 
     def message(self, order: str, step: str) -> Message:
         match step.split():
@@ -294,7 +263,7 @@ class Order(Orchestrator):
 
     def ended(self, order: str, why: str) -> None:
         status = self.status[order]
-        self.send("gateway", Reply(key_of(order), status), why_reply(self, order, why))
+        self.send("gateway", Reply(key_of(order), status), narration.why_reply(self, order, why))
         if status == CONFIRMED and self.protocol.payment:
             self.send("notification", Notify(order), f"{named(order)} is confirmed", ENDS)
         # The saga has cancelled a timer that another order of the client may still need.
@@ -313,7 +282,7 @@ class User(Node["Orders"]):
     @upon(GetUser)
     def on_get_user(self, sender: str, ask: GetUser) -> None:
         """{self} checks the customer of the order."""
-        why = why_answer_about_customer(self, ask.order)
+        why = narration.why_answer_about_customer(self, ask.order)
         if self.protocol.inactive:
             self.send(sender, Refused(ask.order, "user", "inactive"), why)
         else:
@@ -334,7 +303,11 @@ class Product(Node["Orders"], added=("delivered",)):
     def restock(self) -> None:
         """{self} gets a delivery of each item that is too short for an order."""
         short = self.short_items()
-        self.because(why_restock(self, short, DELIVERY) if short else why_not_restock(self))
+        self.because(
+            narration.why_restock(self, short, DELIVERY)
+            if short
+            else narration.why_not_restock(self)
+        )
         for sku in short:
             self.shelf[sku] += DELIVERY
             self.delivered[sku] = self.delivered.get(sku, 0) + DELIVERY
@@ -347,43 +320,49 @@ class Product(Node["Orders"], added=("delivered",)):
         """{self} reads the stock of item {sku}."""
         left = self.shelf[ask.sku]
         answer = Ok(ask.order, f"read {ask.sku}", f"{left} {ask.sku}", left)
-        self.send(sender, answer, f"the stock of item {ask.sku} is {left}", REPLY)
+        self.send(sender, answer, f"the stock of item {ask.sku} is {left}", narration.REPLY)
 
     @upon(Reserve)
     def on_reserve(self, sender: str, ask: Reserve) -> None:
         """{self} reserves {quantity} of item {sku} if enough items are in stock."""
-        self.because(why_receive_reserve(self, ask))
+        self.because(narration.why_receive_reserve(self, ask))
         order, step, left = ask.order, f"reserve {ask.sku}", self.shelf[ask.sku]
         reserved = Ok(order, step, "reserved", CENTS[ask.sku] * ask.quantity)
         if self.protocol.key and (order, ask.sku) in self.gone:
-            self.send(sender, reserved, why_already_reserved(ask))
+            self.send(sender, reserved, narration.why_already_reserved(ask))
         elif self.protocol.key and order in self.closed:
-            self.send(sender, Refused(order, step, "closed"), why_refuse_closed_order(ask))
+            self.send(
+                sender, Refused(order, step, "closed"), narration.why_refuse_closed_order(ask)
+            )
         elif self.protocol.conditional and left < ask.quantity:
             self.closed.add(order)
-            self.send(sender, Refused(order, step, f"{left} left"), why_out_of_stock(ask, left))
+            self.send(
+                sender, Refused(order, step, f"{left} left"), narration.why_out_of_stock(ask, left)
+            )
         else:
             self.take_from_stock(order, ask.sku, ask.quantity)
-            self.send(sender, reserved, why_reserve(self, ask, left))
+            self.send(sender, reserved, narration.why_reserve(self, ask, left))
 
     @upon(Confirm)
     def on_confirm(self, sender: str, ask: Confirm) -> None:
         """{self} sells the reserved items of the order, unless the reservation has expired."""
-        self.because(why_receive_confirm(self, ask))
+        self.because(narration.why_receive_confirm(self, ask))
         order = ask.order
         has_items = any(owner == order for owner, _ in self.gone)
         if has_items:
             self.sold.add(order)
             self.stop_expiry(order, f"the items of {named(order)} are sold")
-            self.send(sender, Ok(order, "confirm", "sold", 0), why_sell(order))
+            self.send(sender, Ok(order, "confirm", "sold", 0), narration.why_sell(order))
         else:
-            self.send(sender, Refused(order, "confirm", "expired"), why_not_sell(order))
+            self.send(sender, Refused(order, "confirm", "expired"), narration.why_not_sell(order))
 
     @upon(Release)
     def on_release(self, sender: str, ask: Release) -> None:
         """{self} releases the reservation of the order."""
         count = self.return_to_stock(ask.order)
-        self.send(sender, Ok(ask.order, "release", "released", 0), why_release(ask.order, count))
+        self.send(
+            sender, Ok(ask.order, "release", "released", 0), narration.why_release(ask.order, count)
+        )
 
     @timeout(*CLIENTS, title="reservation timer")
     def on_reservation_timer(self, client: str) -> None:
@@ -391,13 +370,15 @@ class Product(Node["Orders"], added=("delivered",)):
         for order in self.unconfirmed_orders():
             if client_of(order) == client:
                 count = self.return_to_stock(order)
-                self.because(why_expire(self, order, count))
+                self.because(narration.why_expire(self, order, count))
 
     @recovered
     def on_restart(self) -> None:
         """{self} restarts and sets a timer for each open reservation."""
         for order in self.unconfirmed_orders():
-            self.set_timer(client_of(order), self.protocol.expiry, why=why_wait_for_confirm(order))
+            self.set_timer(
+                client_of(order), self.protocol.expiry, why=narration.why_wait_for_confirm(order)
+            )
 
     def unconfirmed_orders(self) -> list[str]:
         return sorted({order for order, _ in self.gone} - self.sold)
@@ -406,7 +387,9 @@ class Product(Node["Orders"], added=("delivered",)):
         self.shelf[sku] -= count
         self.gone[order, sku] = self.gone.get((order, sku), 0) + count
         if self.protocol.compensation:
-            self.set_timer(client_of(order), self.protocol.expiry, why=why_wait_for_confirm(order))
+            self.set_timer(
+                client_of(order), self.protocol.expiry, why=narration.why_wait_for_confirm(order)
+            )
         else:
             self.sold.add(order)
 
@@ -438,25 +421,32 @@ class Payment(Node["Orders"]):
     @upon(Pay)
     def on_pay(self, sender: str, bill: Pay) -> None:
         """{self} charges {cents} cents for the order; with idempotency keys, only once."""
-        self.because(why_receive_bill(self, bill))
+        self.because(narration.why_receive_bill(self, bill))
         order = bill.order
         declined, paid = Refused(order, "pay", "declined"), Ok(order, "pay", "paid", 0)
         if self.protocol.declined:
-            self.send(sender, declined, "the bank declines the card", REPLY)
+            self.send(sender, declined, "the bank declines the card", narration.REPLY)
         elif self.protocol.key and order in self.closed:
-            self.send(sender, declined, f"{named(order)} is closed and may not be charged", REPLY)
+            self.send(
+                sender,
+                declined,
+                f"{named(order)} is closed and may not be charged",
+                narration.REPLY,
+            )
         elif self.protocol.key and self.taken.get(order):
-            self.send(sender, paid, why_already_paid(self, order))
+            self.send(sender, paid, narration.why_already_paid(self, order))
         else:
             self.taken[order] = self.taken.get(order, 0) + bill.cents
-            self.send(sender, paid, why_paid(self, order))
+            self.send(sender, paid, narration.why_paid(self, order))
 
     @upon(Release)
     def on_release(self, sender: str, ask: Release) -> None:
         """{self} cancels the payment for the order."""
         cents = self.taken.pop(ask.order, 0)
         self.closed.add(ask.order)
-        self.send(sender, Ok(ask.order, "refund", "refunded", 0), why_refund(ask.order, cents))
+        self.send(
+            sender, Ok(ask.order, "refund", "refunded", 0), narration.why_refund(ask.order, cents)
+        )
 
 
 class Notification(Node["Orders"]):

@@ -13,25 +13,7 @@ from protocols.services import paxos_ballots
 from protocols.services.paxos_acceptors import Accept, Accepted, Nack, Prepare, Promise
 from protocols.services.paxos_ballots import Vote
 
-from .narration import (
-    why_already_given_up,
-    why_back_off,
-    why_count_promise,
-    why_count_vote,
-    why_first_ballot,
-    why_give_up,
-    why_ignore_nack,
-    why_ignore_promise,
-    why_ignore_second_value,
-    why_ignore_vote,
-    why_learn,
-    why_pause,
-    why_prepare,
-    why_propose,
-    why_retry,
-    why_stop_retrying,
-    why_wait_for_majority,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import Paxos
@@ -63,11 +45,11 @@ class Proposer(Node["Paxos"]):
     def propose(self, value: str) -> None:
         """{self} wants value {wish} to be chosen and starts ballot {ballot}."""
         if self.wish is not None:
-            self.because(why_ignore_second_value(self, value))
+            self.because(narration.why_ignore_second_value(self, value))
             return
         self.wish = value
         self.wished.append(value)
-        self.start_ballot(why_first_ballot(self))
+        self.start_ballot(narration.why_first_ballot(self))
 
     def start_ballot(self, why: str) -> None:
         """Uses the next higher ballot number that belongs to this proposer alone."""
@@ -76,8 +58,10 @@ class Proposer(Node["Paxos"]):
         self.phase, self.promises, self.accepts, self.value = ASKING, {}, [], None
         self.because(why)
         self.cancel_timer("think", why=f"{self.title} starts a new ballot")
-        self.send(self.protocol.acceptor_ids, Prepare(self.ballot), why_prepare(self, why))
-        self.set_timer("retry", self.protocol.wait, why=why_wait_for_majority(self))
+        self.send(
+            self.protocol.acceptor_ids, Prepare(self.ballot), narration.why_prepare(self, why)
+        )
+        self.set_timer("retry", self.protocol.wait, why=narration.why_wait_for_majority(self))
 
     # Phase 2a: with promises from a majority, propose a value
 
@@ -85,14 +69,14 @@ class Proposer(Node["Paxos"]):
     def on_promise(self, sender: str, promise: Promise) -> None:
         """{self} receives the promise of {sender} for ballot {ballot}."""
         if promise.ballot != self.ballot or self.phase != ASKING:
-            self.because(why_ignore_promise(self, promise))
+            self.because(narration.why_ignore_promise(self, promise))
             return
         self.promises[sender] = promise.accepted
-        self.because(why_count_promise(self))
+        self.because(narration.why_count_promise(self))
         if len(self.promises) >= self.protocol.quorum:
             self.phase = ASKED
             if self.protocol.think:
-                self.set_timer("think", self.protocol.think, why=why_pause(self))
+                self.set_timer("think", self.protocol.think, why=narration.why_pause(self))
             else:
                 self.start_phase_2()
 
@@ -104,7 +88,7 @@ class Proposer(Node["Paxos"]):
     def start_phase_2(self) -> None:
         self.phase, self.value = PROPOSING, self.value_to_propose()
         self.proposed.append((self.ballot, self.value))
-        why = why_propose(self)
+        why = narration.why_propose(self)
         self.because(why)
         self.send(self.protocol.acceptor_ids, Accept(self.ballot, self.value), why)
         if self.protocol.learners:
@@ -129,16 +113,16 @@ class Proposer(Node["Paxos"]):
     def on_accepted(self, sender: str, accepted: Accepted) -> None:
         """{self} learns that {sender} has accepted value {value} in ballot {ballot}."""
         if accepted.ballot != self.ballot or self.phase != PROPOSING:
-            self.because(why_ignore_vote(self, accepted))
+            self.because(narration.why_ignore_vote(self, accepted))
             return
         if sender not in self.accepts:
             self.accepts.append(sender)
-        self.because(why_count_vote(self, accepted))
+        self.because(narration.why_count_vote(self, accepted))
         if len(self.accepts) >= self.protocol.quorum:
             self.phase, self.decision = DONE, self.value
             self.learnt.append(accepted.value)
-            self.because(why_learn(self, accepted))
-            self.cancel_timer("retry", why=why_stop_retrying(self, accepted))
+            self.because(narration.why_learn(self, accepted))
+            self.cancel_timer("retry", why=narration.why_stop_retrying(self, accepted))
 
     # After a refusal, a timeout or a crash
 
@@ -147,21 +131,21 @@ class Proposer(Node["Paxos"]):
         """{self} gives up ballot {ballot}."""
         is_current = nack.ballot == self.ballot and self.phase not in (IDLE, DONE)
         if not is_current or nack.promised <= self.ballot:
-            self.because(why_ignore_nack(self, sender, nack))
+            self.because(narration.why_ignore_nack(self, sender, nack))
             return
         self.seen = max(self.seen, nack.promised)
         if self.phase == REFUSED:
-            self.because(why_already_given_up(self, sender, nack))
+            self.because(narration.why_already_given_up(self, sender, nack))
         else:
-            self.because(why_give_up(self, sender, nack))
+            self.because(narration.why_give_up(self, sender, nack))
             self.phase = REFUSED
             self.cancel_timer("think", why=f"{self.title} has given up ballot {self.ballot}")
-            self.set_timer("retry", 1, self.protocol.backoff, why_back_off(self))
+            self.set_timer("retry", 1, self.protocol.backoff, narration.why_back_off(self))
 
     @timeout("retry", title="retry timer", countdown=True)
     def on_retry_timeout(self) -> None:
         """{self} tries again with ballot {ballot}."""
-        self.start_ballot(why_retry(self, was_refused=self.phase == REFUSED))
+        self.start_ballot(narration.why_retry(self, was_refused=self.phase == REFUSED))
 
     @recovered
     def on_restart(self) -> None:

@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING
 from protocols.kernel import durable, request, upon
 from protocols.services.service_calls import RepeatingClient
 
+from . import narration
 from .messages import BUSY, CAPTURED, REFUND, REUSED, SUCCEEDED, Answer, Pay, Refund, Webhook
-from .narration import KEY, MISUSE, why_forge, why_not_pay_now, why_nothing_to_refund
 
 if TYPE_CHECKING:
     from . import Payments
@@ -35,7 +35,7 @@ class Payer(RepeatingClient["Payments"], added=("extra",)):
     def pay(self) -> None:
         """{self} starts the payment {key}."""
         if self.is_busy:
-            self.because(why_not_pay_now(self))
+            self.because(narration.why_not_pay_now(self))
             return
         self.extra += 1
         self.key, self.told, self.tries = self.protocol.key_of(self.payments), "", 0
@@ -44,9 +44,14 @@ class Payer(RepeatingClient["Payments"], added=("extra",)):
     def ask_for(self, key: str, why: str, *, other: bool = False) -> None:
         """Every retry is the same message; `other` reuses the key for another amount."""
         if key.startswith(REFUND):
-            self.send("gateway", Refund(key.removeprefix(REFUND)), why, KEY)
+            self.send("gateway", Refund(key.removeprefix(REFUND)), why, narration.KEY)
         else:
-            self.send("gateway", Pay(key, 90 if other else 20), why, MISUSE if other else KEY)
+            self.send(
+                "gateway",
+                Pay(key, 90 if other else 20),
+                why,
+                narration.MISUSE if other else narration.KEY,
+            )
 
     @upon(Answer)
     def on_answer(self, sender: str, answer: Answer) -> None:
@@ -57,7 +62,7 @@ class Payer(RepeatingClient["Payments"], added=("extra",)):
     def refund(self) -> None:
         """{self} decides to ask for a partial refund of the payment {key}."""
         if self.told != SUCCEEDED:
-            self.because(why_nothing_to_refund(self))
+            self.because(narration.why_nothing_to_refund(self))
         else:
             self.later.insert(0, f"{REFUND}{self.key}")
             self.set_timer("due", 1, why="the request for the refund goes before the next payment")
@@ -66,4 +71,4 @@ class Payer(RepeatingClient["Payments"], added=("extra",)):
     def forge(self) -> None:
         """{self} pretends to be P1 and reports that the payment {key} has succeeded."""
         forged = Webhook(self.key, CAPTURED, f"p1.{self.key}.{CAPTURED}")
-        self.send("gateway", forged, why_forge(self))
+        self.send("gateway", forged, narration.why_forge(self))

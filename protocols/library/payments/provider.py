@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Node, durable, timeout, upon
 
+from . import narration
 from .constants import VOID
 from .messages import (
     CAPTURED,
@@ -24,17 +25,6 @@ from .messages import (
     Webhook,
     without_number,
 )
-from .narration import (
-    why_already_refunded,
-    why_capture,
-    why_overloaded,
-    why_receive_charge,
-    why_receive_refund,
-    why_refunded,
-    why_repeat_result,
-    why_report_capture,
-    why_report_state,
-)
 
 if TYPE_CHECKING:
     from . import Payments
@@ -52,13 +42,15 @@ class Provider(Node["Payments"]):
     @upon(Charge)
     def on_charge(self, sender: str, charge: Charge) -> None:
         """{self} starts to charge the card for the payment {key}, unless it knows the key."""
-        self.because(why_receive_charge(self, charge.key))
+        self.because(narration.why_receive_charge(self, charge.key))
         key, checks_keys = charge.key, self.protocol.keys
         if self.broken:
             self.broken -= 1
-            self.send(sender, Result(key, OVERLOADED), why_overloaded(self))
+            self.send(sender, Result(key, OVERLOADED), narration.why_overloaded(self))
         elif checks_keys and key in self.charges:
-            self.send(sender, Result(key, self.charges[key]), why_repeat_result(self, key))
+            self.send(
+                sender, Result(key, self.charges[key]), narration.why_repeat_result(self, key)
+            )
         elif self.protocol.declined:
             self.charges[key] = DECLINED
             self.send(sender, Result(key, DECLINED), "the bank declines the card")
@@ -71,12 +63,12 @@ class Provider(Node["Payments"]):
     def on_capture_timer(self) -> None:
         """{self} charges the card."""
         keys, self.pending = self.pending, []
-        self.because(why_capture(self, keys))
+        self.because(narration.why_capture(self, keys))
         for key in keys:
             payment = without_number(key)
             self.charges[key] = CAPTURED
             self.taken[payment] = self.taken.get(payment, 0) + 1
-            self.send("gateway", Result(key, CAPTURED), why_report_capture(self, payment))
+            self.send("gateway", Result(key, CAPTURED), narration.why_report_capture(self, payment))
             self.send_webhook(key, CAPTURED)
 
     @upon(Query)
@@ -87,21 +79,23 @@ class Provider(Node["Payments"]):
             self.pending = [one for one in self.pending if one != key]
             self.charges[key] = VOIDED
         state = self.charges.get(key, WORKING if key in self.pending else NO_RECORD)
-        self.send(sender, Result(key, state), why_report_state(self, key, state))
+        self.send(sender, Result(key, state), narration.why_report_state(self, key, state))
 
     @upon(Refund)
     def on_refund(self, sender: str, refund: Refund) -> None:
         """{self} refunds a part of the payment {key}; with idempotency keys, only once."""
-        self.because(why_receive_refund(self, refund.key))
+        self.because(narration.why_receive_refund(self, refund.key))
         payment, key = refund.key, f"{REFUND}{refund.key}"
         if payment not in self.taken:
             self.because(f"{self.title} has never charged the card for the payment {payment}")
         elif self.protocol.keys and key in self.charges:
-            self.send(sender, Refunded(payment), why_already_refunded(self, payment))
+            self.send(sender, Refunded(payment), narration.why_already_refunded(self, payment))
         else:
             self.charges[key] = REFUNDED
             self.taken[key] = self.taken.get(key, 0) + 1
-            self.send(sender, Refunded(payment), why_refunded(self, payment, self.taken[key]))
+            self.send(
+                sender, Refunded(payment), narration.why_refunded(self, payment, self.taken[key])
+            )
 
     def send_webhook(self, key: str, state: str) -> None:
         if self.protocol.webhooks:

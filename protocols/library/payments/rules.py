@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import durable, recovered, timeout, upon
 from protocols.services.service_calls import NodeWithBreakers
 
+from . import narration
 from .constants import ASK, CALL, KEY_LIFETIME, QUESTIONS, RESOLVE, VOID
 from .messages import (
     BUSY,
@@ -34,35 +35,6 @@ from .messages import (
     Result,
     Webhook,
     without_number,
-)
-from .narration import (
-    CONFLICT,
-    PRUNED,
-    why_answer,
-    why_ask_again,
-    why_ask_both_providers,
-    why_call,
-    why_charge_is_unknown,
-    why_charge_timed_out,
-    why_charge_was_refused,
-    why_confirm_refund,
-    why_delete_key,
-    why_half_open,
-    why_ignore_result,
-    why_in_doubt,
-    why_leave_after_void,
-    why_leave_without_void,
-    why_not_call,
-    why_not_retry_declined,
-    why_number_payment,
-    why_receive_webhook,
-    why_reject_reused_key,
-    why_reject_webhook,
-    why_repeat_answer,
-    why_review,
-    why_start_payment,
-    why_void,
-    why_wait_for_provider,
 )
 
 if TYPE_CHECKING:
@@ -102,13 +74,20 @@ class Gateway(NodeWithBreakers["Payments"]):
         if key not in self.amounts:
             self.amounts[key] = pay.amount
             if key != pay.key:
-                self.because(why_number_payment(self, key))
+                self.because(narration.why_number_payment(self, key))
         if pay.amount != self.amounts[key]:
-            self.send(sender, Answer(pay.key, REUSED), why_reject_reused_key(key))
+            self.send(sender, Answer(pay.key, REUSED), narration.why_reject_reused_key(key))
         elif key in self.open:
-            self.send(sender, Answer(pay.key, BUSY), f"the payment {key} is in progress", CONFLICT)
+            self.send(
+                sender,
+                Answer(pay.key, BUSY),
+                f"the payment {key} is in progress",
+                narration.CONFLICT,
+            )
         elif key in self.book:
-            self.send(sender, Answer(pay.key, self.book[key]), why_repeat_answer(self, key))
+            self.send(
+                sender, Answer(pay.key, self.book[key]), narration.why_repeat_answer(self, key)
+            )
         else:
             self.record_provider(key, "p1")
             self.askers[key] = sender
@@ -126,7 +105,7 @@ class Gateway(NodeWithBreakers["Payments"]):
     def on_key_deletion_timer(self) -> None:
         """{self} deletes the idempotency keys of finished payments."""
         self.amounts = {key: amount for key, amount in self.amounts.items() if key in self.open}
-        self.because(f"the last payment ended {KEY_LIFETIME} ticks ago", PRUNED)
+        self.because(f"the last payment ended {KEY_LIFETIME} ticks ago", narration.PRUNED)
 
     # Calls to the providers: retries and failover
 
@@ -143,7 +122,7 @@ class Gateway(NodeWithBreakers["Payments"]):
         if self.open:
             self.current = min(self.open)
             self.provider, step = self.open[self.current]
-            self.schedule(step, why_start_payment(self, step))
+            self.schedule(step, narration.why_start_payment(self, step))
 
     def schedule(self, step: str, why: str, wait: tuple[int, int] = (1, 1)) -> None:
         """Makes `step` the next call; `wait` is the shortest and the longest delay, in ticks."""
@@ -157,18 +136,18 @@ class Gateway(NodeWithBreakers["Payments"]):
         """{self} calls a provider."""
         # If the breaker prevents the charge, this provider has not been called for this payment.
         if self.step == CALL and not self.start_call(self.provider):
-            blocked = why_not_call(self)
+            blocked = narration.why_not_call(self)
             self.narrate(blocked.narration)
             self.fail_over(blocked.why)
             return
         self.tried, self.waiting = self.tried + 1, True
-        why = why_call(self)
+        why = narration.why_call(self)
         self.narrate(why.narration)
         if self.step == CALL:
             self.send(self.provider, Charge(self.current), why)
         else:
             self.send(self.provider, Query(self.current, VOID if self.step == VOID else ASK), why)
-        self.set_timer("silence", self.protocol.timeout, why=why_wait_for_provider(self))
+        self.set_timer("silence", self.protocol.timeout, why=narration.why_wait_for_provider(self))
 
     @upon(Result)
     def on_result(self, sender: str, result: Result) -> None:
@@ -179,31 +158,33 @@ class Gateway(NodeWithBreakers["Payments"]):
         if result.state == CAPTURED:
             self.record_capture(result.key)
         elif not is_awaited:
-            self.because(why_ignore_result(self, sender))
+            self.because(narration.why_ignore_result(self, sender))
         elif result.state == DECLINED:
-            self.finish(FAILED, why_not_retry_declined(self))
+            self.finish(FAILED, narration.why_not_retry_declined(self))
         elif result.state == VOIDED:
-            self.fail_over(why_leave_after_void(self))
+            self.fail_over(narration.why_leave_after_void(self))
         elif result.state == OVERLOADED and self.step == CALL:
-            self.retry_charge(why_charge_was_refused(self))
+            self.retry_charge(narration.why_charge_was_refused(self))
         elif result.state == NO_RECORD and self.step == RESOLVE:
-            self.schedule(CALL if self.may_call(sender) else VOID, why_charge_is_unknown(self))
+            self.schedule(
+                CALL if self.may_call(sender) else VOID, narration.why_charge_is_unknown(self)
+            )
         elif result.state == NO_RECORD and self.step == ASK:
             if self.protocol.failover == "unfenced":
-                self.fail_over(why_leave_without_void(self))
+                self.fail_over(narration.why_leave_without_void(self))
             else:
-                self.schedule(VOID, why_void(self))
+                self.schedule(VOID, narration.why_void(self))
 
     @timeout("silence", title="provider timeout", countdown=True)
     def on_provider_timeout(self) -> None:
         """{self} repeats an unanswered call; the last unanswered question leads to a review."""
-        self.because(why_in_doubt(self))
+        self.because(narration.why_in_doubt(self))
         if self.step == CALL:
-            self.retry_charge(why_charge_timed_out(self))
+            self.retry_charge(narration.why_charge_timed_out(self))
         elif self.tried < QUESTIONS:
-            self.schedule(self.step, why_ask_again(self), self.protocol.pause(self.tried))
+            self.schedule(self.step, narration.why_ask_again(self), self.protocol.pause(self.tried))
         else:
-            self.finish(REVIEW, why_review(self))
+            self.finish(REVIEW, narration.why_review(self))
 
     def retry_charge(self, why: str) -> None:
         """After the last attempt, the gateway asks the provider what became of the charge."""
@@ -234,7 +215,7 @@ class Gateway(NodeWithBreakers["Payments"]):
     @timeout("p1", "p2", title="breaker timer ({timer})", countdown=True)
     def on_breaker_timer(self, provider: str) -> None:
         """{self} may send a charge again."""
-        self.because(why_half_open(self, provider))
+        self.because(narration.why_half_open(self, provider))
         self.cooldown_is_over(provider)
 
     # The records
@@ -249,12 +230,12 @@ class Gateway(NodeWithBreakers["Payments"]):
     def on_storage_timer(self) -> None:
         """{self} stores the result."""
         self.record_status(self.current, self.result)
-        why = why_answer(self)
+        why = narration.why_answer(self)
         self.narrate(why.narration)
         if asker := self.askers.pop(self.current, ""):
             self.send(asker, Answer(without_number(self.current), self.result), why)
         if self.mutated("short-lived-keys"):
-            self.set_timer("expire", KEY_LIFETIME, why=why_delete_key(self))
+            self.set_timer("expire", KEY_LIFETIME, why=narration.why_delete_key(self))
         self.start_next_payment()
 
     def record_provider(self, key: str, provider: str) -> None:
@@ -280,12 +261,12 @@ class Gateway(NodeWithBreakers["Payments"]):
     @upon(Webhook)
     def on_webhook(self, sender: str, hook: Webhook) -> None:
         """{self} records the charge that a provider reports in a signed webhook."""
-        self.because(why_receive_webhook(self, sender, hook))
+        self.because(narration.why_receive_webhook(self, sender, hook))
         is_signed = sender in PROVIDERS  # stands for a signature that only a provider can make
         if self.mutated("unsigned-webhooks"):
             is_signed = True
         if not is_signed:
-            self.because(why_reject_webhook(self, sender))
+            self.because(narration.why_reject_webhook(self, sender))
             return
         if hook.event not in self.seen and hook.state == CAPTURED:
             self.record_capture(hook.key)
@@ -295,11 +276,13 @@ class Gateway(NodeWithBreakers["Payments"]):
     def on_refund(self, sender: str, refund: Refund) -> None:
         """{self} forwards the request to refund the payment {key} to both providers."""
         self.askers[f"{REFUND}{refund.key}"] = sender
-        self.send(PROVIDERS, refund, why_ask_both_providers(self, refund.key))
+        self.send(PROVIDERS, refund, narration.why_ask_both_providers(self, refund.key))
 
     @upon(Refunded)
     def on_refunded(self, sender: str, done: Refunded) -> None:
         """{self} learns that {sender} has paid the refund of the payment {key}."""
         key = f"{REFUND}{done.key}"
         if asker := self.askers.pop(key, ""):
-            self.send(asker, Answer(key, REFUNDED), why_confirm_refund(self, sender, done.key))
+            self.send(
+                asker, Answer(key, REFUNDED), narration.why_confirm_refund(self, sender, done.key)
+            )

@@ -9,16 +9,8 @@ from protocols.kernel import Explanation, Message, durable, recovered, started, 
 from protocols.services import quorums
 from protocols.services.byzantine_replication import Client
 
+from . import narration
 from .constants import CHECKPOINT
-from .narration import (
-    why_catch_up,
-    why_count_checkpoint,
-    why_count_report,
-    why_ignore_below_watermark,
-    why_send_checkpoint,
-    why_wait_for_execution,
-    why_wait_for_new_view,
-)
 from .rules import Certificates, NewView, PrePrepare, Replica, last_checkpoint, proposals
 
 if TYPE_CHECKING:
@@ -134,14 +126,18 @@ class RecoveringReplica(Replica):
         self.set_status_timer()
         number = len(self.executed) // CHECKPOINT_NUMBERS * CHECKPOINT_NUMBERS
         if number > before:
-            self.send(self.other_replicas(), Checkpoint(number), why_send_checkpoint(self, number))
+            self.send(
+                self.other_replicas(),
+                Checkpoint(number),
+                narration.why_send_checkpoint(self, number),
+            )
             self.count_checkpoint(self.id, number)
 
     @upon(Checkpoint)
     def on_checkpoint(self, sender: str, message: Checkpoint) -> None:
         """{self} learns that {sender} has reached checkpoint {number}."""
         self.count_checkpoint(sender, message.number)
-        self.because(why_count_checkpoint(self, message.number))
+        self.because(narration.why_count_checkpoint(self, message.number))
 
     def count_checkpoint(self, sender: str, number: int) -> None:
         """A checkpoint is stable with 2f + 1 replicas, because f + 1 of them can report it."""
@@ -161,7 +157,7 @@ class RecoveringReplica(Replica):
     def on_pre_prepare(self, sender: str, message: PrePrepare) -> None:
         """{self} accepts operation {op} for sequence number {number} from {sender}."""
         if message.number <= self.stable:
-            self.because(why_ignore_below_watermark(self, message))
+            self.because(narration.why_ignore_below_watermark(self, message))
         else:
             super().on_pre_prepare(sender, message)
 
@@ -197,7 +193,7 @@ class RecoveringReplica(Replica):
             self.begin_view(requests)
         elif len(gone) >= self.protocol.quorum and self.timed < self.view:
             self.timed = self.view
-            self.set_view_timer(why_wait_for_new_view(self))
+            self.set_view_timer(narration.why_wait_for_new_view(self))
 
     @upon(NewView)
     def on_new_view(self, sender: str, message: NewView) -> None:
@@ -249,14 +245,14 @@ class RecoveringReplica(Replica):
     def on_executed(self, sender: str, message: Executed) -> None:
         """{self} receives a report of executed operations from {sender}."""
         self.reports[sender] = dict(enumerate(message.ops, message.first))
-        self.because(why_count_report(self))
+        self.because(narration.why_count_report(self))
         before, expected = len(self.executed), self.pending
         while (op := self.reported(len(self.executed) + 1)) is not None:
             self.executed.append(self.committed.setdefault(len(self.executed) + 1, op))
         if len(self.executed) == before:
             return
         new = self.executed[before:]
-        self.because(why_catch_up(self, new))
+        self.because(narration.why_catch_up(self, new))
         self.pending = [op for op in expected if op not in new]
         for op in expected:
             if op in new:
@@ -264,7 +260,7 @@ class RecoveringReplica(Replica):
         if self.is_active_in(self.view):
             self.cancel_timer("patience", why=f"{self.title} has caught up")
             if self.pending:
-                self.set_view_timer(why_wait_for_execution(self.pending[0]))
+                self.set_view_timer(narration.why_wait_for_execution(self.pending[0]))
         self.after_execution(before)
         self.execute()
         if len(new) == BATCH_OPERATIONS:

@@ -7,30 +7,8 @@ from typing import TYPE_CHECKING, Any
 from protocols.kernel import Explanation, Message, among, signed, timeout, upon, whole
 from protocols.services.byzantine_replication import CLIENT, OPERATIONS, Executor, Reply, Request
 
+from . import narration
 from .constants import CHECKPOINT, COMMIT, NULL, PREPARE
-from .narration import (
-    why_ask_for_view,
-    why_assign,
-    why_commit,
-    why_count_view_change,
-    why_count_vote,
-    why_execute,
-    why_ignore_backup,
-    why_ignore_beyond_watermark,
-    why_ignore_new_view_of_backup,
-    why_ignore_old_view_change,
-    why_ignore_other_view,
-    why_ignore_prepare_of_primary,
-    why_ignore_unproved_new_view,
-    why_ignore_used_number,
-    why_join_view_change,
-    why_new_view,
-    why_prepare,
-    why_reply,
-    why_time_out,
-    why_wait_for_execution,
-    why_wait_for_new_view,
-)
 
 if TYPE_CHECKING:
     from . import PBFT
@@ -131,7 +109,7 @@ class Replica(Executor["PBFT"]):
                 number = max([*given, self.low_watermark()]) + 1
                 given[number] = self.accepted[self.view, number] = op
                 pre_prepare = PrePrepare(self.view, number, op)
-                self.send(self.other_replicas(), pre_prepare, why_assign(number, op))
+                self.send(self.other_replicas(), pre_prepare, narration.why_assign(number, op))
 
     def low_watermark(self) -> int:
         """The last sequence number that may not be used again; 0 without checkpoints."""
@@ -142,13 +120,13 @@ class Replica(Executor["PBFT"]):
         """{self} accepts operation {op} for sequence number {number} from {sender}."""
         watermark = max(self.committed, default=0) + NUMBER_MAX
         if not self.is_active_in(message.view):
-            self.because(why_ignore_other_view(self, message))
+            self.because(narration.why_ignore_other_view(self, message))
         elif sender != self.primary(self.view):
-            self.because(why_ignore_backup(self, message))
+            self.because(narration.why_ignore_backup(self, message))
         elif (message.view, message.number) in self.accepted:
-            self.because(why_ignore_used_number(self, message))
+            self.because(narration.why_ignore_used_number(self, message))
         elif not 0 < message.number <= watermark:
-            self.because(why_ignore_beyond_watermark(self, message, watermark))
+            self.because(narration.why_ignore_beyond_watermark(self, message, watermark))
         else:
             self.expect_execution(message.op)
             self.send_prepare(message.number, message.op)
@@ -156,7 +134,7 @@ class Replica(Executor["PBFT"]):
     def send_prepare(self, number: int, op: str) -> None:
         """As a backup: accepts what the primary has assigned, and tells all other replicas."""
         self.accepted[self.view, number] = op
-        why = why_prepare(self, number, op)
+        why = narration.why_prepare(self, number, op)
         self.because(why)
         self.send(self.other_replicas(), Prepare(self.view, number, op), why)
         self.store_vote(self.id, PREPARE, self.view, number, op)
@@ -166,7 +144,7 @@ class Replica(Executor["PBFT"]):
     def on_prepare(self, sender: str, message: Prepare) -> None:
         """{self} counts the Prepare of {sender}, and sends a Commit once it has prepared {op}."""
         if sender == self.primary(message.view):
-            self.because(why_ignore_prepare_of_primary(self, message))
+            self.because(narration.why_ignore_prepare_of_primary(self, message))
         else:
             self.count_vote(PREPARE, sender, message)
 
@@ -177,7 +155,7 @@ class Replica(Executor["PBFT"]):
 
     def count_vote(self, phase: str, sender: str, vote: Prepare | Commit) -> None:
         self.store_vote(sender, phase, vote.view, vote.number, vote.op)
-        self.because(why_count_vote(self, phase, sender, vote))
+        self.because(narration.why_count_vote(self, phase, sender, vote))
         if self.is_active_in(vote.view):
             self.advance(vote.number, vote.op)
 
@@ -192,7 +170,7 @@ class Replica(Executor["PBFT"]):
             return
         if self.certificates.get(number) != (self.view, op):
             self.certificates[number] = (self.view, op)
-            why = why_commit(self, number, op)
+            why = narration.why_commit(self, number, op)
             self.because(why)
             self.send(self.other_replicas(), Commit(self.view, number, op), why)
             self.store_vote(self.id, COMMIT, self.view, number, op)
@@ -221,17 +199,17 @@ class Replica(Executor["PBFT"]):
         self.executed = order
         self.pending = [op for op in self.pending if op not in order]
         for op in new:
-            self.because(why_execute(self, op))
+            self.because(narration.why_execute(self, op))
             self.send_reply(op)
         if new:
             self.failed = 0
             self.cancel_timer("patience", why=f"{self.title} has executed operation {new[-1]}")
             if self.pending:
-                self.set_view_timer(why_wait_for_execution(self.pending[0]))
+                self.set_view_timer(narration.why_wait_for_execution(self.pending[0]))
 
     def send_reply(self, op: str) -> None:
         result = self.executed.index(op) + 1
-        self.send(CLIENT, Reply(self.view, op, result), why_reply(self, op, result))
+        self.send(CLIENT, Reply(self.view, op, result), narration.why_reply(self, op, result))
 
     # View change (§4.4)
 
@@ -240,7 +218,7 @@ class Replica(Executor["PBFT"]):
         if op in (*self.executed, *self.pending, NULL):
             return
         if not self.pending and self.is_active_in(self.view):
-            self.set_view_timer(why_wait_for_execution(op))
+            self.set_view_timer(narration.why_wait_for_execution(op))
         self.pending.append(op)
 
     def set_view_timer(self, why: str) -> None:
@@ -251,14 +229,14 @@ class Replica(Executor["PBFT"]):
     @timeout("patience", title="view timeout", countdown=True)
     def on_view_timeout(self) -> None:
         """{self} times out and asks for the next view."""
-        self.send_view_change(self.view + 1, why_time_out(self))
+        self.send_view_change(self.view + 1, narration.why_time_out(self))
 
     def send_view_change(self, view: int, why: Explanation) -> None:
         """Leaves the view, and tells all replicas which operations are prepared here."""
         self.view = view
         self.failed = min(self.failed + 1, 6)
         self.wanted.setdefault(view, {})[self.id] = self.proof()
-        self.because(why_ask_for_view(self, why))
+        self.because(narration.why_ask_for_view(self, why))
         self.cancel_timer("patience", why=f"{self.title} has asked for view {view}")
         self.send(self.other_replicas(), self.view_change(), why)
         self.count_view_changes()
@@ -275,15 +253,15 @@ class Replica(Executor["PBFT"]):
     def on_view_change(self, sender: str, message: ViewChange) -> None:
         """{self} learns that {sender} asks for a change to view {view}."""
         if message.view <= self.entered:
-            self.because(why_ignore_old_view_change(self, message))
+            self.because(narration.why_ignore_old_view_change(self, message))
             return
         self.wanted.setdefault(message.view, {})[sender] = message.prepared
         later_views = [view for view in self.wanted if view > self.view]
         replicas_ahead = {one for view in later_views for one in self.wanted[view]}
         if len(replicas_ahead) > self.protocol.f:
-            self.send_view_change(min(later_views), why_join_view_change(self))
+            self.send_view_change(min(later_views), narration.why_join_view_change(self))
         else:
-            self.because(why_count_view_change(self, message))
+            self.because(narration.why_count_view_change(self, message))
             self.count_view_changes()
 
     def count_view_changes(self) -> None:
@@ -294,12 +272,12 @@ class Replica(Executor["PBFT"]):
         if self.is_primary():
             self.begin_view(requests)
         else:
-            self.set_view_timer(why_wait_for_new_view(self))
+            self.set_view_timer(narration.why_wait_for_new_view(self))
 
     def begin_view(self, requests: dict[str, Certificates]) -> None:
         proofs = tuple((one, requests[one]) for one in self.replicas if one in requests)
         new_view = NewView(self.view, proofs, proposals(proofs))
-        why = why_new_view(new_view)
+        why = narration.why_new_view(new_view)
         self.send(self.other_replicas(), new_view, why)
         self.because(why)
         self.narrate(f"{self.title} begins view {self.view} as the new primary.")
@@ -310,13 +288,13 @@ class Replica(Executor["PBFT"]):
         """{self} enters view {view} with {sender} as the primary."""
         proofs = message.wanted
         if message.view <= self.entered or message.view < self.view:
-            self.because(why_ignore_other_view(self, message))
+            self.because(narration.why_ignore_other_view(self, message))
         elif sender != self.primary(message.view):
-            self.because(why_ignore_new_view_of_backup(self, sender, message))
+            self.because(narration.why_ignore_new_view_of_backup(self, sender, message))
         elif len(proofs) < self.protocol.quorum or message.proposed != proposals(proofs):
-            self.because(why_ignore_unproved_new_view(self, message))
+            self.because(narration.why_ignore_unproved_new_view(self, message))
         else:
-            self.because(why_new_view(message))
+            self.because(narration.why_new_view(message))
             self.enter_view(message)
 
     def enter_view(self, message: NewView) -> None:
@@ -326,7 +304,7 @@ class Replica(Executor["PBFT"]):
         self.cancel_timer("patience", why=f"view {view} has begun")
         self.pending = [op for op in self.pending if op in self.asked]  # requested by the client
         if self.pending:
-            self.set_view_timer(why_wait_for_execution(self.pending[0]))
+            self.set_view_timer(narration.why_wait_for_execution(self.pending[0]))
         if self.is_primary():
             for number, op in proposed:
                 self.accepted[view, number] = op

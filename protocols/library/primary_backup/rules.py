@@ -8,28 +8,7 @@ from protocols.kernel import Explanation, Message, Node, durable, ghost, recover
 from protocols.kernel import request as asked_for
 from protocols.services.client_updates import AboutUpdate, client_of
 
-from .narration import (
-    SAFE,
-    why_acknowledged,
-    why_apply,
-    why_ask_known_server,
-    why_ask_other_server,
-    why_copy,
-    why_done,
-    why_forward,
-    why_ignore_ack,
-    why_ignore_second_reply,
-    why_ignore_without_log,
-    why_join,
-    why_reply_as_backup,
-    why_reply_without_ack,
-    why_set_ack_timer,
-    why_set_copy_timer,
-    why_set_reply_timer,
-    why_stay_out,
-    why_still_busy,
-    why_transfer,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import PrimaryBackup
@@ -95,15 +74,15 @@ class Client(Node["PrimaryBackup"]):
     def update(self, value: str) -> None:
         """{self} starts update {value}."""
         if self.doing:
-            self.because(why_still_busy(self))
+            self.because(narration.why_still_busy(self))
             return
         self.number += 1
         self.doing, self.tried = f"{value}@{self.id}.{self.number}", 0
-        self.send_update(why_ask_known_server(self))
+        self.send_update(narration.why_ask_known_server(self))
 
     def send_update(self, why: Explanation) -> None:
         self.tried += 1
-        self.set_timer("answer", self.protocol.patience, why=why_set_reply_timer(self))
+        self.set_timer("answer", self.protocol.patience, why=narration.why_set_reply_timer(self))
         self.send(self.server, Update(self.doing), why)
 
     @upon(Done)
@@ -114,10 +93,10 @@ class Client(Node["PrimaryBackup"]):
         if done.what == self.doing:
             self.doing, self.result = "", done.what
             self.promised.append(done.what)
-            self.because(why_done(self, done))
+            self.because(narration.why_done(self, done))
             self.cancel_timer("answer", why=f"{self.title} has received its reply")
         else:
-            self.because(why_ignore_second_reply(self))
+            self.because(narration.why_ignore_second_reply(self))
 
     @timeout("answer", title="reply timeout", countdown=True)
     def on_reply_timeout(self) -> None:
@@ -127,7 +106,7 @@ class Client(Node["PrimaryBackup"]):
             return
         silent_server = self.server
         self.server = "b" if silent_server == "p" else "p"
-        self.send_update(why_ask_other_server(self, silent_server))
+        self.send_update(narration.why_ask_other_server(self, silent_server))
 
 
 class Server(Node["PrimaryBackup"], added=("forwarded",)):
@@ -148,7 +127,7 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
     def on_update(self, sender: str, update: Update) -> None:
         """{self} applies an update of {sender}; the primary also copies it to the backup."""
         if self.duty == EMPTY:
-            self.because(why_ignore_without_log(self))
+            self.because(narration.why_ignore_without_log(self))
         elif self.duty == BACKUP and self.protocol.rejoin:
             self.forward(update.what)
         else:
@@ -159,14 +138,14 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
         if takes_over:
             self.duty = ALONE
         applied = self.apply_once(update)
-        self.because(why_apply(self, update, applied=applied, takes_over=takes_over))
+        self.because(narration.why_apply(self, update, applied=applied, takes_over=takes_over))
         client = client_of(update)
         if self.duty == ALONE:
             self.send(client, Done(update), f"{self.title} serves the clients alone")
             return
         if self.mutated("answers-first"):
             self.send(client, Done(update), f"{self.title} does not wait for the backup's Ack")
-        self.send(self.peer, Copy(update), why_copy())
+        self.send(self.peer, Copy(update), narration.why_copy())
         if not self.waiting:
             self.set_ack_timer()
         self.waiting.append(update)
@@ -187,14 +166,14 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
             self.narrate(f"{self.title} ignores the Copy: {self.title} has taken over.")
             return
         if self.duty == EMPTY:
-            self.because(why_ignore_without_log(self))
+            self.because(narration.why_ignore_without_log(self))
             return
         applied = self.apply_once(copy.what)
-        self.because(why_apply(self, copy.what, applied=applied))
-        self.send(sender, Ack(copy.what), f"{self.title} has the update in its log", SAFE)
+        self.because(narration.why_apply(self, copy.what, applied=applied))
+        self.send(sender, Ack(copy.what), f"{self.title} has the update in its log", narration.SAFE)
         if copy.what in self.forwarded:
             self.forwarded.remove(copy.what)
-            self.send(client_of(copy.what), Done(copy.what), why_reply_as_backup(self))
+            self.send(client_of(copy.what), Done(copy.what), narration.why_reply_as_backup(self))
             if not self.forwarded:
                 self.cancel_timer("copy", why="the Copy shows that the primary is alive")
 
@@ -202,16 +181,21 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
     def on_ack(self, sender: str, ack: Ack) -> None:
         """{self} tells the client that its update is done, because both servers have it."""
         if ack.what not in self.waiting:
-            self.because(why_ignore_ack(self, sender))
+            self.because(narration.why_ignore_ack(self, sender))
             return
         self.waiting.remove(ack.what)
-        self.because(why_acknowledged(self, sender, ack))
+        self.because(narration.why_acknowledged(self, sender, ack))
         self.cancel_timer("ack", why="the Ack shows that the backup is alive")
         if self.waiting:
             self.set_ack_timer()
         if self.mutated("answers-first"):
             return  # on_update has replied already
-        self.send(client_of(ack.what), Done(ack.what), "both servers have applied the update", SAFE)
+        self.send(
+            client_of(ack.what),
+            Done(ack.what),
+            "both servers have applied the update",
+            narration.SAFE,
+        )
 
     @timeout("ack", title="Ack timeout", countdown=True)
     def on_ack_timeout(self) -> None:
@@ -223,22 +207,22 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
         """Replies to every update for which this server has waited for the other one."""
         self.duty = ALONE
         for update in self.waiting:
-            self.send(client_of(update), Done(update), why_reply_without_ack(self))
+            self.send(client_of(update), Done(update), narration.why_reply_without_ack(self))
         for update in self.forwarded:
             self.serve(update)
         self.waiting, self.forwarded = [], []
 
     def set_ack_timer(self) -> None:
-        self.set_timer("ack", self.protocol.silence, why=why_set_ack_timer())
+        self.set_timer("ack", self.protocol.silence, why=narration.why_set_ack_timer())
 
     # With “Rejoin”, the servers can swap their duties, so a client may ask the backup by mistake.
 
     def forward(self, update: str) -> None:
-        why = why_forward(self, update)
+        why = narration.why_forward(self, update)
         self.because(why)
         self.send(self.peer, Forward(update), why)
         if not self.forwarded:
-            self.set_timer("copy", self.protocol.silence, why=why_set_copy_timer(self))
+            self.set_timer("copy", self.protocol.silence, why=narration.why_set_copy_timer(self))
         if update not in self.forwarded:
             self.forwarded.append(update)
 
@@ -263,24 +247,24 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
         if self.protocol.rejoin:
             self.ask_for_log()
         else:
-            self.because(why_stay_out(self))
+            self.because(narration.why_stay_out(self))
 
     @timeout("join", title="state transfer timeout")
     def ask_for_log(self) -> None:
         """{self} has received no log and asks again."""
-        self.send(self.peer, Join(), why_join(self))
+        self.send(self.peer, Join(), narration.why_join(self))
         self.set_timer("join", self.protocol.patience, why=f"{self.title} asks until it has a log")
 
     @upon(Join)
     def on_join(self, sender: str, join: Join) -> None:
         """{self} sends its log to {sender}, which becomes its backup."""
         if self.duty == EMPTY:
-            self.because(why_ignore_without_log(self))
+            self.because(narration.why_ignore_without_log(self))
             return
         self.cancel_timer("ack", "copy", why=f"{self.name_of(sender)} has restarted")
         self.continue_alone()
         self.duty = PRIMARY
-        why = why_transfer(self)
+        why = narration.why_transfer(self)
         self.because(why)
         self.send(sender, State(tuple(self.log)), why)
 

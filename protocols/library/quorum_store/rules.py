@@ -6,22 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import Message, Node, durable, ghost, recovered, request, timeout, upon
 
-from .narration import (
-    why_answer,
-    why_confirm,
-    why_count_answer,
-    why_count_confirmation,
-    why_finish,
-    why_get,
-    why_ignore_late_answer,
-    why_keep_value,
-    why_put,
-    why_restart,
-    why_retry,
-    why_set_retry_timer,
-    why_still_busy,
-    why_store,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import QuorumStore
@@ -89,21 +74,21 @@ class Client(Node["QuorumStore"]):
     def write(self, value: str) -> None:
         """{self} starts to write value {value}."""
         if self.phase != IDLE:
-            self.because(why_still_busy(self))
+            self.because(narration.why_still_busy(self))
             return
         self.phase, self.wish, self.answers = WRITING, value, {}
         self.version += 1
-        self.send(self.protocol.servers, Put(self.version, value), why_put(self))
+        self.send(self.protocol.servers, Put(self.version, value), narration.why_put(self))
         self.set_retry_timer()
 
     @upon(Stored)
     def on_stored(self, sender: str, stored: Stored) -> None:
         """{self} learns that {sender} has stored version {version}."""
         if self.phase != WRITING or stored.version != self.version:
-            self.because(why_ignore_late_answer(self, sender))
+            self.because(narration.why_ignore_late_answer(self, sender))
             return
         self.answers[sender] = (self.version, self.wish)
-        self.because(why_count_confirmation(self))
+        self.because(narration.why_count_confirmation(self))
         if len(self.answers) >= self.protocol.w:
             self.finish("written", self.version, self.wish)
 
@@ -111,21 +96,21 @@ class Client(Node["QuorumStore"]):
     def read(self) -> None:
         """{self} starts a read."""
         if self.phase != IDLE:
-            self.because(why_still_busy(self))
+            self.because(narration.why_still_busy(self))
             return
         self.phase, self.answers = READING, {}
         self.number += 1
-        self.send(self.protocol.servers, Get(self.number), why_get(self))
+        self.send(self.protocol.servers, Get(self.number), narration.why_get(self))
         self.set_retry_timer()
 
     @upon(Held)
     def on_held(self, sender: str, held: Held) -> None:
         """{self} learns that {sender} has value {value}, version {version}."""
         if self.phase != READING or held.number != self.number:
-            self.because(why_ignore_late_answer(self, sender))
+            self.because(narration.why_ignore_late_answer(self, sender))
             return
         self.answers[sender] = (held.version, held.value)
-        self.because(why_count_answer(self))
+        self.because(narration.why_count_answer(self))
         if len(self.answers) >= self.protocol.r:
             version, value = max(self.answers.values())
             if self.mutated("takes-last"):
@@ -135,7 +120,7 @@ class Client(Node["QuorumStore"]):
     def finish(self, kind: str, version: int, value: str) -> None:
         self.phase, self.result = IDLE, value
         self.done.append((kind, version, value))
-        self.because(why_finish(self))
+        self.because(narration.why_finish(self))
         self.cancel_timer("again", why="enough servers have answered")
 
     @timeout("again", title="retry timeout", countdown=True)
@@ -143,12 +128,12 @@ class Client(Node["QuorumStore"]):
         """{self} repeats its request to the servers that have not answered."""
         silent = [one for one in self.protocol.servers if one not in self.answers]
         message = Put(self.version, self.wish) if self.phase == WRITING else Get(self.number)
-        self.send(silent, message, why_retry(self))
+        self.send(silent, message, narration.why_retry(self))
         self.set_retry_timer()
 
     def set_retry_timer(self) -> None:
         if self.protocol.retry:
-            self.set_timer("again", self.protocol.retry, why=why_set_retry_timer(self))
+            self.set_timer("again", self.protocol.retry, why=narration.why_set_retry_timer(self))
 
 
 class Server(Node["QuorumStore"]):
@@ -163,19 +148,19 @@ class Server(Node["QuorumStore"]):
         """{self} restarts with value {value}, version {version}."""
         if self.mutated("in-memory"):
             self.version, self.value = 0, INITIAL
-        self.because(why_restart(self))
+        self.because(narration.why_restart(self))
 
     @upon(Put)
     def on_put(self, sender: str, put: Put) -> None:
         """{self} stores value {value} as version {version}."""
         if put.version > self.version:
-            self.because(why_store(self, put))
+            self.because(narration.why_store(self, put))
             self.version, self.value = put.version, put.value
         else:
-            self.because(why_keep_value(self, put))
-        self.send(sender, Stored(put.version), why_confirm(self))
+            self.because(narration.why_keep_value(self, put))
+        self.send(sender, Stored(put.version), narration.why_confirm(self))
 
     @upon(Get)
     def on_get(self, sender: str, get: Get) -> None:
         """{self} answers the read request of {sender}."""
-        self.send(sender, Held(get.number, self.version, self.value), why_answer(self))
+        self.send(sender, Held(get.number, self.version, self.value), narration.why_answer(self))

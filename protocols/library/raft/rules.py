@@ -21,49 +21,10 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import raft_core
-from protocols.services.raft_core import (
-    CANDIDATE,
-    FOLLOWER,
-    LEADER,
-    why_adopt_term,
-    why_deposed,
-    why_heartbeat,
-    why_ignore_late_vote,
-    why_refuse_old_term,
-    why_refuse_second_vote,
-    why_reject_old_leader,
-    why_set_heartbeat_timer,
-    why_start_election,
-    why_stop_election_timer,
-    why_stop_heartbeats,
-    why_wait_for_any_leader,
-    why_wait_for_candidate,
-    why_wait_for_heartbeat,
-    why_wait_for_successor,
-    why_wait_for_votes,
-)
+from protocols.services.raft_core import CANDIDATE, FOLLOWER, LEADER
 from protocols.services.replicated_log import has_entry, last_term, term_at, with_entries
 
-from .narration import (
-    why_ask,
-    why_commit,
-    why_confirm,
-    why_first_heartbeat,
-    why_grant_vote,
-    why_ignore_late_reply,
-    why_ignore_old_rejection,
-    why_need_more_votes,
-    why_not_commit_old_term,
-    why_note_match,
-    why_note_refusal,
-    why_nothing_to_commit,
-    why_refuse_older_log,
-    why_reject_command,
-    why_reject_gap,
-    why_retry_earlier,
-    why_send_new_entry,
-    why_win,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import Raft
@@ -132,7 +93,7 @@ class Server(Node["Raft"]):
     @started
     def on_start(self) -> None:
         """{self} starts as a follower in term {term}."""
-        self.reset_election_timer(why_wait_for_any_leader(self))
+        self.reset_election_timer(raft_core.why_wait_for_any_leader(self))
 
     @recovered
     def on_restart(self) -> None:
@@ -140,17 +101,19 @@ class Server(Node["Raft"]):
         if self.mutated("forgets-vote") and self.voted_for is not None:
             self.narrate(f"{self.title} restarts and has forgotten its vote in term {self.term}.")
             self.voted_for = None
-        self.reset_election_timer(why_wait_for_any_leader(self))
+        self.reset_election_timer(raft_core.why_wait_for_any_leader(self))
 
     @timeout("election", title="election timeout", countdown=True)
     def on_election_timeout(self) -> None:
         """{self} hears from no leader and becomes a candidate in term {term}."""
-        self.because(why_start_election(self))
+        self.because(raft_core.why_start_election(self))
         self.term += 1
         self.role, self.leader = CANDIDATE, None
         self.voted_for, self.votes = self.id, [self.id]
-        self.broadcast(RequestVote(self.term, len(self.log), last_term(self.log)), why_ask(self))
-        self.reset_election_timer(why_wait_for_votes(self))
+        self.broadcast(
+            RequestVote(self.term, len(self.log), last_term(self.log)), narration.why_ask(self)
+        )
+        self.reset_election_timer(raft_core.why_wait_for_votes(self))
 
     @upon(RequestVote)
     def on_request_vote(self, sender: str, ask: RequestVote) -> None:
@@ -158,15 +121,15 @@ class Server(Node["Raft"]):
         self.update_term(ask.term)
         granted = False
         if ask.term < self.term:
-            why = why_refuse_old_term(self, sender, ask)
+            why = raft_core.why_refuse_old_term(self, sender, ask)
         elif self.voted_for not in (None, sender):
-            why = why_refuse_second_vote(self, sender)
+            why = raft_core.why_refuse_second_vote(self, sender)
         elif not self.log_is_up_to_date(ask):
-            why = why_refuse_older_log(self, sender, ask)
+            why = narration.why_refuse_older_log(self, sender, ask)
         else:
-            why = why_grant_vote(self, sender)
+            why = narration.why_grant_vote(self, sender)
             granted, self.voted_for = True, sender
-            self.reset_election_timer(why_wait_for_candidate(self, sender))
+            self.reset_election_timer(raft_core.why_wait_for_candidate(self, sender))
         self.because(why)
         self.send(sender, VoteReply(self.term, granted), why)
 
@@ -181,13 +144,13 @@ class Server(Node["Raft"]):
         """{self} receives the vote of {sender}."""
         if reply.term > self.term:
             self.update_term(reply.term)
-            self.because(why_note_refusal(self, sender, reply))
+            self.because(narration.why_note_refusal(self, sender, reply))
             return
         is_current = reply.term == self.term
         if self.mutated("counts-old-votes"):
             is_current = True
         if self.role != CANDIDATE or not is_current:
-            self.because(why_ignore_late_vote(self, sender, reply))
+            self.because(raft_core.why_ignore_late_vote(self, sender, reply))
             return
         is_new = sender not in self.votes
         if self.mutated("counts-copies"):
@@ -195,33 +158,33 @@ class Server(Node["Raft"]):
         if reply.granted and is_new:
             self.votes.append(sender)
         if len(self.votes) >= self.protocol.majority:
-            self.because(why_win(self, reply))
+            self.because(narration.why_win(self, reply))
             self.become_leader()
         else:
-            self.because(why_need_more_votes(self, sender, reply))
+            self.because(narration.why_need_more_votes(self, sender, reply))
 
     def become_leader(self) -> None:
         self.role, self.leader = LEADER, self.id
         self.led.append(self.term)
         self.written = list(self.log)
-        self.cancel_timer("election", why=why_stop_election_timer(self))
+        self.cancel_timer("election", why=raft_core.why_stop_election_timer(self))
         self.next_index = dict.fromkeys(self.others, len(self.log) + 1)
         self.match_index = dict.fromkeys(self.others, 0)
-        self.replicate(why_first_heartbeat(self))
+        self.replicate(narration.why_first_heartbeat(self))
 
     def become_follower(self, leader: str | None) -> None:
         was_leader = self.role == LEADER
         self.role, self.leader, self.votes = FOLLOWER, leader, []
         if was_leader:
             self.next_index, self.match_index = {}, {}
-            self.cancel_timer("heartbeat", why=why_stop_heartbeats(self))
-            self.reset_election_timer(why_wait_for_successor(self))
+            self.cancel_timer("heartbeat", why=raft_core.why_stop_heartbeats(self))
+            self.reset_election_timer(raft_core.why_wait_for_successor(self))
 
     def update_term(self, term: int) -> None:
         """A message with a higher term makes any server a follower in that term (§5.1)."""
         if term > self.term:
             self.term, self.voted_for = term, None
-            self.because(why_adopt_term(self))
+            self.because(raft_core.why_adopt_term(self))
             self.become_follower(None)
 
     def reset_election_timer(self, why: str) -> None:
@@ -233,22 +196,22 @@ class Server(Node["Raft"]):
     def submit(self, command: str) -> None:
         """{self}, the leader, appends command {command} to its log."""
         if self.role != LEADER:
-            self.because(why_reject_command(self, command))
+            self.because(narration.why_reject_command(self, command))
             return
         entry = f"{self.term}{command}"
         self.log.append(entry)
         self.written.append(entry)
-        self.replicate(why_send_new_entry(self))
+        self.replicate(narration.why_send_new_entry(self))
 
     @timeout("heartbeat", title="heartbeat timer")
     def on_heartbeat_timeout(self) -> None:
         """{self}, the leader, contacts all followers again."""
-        self.replicate(why_heartbeat(self))
+        self.replicate(raft_core.why_heartbeat(self))
 
     def replicate(self, why: Explanation) -> None:
         for follower in self.others:
             self.send_entries(follower, why)
-        self.set_timer("heartbeat", self.protocol.h, why=why_set_heartbeat_timer(self))
+        self.set_timer("heartbeat", self.protocol.h, why=raft_core.why_set_heartbeat_timer(self))
 
     def send_entries(self, follower: str, why: Explanation) -> None:
         """Sends every entry that the follower may lack: those from its next index on."""
@@ -263,12 +226,14 @@ class Server(Node["Raft"]):
         self.update_term(append.term)
         rejection = AppendReply(self.term, success=False, at=append.prev_index)
         if append.term < self.term:
-            self.answer(sender, rejection, why_reject_old_leader(self, sender, append.term))
+            self.answer(
+                sender, rejection, raft_core.why_reject_old_leader(self, sender, append.term)
+            )
             return
         self.become_follower(sender)
-        self.reset_election_timer(why_wait_for_heartbeat(self, sender))
+        self.reset_election_timer(raft_core.why_wait_for_heartbeat(self, sender))
         if not has_entry(self.log, append.prev_index, append.prev_term):
-            self.answer(sender, rejection, why_reject_gap(self, sender, append))
+            self.answer(sender, rejection, narration.why_reject_gap(self, sender, append))
             return
         old_log = self.log
         self.log = with_entries(old_log, append.prev_index, append.entries)
@@ -279,7 +244,9 @@ class Server(Node["Raft"]):
         if self.mutated("answers-its-length"):
             matched = len(self.log)
         confirmation = AppendReply(self.term, success=True, at=matched)
-        self.answer(sender, confirmation, why_confirm(self, sender, append, old_log, matched))
+        self.answer(
+            sender, confirmation, narration.why_confirm(self, sender, append, old_log, matched)
+        )
 
     def answer(self, leader: str, reply: AppendReply, why: Explanation) -> None:
         self.because(why)
@@ -290,21 +257,21 @@ class Server(Node["Raft"]):
         """{self} learns that {sender} stores the log up to index {at}."""
         if reply.term > self.term:
             self.update_term(reply.term)
-            self.because(why_deposed(self, sender))
+            self.because(raft_core.why_deposed(self, sender))
         elif self.role != LEADER or reply.term < self.term:
-            self.because(why_ignore_late_reply(self, sender, reply))
+            self.because(narration.why_ignore_late_reply(self, sender, reply))
         elif reply.success:
             self.match_index[sender] = max(self.match_index[sender], reply.at)
             self.next_index[sender] = max(self.next_index[sender], self.match_index[sender] + 1)
-            self.because(why_note_match(self, sender, reply))
+            self.because(narration.why_note_match(self, sender, reply))
             self.advance_commit_index()
         elif self.rejects_latest_message(sender, reply):
             self.next_index[sender] -= 1
-            why = why_retry_earlier(self, sender, reply)
+            why = narration.why_retry_earlier(self, sender, reply)
             self.because(why)
             self.send_entries(sender, why)
         else:
-            self.because(why_ignore_old_rejection(self, sender))
+            self.because(narration.why_ignore_old_rejection(self, sender))
 
     def rejects_latest_message(self, follower: str, reply: AppendReply) -> bool:
         """A delayed or duplicated rejection must not move the next index back again."""
@@ -320,12 +287,12 @@ class Server(Node["Raft"]):
         if self.mutated("commits-old-terms"):
             is_own_term = True
         if index <= self.commit:
-            self.because(why_nothing_to_commit(self, stored))
+            self.because(narration.why_nothing_to_commit(self, stored))
         elif is_own_term:
-            self.because(why_commit(self, index, stored))
+            self.because(narration.why_commit(self, index, stored))
             self.commit_to(index)
         else:
-            self.because(why_not_commit_old_term(self, index, stored))
+            self.because(narration.why_not_commit_old_term(self, index, stored))
 
     def commit_to(self, index: int) -> None:
         """Applies the entries up to `index` in order."""

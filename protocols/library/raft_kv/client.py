@@ -7,15 +7,8 @@ from typing import TYPE_CHECKING, ClassVar, Final
 from protocols.kernel import Explanation, durable, request, timeout, upon
 from protocols.services.linearizability import RecordingClient
 
+from . import narration
 from .messages import Read, Redirect, Value, Write, Written
-from .narration import (
-    why_finish_operation,
-    why_follow_redirect,
-    why_ignore_late_answer,
-    why_retry,
-    why_start_operation,
-    why_wait_for_leader,
-)
 
 if TYPE_CHECKING:
     from . import RaftKv
@@ -53,7 +46,7 @@ class Client(RecordingClient["RaftKv"]):
         self.number += 1
         value = self.operations[0]
         self.invoked("write" if value else "read", value)
-        self.ask(why_start_operation(self))
+        self.ask(narration.why_start_operation(self))
 
     def ask(self, why: Explanation) -> None:
         value = self.operations[0]
@@ -68,13 +61,13 @@ class Client(RecordingClient["RaftKv"]):
     def on_answer(self, sender: str, answer: Written | Value) -> None:
         """{self} receives the answer of {sender}."""
         if not self.is_running(answer.number):
-            self.because(why_ignore_late_answer(self, sender))
+            self.because(narration.why_ignore_late_answer(self, sender))
             return
         self.server = sender
         self.returned(answer.value if isinstance(answer, Value) else None)
         self.operations.pop(0)
         self.cancel_timer("retry", why="the answer has arrived")
-        self.because(why_finish_operation(self, sender, answer))
+        self.because(narration.why_finish_operation(self, sender, answer))
         if self.operations:
             self.start_operation()
 
@@ -82,12 +75,12 @@ class Client(RecordingClient["RaftKv"]):
     def on_redirect(self, sender: str, redirect: Redirect) -> None:
         """{self} repeats its request at the leader that {sender} has named."""
         if not self.is_running(redirect.number) or sender != self.server:
-            self.because(why_ignore_late_answer(self, sender))
+            self.because(narration.why_ignore_late_answer(self, sender))
         elif redirect.leader:
             self.server = redirect.leader
-            self.ask(why_follow_redirect(self, sender))
+            self.ask(narration.why_follow_redirect(self, sender))
         else:
-            self.because(why_wait_for_leader(self, sender))
+            self.because(narration.why_wait_for_leader(self, sender))
             self.set_timer("retry", self.protocol.h, why="an election may be in progress")
 
     @timeout("retry", title="client timeout", countdown=True)
@@ -95,4 +88,4 @@ class Client(RecordingClient["RaftKv"]):
         """{self} has no result and repeats its request at the next server."""
         servers, silent = self.protocol.servers, self.server
         self.server = servers[(servers.index(silent) + 1) % len(servers)]
-        self.ask(why_retry(self, silent))
+        self.ask(narration.why_retry(self, silent))

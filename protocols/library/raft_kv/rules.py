@@ -11,6 +11,7 @@ from protocols.kernel import Explanation, Message, buffered, durable, ghost, req
 from protocols.services import raft_core
 from protocols.services.raft_core import LEADER, NO_OP, RaftServer, command_of
 
+from . import narration
 from .messages import (
     AppendEntries,
     AppendReply,
@@ -26,34 +27,6 @@ from .messages import (
     Write,
     Written,
     parts,
-)
-from .narration import (
-    why_ask_for_pre_votes,
-    why_ask_for_read_index,
-    why_check_quorum,
-    why_confirm_early,
-    why_confirm_write,
-    why_count_pre_vote,
-    why_delay_read,
-    why_grant_pre_vote,
-    why_hand_over,
-    why_ignore_late_pre_vote,
-    why_ignore_read_index,
-    why_ignore_vote_request,
-    why_not_campaign,
-    why_note_refused_pre_vote,
-    why_protect_leader,
-    why_read_at_index,
-    why_read_locally,
-    why_read_own_copy,
-    why_read_with_lease,
-    why_redirect,
-    why_refuse_pre_vote_leader,
-    why_refuse_pre_vote_log,
-    why_refuse_pre_vote_term,
-    why_skip_retry,
-    why_start_read_round,
-    why_still_leader,
 )
 
 if TYPE_CHECKING:
@@ -114,7 +87,7 @@ class Server(RaftServer["RaftKv"]):
     def campaign(self) -> None:
         """{self} does not wait for its election timeout and becomes a {role}."""
         if self.role == LEADER or (self.protocol.is_sticky and self.heard_leader):
-            self.because(why_not_campaign(self))
+            self.because(narration.why_not_campaign(self))
         else:
             self.stand()
 
@@ -124,7 +97,7 @@ class Server(RaftServer["RaftKv"]):
             return
         self.role, self.leader, self.votes = PRE_CANDIDATE, None, [self.id]
         ask = PreVote(self.term + 1, self.last_index(), self.last_term())
-        self.send(self.recipients(), ask, why_ask_for_pre_votes(self))
+        self.send(self.recipients(), ask, narration.why_ask_for_pre_votes(self))
         self.reset_election_timer(f"{self.title} asks again if it finds no majority")
 
     def has_recent_leader(self) -> bool:
@@ -135,13 +108,13 @@ class Server(RaftServer["RaftKv"]):
         """{self} would vote for {sender} in term {term}."""
         reply = PreVoteReply(self.term, granted=False)
         if ask.term <= self.term:
-            why = why_refuse_pre_vote_term(self, sender, ask)
+            why = narration.why_refuse_pre_vote_term(self, sender, ask)
         elif self.has_recent_leader():
-            why = why_refuse_pre_vote_leader(self, sender)
+            why = narration.why_refuse_pre_vote_leader(self, sender)
         elif not self.log_is_up_to_date(ask.last_index, ask.last_term):
-            why = why_refuse_pre_vote_log(self, sender, ask)
+            why = narration.why_refuse_pre_vote_log(self, sender, ask)
         else:
-            why = why_grant_pre_vote(self, sender)
+            why = narration.why_grant_pre_vote(self, sender)
             reply = PreVoteReply(ask.term, granted=True)
         self.because(why)
         self.send(sender, reply, why)
@@ -150,14 +123,14 @@ class Server(RaftServer["RaftKv"]):
     def on_pre_vote_reply(self, sender: str, reply: PreVoteReply) -> None:
         """{self} receives the pre-vote of {sender}."""
         if not reply.granted:
-            self.because(why_note_refused_pre_vote(self, sender))
+            self.because(narration.why_note_refused_pre_vote(self, sender))
             self.update_term(reply.term)
         elif self.role != PRE_CANDIDATE or reply.term != self.term + 1:
-            self.because(why_ignore_late_pre_vote(self, sender))
+            self.because(narration.why_ignore_late_pre_vote(self, sender))
         else:
             if sender not in self.votes:
                 self.votes.append(sender)
-            self.because(why_count_pre_vote(self))
+            self.because(narration.why_count_pre_vote(self))
             if self.is_quorum(self.votes):
                 self.start_election()
 
@@ -170,14 +143,14 @@ class Server(RaftServer["RaftKv"]):
     def on_request_vote_if_not_sticky(self, sender: str, ask: RequestVote) -> None:
         """{self} answers the vote request of {sender}, unless it has just heard from a leader."""
         if self.protocol.is_sticky and self.has_recent_leader() and not ask.transfer:
-            self.because(why_ignore_vote_request(self, sender))
+            self.because(narration.why_ignore_vote_request(self, sender))
         else:
             self.on_request_vote(sender, ask)
 
     def follow(self, leader: str) -> None:
         super().follow(leader)
         if self.protocol.prevote or self.protocol.is_sticky:
-            self.remember_leader(why_protect_leader(self, leader))
+            self.remember_leader(narration.why_protect_leader(self, leader))
 
     def after_restart(self) -> None:
         """The server has forgotten whether a lease relies on its last answer."""
@@ -208,7 +181,7 @@ class Server(RaftServer["RaftKv"]):
     @timeout("quorum", title="quorum check")
     def on_quorum_timeout(self) -> None:
         """{self} has heard from no majority and steps down."""
-        self.because(why_check_quorum(self))
+        self.because(narration.why_check_quorum(self))
         if self.is_quorum([self.id, *self.heard]):
             self.start_quorum_check()
         else:
@@ -280,7 +253,7 @@ class Server(RaftServer["RaftKv"]):
         if self.match_index[successor] == self.last_index():
             self.sent_timeout_now = True
             self.give_up_lease("the successor can be elected before the lease ends")
-            self.send(successor, TimeoutNow(self.term), why_hand_over(self, successor))
+            self.send(successor, TimeoutNow(self.term), narration.why_hand_over(self, successor))
 
     @timeout("transfer", title="transfer timeout")
     def on_transfer_timeout(self) -> None:
@@ -308,13 +281,13 @@ class Server(RaftServer["RaftKv"]):
             self.narrate(f"{self.title} is still waiting to commit this write.")
         elif self.protocol.confirm == "leader":
             self.append_command(command)
-            self.confirm(command, why_confirm_early(self))
+            self.confirm(command, narration.why_confirm_early(self))
         else:
             self.waiting_writes.append(command)
             self.append_command(command)
 
     def redirect(self, client: str, number: int) -> None:
-        why = why_redirect(self, client)
+        why = narration.why_redirect(self, client)
         self.because(why)
         self.send(client, Redirect(number, self.successor or self.leader), why)
 
@@ -375,10 +348,10 @@ class Server(RaftServer["RaftKv"]):
             self.value, self.last_numbers[client] = value, number
             self.executed[index] = command
         else:
-            self.because(why_skip_retry(self, index))
+            self.because(narration.why_skip_retry(self, index))
         if command in self.waiting_writes:
             self.waiting_writes.remove(command)
-            self.confirm(command, why_confirm_write(self, index))
+            self.confirm(command, narration.why_confirm_write(self, index))
 
     def after_commit(self) -> None:
         self.start_read_round()
@@ -391,15 +364,15 @@ class Server(RaftServer["RaftKv"]):
         """{self} receives a read from {sender}."""
         method = self.protocol.reads
         if method == "serializable":
-            self.answer_read(sender, read.number, why_read_own_copy(self))
+            self.answer_read(sender, read.number, narration.why_read_own_copy(self))
         elif self.role == LEADER and method == "local":
-            self.answer_read(sender, read.number, why_read_locally(self))
+            self.answer_read(sender, read.number, narration.why_read_locally(self))
         elif self.has_lease and self.knows_commit_index() and not self.unsaved:
-            self.answer_read(sender, read.number, why_read_with_lease(self))
+            self.answer_read(sender, read.number, narration.why_read_with_lease(self))
         elif self.role == LEADER:
             self.add_read(self.id, sender, read.number)
         elif self.leader and method == "index":
-            why = why_ask_for_read_index(self, self.leader)
+            why = narration.why_ask_for_read_index(self, self.leader)
             self.because(why)
             self.send(self.leader, ReadIndex(sender, read.number), why)
         else:
@@ -411,7 +384,7 @@ class Server(RaftServer["RaftKv"]):
         if self.role == LEADER:
             self.add_read(sender, ask.client, ask.number)
         else:
-            self.because(why_ignore_read_index(self, sender))
+            self.because(narration.why_ignore_read_index(self, sender))
 
     def knows_commit_index(self) -> bool:
         if self.mutated("reads-before-no-op"):
@@ -420,7 +393,7 @@ class Server(RaftServer["RaftKv"]):
 
     def add_read(self, asker: str, client: str, number: int) -> None:
         self.new_reads.append((asker, client, number))
-        self.because(why_delay_read(self))
+        self.because(narration.why_delay_read(self))
         self.start_read_round()
 
     def start_read_round(self) -> None:
@@ -429,7 +402,7 @@ class Server(RaftServer["RaftKv"]):
             self.round += 1
             self.round_reads += [(*read, self.commit, self.round) for read in self.new_reads]
             self.new_reads = []
-            self.replicate(why_start_read_round(self))
+            self.replicate(narration.why_start_read_round(self))
 
     def is_echoed(self, number: int) -> bool:
         """Whether a majority has answered this round or a later one."""
@@ -441,7 +414,9 @@ class Server(RaftServer["RaftKv"]):
             if asker == self.id:
                 self.indexed_reads.append((client, number, index))
             else:
-                self.send(asker, ReadIndexReply(client, number, index), why_still_leader(self))
+                self.send(
+                    asker, ReadIndexReply(client, number, index), narration.why_still_leader(self)
+                )
         self.answer_indexed_reads()
 
     @upon(ReadIndexReply)
@@ -455,7 +430,7 @@ class Server(RaftServer["RaftKv"]):
             client, number, index = read
             if index <= self.last_applied and not self.unsaved:
                 self.indexed_reads.remove(read)
-                self.answer_read(client, number, why_read_at_index(self, index))
+                self.answer_read(client, number, narration.why_read_at_index(self, index))
 
     def answer_read(self, client: str, number: int, why: Explanation) -> None:
         self.because(why)

@@ -15,6 +15,7 @@ from protocols.kernel import (
     timeout,
     upon,
 )
+from protocols.services import raft_core
 from protocols.services.raft_core import (
     LEADER,
     NO_OP,
@@ -23,32 +24,10 @@ from protocols.services.raft_core import (
     RequestVote,
     command_of,
     term_of,
-    why_reject_old_leader,
 )
 
+from . import narration
 from .configuration import as_text, configuration_from, configuration_in
-from .narration import (
-    voters_in_words,
-    why_append_change,
-    why_catch_up,
-    why_give_up_change,
-    why_ignore_candidate,
-    why_ignore_snapshot,
-    why_install,
-    why_keep_log,
-    why_leave_joint,
-    why_not_leader,
-    why_refuse_early_change,
-    why_refuse_large_change,
-    why_refuse_second_change,
-    why_refuse_useless_change,
-    why_send_snapshot,
-    why_skip_snapshot,
-    why_snapshot_is_due,
-    why_step_down,
-    why_take_snapshot,
-    why_trust_leader,
-)
 
 if TYPE_CHECKING:
     from . import RaftMembership
@@ -108,7 +87,7 @@ class Server(RaftServer["RaftMembership"]):
         return configuration_from(self.configuration).is_quorum(servers)
 
     def quorum_in_words(self, servers: Collection[str]) -> str:
-        return voters_in_words(self, servers)
+        return narration.voters_in_words(self, servers)
 
     def configuration_at(self, index: int) -> tuple[int, str]:
         """The last configuration up to this index, with the index of its entry or snapshot."""
@@ -171,15 +150,15 @@ class Server(RaftServer["RaftMembership"]):
         wanted = sorted({*self.voters()} - removed | added)
         differences = len({*wanted} ^ {*self.voters()})
         if self.role != LEADER:
-            self.because(why_not_leader(self, "change"))
+            self.because(narration.why_not_leader(self, "change"))
         elif self.is_changing():
-            self.because(why_refuse_second_change(self))
+            self.because(narration.why_refuse_second_change(self))
         elif not wanted or not differences:
-            self.because(why_refuse_useless_change(self, wanted))
+            self.because(narration.why_refuse_useless_change(self, wanted))
         elif not self.may_change_at_once(differences):
-            self.because(why_refuse_large_change(self, differences))
+            self.because(narration.why_refuse_large_change(self, differences))
         elif not self.may_change_in_this_term():
-            self.because(why_refuse_early_change(self))
+            self.because(narration.why_refuse_early_change(self))
         else:
             self.wanted_voters = wanted
             if self.learners_have_caught_up():
@@ -212,7 +191,7 @@ class Server(RaftServer["RaftMembership"]):
 
     def start_catch_up(self) -> None:
         """The log of a new server is usually empty, so the leader sends its log from the start."""
-        why = why_catch_up(self)
+        why = narration.why_catch_up(self)
         self.because(why)
         for learner in self.learners():
             self.next_index[learner] = 1
@@ -231,14 +210,14 @@ class Server(RaftServer["RaftMembership"]):
     @timeout("catch_up", title="catch-up timeout")
     def on_catch_up_timeout(self) -> None:
         """{self} gives up the change of the members."""
-        self.because(why_give_up_change(self, CATCH_UP_TIMEOUTS * self.protocol.t))
+        self.because(narration.why_give_up_change(self, CATCH_UP_TIMEOUTS * self.protocol.t))
         for learner in self.learners():
             del self.next_index[learner], self.match_index[learner]
         self.wanted_voters = []
 
     def append_change(self) -> None:
         """The new configuration counts from now on, also for committing its own entry."""
-        self.because(why_append_change(self))
+        self.because(narration.why_append_change(self))
         old, new, self.wanted_voters = self.voters(), self.wanted_voters, []
         if self.protocol.changes == "joint":
             self.append_command(f"joint {as_text(old, new)}")
@@ -251,10 +230,10 @@ class Server(RaftServer["RaftMembership"]):
         """Runs at a leader whose last configuration is committed."""
         configuration = configuration_from(self.configuration)
         if configuration.is_joint:
-            self.because(why_leave_joint(self))
+            self.because(narration.why_leave_joint(self))
             self.append_command(f"new {as_text(configuration.sets[-1])}")
         elif self.id not in configuration.voters:
-            self.because(why_step_down(self))
+            self.because(narration.why_step_down(self))
             self.become_follower(None)
 
     def become_follower(self, leader: str | None) -> None:
@@ -271,7 +250,7 @@ class Server(RaftServer["RaftMembership"]):
         super().follow(leader)
         if self.protocol.sticky:
             self.hears_leader = True
-            self.set_timer("contact", self.protocol.t, why=why_trust_leader(self, leader))
+            self.set_timer("contact", self.protocol.t, why=narration.why_trust_leader(self, leader))
 
     @timeout("contact", title="leader contact timer")
     def on_contact_timeout(self) -> None:
@@ -282,7 +261,7 @@ class Server(RaftServer["RaftMembership"]):
     def on_request_vote(self, sender: str, ask: RequestVote) -> None:
         """{self} answers the vote request of {sender}, unless it has just heard from a leader."""
         if self.protocol.sticky and (self.hears_leader or self.role == LEADER):
-            self.because(why_ignore_candidate(self, sender))
+            self.because(narration.why_ignore_candidate(self, sender))
         else:
             super().on_request_vote(sender, ask)
 
@@ -294,7 +273,7 @@ class Server(RaftServer["RaftMembership"]):
         if self.role == LEADER:
             self.append_command(command)
         else:
-            self.because(why_not_leader(self, "command"))
+            self.because(narration.why_not_leader(self, "command"))
 
     def apply(self, index: int, entry: str) -> None:
         """The client's last command once more is a retry, and changes nothing."""
@@ -311,7 +290,7 @@ class Server(RaftServer["RaftMembership"]):
         is_due = 0 < self.protocol.snapshot_count <= self.commit - self.snapshot_index
         if is_due and not self.is_compacting:
             self.is_compacting = True
-            self.set_timer("snapshot", 1, why=why_snapshot_is_due(self))
+            self.set_timer("snapshot", 1, why=narration.why_snapshot_is_due(self))
 
     # Snapshots (chapter 5)
 
@@ -326,9 +305,9 @@ class Server(RaftServer["RaftMembership"]):
         """{self} replaces its log up to index {snapshot_index} by a snapshot."""
         self.is_compacting = False
         if self.commit == self.snapshot_index:
-            self.because(why_skip_snapshot(self))
+            self.because(narration.why_skip_snapshot(self))
             return
-        self.because(why_take_snapshot(self))
+        self.because(narration.why_take_snapshot(self))
         _, self.snapshot_configuration = self.configuration_at(self.commit)
         self.snapshot_counter, self.snapshot_last_command = self.counter, self.last_command
         if self.mutated("omits-client-table"):
@@ -343,7 +322,7 @@ class Server(RaftServer["RaftMembership"]):
             self.term, self.snapshot_index, self.snapshot_term, self.snapshot_counter,
             self.snapshot_last_command, self.snapshot_configuration,
         )  # fmt: skip
-        self.send(follower, snapshot, why_send_snapshot(self, follower))
+        self.send(follower, snapshot, narration.why_send_snapshot(self, follower))
 
     def rejects_latest_message(self, follower: str, reply: AppendReply) -> bool:
         """A follower that rejects the entries directly after the snapshot gets the snapshot."""
@@ -356,7 +335,7 @@ class Server(RaftServer["RaftMembership"]):
         self.update_term(snapshot.term)
         if snapshot.term < self.term:
             rejection = AppendReply(self.term, False, snapshot.last_index, self.last_index())
-            why = why_reject_old_leader(self, sender, snapshot.term)
+            why = raft_core.why_reject_old_leader(self, sender, snapshot.term)
             self.answer(sender, snapshot, rejection, why)
             return
         is_old = snapshot.last_index <= self.commit
@@ -364,12 +343,12 @@ class Server(RaftServer["RaftMembership"]):
         if self.mutated("installs-old"):
             is_old = has_last_entry = False
         if is_old:
-            why = why_ignore_snapshot(self, sender, snapshot)
+            why = narration.why_ignore_snapshot(self, sender, snapshot)
         elif has_last_entry:
-            why = why_keep_log(self, snapshot)
+            why = narration.why_keep_log(self, snapshot)
             self.commit_to(snapshot.last_index)
         else:
-            why = why_install(self, sender, snapshot)
+            why = narration.why_install(self, sender, snapshot)
             self.install(snapshot)
         self.follow(sender)  # only now, because the snapshot may have made this server a voter
         confirmation = AppendReply(self.term, True, self.commit, self.last_index())

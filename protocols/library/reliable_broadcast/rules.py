@@ -7,24 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation, Message, Node, among, started, upon
 from protocols.services.vote_count import Votes, add_vote
 
-from .narration import (
-    DELIVER,
-    ECHO,
-    INIT,
-    why_become_ready,
-    why_become_ready_and_deliver,
-    why_count_echoes,
-    why_count_readies,
-    why_deliver,
-    why_deliver_at_once,
-    why_echo,
-    why_echo_own_value,
-    why_join,
-    why_need_no_echo,
-    why_receive_echo,
-    why_receive_init,
-    why_receive_ready,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import ReliableBroadcast
@@ -64,43 +47,47 @@ class Peer(Node["ReliableBroadcast"]):
     @upon(Init)
     def on_init(self, sender: str, init: Init) -> None:
         """{self} echoes the first value that it receives from the sender."""
-        self.because(why_receive_init(self, init.value))
+        self.because(narration.why_receive_init(self, init.value))
         if sender != SENDER or self.echoed:
-            self.because("only the first Init message from the sender counts", ECHO)
+            self.because("only the first Init message from the sender counts", narration.ECHO)
             return
-        self.send_echo(init.value, why_echo(self, init.value))
+        self.send_echo(init.value, narration.why_echo(self, init.value))
         if self.mutated("best-effort") and not self.delivered:
             self.delivered = init.value
-            self.because(why_deliver_at_once(self))
+            self.because(narration.why_deliver_at_once(self))
 
     @upon(Echo)
     def on_echo(self, sender: str, echo: Echo) -> None:
         """{self} becomes ready when more than (n + f) / 2 nodes have echoed a value."""
-        self.because(why_receive_echo(self, sender, echo.value))
+        self.because(narration.why_receive_echo(self, sender, echo.value))
         if not add_vote(self.echoes, sender, echo.value):
-            self.because(f"only the first Echo from {self.name_of(sender)} counts", ECHO)
+            self.because(f"only the first Echo from {self.name_of(sender)} counts", narration.ECHO)
         elif self.ready:
-            self.because(why_need_no_echo(self))
+            self.because(narration.why_need_no_echo(self))
         elif self.has_echo_quorum(echo.value):
-            self.send_ready(echo.value, why_count_echoes(self, echo.value))
+            self.send_ready(echo.value, narration.why_count_echoes(self, echo.value))
         else:
-            self.because(why_count_echoes(self, echo.value))
+            self.because(narration.why_count_echoes(self, echo.value))
 
     @upon(Ready)
     def on_ready(self, sender: str, ready: Ready) -> None:
         """{self} becomes ready when f + 1 nodes are ready, and delivers when 2f + 1 are."""
-        self.because(why_receive_ready(self, sender, ready.value))
+        self.because(narration.why_receive_ready(self, sender, ready.value))
         if not add_vote(self.readies, sender, ready.value):
-            self.because(f"only the first Ready from {self.name_of(sender)} counts", DELIVER)
+            self.because(
+                f"only the first Ready from {self.name_of(sender)} counts", narration.DELIVER
+            )
         elif not self.ready and self.an_honest_node_is_ready(ready.value):
-            self.send_ready(ready.value, why_join(self, ready.value))
+            self.send_ready(ready.value, narration.why_join(self, ready.value))
         elif self.delivered:
-            self.because(f"{self.title} has already delivered value {self.delivered}", DELIVER)
+            self.because(
+                f"{self.title} has already delivered value {self.delivered}", narration.DELIVER
+            )
         elif self.has_ready_quorum(ready.value):
             self.delivered = ready.value
-            self.because(why_deliver(self))
+            self.because(narration.why_deliver(self))
         else:
-            self.because(why_count_readies(self, ready.value))
+            self.because(narration.why_count_readies(self, ready.value))
 
     def has_echo_quorum(self, value: str) -> bool:
         """More than (n + f) / 2 nodes have echoed the value."""
@@ -122,9 +109,9 @@ class Peer(Node["ReliableBroadcast"]):
         self.broadcast(Echo(value), why)
         add_vote(self.echoes, self.id, value)
         if self.ready:
-            self.because(why_need_no_echo(self))
+            self.because(narration.why_need_no_echo(self))
         elif self.has_echo_quorum(value):
-            self.send_ready(value, why_count_echoes(self, value))
+            self.send_ready(value, narration.why_count_echoes(self, value))
         else:
             self.because(why)
 
@@ -135,9 +122,9 @@ class Peer(Node["ReliableBroadcast"]):
         add_vote(self.readies, self.id, value)
         if not self.delivered and self.has_ready_quorum(value):
             self.delivered = value
-            self.because(why_become_ready_and_deliver(self))
+            self.because(narration.why_become_ready_and_deliver(self))
         else:
-            self.because(why_become_ready(self, why))
+            self.because(narration.why_become_ready(self, why))
 
 
 class Sender(Peer):
@@ -147,5 +134,7 @@ class Sender(Peer):
     def on_start(self) -> None:
         """{self} has to send its value to every node."""
         value = self.protocol.value
-        self.broadcast(Init(value), f"the sender wants to give value {value} to all nodes", INIT)
-        self.send_echo(value, why_echo_own_value(value))
+        self.broadcast(
+            Init(value), f"the sender wants to give value {value} to all nodes", narration.INIT
+        )
+        self.send_echo(value, narration.why_echo_own_value(value))

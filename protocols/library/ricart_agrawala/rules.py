@@ -13,17 +13,7 @@ from protocols.services.critical_section import (
     ToRequester,
 )
 
-from .narration import (
-    ENTER,
-    why_count_permissions,
-    why_defer,
-    why_receive_permission,
-    why_release,
-    why_reply,
-    why_reply_on_exit,
-    why_request,
-    why_request_again,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import RicartAgrawala
@@ -62,11 +52,13 @@ class Peer(Requester["RicartAgrawala"]):
         if not self.protocol.keep:
             self.permissions = []
         if missing := self.missing_permissions():
-            why = why_request(self)
+            why = narration.why_request(self)
             self.because(why)
             self.send(missing, Request(self.stamp), why)
         else:
-            self.enter("still has every permission", why_count_permissions(self), ENTER)
+            self.enter(
+                "still has every permission", narration.why_count_permissions(self), narration.ENTER
+            )
 
     @upon(Request)
     def on_request(self, sender: str, request: Request) -> None:
@@ -75,10 +67,10 @@ class Peer(Requester["RicartAgrawala"]):
             self.clock = max(self.clock, request.stamp)
         has_priority = self.section == WAITING and self.goes_before(sender, request)
         if self.section == INSIDE or has_priority:
-            self.because(why_defer(self, sender, request))
+            self.because(narration.why_defer(self, sender, request))
             self.deferred[sender] = max(request.stamp, self.deferred.get(sender, 0))
         else:
-            why = why_reply(self, sender, request)
+            why = narration.why_reply(self, sender, request)
             self.because(why)
             self.give_permission(sender, request.stamp, why)
 
@@ -94,27 +86,31 @@ class Peer(Requester["RicartAgrawala"]):
     @upon(Reply)
     def on_reply(self, sender: str, reply: Reply) -> None:
         """{self} counts the permission of {sender}, and enters when it has every permission."""
-        self.because(why_receive_permission(self, sender))
+        self.because(narration.why_receive_permission(self, sender))
         if self.section != WAITING or reply.stamp != self.stamp:
             self.because(f"{self.title} does not wait for this permission any more")
             return
         if sender not in self.permissions:
             self.permissions.append(sender)
         if self.missing_permissions():
-            self.because(why_count_permissions(self), ENTER)
+            self.because(narration.why_count_permissions(self), narration.ENTER)
         else:
-            self.enter("receives the last missing permission", why_count_permissions(self), ENTER)
+            self.enter(
+                "receives the last missing permission",
+                narration.why_count_permissions(self),
+                narration.ENTER,
+            )
 
     def missing_permissions(self) -> tuple[str, ...]:
         return tuple(one for one in self.others if one not in self.permissions)
 
     def release(self) -> None:
         """Sends all postponed replies."""
-        self.because(why_release(self))
+        self.because(narration.why_release(self))
         deferred, self.deferred = self.deferred, {}
         for one in self.others:
             if one in deferred:
-                self.give_permission(one, deferred[one], why_reply_on_exit(self))
+                self.give_permission(one, deferred[one], narration.why_reply_on_exit(self))
 
     def give_permission(self, requester: str, stamp: int, why: Explanation) -> None:
         """With kept permissions, a reply also gives the permission of its receiver back."""
@@ -122,7 +118,9 @@ class Peer(Requester["RicartAgrawala"]):
         if self.protocol.keep and requester in self.permissions:
             self.permissions.remove(requester)
             if self.section == WAITING:
-                self.send(requester, Request(self.stamp), why_request_again(self, requester))
+                self.send(
+                    requester, Request(self.stamp), narration.why_request_again(self, requester)
+                )
 
     # What the page and the properties read of a node
 

@@ -10,28 +10,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation, Message, request, started, upon
 from protocols.services.election_ring import RingMember
 
-from .narration import (
-    NEWS,
-    why_already_leader,
-    why_count_reply,
-    why_discard,
-    why_end_announcement,
-    why_forward_higher,
-    why_forward_lower,
-    why_forward_probe,
-    why_forward_reply,
-    why_next_phase,
-    why_receive_reply_for_other,
-    why_replace_number,
-    why_replace_probe,
-    why_reply,
-    why_start_idle,
-    why_start_on_request,
-    why_start_with_all,
-    why_stay_out,
-    why_stay_silent,
-    why_win,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import RingElection
@@ -120,9 +99,9 @@ class Member(RingMember["RingElection"]):
     def on_start(self) -> None:
         """{self} starts an election."""
         if self.protocol.everybody:
-            self.become_candidate(why_start_with_all(self))
+            self.become_candidate(narration.why_start_with_all(self))
         else:
-            self.because(why_start_idle(self))
+            self.because(narration.why_start_idle(self))
 
     @request("Become a candidate")
     def elect(self) -> None:
@@ -130,7 +109,7 @@ class Member(RingMember["RingElection"]):
         if self.is_participant() or self.leader:
             self.narrate(f"{self.title} already takes part in an election.")
         else:
-            self.become_candidate(why_start_on_request(self))
+            self.become_candidate(narration.why_start_on_request(self))
 
     @request("Start an election")
     def elect_again(self) -> None:
@@ -138,7 +117,7 @@ class Member(RingMember["RingElection"]):
         is_first = self.instance == 1 and not (self.protocol.everybody or self.is_participant())
         if not is_first:
             self.begin_instance(self.instance + 1)
-        self.become_candidate(why_start_on_request(self))
+        self.become_candidate(narration.why_start_on_request(self))
 
     def become_candidate(self, why: Explanation) -> None:
         self.because(why)
@@ -160,16 +139,16 @@ class Member(RingMember["RingElection"]):
             self.become_leader()
         elif int(number) > int(self.number):
             self.beaten = True
-            self.pass_on(election, why_forward_higher(self, number))
+            self.pass_on(election, narration.why_forward_higher(self, number))
         # The number is lower: a participant discards it, and any other node sends its own instead.
         elif self.mutated("forwards-lower"):
-            self.pass_on(election, why_forward_lower(self, number))
+            self.pass_on(election, narration.why_forward_lower(self, number))
         elif self.is_participant():
-            self.because(why_discard(self, number))
+            self.because(narration.why_discard(self, number))
         elif self.mutated("stays-out"):
-            self.pass_on(election, why_stay_out(self, number))
+            self.pass_on(election, narration.why_stay_out(self, number))
         else:
-            self.become_candidate(why_replace_number(self, number))
+            self.become_candidate(narration.why_replace_number(self, number))
 
     # Hirschberg and Sinclair
 
@@ -184,43 +163,45 @@ class Member(RingMember["RingElection"]):
             self.become_leader()
         elif int(number) < int(self.number):
             if self.is_participant():
-                self.because(why_discard(self, number))
+                self.because(narration.why_discard(self, number))
             else:
-                self.become_candidate(why_replace_probe(self, number))
+                self.become_candidate(narration.why_replace_probe(self, number))
         elif self.mutated("beaten-is-silent") and self.beaten:
-            self.because(why_stay_silent(self, number))
+            self.because(narration.why_stay_silent(self, number))
         elif probe.hop < 2**probe.phase:
             self.beaten = True
             forwarded = probe.but(hop=probe.hop + 1)
-            self.pass_to(self.other_neighbour(sender), forwarded, why_forward_probe(self, probe))
+            self.pass_to(
+                self.other_neighbour(sender), forwarded, narration.why_forward_probe(self, probe)
+            )
         else:
             self.beaten = True
-            self.pass_to(sender, Reply(number, probe.phase), why_reply(self, number))
+            self.pass_to(sender, Reply(number, probe.phase), narration.why_reply(self, number))
 
     @upon(Reply)
     def on_reply(self, sender: str, reply: Reply) -> None:
         """A candidate starts its next phase after both replies; other nodes forward a reply."""
         if reply.number != self.number:
-            self.because(why_receive_reply_for_other(self, reply))
-            self.send(self.other_neighbour(sender), reply, why_forward_reply(reply))
+            self.because(narration.why_receive_reply_for_other(self, reply))
+            self.send(self.other_neighbour(sender), reply, narration.why_forward_reply(reply))
             return
         if reply.phase == self.phase and sender not in self.replies:
             self.replies.append(sender)
-        self.because(why_count_reply(self, reply))
+        self.because(narration.why_count_reply(self, reply))
         if len(self.replies) == 2:
             self.phase, self.replies = self.phase + 1, []
-            self.send_probes(why_next_phase(self))
+            self.send_probes(narration.why_next_phase(self))
 
     # Announcing the leader
 
     def become_leader(self) -> None:
         if self.leader == self.number:
-            self.because(why_already_leader(self))
+            self.because(narration.why_already_leader(self))
             return
         self.leader = self.number
-        why = why_win(self)
+        why = narration.why_win(self)
         self.because(why)
-        self.send_on(Elected(self.number), why.why, NEWS)
+        self.send_on(Elected(self.number), why.why, narration.NEWS)
 
     @upon(Elected)
     def on_elected(self, sender: str, elected: Elected) -> None:
@@ -228,8 +209,8 @@ class Member(RingMember["RingElection"]):
         if not self.accepts(sender):
             return
         if elected.number == self.number:
-            self.because(why_end_announcement(self))
+            self.because(narration.why_end_announcement(self))
             return
         self.leader = elected.number
-        self.because(f"the node with number {elected.number} has been elected", NEWS)
-        self.send_on(elected, "the next node may not know the leader yet", NEWS)
+        self.because(f"the node with number {elected.number} has been elected", narration.NEWS)
+        self.send_on(elected, "the next node may not know the leader yet", narration.NEWS)

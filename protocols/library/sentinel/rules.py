@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, ClassVar, Final
 
 from protocols.kernel import Node, durable, ghost, recovered, started, timeout, upon
 
+from . import narration
 from .messages import (
     ALL_SERVERS,
     FIRST_MASTER,
@@ -27,31 +28,6 @@ from .messages import (
     Promoted,
     Vote,
     WhoIsMaster,
-)
-from .narration import (
-    why_adopt,
-    why_announce,
-    why_answer_is_down,
-    why_ask_for_votes,
-    why_ask_if_down,
-    why_correct,
-    why_elected,
-    why_grant_vote,
-    why_ignore_pong,
-    why_ignore_promotion,
-    why_keep_configuration,
-    why_master_is_down,
-    why_not_correct,
-    why_note_pong,
-    why_note_vote,
-    why_promote,
-    why_promote_none,
-    why_publish_hello,
-    why_refuse_other_master,
-    why_refuse_second_vote,
-    why_set_down_timer,
-    why_suspect,
-    why_wait_before_correction,
 )
 
 if TYPE_CHECKING:
@@ -117,11 +93,11 @@ class Sentinel(Node["RedisSentinel"]):
     @upon(Pong)
     def on_pong(self, sender: str, pong: Pong) -> None:
         """{self} trusts a master that answers, and notes which master each server follows."""
-        self.because(why_note_pong(self, sender))
+        self.because(narration.why_note_pong(self, sender))
         if sender != self.master:
             self.note_master_of(sender, pong.master)
         elif pong.master != sender:
-            self.because(why_ignore_pong(self))
+            self.because(narration.why_ignore_pong(self))
         else:
             self.suspecting, self.unlisted = set(), set(self.replicas) - set(pong.replicas)
             for replica in pong.replicas:
@@ -131,25 +107,25 @@ class Sentinel(Node["RedisSentinel"]):
                 self.end_failover("the master has answered again")
 
     def set_down_timer(self) -> None:
-        self.set_timer("down", self.protocol.down_after, why=why_set_down_timer(self))
+        self.set_timer("down", self.protocol.down_after, why=narration.why_set_down_timer(self))
 
     @timeout("down", title="master timeout", countdown=True)
     def on_down_timeout(self) -> None:
         """{self} suspects the master."""
-        self.because(why_suspect(self))
+        self.because(narration.why_suspect(self))
         self.ask_if_down()
 
     def ask_if_down(self) -> None:
         self.suspecting = {self.id}
         if self.protocol.quorum > 1:
-            self.send(self.peers, IsDown(self.master), why_ask_if_down(self))
+            self.send(self.peers, IsDown(self.master), narration.why_ask_if_down(self))
         self.check_quorum()
 
     @upon(IsDown)
     def on_is_down(self, sender: str, ask: IsDown) -> None:
         """{self} tells {sender} whether it suspects the master too."""
         down = ask.master == self.master and bool(self.suspecting)
-        self.send(sender, DownReply(ask.master, down), why_answer_is_down(self, ask))
+        self.send(sender, DownReply(ask.master, down), narration.why_answer_is_down(self, ask))
 
     @upon(DownReply)
     def on_down_reply(self, sender: str, reply: DownReply) -> None:
@@ -161,7 +137,7 @@ class Sentinel(Node["RedisSentinel"]):
     def check_quorum(self) -> None:
         if self.phase == WATCHING and len(self.suspecting) >= self.protocol.quorum:
             self.phase = WAITING
-            self.because(why_master_is_down(self))
+            self.because(narration.why_master_is_down(self))
             why = "a random wait makes it unlikely that two Sentinels ask for votes at once"
             self.set_timer("election", 1, ELECTION_WAIT_MAX_TICKS, why=why)
 
@@ -172,7 +148,7 @@ class Sentinel(Node["RedisSentinel"]):
         """{self} starts epoch {epoch} and votes for itself."""
         self.epoch += 1
         self.phase, self.votes = CANDIDATE, {self.id}
-        self.send(self.peers, AskVote(self.epoch, self.master), why_ask_for_votes(self))
+        self.send(self.peers, AskVote(self.epoch, self.master), narration.why_ask_for_votes(self))
         self.set_timer("failover", FAILOVER_TICKS, why="the failover may not succeed")
         self.count_votes()
 
@@ -181,11 +157,11 @@ class Sentinel(Node["RedisSentinel"]):
         """{self} votes for {sender} if it has not voted in epoch {epoch} or a later one."""
         granted = False
         if ask.master != self.master:
-            why = why_refuse_other_master(self, ask)
+            why = narration.why_refuse_other_master(self, ask)
         elif ask.epoch <= self.epoch:
-            why = why_refuse_second_vote(self)
+            why = narration.why_refuse_second_vote(self)
         else:
-            why = why_grant_vote(self, sender, ask)
+            why = narration.why_grant_vote(self, sender, ask)
             self.cancel_timer("election", "selection", why="another Sentinel is a candidate")
             granted, self.epoch, self.phase = True, ask.epoch, VOTED
             self.set_timer("failover", FAILOVER_TICKS, why="a voter postpones its own attempt")
@@ -195,7 +171,7 @@ class Sentinel(Node["RedisSentinel"]):
     @upon(Vote)
     def on_vote(self, sender: str, vote: Vote) -> None:
         """{self} counts the vote of {sender}, and leads the failover with enough votes."""
-        self.because(why_note_vote(self, sender, vote))
+        self.because(narration.why_note_vote(self, sender, vote))
         if vote.granted and (self.phase, self.epoch) == (CANDIDATE, vote.epoch):
             self.votes.add(sender)
             self.count_votes()
@@ -205,7 +181,7 @@ class Sentinel(Node["RedisSentinel"]):
             return
         self.phase, self.offsets = SELECTING, {}
         self.won.append(self.epoch)
-        self.because(why_elected(self))
+        self.because(narration.why_elected(self))
         self.send(self.replicas, Info(self.epoch), f"{self.title} must select a replica")
         self.set_timer("selection", SELECTION_TICKS, why="some replicas may be unreachable")
 
@@ -226,13 +202,13 @@ class Sentinel(Node["RedisSentinel"]):
         """{self} selects one of the replicas that have answered."""
         eligible = [one for one in self.offsets if self.protocol.priority_of(one) > 0]
         if not eligible:
-            self.because(why_promote_none(self))
+            self.because(narration.why_promote_none(self))
             return
         best = min(eligible, key=self.rank_of)
         self.phase = PROMOTING
         self.selections.append((best, dict(self.offsets)))
-        self.because(why_promote(self, best))
-        self.send(best, Promote(self.epoch), why_promote(self, best))
+        self.because(narration.why_promote(self, best))
+        self.send(best, Promote(self.epoch), narration.why_promote(self, best))
 
     def rank_of(self, replica: str) -> tuple[int, int, str]:
         """The lowest rank is the best."""
@@ -245,13 +221,13 @@ class Sentinel(Node["RedisSentinel"]):
     def on_promoted(self, sender: str, promoted: Promoted) -> None:
         """{self} announces {sender} as the master of epoch {epoch}."""
         if (self.phase, self.epoch) != (PROMOTING, promoted.epoch):
-            self.because(why_ignore_promotion(self, sender, promoted))
+            self.because(narration.why_ignore_promotion(self, sender, promoted))
             return
         others = [one for one in self.replicas if one != sender]
         self.adopt(sender, self.epoch)
-        self.because(why_announce(self))
-        self.send(self.peers, Hello(self.master, self.master_epoch), why_announce(self))
-        self.send(others, Follow(self.master), why_announce(self))
+        self.because(narration.why_announce(self))
+        self.send(self.peers, Hello(self.master, self.master_epoch), narration.why_announce(self))
+        self.send(others, Follow(self.master), narration.why_announce(self))
 
     @timeout("failover", title="failover timeout")
     def on_failover_timeout(self) -> None:
@@ -271,7 +247,7 @@ class Sentinel(Node["RedisSentinel"]):
         hello = Hello(self.master, self.master_epoch)
         self.send(self.peers, hello, why)
         if self.master_epoch > 0:  # every Sentinel starts with the configuration of epoch 0
-            self.send(self.protocol.servers, hello, why_publish_hello(self))
+            self.send(self.protocol.servers, hello, narration.why_publish_hello(self))
         self.set_hello_timer()
 
     def set_hello_timer(self) -> None:
@@ -284,10 +260,10 @@ class Sentinel(Node["RedisSentinel"]):
         if self.mutated("ignores-epoch"):
             is_newer = hello.master != self.master
         if is_newer:
-            self.because(why_adopt(self, hello))
+            self.because(narration.why_adopt(self, hello))
             self.adopt(hello.master, hello.epoch)
         else:
-            self.because(why_keep_configuration(self, sender))
+            self.because(narration.why_keep_configuration(self, sender))
 
     def adopt(self, master: str, epoch: int) -> None:
         why = f"{self.title} has a new configuration"
@@ -305,7 +281,9 @@ class Sentinel(Node["RedisSentinel"]):
             self.cancel_timer(timer, why=f"{self.name_of(server)} now follows the master")
         elif master != self.master and server not in self.disagreeing:
             self.disagreeing.add(server)
-            self.set_timer(timer, CORRECTION_TICKS, why=why_wait_before_correction(self, server))
+            self.set_timer(
+                timer, CORRECTION_TICKS, why=narration.why_wait_before_correction(self, server)
+            )
 
     @timeout(*(f"correct_{one}" for one in ALL_SERVERS), title="correction timer")
     def on_correction_timeout(self, timer: str) -> None:
@@ -313,10 +291,10 @@ class Sentinel(Node["RedisSentinel"]):
         server = timer.removeprefix("correct_")
         self.disagreeing.remove(server)
         if self.suspecting or self.phase != WATCHING:
-            self.because(why_not_correct(self))
+            self.because(narration.why_not_correct(self))
         else:
-            self.because(why_correct(self, server))
-            self.send(server, Follow(self.master), why_correct(self, server))
+            self.because(narration.why_correct(self, server))
+            self.send(server, Follow(self.master), narration.why_correct(self, server))
 
     @upon(WhoIsMaster)
     def on_who_is_master(self, sender: str, ask: WhoIsMaster) -> None:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, ClassVar
 from protocols.kernel import Explanation, Node, durable, recovered, started, timeout, upon
 from protocols.services.verb_agreement import quantity_or_no
 
+from . import narration
 from .messages import (
     ALL_SERVERS,
     FIRST_MASTER,
@@ -25,24 +26,6 @@ from .messages import (
     Promoted,
     Refused,
     Write,
-)
-from .narration import (
-    why_append,
-    why_confirm,
-    why_copy,
-    why_forget_replica,
-    why_forward_hello,
-    why_ignore_copy,
-    why_ignore_full_copy,
-    why_ignore_gap,
-    why_refuse_as_replica,
-    why_refuse_without_replicas,
-    why_replace_data,
-    why_report,
-    why_restart_empty,
-    why_send_everything,
-    why_send_missing,
-    why_set_lag_timer,
 )
 
 if TYPE_CHECKING:
@@ -80,7 +63,7 @@ class Server(Node["RedisSentinel"]):
     def on_restart(self) -> None:
         """{self} restarts with the role and the data that it has persisted."""
         if not self.protocol.persistence:
-            self.because(why_restart_empty(self))
+            self.because(narration.why_restart_empty(self))
             self.data = []
         if not self.is_master:
             self.report_offset()
@@ -91,16 +74,18 @@ class Server(Node["RedisSentinel"]):
     def on_write(self, sender: str, write: Write) -> None:
         """{self} stores {value} and confirms the write at once."""
         if not self.is_master:
-            self.refuse(sender, write, why_refuse_as_replica(self, write))
+            self.refuse(sender, write, narration.why_refuse_as_replica(self, write))
         elif len(self.replicas) < self.protocol.min_replicas:
-            self.refuse(sender, write, why_refuse_without_replicas(self, write))
+            self.refuse(sender, write, narration.why_refuse_without_replicas(self, write))
         else:
             previous = self.last_write
             self.accepted += 1
             self.data.append(f"{write.value}@{self.id}.{self.accepted}")
-            self.because(why_confirm(self))
-            self.send(sender, Ok(self.last_write, len(self.data)), why_confirm(self))
-            self.send(sorted(self.replicas), Copy(previous, (self.last_write,)), why_copy(self))
+            self.because(narration.why_confirm(self))
+            self.send(sender, Ok(self.last_write, len(self.data)), narration.why_confirm(self))
+            self.send(
+                sorted(self.replicas), Copy(previous, (self.last_write,)), narration.why_copy(self)
+            )
 
     def refuse(self, client: str, write: Write, why: Explanation) -> None:
         self.because(why)
@@ -115,14 +100,22 @@ class Server(Node["RedisSentinel"]):
         self.note_report(sender)
         is_prefix = report.offset == 0 or report.last in self.data
         if not is_prefix:
-            self.send(sender, FullCopy(tuple(self.data)), why_send_everything(self, sender, report))
+            self.send(
+                sender,
+                FullCopy(tuple(self.data)),
+                narration.why_send_everything(self, sender, report),
+            )
         elif missing := tuple(self.data[report.offset :]):
-            self.send(sender, Copy(report.last, missing), why_send_missing(self, sender, missing))
+            self.send(
+                sender,
+                Copy(report.last, missing),
+                narration.why_send_missing(self, sender, missing),
+            )
 
     def note_report(self, replica: str) -> None:
         self.replicas.add(replica)
         self.set_timer(
-            f"lag_{replica}", self.protocol.max_lag, why=why_set_lag_timer(self, replica)
+            f"lag_{replica}", self.protocol.max_lag, why=narration.why_set_lag_timer(self, replica)
         )
 
     @timeout(*(f"lag_{one}" for one in ALL_SERVERS), title="replica timeout")
@@ -130,14 +123,14 @@ class Server(Node["RedisSentinel"]):
         """{self} no longer counts a replica."""
         replica = timer.removeprefix("lag_")
         self.replicas.discard(replica)
-        self.because(why_forget_replica(self, replica))
+        self.because(narration.why_forget_replica(self, replica))
 
     # A replica
 
     @timeout("report", title="report timer")
     def report_offset(self) -> None:
         """{self} reports its offset to its master."""
-        self.send(self.master, Offset(len(self.data), self.last_write), why_report(self))
+        self.send(self.master, Offset(len(self.data), self.last_write), narration.why_report(self))
         self.set_report_timer()
 
     def set_report_timer(self) -> None:
@@ -147,20 +140,20 @@ class Server(Node["RedisSentinel"]):
     def on_copy(self, sender: str, copy: Copy) -> None:
         """{self} appends the writes that its master, {sender}, has sent."""
         if sender != self.master:
-            self.because(why_ignore_copy(self, sender))
+            self.because(narration.why_ignore_copy(self, sender))
         elif copy.after != self.last_write:
-            self.because(why_ignore_gap(self, sender))
+            self.because(narration.why_ignore_gap(self, sender))
         else:
-            self.because(why_append(self, copy))
+            self.because(narration.why_append(self, copy))
             self.data += copy.writes
 
     @upon(FullCopy)
     def on_full_copy(self, sender: str, copy: FullCopy) -> None:
         """{self} replaces its data with the data of its master, {sender}."""
         if sender != self.master:
-            self.because(why_ignore_full_copy(self, sender))
+            self.because(narration.why_ignore_full_copy(self, sender))
         else:
-            self.because(why_replace_data(self, copy))
+            self.because(narration.why_replace_data(self, copy))
             self.data = list(copy.writes)
 
     # What Sentinels ask of a server
@@ -174,7 +167,7 @@ class Server(Node["RedisSentinel"]):
     def on_hello(self, sender: str, hello: Hello) -> None:
         """{self} forwards the Hello of {sender} to the other Sentinels."""
         others = [one for one in self.protocol.sentinels if one != sender]
-        self.send(others, hello, why_forward_hello(self, sender))
+        self.send(others, hello, narration.why_forward_hello(self, sender))
 
     @upon(Info)
     def on_info(self, sender: str, info: Info) -> None:

@@ -7,18 +7,7 @@ from typing import TYPE_CHECKING, ClassVar
 from protocols.kernel import Message, Node, among, on_round, request, upon
 from protocols.services.generals import ATTACK, COMMANDER, RETREAT
 
-from .narration import (
-    why_accept_order,
-    why_command,
-    why_decide,
-    why_ignore_known_order,
-    why_obey_own_order,
-    why_refuse_order,
-    why_relay,
-    why_relay_nothing,
-    why_relay_orders,
-    why_send_nothing,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import SignedGenerals
@@ -51,16 +40,16 @@ class Commander(Node["SignedGenerals"]):
     @on_round(1)
     def on_first_round(self, number: int, inbox: object) -> None:
         """{self} has to send a signed order to {order} to every lieutenant."""
-        self.broadcast(Signed(self.order, (COMMANDER,)), why_command(self))
+        self.broadcast(Signed(self.order, (COMMANDER,)), narration.why_command(self))
 
     @on_round()
     def on_round_start(self, number: int, inbox: object) -> None:
         """{self} decides to {order}."""
         if number == self.protocol.m + 2:  # the last round is over
             self.decision = self.order
-            self.because(why_obey_own_order(self))
+            self.because(narration.why_obey_own_order(self))
         else:
-            self.because(why_send_nothing(self, number))
+            self.because(narration.why_send_nothing(self, number))
 
 
 class Lieutenant(Node["SignedGenerals"]):
@@ -80,15 +69,15 @@ class Lieutenant(Node["SignedGenerals"]):
         """Accepts an order whose value is new, with as many signatures as the round's number."""
         # The signatures themselves need no check: no traitor can forge a chain (see `Signed`).
         if self.protocol.check_length and len(order.chain) != self.round:
-            self.because(why_refuse_order(self, order))
+            self.because(narration.why_refuse_order(self, order))
         elif order.value in self.orders:
-            self.because(why_ignore_known_order(self, order))
+            self.because(narration.why_ignore_known_order(self, order))
         else:
             self.orders[order.value] = order.chain
             self.to_show.append(order.value)
             if len(self.orders) == 2:
                 self.proved_traitor = COMMANDER
-            self.because(why_accept_order(self, order))
+            self.because(narration.why_accept_order(self, order))
 
     @on_round()
     def on_round_start(self, number: int, inbox: object) -> None:
@@ -99,21 +88,21 @@ class Lieutenant(Node["SignedGenerals"]):
             self.narrate(f"{self.title} waits for the commander's order.")
         elif number == self.protocol.m + 2:  # the last round is over
             self.decision = self.choice()
-            self.because(why_decide(self))
+            self.because(narration.why_decide(self))
         elif new_values:
             # The paper's k < m: an order with k lieutenants' signatures is relayed in round k + 2,
             # and the last round is m + 1.
-            self.because(why_relay_orders(self, new_values))
+            self.because(narration.why_relay_orders(self, new_values))
             for value in new_values:
                 self.sign_and_relay(value)
         else:
-            self.because(why_relay_nothing(self))
+            self.because(narration.why_relay_nothing(self))
 
     def sign_and_relay(self, value: str) -> None:
         """Sends the order to every general who has not signed it."""
         chain = (*self.orders[value], self.id)
         receivers = [other for other in self.everyone if other not in chain]
-        self.send(receivers, Signed(value, chain), why_relay(self, value))
+        self.send(receivers, Signed(value, chain), narration.why_relay(self, value))
 
     def choice(self) -> str:
         """The paper's choice(V): the only order; retreat if there is none, or if there are two."""

@@ -13,17 +13,7 @@ from protocols.services.critical_section import (
     ToRequester,
 )
 
-from .narration import (
-    ENTER,
-    SERVE,
-    why_ignore_old_request,
-    why_keep_token,
-    why_receive_request,
-    why_receive_unrequested_token,
-    why_request,
-    why_send_idle_token,
-    why_serve_queue,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import SuzukiKasami
@@ -60,30 +50,32 @@ class Peer(Requester["SuzukiKasami"]):
     def ask(self) -> None:
         """Enters with the token, or requests the token from all other nodes."""
         if self.token:
-            self.enter("has the token", f"{self.title} already has the token", ENTER)
+            self.enter("has the token", f"{self.title} already has the token", narration.ENTER)
             return
         number = self.requested[self.index] + 1
         if self.mutated("same-number"):
             number = 1
         self.requested[self.index] = number
-        why = why_request(self)
+        why = narration.why_request(self)
         self.because(why)
         self.broadcast(Request(number), why)
 
     @upon(Request)
     def on_request(self, sender: str, request: Request) -> None:
         """{self} remembers the request; an idle node with the token sends it to {sender}."""
-        self.because(why_receive_request(self, sender, request.number))
+        self.because(narration.why_receive_request(self, sender, request.number))
         place = self.everyone.index(sender)
         self.requested[place] = max(self.requested[place], request.number)
         if not self.token:
             self.because(f"{self.title} does not have the token and only remembers the request")
         elif not self.has_open_request(sender):
-            self.because(why_ignore_old_request(self, sender))
+            self.because(narration.why_ignore_old_request(self, sender))
         elif self.section == OUTSIDE:
-            self.send_token(sender, why_send_idle_token(self, sender))
+            self.send_token(sender, narration.why_send_idle_token(self, sender))
         else:
-            self.because(f"{self.title} is in the critical section and needs the token", SERVE)
+            self.because(
+                f"{self.title} is in the critical section and needs the token", narration.SERVE
+            )
 
     def has_open_request(self, node: str) -> bool:
         """Whether the node's request number follows its last served one: RN = LN + 1."""
@@ -97,9 +89,9 @@ class Peer(Requester["SuzukiKasami"]):
         # A duplicated token may still queue this node.
         self.queue = [one for one in token.queue if one != self.id]
         if self.section == WAITING:
-            self.enter("receives the token", f"{self.title} now has the token", ENTER)
+            self.enter("receives the token", f"{self.title} now has the token", narration.ENTER)
         else:
-            self.because(why_receive_unrequested_token(self))
+            self.because(narration.why_receive_unrequested_token(self))
 
     def release(self) -> None:
         """Marks its request as served, queues open requests and sends the token to the first."""
@@ -107,9 +99,9 @@ class Peer(Requester["SuzukiKasami"]):
         self.queue += self.unqueued_requests()
         if self.queue:
             head = self.queue.pop(0)
-            self.send_token(head, why_serve_queue(self, head))
+            self.send_token(head, narration.why_serve_queue(self, head))
         else:
-            self.because(why_keep_token(self))
+            self.because(narration.why_keep_token(self))
 
     def unqueued_requests(self) -> list[str]:
         """The nodes that this node adds to the token's queue if it leaves now."""

@@ -19,32 +19,8 @@ from protocols.kernel import (
     upon,
 )
 
+from . import narration
 from .member_status import ALIVE, DEAD, SUSPECT, MemberStatus
-from .narration import (
-    OWN,
-    why_ack,
-    why_adopt_update,
-    why_answer_ping,
-    why_answer_reconnect,
-    why_ask_for_help,
-    why_begin_period,
-    why_cannot_refute,
-    why_declare_dead,
-    why_first_period,
-    why_forward_ack,
-    why_handle_ack,
-    why_hear_rejoin,
-    why_help,
-    why_indirect_ping,
-    why_no_answer,
-    why_no_helper,
-    why_ping,
-    why_ping_req,
-    why_reconnect,
-    why_refute,
-    why_rejoin,
-    why_wait,
-)
 
 if TYPE_CHECKING:
     from . import Swim
@@ -109,14 +85,16 @@ class Member(Node["Swim"]):
     @started
     def on_start(self) -> None:
         """{self} starts and assumes that every member is alive."""
-        self.set_timer("period", self.protocol.starts[self.index], why=why_first_period())
+        self.set_timer("period", self.protocol.starts[self.index], why=narration.why_first_period())
 
     @recovered
     def on_restart(self) -> None:
         """{self} restarts with incarnation {incarnation}."""
         self.incarnation, self.buried = self.incarnation + 1, set()
         self.spread(self.id)
-        self.because(f"the new incarnation overrides older suspicions of {self.title}", OWN)
+        self.because(
+            f"the new incarnation overrides older suspicions of {self.title}", narration.OWN
+        )
         self.set_timer("period", 1, why=f"{self.title} begins its first period after the restart")
 
     # Failure detection (§3.1)
@@ -127,7 +105,7 @@ class Member(Node["Swim"]):
         changes = self.suspect_silent_target() + self.expire_suspicions()
         self.number, self.answer = self.number + 1, ""
         self.target = self.next_target()
-        self.because(why_begin_period(self, changes))
+        self.because(narration.why_begin_period(self, changes))
         period = self.protocol.period
         self.set_timer("period", period, why=f"a period lasts {period} ticks")
         if self.protocol.rejoin:
@@ -135,9 +113,11 @@ class Member(Node["Swim"]):
         if self.target is None:
             return
         ping = Ping(self.id, self.number, self.piggyback())
-        self.send(self.target, ping, why_ping(self, self.target))
+        self.send(self.target, ping, narration.why_ping(self, self.target))
         if self.protocol.k:
-            self.set_timer("wait", period // 4, why=why_wait(self, self.target, period // 4))
+            self.set_timer(
+                "wait", period // 4, why=narration.why_wait(self, self.target, period // 4)
+            )
 
     def next_target(self) -> str | None:
         """A random member, or one that this round has not pinged yet (§4.3)."""
@@ -153,31 +133,33 @@ class Member(Node["Swim"]):
     def on_ping(self, sender: str, ping: Ping) -> None:
         """{self} answers {sender}."""
         changes = self.merge_updates(ping.news)
-        self.because(why_answer_ping(self, sender, changes))
+        self.because(narration.why_answer_ping(self, sender, changes))
         ack = Ack(ping.asker, self.id, ping.number, self.piggyback())
-        self.send(sender, ack, why_ack(self, ping))
+        self.send(sender, ack, narration.why_ack(self, ping))
 
     @timeout("wait", title="Ack timeout", countdown=True)
     def on_ack_timeout(self) -> None:
         """{self} receives no Ack and asks up to k other members to ping the target."""
         if self.target is None:  # the period ended early, and all others are declared dead
-            self.because(why_no_helper(self))
+            self.because(narration.why_no_helper(self))
             return
         pool = [one for one in self.others if one not in {self.target, *self.dead()}]
-        self.because(why_ask_for_help(self, self.target) if pool else why_no_helper(self))
+        self.because(
+            narration.why_ask_for_help(self, self.target) if pool else narration.why_no_helper(self)
+        )
         for _ in range(min(self.protocol.k, len(pool))):
             helper = self.choose("helper", pool) if len(pool) > 1 else pool[0]
             pool.remove(helper)
             ask = PingReq(self.target, self.number, self.piggyback())
-            self.send(helper, ask, why_ping_req(self, helper, ask))
+            self.send(helper, ask, narration.why_ping_req(self, helper, ask))
 
     @upon(PingReq)
     def on_ping_req(self, sender: str, ask: PingReq) -> None:
         """{self} pings for {sender}."""
         changes = self.merge_updates(ask.news)
-        self.because(why_help(self, sender, ask, changes))
+        self.because(narration.why_help(self, sender, ask, changes))
         ping = Ping(sender, ask.number, self.piggyback())
-        self.send(ask.target, ping, why_indirect_ping(self, sender, ask))
+        self.send(ask.target, ping, narration.why_indirect_ping(self, sender, ask))
 
     @upon(Ack)
     def on_ack(self, sender: str, ack: Ack) -> None:
@@ -190,10 +172,10 @@ class Member(Node["Swim"]):
             self.answer = f"{ack.member} {ack.number}"
             self.cancel_timer("wait", why=f"{self.name_of(ack.member)} has answered the ping")
         changes = self.merge_updates(ack.news)
-        self.because(why_handle_ack(self, ack, changes, is_latest=answers_latest_ping))
+        self.because(narration.why_handle_ack(self, ack, changes, is_latest=answers_latest_ping))
         if not is_for_me:
             forwarded = Ack(ack.asker, ack.member, ack.number, self.piggyback())
-            self.send(ack.asker, forwarded, why_forward_ack(self, ack))
+            self.send(ack.asker, forwarded, narration.why_forward_ack(self, ack))
 
     # Suspicion (§4.2). One step can change the status of several members, so these methods return
     # an explanation for each change, which the handler passes on to its narration.
@@ -207,7 +189,7 @@ class Member(Node["Swim"]):
             update = MemberStatus(DEAD, known.incarnation)
         if not update.overrides(known):
             return []
-        why = why_no_answer(self, self.target, update)
+        why = narration.why_no_answer(self, self.target, update)
         self.set_status(self.target, update)
         return [why]
 
@@ -218,7 +200,7 @@ class Member(Node["Swim"]):
         changes = []
         for member in expired:
             update = MemberStatus(DEAD, self.status_of(member).incarnation)
-            changes.append(why_declare_dead(self, member, update))
+            changes.append(narration.why_declare_dead(self, member, update))
             self.set_status(member, update)
         return changes
 
@@ -239,19 +221,19 @@ class Member(Node["Swim"]):
             overrides = update.overrides(known) or update.incarnation > known.incarnation
         if not overrides:
             return []
-        why = why_adopt_update(self, member, update, received)
+        why = narration.why_adopt_update(self, member, update, received)
         self.set_status(member, update)
         return [why]
 
     def refute(self, update: MemberStatus) -> list[Explanation]:
         """Only the suspected member itself can refute the suspicion."""
         if update.status == DEAD and not self.protocol.rejoin:
-            return [why_cannot_refute(self)]
+            return [narration.why_cannot_refute(self)]
         if update.status == ALIVE or update.incarnation < self.incarnation:
             return []
         self.incarnation = update.incarnation + 1
         self.spread(self.id)
-        return [why_refute(self, update)]
+        return [narration.why_refute(self, update)]
 
     def set_status(self, member: str, update: MemberStatus) -> None:
         self.view[member] = update
@@ -279,20 +261,20 @@ class Member(Node["Swim"]):
         if dead := sorted(self.dead()):
             member = dead[self.number % len(dead)]
             question = Reconnect(self.status_of(member).incarnation)
-            self.send(member, question, why_reconnect(self, member))
+            self.send(member, question, narration.why_reconnect(self, member))
 
     @upon(Reconnect)
     def on_reconnect(self, sender: str, question: Reconnect) -> None:
         """{self} tells {sender} that it is alive."""
         changes = self.refute(MemberStatus(DEAD, question.incarnation))
-        self.because(why_answer_reconnect(self, sender, changes))
-        self.send(sender, Rejoin(self.incarnation), why_rejoin(self, sender))
+        self.because(narration.why_answer_reconnect(self, sender, changes))
+        self.send(sender, Rejoin(self.incarnation), narration.why_rejoin(self, sender))
 
     @upon(Rejoin)
     def on_rejoin(self, sender: str, rejoin: Rejoin) -> None:
         """{self} hears that {sender} is alive."""
         changes = self.merge(sender, MemberStatus(ALIVE, rejoin.incarnation))
-        self.because(why_hear_rejoin(self, sender, changes))
+        self.because(narration.why_hear_rejoin(self, sender, changes))
 
     # Dissemination (§4.1)
 

@@ -16,15 +16,8 @@ from protocols.kernel import (
 )
 from protocols.services.vote_count import Votes, add_vote
 
+from . import narration
 from .constants import PRECOMMIT, PREVOTE, PROPOSE
-from .narration import (
-    GOSSIP,
-    why_catch_up,
-    why_ignore_later_height,
-    why_next_height,
-    why_report,
-    why_wait_for_proposal,
-)
 from .rules import ROUND, VALUES, Proof, Validator
 
 if TYPE_CHECKING:
@@ -104,7 +97,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
         """{self} restarts with its votes, its lock and its blocks, and asks what it has missed."""
         self.send_status(self.others, f"{self.title} may have missed messages while it was down")
         if self.decision is None and self.step == PROPOSE:
-            self.set_timeout(PROPOSE, why_wait_for_proposal(self))
+            self.set_timeout(PROPOSE, narration.why_wait_for_proposal(self))
         self.apply_rules()
 
     # Heights
@@ -126,7 +119,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
         """Only after a decision, and only for a transaction: there are no empty blocks."""
         if self.decision is not None and self.wanted > self.height:
             self.begin_instance(self.height + 1)
-            self.apply_rules(*earlier_steps, self.start_round(0, why_next_height(self)))
+            self.apply_rules(*earlier_steps, self.start_round(0, narration.why_next_height(self)))
 
     def new_value(self) -> str:
         """With distinct values, the letters go on after the last decided one."""
@@ -148,7 +141,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
     def on_later_instance(self, sender: str, message: Message) -> None:
         """A validator never skips a height. Gossip repeats a message that comes too early."""
         self.wanted = max(self.wanted, message.instance)
-        self.because(why_ignore_later_height(self, sender, message))
+        self.because(narration.why_ignore_later_height(self, sender, message))
         self.start_next_height()
 
     # Gossip
@@ -167,13 +160,15 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
     @timeout("status", title="gossip timer")
     def on_status_timeout(self) -> None:
         """{self} tells all validators its height, its round and the votes that it has."""
-        self.send_status(self.others, why_report(self))
+        self.send_status(self.others, narration.why_report(self))
 
     def send_status(self, to: str | tuple[str, ...], why: str) -> None:
         height, number = len(self.chain) + 1, self.round if self.decision is None else 0
         votes = (self.prevotes, self.precommits) if self.decision is None else ({}, {})
         prevoters, precommitters = (voters_in(one.get(number, {})) for one in votes)
-        self.send(to, Status(height, number, self.wanted, prevoters, precommitters), why, GOSSIP)
+        self.send(
+            to, Status(height, number, self.wanted, prevoters, precommitters), why, narration.GOSSIP
+        )
         self.set_status_timer()
 
     @upon(Status)
@@ -181,7 +176,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
         """{self} learns that {sender} has not decided height {height}."""
         if commits := self.commits[status.height - 1 : status.height - 1 + BATCH_BLOCKS]:
             why = f"{self.name_of(sender)} has not decided height {status.height}"
-            self.send(sender, Blocks(status.height, tuple(commits)), why, GOSSIP)
+            self.send(sender, Blocks(status.height, tuple(commits)), why, narration.GOSSIP)
         elif status.height == self.height:
             self.send_missed_votes(sender, status.round, status.prevoters, status.precommitters)
             if self.round > status.round:
@@ -196,7 +191,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
         has_prevotes = set(voters_in(prevotes)) <= set(prevoters)
         if not (has_prevotes and set(voters_in(precommits)) <= set(precommitters)):
             why = f"{self.name_of(to)} lacks votes of round {number}"
-            self.send(to, MissedVotes(number, prevotes, precommits), why, GOSSIP)
+            self.send(to, MissedVotes(number, prevotes, precommits), why, narration.GOSSIP)
 
     @upon(MissedVotes)
     def on_missed_votes(self, sender: str, message: MissedVotes) -> None:
@@ -224,7 +219,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
         self.wanted = max(self.wanted, self.height)
         self.precommits = {number: {value: list(voters)}}
         self.round = number
-        self.apply_rules(why_catch_up(self, sender, len(new)))
+        self.apply_rules(narration.why_catch_up(self, sender, len(new)))
         if len(message.commits) == BATCH_BLOCKS:
             self.send_status(sender, f"{self.name_of(sender)} may have more blocks")
 

@@ -18,37 +18,8 @@ from protocols.kernel import (
 )
 from protocols.services.vote_count import Votes, add_vote, most_votes
 
+from . import narration
 from .constants import BAD, NIL, OVER, PRECOMMIT, PREVOTE, PROPOSE
-from .narration import (
-    why_count_vote,
-    why_decide,
-    why_first_round,
-    why_give_up,
-    why_ignore_lock,
-    why_ignore_vote,
-    why_invalid,
-    why_join_round,
-    why_limit_round,
-    why_locked,
-    why_newer_than_lock,
-    why_no_decision,
-    why_no_other_lock,
-    why_no_prevote_quorum,
-    why_no_proposal,
-    why_now_locked,
-    why_precommit,
-    why_propose,
-    why_remember,
-    why_restart,
-    why_send_commit,
-    why_start_round,
-    why_steps,
-    why_stop_timeouts,
-    why_stop_waiting,
-    why_vote,
-    why_wait_for_proposal,
-    why_wait_for_votes,
-)
 
 if TYPE_CHECKING:
     from . import Tendermint
@@ -134,7 +105,7 @@ class Validator(Node["Tendermint"]):
     @started
     def on_start(self) -> None:
         """{self} starts round 0."""
-        self.apply_rules(self.start_round(0, why_first_round(self)))
+        self.apply_rules(self.start_round(0, narration.why_first_round(self)))
 
     @recovered
     def on_restart(self) -> None:
@@ -142,7 +113,7 @@ class Validator(Node["Tendermint"]):
         if self.decision is None and self.step != OVER:
             has_voted = self.step != PROPOSE
             number = self.round + 1 if has_voted else self.round
-            self.apply_rules(self.start_round(number, why_restart(self)))
+            self.apply_rules(self.start_round(number, narration.why_restart(self)))
 
     @upon(Proposal)
     def on_proposal(self, sender: str, proposal: Proposal) -> None:
@@ -158,7 +129,9 @@ class Validator(Node["Tendermint"]):
         """{self} counts the prevote of {sender}, and precommits a value with 2f + 1 prevotes."""
         self.count_vote(self.prevotes, sender, vote)
         if (decided := self.precommit_quorum()) and vote.round > decided[0]:
-            self.send(sender, Commit(*decided), why_send_commit(self, sender, vote, decided))
+            self.send(
+                sender, Commit(*decided), narration.why_send_commit(self, sender, vote, decided)
+            )
 
     @upon(Precommit)
     def on_precommit(self, sender: str, vote: Precommit) -> None:
@@ -176,21 +149,21 @@ class Validator(Node["Tendermint"]):
     def on_timeout(self, timer: str) -> None:
         """{self} times out, and votes for nil or starts the next round."""
         if timer == PROPOSE:  # line 59
-            self.apply_rules(self.vote(PREVOTE, NIL, why_no_proposal(self)))
+            self.apply_rules(self.vote(PREVOTE, NIL, narration.why_no_proposal(self)))
         elif timer == PREVOTE:  # line 63
-            self.apply_rules(self.vote(PRECOMMIT, NIL, why_no_prevote_quorum(self)))
+            self.apply_rules(self.vote(PRECOMMIT, NIL, narration.why_no_prevote_quorum(self)))
         else:  # line 67
-            self.apply_rules(self.start_round(self.round + 1, why_no_decision(self)))
+            self.apply_rules(self.start_round(self.round + 1, narration.why_no_decision(self)))
 
     def count_vote(self, votes: dict[int, Votes], sender: str, vote: Prevote | Precommit) -> None:
         if self.decision is not None:
-            self.because(why_ignore_vote(self, sender, vote))
+            self.because(narration.why_ignore_vote(self, sender, vote))
             return
         tally = votes.setdefault(vote.round, {})
         is_first = add_vote(tally, sender, vote.value)
         if self.mutated("counts-copies") and not is_first:
             tally.setdefault(vote.value, []).append(sender)
-        self.because(why_count_vote(self, sender, vote, tally, is_first))
+        self.because(narration.why_count_vote(self, sender, vote, tally, is_first))
         self.apply_rules()
 
     # The rules of Algorithm 1. One event can set off several, so each returns its sentence.
@@ -202,16 +175,16 @@ class Validator(Node["Tendermint"]):
             if decided := self.precommit_quorum():  # line 49
                 steps.append(self.decide(decided))
             elif (later := self.round_to_join()) is not None:  # line 55
-                steps.append(self.start_round(later, why_join_round(self, later)))
+                steps.append(self.start_round(later, narration.why_join_round(self, later)))
             elif self.step == PROPOSE and self.round in self.proposals:  # lines 22 and 28
                 steps.append(self.prevote_on_proposal())
             elif valid := self.new_valid_value():  # line 36
                 steps.append(self.lock_and_precommit(valid))
             elif self.step == PREVOTE and self.nil_has_prevote_quorum():  # line 44
-                steps.append(self.vote(PRECOMMIT, NIL, why_precommit(self, NIL)))
+                steps.append(self.vote(PRECOMMIT, NIL, narration.why_precommit(self, NIL)))
             else:
                 break
-        self.because(why_steps(steps))
+        self.because(narration.why_steps(steps))
         if self.decision is not None:
             self.after_decision(steps)
         elif self.step != OVER:
@@ -225,14 +198,14 @@ class Validator(Node["Tendermint"]):
         self.because(why)
         if number > self.protocol.last and not self.protocol.endless:
             self.step = OVER
-            return why_give_up(self)
+            return narration.why_give_up(self)
         self.round, self.step, self.timed = number, PROPOSE, []
-        self.set_timeout(ROUND, why_limit_round(self), ROUND_TIMES)
+        self.set_timeout(ROUND, narration.why_limit_round(self), ROUND_TIMES)
         if self.proposer(number) == self.id:
             return self.propose()
         if number not in self.proposals:
-            self.set_timeout(PROPOSE, why_wait_for_proposal(self))
-        return why_start_round(self)
+            self.set_timeout(PROPOSE, narration.why_wait_for_proposal(self))
+        return narration.why_start_round(self)
 
     def propose(self) -> str:
         """Proposes the last value that got 2f + 1 prevotes, or else a new value."""
@@ -241,7 +214,7 @@ class Validator(Node["Tendermint"]):
             valid = None
         valid_round, value = valid[:2] if valid else (-1, self.new_value())
         self.proposals[self.round] = (valid_round, value)
-        why = why_propose(self, value, valid)
+        why = narration.why_propose(self, value, valid)
         self.broadcast(Proposal(self.round, value, valid), why)
         return why.narration
 
@@ -252,42 +225,46 @@ class Validator(Node["Tendermint"]):
         """Prevotes the proposed value, or nil if the value is invalid or the lock forbids it."""
         valid_round, value = self.proposals[self.round]
         if value == BAD:
-            return self.vote(PREVOTE, NIL, why_invalid(valid_round))
+            return self.vote(PREVOTE, NIL, narration.why_invalid(valid_round))
         if self.lock in (None, value):
-            return self.vote(PREVOTE, value, why_no_other_lock(self, value, valid_round))
+            return self.vote(PREVOTE, value, narration.why_no_other_lock(self, value, valid_round))
         if self.lock_round <= valid_round:
-            return self.vote(PREVOTE, value, why_newer_than_lock(self, value, valid_round))
+            return self.vote(
+                PREVOTE, value, narration.why_newer_than_lock(self, value, valid_round)
+            )
         if self.mutated("ignores-lock"):
-            return self.vote(PREVOTE, value, why_ignore_lock(self))
-        return self.vote(PREVOTE, NIL, why_locked(self, value, valid_round))
+            return self.vote(PREVOTE, value, narration.why_ignore_lock(self))
+        return self.vote(PREVOTE, NIL, narration.why_locked(self, value, valid_round))
 
     def lock_and_precommit(self, valid: Proof) -> str:
         """A validator that has already precommitted in this round only remembers the value."""
         _round, value, _voters = self.valid = valid
         if self.step == PRECOMMIT:
-            why = why_remember(self, value)
+            why = narration.why_remember(self, value)
             self.because(why)
             return why.narration
         self.lock, self.lock_round = value, self.round
-        return why_now_locked(self, self.vote(PRECOMMIT, value, why_precommit(self, value)))
+        return narration.why_now_locked(
+            self, self.vote(PRECOMMIT, value, narration.why_precommit(self, value))
+        )
 
     def vote(self, step: str, value: str, why: Explanation) -> str:
         """Enters the step, sends its vote to all validators, and counts the vote as well."""
         self.step = step
-        self.cancel_timer(PROPOSE, PREVOTE, why=why_stop_waiting(self))
+        self.cancel_timer(PROPOSE, PREVOTE, why=narration.why_stop_waiting(self))
         if self.mutated("unlocks-on-nil") and (step, value) == (PRECOMMIT, NIL):
             self.lock, self.lock_round = None, -1
         kind, votes = (Prevote, self.prevotes) if step == PREVOTE else (Precommit, self.precommits)
         self.because(why)
         self.broadcast(kind(self.round, value), why)
         add_vote(votes.setdefault(self.round, {}), self.id, value)
-        return why_vote(self, value, why)
+        return narration.why_vote(self, value, why)
 
     def decide(self, decided: Proof) -> str:
         _round, self.decision, _voters = decided
-        why = why_decide(self, decided)
+        why = narration.why_decide(self, decided)
         self.because(why)
-        self.cancel_timer(PROPOSE, PREVOTE, PRECOMMIT, ROUND, why=why_stop_timeouts(self))
+        self.cancel_timer(PROPOSE, PREVOTE, PRECOMMIT, ROUND, why=narration.why_stop_timeouts(self))
         return why.narration
 
     def set_vote_timeouts(self) -> None:
@@ -297,7 +274,7 @@ class Validator(Node["Tendermint"]):
             is_due = step in (self.step, PRECOMMIT) and step not in self.timed
             if is_due and count >= self.protocol.quorum:
                 self.timed.append(step)
-                self.set_timeout(step, why_wait_for_votes(self, step, count))
+                self.set_timeout(step, narration.why_wait_for_votes(self, step, count))
 
     def set_timeout(self, timer: str, why: str, times: int = 1) -> None:
         """Sets a timeout, which grows in every round until it is long enough for the network."""

@@ -23,50 +23,7 @@ from protocols.services.atomic_commitment import (
 )
 from protocols.services.transactions import TransactionSite
 
-from .narration import (
-    ALONE,
-    FINAL,
-    RETURNED,
-    TERMINATION,
-    why_abort_after_no,
-    why_abort_after_total_failure,
-    why_abort_without_ack,
-    why_abort_without_precommit,
-    why_abort_without_vote,
-    why_adopt_abort,
-    why_adopt_commit,
-    why_answer_earlier_inquiry,
-    why_answer_later,
-    why_ask_for_votes,
-    why_commit,
-    why_commit_after_takeover,
-    why_commit_without_ack,
-    why_confirm_precommit,
-    why_count_ack,
-    why_decide_alone,
-    why_decide_from_log,
-    why_follow_outcome,
-    why_ignore,
-    why_inquire,
-    why_keep_leading,
-    why_keep_logged_decision,
-    why_need_more_states,
-    why_need_more_votes,
-    why_note_state,
-    why_precommit,
-    why_refuse,
-    why_repeat_precommit,
-    why_report_state,
-    why_take_over,
-    why_vote_no,
-    why_vote_no_in_doubt,
-    why_vote_yes,
-    why_wait_for_acks,
-    why_wait_for_can_commit,
-    why_wait_for_coordinator,
-    why_wait_for_states,
-    why_wait_for_votes,
-)
+from . import narration
 from .states import LOST, PRE
 
 if TYPE_CHECKING:
@@ -127,7 +84,7 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
         self.record(PRE)
         self.awaited = participants
         self.send(participants, PreCommit(), why)
-        self.set_timer("acks", self.protocol.patience, why=why_wait_for_acks(self))
+        self.set_timer("acks", self.protocol.patience, why=narration.why_wait_for_acks(self))
 
     @upon(Ack)
     def on_ack(self, sender: str, ack: Ack) -> None:
@@ -135,17 +92,17 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
         self.stop_awaiting(sender)
         leads_precommit = self.state == PRE and bool(self.followers)
         if leads_precommit and not self.awaited:
-            self.decide_and_announce(COMMITTED, why_commit(self))
+            self.decide_and_announce(COMMITTED, narration.why_commit(self))
         else:
-            self.because(why_count_ack(self))
+            self.because(narration.why_count_ack(self))
 
     @timeout("acks", title="Ack timeout", countdown=True)
     def on_ack_timeout(self) -> None:
         """{self} stops waiting for Acks and decides."""
         if self.mutated("no-ack-aborts"):
-            self.decide_and_announce(ABORTED, why_abort_without_ack(self))
+            self.decide_and_announce(ABORTED, narration.why_abort_without_ack(self))
         else:
-            self.decide_and_announce(COMMITTED, why_commit_without_ack(self))
+            self.decide_and_announce(COMMITTED, narration.why_commit_without_ack(self))
 
     def stop_awaiting(self, node: str) -> None:
         self.awaited = [one for one in self.awaited if one != node]
@@ -162,10 +119,10 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
     def on_outcome(self, sender: str, message: DoCommit | Abort) -> None:
         """{self} follows the decision of {sender}."""
         outcome = COMMITTED if isinstance(message, DoCommit) else ABORTED
-        self.because(why_follow_outcome(self, sender, message, outcome))
+        self.because(narration.why_follow_outcome(self, sender, message, outcome))
         self.decide(outcome)
         if self.protocol.confirm and self.state == COMMITTED:
-            self.send(sender, Done(), f"{self.title} has committed", FINAL)
+            self.send(sender, Done(), f"{self.title} has committed", narration.FINAL)
 
     def decide(self, outcome: str) -> None:
         """Logs the first decision that this node learns, and answers the nodes that have asked."""
@@ -174,7 +131,7 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
         self.record(outcome)
         self.awaited, self.followers = [], []
         for one in self.asked:
-            self.send(one, self.outcome_message(), why_answer_earlier_inquiry(self, one))
+            self.send(one, self.outcome_message(), narration.why_answer_earlier_inquiry(self, one))
         timers = ("votes", "acks") if self.id == COORDINATOR else ("vote", "acks", "lead", "states")
         self.cancel_timer(*timers, "inquiry", why=f"{self.title} has {outcome}")
 
@@ -188,10 +145,10 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
         """{self} restarts and asks the other nodes for the outcome."""
         self.state = next((record for record in self.log if record in DONE), LOST)
         if self.decided:
-            self.because(why_keep_logged_decision(self))
+            self.because(narration.why_keep_logged_decision(self))
         elif self.mutated("returns-and-decides") and self.log:
             outcome = COMMITTED if PRE in self.log else ABORTED
-            self.decide_and_announce(outcome, why_decide_from_log(self))
+            self.decide_and_announce(outcome, narration.why_decide_from_log(self))
         else:
             self.inquire()
 
@@ -201,7 +158,7 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
         self.inquire()
 
     def inquire(self) -> None:
-        why = why_inquire(self)
+        why = narration.why_inquire(self)
         self.because(why)
         self.broadcast(Inquiry(), why)
         if self.protocol.keep_asking:
@@ -212,14 +169,16 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
     def on_inquiry(self, sender: str, inquiry: Inquiry) -> None:
         """{self} receives a question from {sender} and answers with the outcome."""
         if self.decided:
-            self.send(sender, self.outcome_message(), f"{self.title} has {self.state}", RETURNED)
+            self.send(
+                sender, self.outcome_message(), f"{self.title} has {self.state}", narration.RETURNED
+            )
             return
         self.asked = [*(one for one in self.asked if one != sender), sender]
         all_have_restarted = self.state == LOST and len(self.asked) == len(self.others)
         if all_have_restarted and self.protocol.keep_asking:
-            self.decide_and_announce(ABORTED, why_abort_after_total_failure(self))
+            self.decide_and_announce(ABORTED, narration.why_abort_after_total_failure(self))
         else:
-            self.because(why_answer_later(self, sender))
+            self.because(narration.why_answer_later(self, sender))
 
     # Several transactions
 
@@ -230,7 +189,7 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
         elif isinstance(message, StateReq):
             self.tell_outcome(sender, message, State(outcome))
         elif isinstance(message, CanCommit) and message.instance > self.instance:
-            why = why_vote_no_in_doubt(self, message.instance)
+            why = narration.why_vote_no_in_doubt(self, message.instance)
             self.because(why)
             self.send_in(message.instance, sender, Vote(NO), why)
             self.send(sender, Inquiry(), why)
@@ -260,8 +219,8 @@ class Coordinator(Leader):
 
     def ask_for_votes(self) -> None:
         self.awaited = list(self.others)
-        self.broadcast(CanCommit(), why_ask_for_votes(self))
-        self.set_timer("votes", self.protocol.patience, why=why_wait_for_votes(self))
+        self.broadcast(CanCommit(), narration.why_ask_for_votes(self))
+        self.set_timer("votes", self.protocol.patience, why=narration.why_wait_for_votes(self))
 
     @upon(Vote)
     def on_vote(self, sender: str, vote: Vote) -> None:
@@ -273,18 +232,18 @@ class Coordinator(Leader):
         self.followers = list(self.others)
         if vote.vote == NO:
             self.followers.remove(sender)
-            self.decide_and_announce(ABORTED, why_abort_after_no(self, sender))
+            self.decide_and_announce(ABORTED, narration.why_abort_after_no(self, sender))
         elif self.awaited:
-            self.because(why_need_more_votes(self))
+            self.because(narration.why_need_more_votes(self))
         else:
             self.cancel_timer("votes", why=f"{self.everybody()} voted yes")
-            self.precommit(list(self.others), why_precommit(self))
+            self.precommit(list(self.others), narration.why_precommit(self))
 
     @timeout("votes", title="vote timeout", countdown=True)
     def on_vote_timeout(self) -> None:
         """{self} stops waiting for votes and aborts."""
         self.followers = list(self.others)
-        self.decide_and_announce(ABORTED, why_abort_without_vote(self))
+        self.decide_and_announce(ABORTED, narration.why_abort_without_vote(self))
 
 
 class Participant(Leader):
@@ -299,42 +258,44 @@ class Participant(Leader):
     @started
     def on_start(self) -> None:
         """{self} has finished its part of the transaction and waits for CanCommit."""
-        self.set_timer("vote", self.protocol.patience, why=why_wait_for_can_commit(self))
+        self.set_timer("vote", self.protocol.patience, why=narration.why_wait_for_can_commit(self))
 
     @request("Vote no")
     def refuse(self) -> None:
         """{self} cannot commit and will vote no."""
         self.willing = False
-        self.because(why_refuse(self))
+        self.because(narration.why_refuse(self))
 
     @upon(CanCommit)
     def on_can_commit(self, sender: str, question: CanCommit) -> None:
         """{self} writes “prepared” to its log and votes yes."""
         if self.state not in (WORKING, ABORTED):
-            self.because(why_ignore(self, question))
+            self.because(narration.why_ignore(self, question))
         elif self.state == WORKING and self.willing:
             self.record(PREPARED)
-            self.answer(sender, Vote(YES), why_vote_yes(self))
+            self.answer(sender, Vote(YES), narration.why_vote_yes(self))
             self.cancel_timer("vote", why=f"{self.title} has received CanCommit")
             self.reset_takeover_timer()
         else:
-            self.answer(sender, Vote(NO), why_vote_no(self))
+            self.answer(sender, Vote(NO), narration.why_vote_no(self))
             self.decide(ABORTED)
 
     @timeout("vote", title="CanCommit timeout", countdown=True)
     def on_can_commit_timeout(self) -> None:
         """{self} has not received CanCommit in time and aborts."""
-        self.because(f"{self.title} has not voted yet, so no node can have committed", ALONE)
+        self.because(
+            f"{self.title} has not voted yet, so no node can have committed", narration.ALONE
+        )
         self.decide(ABORTED)
 
     @upon(PreCommit)
     def on_precommit(self, sender: str, message: PreCommit) -> None:
         """{self} learns from {sender} that all participants have voted yes."""
         if self.state not in (PREPARED, PRE):
-            self.because(why_ignore(self, message))
+            self.because(narration.why_ignore(self, message))
             return
         self.record(PRE)
-        self.answer(sender, Ack(), why_confirm_precommit(self))
+        self.answer(sender, Ack(), narration.why_confirm_precommit(self))
         self.reset_takeover_timer()
 
     def answer(self, coordinator: str, reply: Vote | Ack, why: Explanation) -> None:
@@ -347,21 +308,23 @@ class Participant(Leader):
     def reset_takeover_timer(self) -> None:
         """The timeout is longer for higher numbers, so that the lowest live participant leads."""
         ticks = self.protocol.doubt + self.protocol.patience * (self.index - 1)
-        self.set_timer("lead", ticks, why=why_wait_for_coordinator(self))
+        self.set_timer("lead", ticks, why=narration.why_wait_for_coordinator(self))
 
     @timeout("lead", title="takeover timeout", countdown=True)
     def on_takeover_timeout(self) -> None:
         """{self} takes over as the new coordinator and asks the others for their states."""
         if self.mutated("timers-alone"):
             outcome = COMMITTED if self.state == PRE else ABORTED
-            self.decide_and_announce(outcome, why_decide_alone(self))
+            self.decide_and_announce(outcome, narration.why_decide_alone(self))
             return
-        why = why_take_over(self)
+        why = narration.why_take_over(self)
         self.because(why)
         self.heard, self.awaited = {}, [one for one in self.others if one != COORDINATOR]
         self.send(self.awaited, StateReq(), why)
         if self.awaited:
-            self.set_timer("states", self.protocol.patience, why=why_wait_for_states(self))
+            self.set_timer(
+                "states", self.protocol.patience, why=narration.why_wait_for_states(self)
+            )
         else:
             self.apply_termination_rule()
 
@@ -370,26 +333,26 @@ class Participant(Leader):
         """{self} tells {sender} its state."""
         has_taken_over = bool(self.awaited or self.followers)
         if has_taken_over and self.id < sender:
-            self.because(why_keep_leading(self, sender))
+            self.because(narration.why_keep_leading(self, sender))
             return
-        why = why_report_state(self, sender)
+        why = narration.why_report_state(self, sender)
         # This node follows the sender, and gives up any takeover of its own.
         self.awaited, self.followers = [], []
         self.cancel_timer("states", "acks", why=why)
-        self.send(sender, State(self.state), why, TERMINATION)
+        self.send(sender, State(self.state), why, narration.TERMINATION)
         if self.state in (PREPARED, PRE):
             self.reset_takeover_timer()
 
     @upon(State)
     def on_state(self, sender: str, state: State) -> None:
         """{self} applies the termination rule if the state of {sender} is the last one missing."""
-        self.because(why_note_state(self, sender, state))
+        self.because(narration.why_note_state(self, sender, state))
         if sender not in self.awaited or self.decided:
             return
         self.heard[sender] = state.what
         self.stop_awaiting(sender)
         if self.awaited:
-            self.because(why_need_more_states(self))
+            self.because(narration.why_need_more_states(self))
         else:
             self.cancel_timer("states", why="all other participants have answered")
             self.apply_termination_rule()
@@ -405,15 +368,15 @@ class Participant(Leader):
         states = {self.state, *self.heard.values()}
         in_doubt = [one for one in self.followers if self.heard[one] == PREPARED]
         if COMMITTED in states:
-            self.decide_and_announce(COMMITTED, why_adopt_commit())
+            self.decide_and_announce(COMMITTED, narration.why_adopt_commit())
         elif ABORTED in states or WORKING in states:
-            self.decide_and_announce(ABORTED, why_adopt_abort())
+            self.decide_and_announce(ABORTED, narration.why_adopt_abort())
         elif PRE not in states:
-            self.decide_and_announce(ABORTED, why_abort_without_precommit(self))
+            self.decide_and_announce(ABORTED, narration.why_abort_without_precommit(self))
         elif in_doubt:
-            self.precommit(in_doubt, why_repeat_precommit(self, in_doubt))
+            self.precommit(in_doubt, narration.why_repeat_precommit(self, in_doubt))
         else:
-            self.decide_and_announce(COMMITTED, why_commit_after_takeover(self))
+            self.decide_and_announce(COMMITTED, narration.why_commit_after_takeover(self))
 
     # Several transactions
 

@@ -18,23 +18,7 @@ from protocols.kernel import (
 )
 from protocols.services.critical_section import INSIDE, OUTSIDE, WAITING
 
-from .narration import (
-    ACK,
-    RING,
-    why_accept_or_reject,
-    why_accept_token,
-    why_destroy_duplicate,
-    why_destroy_outdated,
-    why_leave,
-    why_regenerate,
-    why_rejoin,
-    why_skip,
-    why_start_with_token,
-    why_start_without_token,
-    why_wait_for_ack,
-    why_wait_for_token,
-    why_write,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import TokenRing
@@ -117,11 +101,11 @@ class Station(Node["TokenRing"]):
     def on_start(self) -> None:
         """The first node starts with the token, and all other nodes wait for it."""
         if self.index == self.protocol.first % self.protocol.n:
-            self.because(why_start_with_token(self))
+            self.because(narration.why_start_with_token(self))
             self.hand = [self.seen]
             self.use_token()
         else:
-            self.because(why_start_without_token(self))
+            self.because(narration.why_start_without_token(self))
             self.reset_token_timer()
 
     @request("Request the critical section")
@@ -129,7 +113,7 @@ class Station(Node["TokenRing"]):
         """{self} requests the critical section and waits for the token."""
         if self.section == OUTSIDE:
             self.section = WAITING
-            self.because(f"{self.title} may enter only with the token", RING)
+            self.because(f"{self.title} may enter only with the token", narration.RING)
         else:
             self.narrate(f"{self.title} has already requested the critical section.")
 
@@ -138,15 +122,15 @@ class Station(Node["TokenRing"]):
         """{self} enters with the token or passes it on, but destroys an outdated or copied one."""
         number = f"{token.generation}.{token.seq}"
         if self.protocol.ack:
-            self.send(sender, Ack(number), f"{self.title} has received the token", ACK)
+            self.send(sender, Ack(number), f"{self.title} has received the token", narration.ACK)
         if self.protocol.generations and self.is_outdated(number):
-            self.because(why_destroy_outdated(self, number))
+            self.because(narration.why_destroy_outdated(self, number))
             self.destroyed += 1
         elif self.protocol.seqs and self.is_duplicate(number):
-            self.because(why_destroy_duplicate(self, number))
+            self.because(narration.why_destroy_duplicate(self, number))
             self.destroyed += 1
         else:
-            self.because(why_accept_token(self))
+            self.because(narration.why_accept_token(self))
             self.cancel_timer("silence", why="the token has arrived")
             self.take_token(number)
             self.use_token()
@@ -176,22 +160,22 @@ class Station(Node["TokenRing"]):
             self.section = INSIDE
             self.entries.append(self.hand[-1])
             self.cancel_timer("silence", why=f"{self.title} is using the token")
-            self.set_timer("section", self.protocol.cs, why=why_leave(self))
+            self.set_timer("section", self.protocol.cs, why=narration.why_leave(self))
         elif self.section == OUTSIDE:
             self.pass_tokens_on(f"{self.title} has not requested the critical section")
 
     @timeout("section", title="exit timer")
     def on_exit_timeout(self) -> None:
         """{self} leaves the critical section, writes to the resource and passes the token on."""
-        self.because(why_leave(self), RING)
+        self.because(narration.why_leave(self), narration.RING)
         number, self.section = self.entries[-1], OUTSIDE
-        self.send("resource", Write(number), why_write(self, number))
+        self.send("resource", Write(number), narration.why_write(self, number))
         self.pass_tokens_on(f"{self.title} has left the critical section")
 
     def pass_tokens_on(self, why: str) -> None:
         held, self.hand = self.hand, []
         for number in held:
-            self.send_token(number, self.successor(self.id), Explanation(why, RING))
+            self.send_token(number, self.successor(self.id), Explanation(why, narration.RING))
         self.reset_token_timer()
 
     def send_token(self, number: str, target: str, why: Explanation) -> None:
@@ -206,7 +190,7 @@ class Station(Node["TokenRing"]):
         self.send(target, Token(generation, int(seq)), why)
         if self.protocol.ack:
             self.unacked.append((sent, target))
-            self.set_timer("ack", self.protocol.t_ack, why=why_wait_for_ack(self, target))
+            self.set_timer("ack", self.protocol.t_ack, why=narration.why_wait_for_ack(self, target))
 
     def successor(self, node: str) -> str:
         """The first node behind `node` that is not declared dead."""
@@ -238,7 +222,9 @@ class Station(Node["TokenRing"]):
             if self.protocol.remember:
                 self.dead.append(silent)
             number_before_sending = number_after(sent, -self.distance_to(silent))
-            self.send_token(number_before_sending, self.successor(silent), why_skip(self, silent))
+            self.send_token(
+                number_before_sending, self.successor(silent), narration.why_skip(self, silent)
+            )
 
     @recovered
     def on_restart(self) -> None:
@@ -250,7 +236,7 @@ class Station(Node["TokenRing"]):
         """Where dead nodes are remembered, tells the other nodes that this node is alive."""
         if self.protocol.ack and self.protocol.remember:
             stations = self.others[:-1]  # the resource stands last
-            self.send(stations, Member(), why_rejoin(self, cause))
+            self.send(stations, Member(), narration.why_rejoin(self, cause))
 
     # Regenerating a lost token. No monitor is elected: every node has a timeout, which `stagger`
     # makes longer for higher ids, so that usually only one node creates a new token.
@@ -259,14 +245,14 @@ class Station(Node["TokenRing"]):
         if self.protocol.regeneration:
             stagger = self.protocol.stagger * self.index
             ticks = self.protocol.longest + 1 + stagger
-            self.set_timer("silence", ticks, why=why_wait_for_token(self, stagger))
+            self.set_timer("silence", ticks, why=narration.why_wait_for_token(self, stagger))
 
     @timeout("silence", title="token timeout", countdown=True)
     def on_token_timeout(self) -> None:
         """{self} has waited too long for the token and creates a new token."""
         generation = number_parts(self.seen)[0] + 1
         number = f"{generation}.{self.id}.0"
-        self.because(why_regenerate(self, number))
+        self.because(narration.why_regenerate(self, number))
         self.rejoin("no token has arrived for a long time")
         self.take_token(number)
         self.use_token()
@@ -285,7 +271,9 @@ class Resource(Node["TokenRing"]):
         """{self} accepts the write of {sender}; with fencing, it rejects a late write."""
         is_late = number_parts(write.number) < number_parts(self.highest)
         verdict = REJECTED if self.protocol.fencing and is_late else ACCEPTED
-        why = why_accept_or_reject(self, sender, write.number, is_rejected=verdict == REJECTED)
+        why = narration.why_accept_or_reject(
+            self, sender, write.number, is_rejected=verdict == REJECTED
+        )
         self.because(why)
         self.ledger.append((write.number, sender, verdict))
         self.highest = max(self.highest, write.number, key=number_parts)

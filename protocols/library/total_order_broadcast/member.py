@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Message, Node, durable, request, upon
 
+from . import narration
 from .account import OPENING_BALANCE, OPERATIONS, balance_after
-from .narration import why_broadcast, why_deliver_on_arrival, why_ignore_copy
 from .notation import broadcast_name, count_of, sender_of
 
 if TYPE_CHECKING:
@@ -41,14 +41,14 @@ class Member(Node["TotalOrderBroadcast"]):
     def submit(self, operation: str) -> None:
         """{self} broadcasts an operation, and receives its own broadcast immediately."""
         name = broadcast_name(self.id, self.highest.get(self.id, 0) + 1)
-        self.broadcast(Broadcast(name, operation), why_broadcast(name))
+        self.broadcast(Broadcast(name, operation), narration.why_broadcast(name))
         self.receive(name, operation)
 
     @upon(Broadcast)
     def on_broadcast(self, sender: str, message: Broadcast) -> None:
         """{self} receives {name} from {sender}."""
         if self.has_received(message.name):
-            self.because(why_ignore_copy(self, message.name))
+            self.because(narration.why_ignore_copy(self, message.name))
             return
         self.receive(message.name, message.operation)
 
@@ -61,7 +61,7 @@ class Member(Node["TotalOrderBroadcast"]):
     def order(self, name: str) -> None:
         """Decides when a new broadcast is delivered. Each ordering replaces this method."""
         self.deliver(name)
-        self.because(why_deliver_on_arrival(self, name))
+        self.because(narration.why_deliver_on_arrival(self, name))
 
     def deliver(self, name: str) -> None:
         self.queue.remove(name)

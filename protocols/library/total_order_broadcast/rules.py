@@ -6,16 +6,8 @@ from typing import Final
 
 from protocols.kernel import Message, durable, request, upon
 
+from . import narration
 from .member import Member
-from .narration import (
-    why_agree,
-    why_announce,
-    why_continue_from,
-    why_ignore_copy,
-    why_mark_deliverable,
-    why_propose,
-    why_wait_for_proposals,
-)
 from .notation import Priority, sender_of
 
 STARTING_NUMBERS: Final = tuple(map(str, range(1, 31)))
@@ -52,7 +44,7 @@ class IsisMember(Member):
         if self.mutated("ignores-agreed"):
             largest = self.largest_proposed
         priority = (largest + 1, self.index + 1)
-        why = why_propose(self, name, priority)
+        why = narration.why_propose(self, name, priority)
         self.because(why)
         self.largest_proposed = largest + 1
         self.proposed[name] = priority
@@ -68,28 +60,30 @@ class IsisMember(Member):
         name = proposal.name
         if name not in self.proposals or sender in self.proposals[name]:
             self.because(
-                why_ignore_copy(self, f"the proposal of {self.name_of(sender)} for {name}")
+                narration.why_ignore_copy(
+                    self, f"the proposal of {self.name_of(sender)} for {name}"
+                )
             )
             return
         self.proposals[name][sender] = (proposal.number, proposal.member)
         if self.yet_to_propose(name):
-            self.because(why_wait_for_proposals(self, name, sender))
+            self.because(narration.why_wait_for_proposals(self, name, sender))
             return
         proposals = sorted(self.proposals.pop(name).values())
         agreed = max(proposals)
-        self.broadcast(Agreed(name, *agreed), why_announce(name))
+        self.broadcast(Agreed(name, *agreed), narration.why_announce(name))
         delivered = self.mark_deliverable(name, agreed)
-        self.because(why_agree(self, name, proposals, delivered))
+        self.because(narration.why_agree(self, name, proposals, delivered))
 
     @upon(Agreed)
     def on_agreed(self, sender: str, message: Agreed) -> None:
         """{self} marks {name} as deliverable, and delivers from the head of its queue."""
         name, agreed = message.name, (message.number, message.member)
         if name in self.agreed or self.has_delivered(name):
-            self.because(why_ignore_copy(self, f"the agreed priority of {name}"))
+            self.because(narration.why_ignore_copy(self, f"the agreed priority of {name}"))
             return
         delivered = self.mark_deliverable(name, agreed)
-        self.because(why_mark_deliverable(self, name, agreed, delivered))
+        self.because(narration.why_mark_deliverable(self, name, agreed, delivered))
 
     def mark_deliverable(self, name: str, agreed: Priority) -> list[str]:
         """Returns the broadcasts that this member then delivers."""
@@ -130,5 +124,5 @@ class IsisMember(Member):
     @request("Continue from a given number…", number=STARTING_NUMBERS)
     def continue_from(self, number: str) -> None:
         """{self} continues as if it had already proposed the number {number}."""
-        self.because(why_continue_from(self, int(number)))
+        self.because(narration.why_continue_from(self, int(number)))
         self.largest_proposed = max(self.largest_proposed, int(number))

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from protocols.kernel import Message, durable, upon
 
+from . import narration
 from .member import Member
-from .narration import why_assign_number, why_follow_numbers, why_ignore_copy
 
 
 class Order(Message, label="{name} is number {number}"):
@@ -22,17 +22,19 @@ class Follower(Member):
 
     def order(self, name: str) -> None:
         delivered = self.deliver_in_sequence()
-        self.because(why_follow_numbers(self, name, delivered, has_number_arrived=False))
+        self.because(narration.why_follow_numbers(self, name, delivered, has_number_arrived=False))
 
     @upon(Order)
     def on_order(self, sender: str, order: Order) -> None:
         """{self} learns the number of {name}, and delivers the broadcasts that are next."""
         if order.name in self.numbers or self.has_delivered(order.name):
-            self.because(why_ignore_copy(self, f"the number of {order.name}"))
+            self.because(narration.why_ignore_copy(self, f"the number of {order.name}"))
             return
         self.numbers[order.name] = order.number
         delivered = self.deliver_in_sequence()
-        self.because(why_follow_numbers(self, order.name, delivered, has_number_arrived=True))
+        self.because(
+            narration.why_follow_numbers(self, order.name, delivered, has_number_arrived=True)
+        )
 
     def deliver_in_sequence(self) -> list[str]:
         """Returns the broadcasts that it has delivered."""
@@ -62,6 +64,6 @@ class Sequencer(Member):
     def order(self, name: str) -> None:
         number = self.delivered_count + 1
         self.deliver(name)
-        why = why_assign_number(self, name, number)
+        why = narration.why_assign_number(self, name, number)
         self.because(why)
         self.broadcast(Order(name, number), why.why, why.rule)

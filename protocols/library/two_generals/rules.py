@@ -6,28 +6,8 @@ from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import Explanation, Message, Node, on_round, upon
 
+from . import narration
 from .constants import ATTACK, HOLD
-from .narration import (
-    why_acknowledge,
-    why_act_at_dawn,
-    why_all_arrived,
-    why_begin_chain,
-    why_chain_broke,
-    why_compare_with_key,
-    why_continue_chain,
-    why_follow_wish,
-    why_ignore_copy,
-    why_keep_level,
-    why_learn_from_chain,
-    why_no_ack,
-    why_no_order,
-    why_not_both_want,
-    why_nothing_arrived,
-    why_order,
-    why_raise_level,
-    why_report_level,
-    why_wait,
-)
 
 if TYPE_CHECKING:
     from . import TwoGenerals
@@ -66,7 +46,7 @@ class General(Node["TwoGenerals"]):
 
     def decide(self, decision: str, why: Explanation) -> None:
         self.decision = decision
-        self.because(why_act_at_dawn(self, why))
+        self.because(narration.why_act_at_dawn(self, why))
 
     def raise_level(self, level: int, wish: str) -> None:
         """Enters a higher level; `wish` is that of the general whom the knowledge is about."""
@@ -84,10 +64,10 @@ class ChainGeneral(General):
         """{self} gains one step of knowledge from each new message of the chain."""
         number = message.depth + 1 if isinstance(message, Ack) else 1
         if number <= self.level:
-            self.because(why_ignore_copy(self, number))
+            self.because(narration.why_ignore_copy(self, number))
         else:
             self.raise_level(number, ATTACK)
-            self.because(why_learn_from_chain(self, number))
+            self.because(narration.why_learn_from_chain(self, number))
 
     @on_round()
     def on_round_start(self, number: int, inbox: object) -> None:
@@ -95,28 +75,28 @@ class ChainGeneral(General):
         if number > self.protocol.r:
             self.decide_at_dawn()
         elif self.is_receiver_of(number):
-            self.because(why_wait(self))
+            self.because(narration.why_wait(self))
         elif number == 1 and self.wish == HOLD:
-            self.because(why_no_order(self))
+            self.because(narration.why_no_order(self))
         elif number == 1:
-            self.dispatch(Attack(), why_order(self))
-            self.because(why_begin_chain(self))
+            self.dispatch(Attack(), narration.why_order(self))
+            self.because(narration.why_begin_chain(self))
         elif self.level == number - 1:  # the previous message has arrived
-            self.dispatch(Ack(self.level), why_acknowledge(self))
-            self.because(why_continue_chain(self))
+            self.dispatch(Ack(self.level), narration.why_acknowledge(self))
+            self.because(narration.why_continue_chain(self))
         else:
-            self.because(why_no_ack(self, number - 1))
+            self.because(narration.why_no_ack(self, number - 1))
 
     def decide_at_dawn(self) -> None:
         """Attacks if every message of the chain that is addressed to this general has arrived."""
         r = self.protocol.r
         last_to_me = r if self.is_receiver_of(r) else r - 1
         if last_to_me == 0:
-            self.decide(self.wish, why_follow_wish(self))
+            self.decide(self.wish, narration.why_follow_wish(self))
         elif self.level == last_to_me:
-            self.decide(ATTACK, why_all_arrived(self))
+            self.decide(ATTACK, narration.why_all_arrived(self))
         else:
-            self.decide(HOLD, why_chain_broke(self))
+            self.decide(HOLD, narration.why_chain_broke(self))
 
     def is_receiver_of(self, number: int) -> bool:
         """General A sends the odd messages of the chain, and General B the even ones."""
@@ -135,9 +115,9 @@ class RandomGeneral(General):
         level = message.level + 1
         if level > self.level:
             self.raise_level(level, self.wish if level % 2 == 0 else message.wish)
-            self.because(why_raise_level(self, message))
+            self.because(narration.why_raise_level(self, message))
         else:
-            self.because(why_keep_level(self, message))
+            self.because(narration.why_keep_level(self, message))
         self.theirs = message.wish
         self.key = self.key or message.key
 
@@ -150,15 +130,17 @@ class RandomGeneral(General):
         if number == 1 and self.index == 0:
             self.key = self.choose("key", range(1, self.protocol.r + 1))
             self.narrate(f"{self.title} reports information level 0 and the key {self.key}.")
-        self.dispatch(Level(self.level, self.wish, self.key), why_report_level(self, number))
+        self.dispatch(
+            Level(self.level, self.wish, self.key), narration.why_report_level(self, number)
+        )
 
     def decide_at_dawn(self) -> None:
         """Attacks if both generals want to, and the level has reached the key."""
         if self.key is None or self.theirs is None:
-            self.decide(HOLD, why_nothing_arrived(self))
+            self.decide(HOLD, narration.why_nothing_arrived(self))
         elif HOLD in (self.wish, self.theirs):
-            self.decide(HOLD, why_not_both_want(self, self.theirs))
+            self.decide(HOLD, narration.why_not_both_want(self, self.theirs))
         elif self.level < self.key:
-            self.decide(HOLD, why_compare_with_key(self, "below"))
+            self.decide(HOLD, narration.why_compare_with_key(self, "below"))
         else:
-            self.decide(ATTACK, why_compare_with_key(self, "at least"))
+            self.decide(ATTACK, narration.why_compare_with_key(self, "at least"))

@@ -25,49 +25,7 @@ from protocols.services.atomic_commitment import (
 )
 from protocols.services.transactions import TransactionSite
 
-from .narration import (
-    HELPING,
-    why_abort_after_no,
-    why_abort_after_restart,
-    why_abort_in_doubt,
-    why_abort_when_asked,
-    why_abort_without_prepare,
-    why_abort_without_record,
-    why_abort_without_vote,
-    why_announce,
-    why_answer_as_coordinator,
-    why_answer_as_participant,
-    why_ask_after_restart,
-    why_ask_after_timeout,
-    why_ask_before_voting,
-    why_cannot_help,
-    why_commit,
-    why_commit_without_vote,
-    why_confirm,
-    why_count_ack,
-    why_finish_log_write,
-    why_follow_decision,
-    why_forget,
-    why_ignore_late_vote,
-    why_ignore_second_prepare,
-    why_keep_logged_decision,
-    why_need_more_votes,
-    why_no_decision_yet,
-    why_nothing_left,
-    why_prepare,
-    why_presume_abort,
-    why_refuse,
-    why_repeat_decision,
-    why_stop_vote_timer,
-    why_vote_no,
-    why_vote_no_in_doubt,
-    why_vote_yes,
-    why_wait_for_answer,
-    why_wait_for_decision,
-    why_wait_for_log,
-    why_wait_for_prepare,
-    why_wait_for_votes,
-)
+from . import narration
 
 if TYPE_CHECKING:
     from . import TwoPhaseCommit
@@ -133,31 +91,31 @@ class Coordinator(Member):
         return was_sent or all_refused or self.abort_is_presumed()
 
     def ask_for_votes(self) -> None:
-        self.broadcast(Prepare(), why_prepare(self))
-        self.set_timer("votes", self.protocol.patience, why=why_wait_for_votes(self))
+        self.broadcast(Prepare(), narration.why_prepare(self))
+        self.set_timer("votes", self.protocol.patience, why=narration.why_wait_for_votes(self))
 
     @upon(Vote)
     def on_vote(self, sender: str, vote: Vote) -> None:
         """{self} receives the vote of {sender}: {vote}."""
         if self.decided:
-            self.because(why_ignore_late_vote(self))
+            self.because(narration.why_ignore_late_vote(self))
             return
         self.votes[sender] = vote.vote
         all_have_voted = len(self.votes) == len(self.others)
         if vote.vote == NO:
-            self.decide(ABORTED, why_abort_after_no(self, sender))
+            self.decide(ABORTED, narration.why_abort_after_no(self, sender))
         elif all_have_voted:
-            self.decide(COMMITTED, why_commit(self))
+            self.decide(COMMITTED, narration.why_commit(self))
         else:
-            self.because(why_need_more_votes(self))
+            self.because(narration.why_need_more_votes(self))
 
     @timeout("votes", title="vote timeout", countdown=True)
     def on_vote_timeout(self) -> None:
         """{self} stops waiting for votes and decides."""
         if self.mutated("silence-is-yes"):
-            self.decide(COMMITTED, why_commit_without_vote(self))
+            self.decide(COMMITTED, narration.why_commit_without_vote(self))
         else:
-            self.decide(ABORTED, why_abort_without_vote(self))
+            self.decide(ABORTED, narration.why_abort_without_vote(self))
 
     # Phase 2: the decision
 
@@ -165,7 +123,7 @@ class Coordinator(Member):
         """Logs the decision, by default a tick before sending it, so that a crash can intervene."""
         self.because(why)
         self.state = decision
-        self.cancel_timer("votes", why=why_stop_vote_timer(self))
+        self.cancel_timer("votes", why=narration.why_stop_vote_timer(self))
         if self.mutated("tells-first"):
             self.announce_decision()
         else:
@@ -173,12 +131,12 @@ class Coordinator(Member):
         if self.protocol.instant and not self.mutated("tells-first"):
             self.announce_decision()
         else:
-            self.set_timer("written", WRITE, why=why_wait_for_log(self))
+            self.set_timer("written", WRITE, why=narration.why_wait_for_log(self))
 
     @timeout("written", title="send timer")
     def on_log_written(self) -> None:
         """{self} has written its decision to its log and sends the decision."""
-        self.because(why_finish_log_write(self))
+        self.because(narration.why_finish_log_write(self))
         if self.mutated("tells-first"):
             self.log_decision()
         else:
@@ -191,7 +149,7 @@ class Coordinator(Member):
     def announce_decision(self) -> None:
         """A participant that has voted no has already aborted."""
         may_be_prepared = [one for one in self.others if self.votes.get(one) != NO]
-        self.send_decision(may_be_prepared, why_announce(self, may_be_prepared))
+        self.send_decision(may_be_prepared, narration.why_announce(self, may_be_prepared))
 
     def send_decision(self, participants: Sequence[str], why: Explanation) -> None:
         self.send(participants, Decision(VERB[self.state]), why)
@@ -207,9 +165,9 @@ class Coordinator(Member):
         self.unconfirmed = [one for one in self.unconfirmed if one != sender]
         if not self.unconfirmed and END not in self.log:
             self.log.append(END)
-            self.because(why_forget(self, sender))
+            self.because(narration.why_forget(self, sender))
         else:
-            self.because(why_count_ack(self))
+            self.because(narration.why_count_ack(self))
 
     # Termination and recovery
 
@@ -217,25 +175,25 @@ class Coordinator(Member):
     def on_decision_request(self, sender: str, question: DecisionReq) -> None:
         """{self} receives a question from {sender} and answers with the decision."""
         if self.decided:
-            self.send(sender, Decision(VERB[self.state]), why_answer_as_coordinator(self))
+            self.send(sender, Decision(VERB[self.state]), narration.why_answer_as_coordinator(self))
         else:
-            self.because(why_no_decision_yet(self, sender))
+            self.because(narration.why_no_decision_yet(self, sender))
 
     @recovered
     def on_restart(self) -> None:
         """{self} restarts and reads its log."""
         self.state = next((record for record in self.log if record in DONE), WORKING)
         if END in self.log:
-            self.because(why_nothing_left(self))
+            self.because(narration.why_nothing_left(self))
         elif self.decided:
-            why = why_repeat_decision(self)
+            why = narration.why_repeat_decision(self)
             self.because(why)
             self.send_decision(self.others, why)
         elif self.protocol.presume:
             self.state = ABORTED
-            self.because(why_presume_abort(self))
+            self.because(narration.why_presume_abort(self))
         else:
-            self.decide(ABORTED, why_abort_without_record(self))
+            self.decide(ABORTED, narration.why_abort_without_record(self))
 
 
 class Participant(Member):
@@ -250,26 +208,28 @@ class Participant(Member):
     @started
     def on_start(self) -> None:
         """{self} has finished its part of the transaction and waits for Prepare."""
-        self.set_timer("prepare", self.protocol.patience, why=why_wait_for_prepare(self))
+        self.set_timer("prepare", self.protocol.patience, why=narration.why_wait_for_prepare(self))
 
     @request("Vote no")
     def refuse(self) -> None:
         """{self} cannot commit and will vote no."""
         self.willing = False
-        self.because(why_refuse(self))
+        self.because(narration.why_refuse(self))
 
     @upon(Prepare)
     def on_prepare(self, sender: str, prepare: Prepare) -> None:
         """{self} writes “prepared” to its log and votes yes."""
         if self.state in (PREPARED, COMMITTED):
-            self.because(why_ignore_second_prepare(self))
+            self.because(narration.why_ignore_second_prepare(self))
         elif self.state == WORKING and self.willing:
             self.record(PREPARED)
             self.cancel_timer("prepare", why=f"{self.title} has received Prepare")
-            self.vote(YES, why_vote_yes(self))
-            self.set_timer("decision", self.protocol.doubt, why=why_wait_for_decision(self))
+            self.vote(YES, narration.why_vote_yes(self))
+            self.set_timer(
+                "decision", self.protocol.doubt, why=narration.why_wait_for_decision(self)
+            )
         else:
-            self.vote(NO, why_vote_no(self))
+            self.vote(NO, narration.why_vote_no(self))
             self.decide(ABORTED)
 
     def vote(self, vote: str, why: Explanation) -> None:
@@ -279,7 +239,7 @@ class Participant(Member):
     @timeout("prepare", title="Prepare timeout", countdown=True)
     def on_prepare_timeout(self) -> None:
         """{self} has not received Prepare in time and aborts."""
-        self.because(why_abort_without_prepare(self))
+        self.because(narration.why_abort_without_prepare(self))
         self.decide(ABORTED)
 
     # Phase 2: the decision
@@ -288,11 +248,11 @@ class Participant(Member):
     def on_decision(self, sender: str, decision: Decision) -> None:
         """{self} receives the decision from {sender}: {decision}."""
         outcome = COMMITTED if decision.decision == VERB[COMMITTED] else ABORTED
-        self.because(why_follow_decision(self, sender, outcome))
+        self.because(narration.why_follow_decision(self, sender, outcome))
         self.decide(outcome)
         abort_is_presumed = self.protocol.presume and self.state == ABORTED
         if self.protocol.acks and sender == COORDINATOR and not abort_is_presumed:
-            self.send(sender, Ack(), why_confirm(self))
+            self.send(sender, Ack(), narration.why_confirm(self))
 
     def decide(self, outcome: str) -> None:
         """Logs the first decision that this participant learns, and ignores later ones."""
@@ -306,42 +266,42 @@ class Participant(Member):
     def on_decision_timeout(self) -> None:
         """{self} has voted yes, receives no decision, and asks the other nodes."""
         if self.mutated("doubt-aborts"):
-            self.because(why_abort_in_doubt(self))
+            self.because(narration.why_abort_in_doubt(self))
             self.decide(ABORTED)
         else:
-            self.ask_for_decision(why_ask_after_timeout(self))
+            self.ask_for_decision(narration.why_ask_after_timeout(self))
 
     def ask_for_decision(self, why: Explanation) -> None:
         self.because(why)
         is_unlimited = self.protocol.tries == UNLIMITED
         # Without a limit, a count that stops at 2 keeps the states finite for the searches.
         self.questions = min(self.questions + 1, 2) if is_unlimited else self.questions + 1
-        self.broadcast(DecisionReq(), why.why, HELPING)
+        self.broadcast(DecisionReq(), why.why, narration.HELPING)
         if is_unlimited or self.questions < self.protocol.tries:
-            self.set_timer("decision", self.protocol.doubt, why=why_wait_for_answer(self))
+            self.set_timer("decision", self.protocol.doubt, why=narration.why_wait_for_answer(self))
 
     @upon(DecisionReq)
     def on_decision_request(self, sender: str, question: DecisionReq) -> None:
         """{self} receives a question from {sender} and answers with the decision."""
         if self.state == WORKING:
-            self.because(why_abort_when_asked(self, sender))
+            self.because(narration.why_abort_when_asked(self, sender))
             self.decide(ABORTED)
         if self.decided:
-            self.send(sender, Decision(VERB[self.state]), why_answer_as_participant(self))
+            self.send(sender, Decision(VERB[self.state]), narration.why_answer_as_participant(self))
         else:
-            self.because(why_cannot_help(self, sender))
+            self.because(narration.why_cannot_help(self, sender))
 
     @recovered
     def on_restart(self) -> None:
         """{self} restarts and reads its log."""
         self.state = self.log[-1] if self.log else WORKING
         if self.state == PREPARED:
-            self.ask_for_decision(why_ask_after_restart(self))
+            self.ask_for_decision(narration.why_ask_after_restart(self))
         elif self.state == WORKING:
-            self.because(why_abort_after_restart(self))
+            self.because(narration.why_abort_after_restart(self))
             self.decide(ABORTED)
         else:
-            self.because(why_keep_logged_decision(self))
+            self.because(narration.why_keep_logged_decision(self))
 
     # Several transactions
 
@@ -352,9 +312,9 @@ class Participant(Member):
 
     def on_other_transaction(self, sender: str, message: Message) -> None:
         if isinstance(message, Prepare) and message.instance > self.instance:
-            why = why_vote_no_in_doubt(self, message.instance)
+            why = narration.why_vote_no_in_doubt(self, message.instance)
             self.because(why)
             self.send_in(message.instance, sender, Vote(NO), why)
-            self.send(sender, DecisionReq(), why_ask_before_voting(self))
+            self.send(sender, DecisionReq(), narration.why_ask_before_voting(self))
         else:
             super().on_other_transaction(sender, message)

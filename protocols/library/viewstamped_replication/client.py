@@ -7,14 +7,8 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Node, durable, recovered, request, timeout, upon
 
+from . import narration
 from .messages import Reply, Request
-from .narration import (
-    why_ask_everyone,
-    why_ask_primary,
-    why_note_reply,
-    why_queue_request,
-    why_repeat_nothing,
-)
 
 if TYPE_CHECKING:
     from . import ViewstampedReplication
@@ -33,21 +27,25 @@ class Client(Node["ViewstampedReplication"]):
         self.requests += 1
         self.pending.append(f"{operation}@{self.id}.{self.requests}")
         if len(self.pending) == 1:
-            self.send_request([self.protocol.primary_of(self.view)], why_ask_primary(self))
+            self.send_request(
+                [self.protocol.primary_of(self.view)], narration.why_ask_primary(self)
+            )
         else:
-            self.because(why_queue_request(self))
+            self.because(narration.why_queue_request(self))
 
     @upon(Reply)
     def on_reply(self, sender: str, reply: Reply) -> None:
         """{self} learns that its operation is executed, and sends its next request."""
         self.view = max(self.view, reply.view)
         is_awaited = self.pending[:1] == [reply.entry]
-        self.because(why_note_reply(self, reply, is_awaited))
+        self.because(narration.why_note_reply(self, reply, is_awaited))
         if not is_awaited:
             return
         del self.pending[0]
         if self.pending:
-            self.send_request([self.protocol.primary_of(self.view)], why_ask_primary(self))
+            self.send_request(
+                [self.protocol.primary_of(self.view)], narration.why_ask_primary(self)
+            )
         else:
             self.cancel_timer("retry", why=f"{self.title} has its reply")
 
@@ -56,9 +54,9 @@ class Client(Node["ViewstampedReplication"]):
     def on_retry_timeout(self) -> None:
         """{self} sends its request again, to all replicas."""
         if self.pending:
-            self.send_request(self.protocol.replicas, why_ask_everyone(self))
+            self.send_request(self.protocol.replicas, narration.why_ask_everyone(self))
         else:
-            self.because(why_repeat_nothing(self))
+            self.because(narration.why_repeat_nothing(self))
 
     def send_request(self, to: Sequence[str], why: Explanation) -> None:
         self.because(why)

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, ClassVar
 from protocols.kernel import Explanation, Node, durable, ghost, recovered, started, timeout, upon
 from protocols.services.client_updates import client_of
 
+from . import narration
 from .messages import (
     Commit,
     DoViewChange,
@@ -25,44 +26,6 @@ from .messages import (
     Request,
     StartView,
     StartViewChange,
-)
-from .narration import (
-    NEW_VIEW,
-    TRANSFER,
-    why_accept_prepare,
-    why_answer_recovery,
-    why_confirm,
-    why_count_copies,
-    why_follow,
-    why_heartbeat,
-    why_ignore_finished_change,
-    why_ignore_old_response,
-    why_ignore_old_view,
-    why_ignore_repeated_request,
-    why_ignore_request,
-    why_ignore_while_recovering,
-    why_join,
-    why_join_saved_view,
-    why_learn_commit,
-    why_need_more_logs,
-    why_need_more_responses,
-    why_not_answer,
-    why_prepare,
-    why_recover,
-    why_recover_again,
-    why_recovered,
-    why_repeat_prepare,
-    why_repeat_reply,
-    why_reply,
-    why_request_state,
-    why_send_log,
-    why_send_state,
-    why_set_heartbeat_timer,
-    why_start_view,
-    why_time_out,
-    why_wait_for_new_view,
-    why_wait_for_primary,
-    why_wait_for_state,
 )
 from .states import INITIAL_STATES, NORMAL, RECOVERING, TRANSFERRING, VIEW_CHANGE, Initial
 
@@ -107,9 +70,9 @@ class Replica(Node["ViewstampedReplication"]):
     def ignores(self, sender: str, view: int) -> bool:
         """A recovering replica takes no part, and no replica returns to an earlier view."""
         if self.status == RECOVERING:
-            self.because(why_ignore_while_recovering(self, sender))
+            self.because(narration.why_ignore_while_recovering(self, sender))
         elif view < self.latest_view():
-            self.because(why_ignore_old_view(self, sender, view))
+            self.because(narration.why_ignore_old_view(self, sender, view))
         else:
             return False
         return True
@@ -136,21 +99,21 @@ class Replica(Node["ViewstampedReplication"]):
         if self.mutated("no-client-table"):
             is_repeated = False
         if not self.is_primary():
-            self.because(why_ignore_request(self, sender))
+            self.because(narration.why_ignore_request(self, sender))
         elif not is_repeated:
             self.log.append(ask.entry)
-            why = why_prepare(self)
+            why = narration.why_prepare(self)
             self.because(why)
             self.send(self.peers(), self.last_prepare(), why)
             self.reset_heartbeat_timer()
             if self.mutated("executes-uncommitted"):
                 self.execute_up_to(len(self.log))
         elif ask.entry in self.log[: self.commit]:
-            why = why_repeat_reply(self, ask)
+            why = narration.why_repeat_reply(self, ask)
             self.because(why)
             self.send(sender, Reply(self.view, ask.entry), why)
         else:
-            self.because(why_ignore_repeated_request(self, ask))
+            self.because(narration.why_ignore_repeated_request(self, ask))
 
     def last_prepare(self) -> Prepare:
         return Prepare(self.view, self.log[-1], len(self.log), self.commit)
@@ -166,10 +129,10 @@ class Replica(Node["ViewstampedReplication"]):
         is_new = prepare.number > len(self.log)
         if is_new:
             self.log.append(prepare.entry)
-        self.because(why_accept_prepare(self, prepare, is_new))
-        self.send(sender, PrepareOk(self.view, len(self.log)), why_confirm(self))
+        self.because(narration.why_accept_prepare(self, prepare, is_new))
+        self.send(sender, PrepareOk(self.view, len(self.log)), narration.why_confirm(self))
         self.execute_up_to(prepare.commit)
-        self.reset_view_timer(why_wait_for_primary(self))
+        self.reset_view_timer(narration.why_wait_for_primary(self))
 
     @upon(PrepareOk)
     def on_prepare_ok(self, sender: str, ok: PrepareOk) -> None:
@@ -179,7 +142,7 @@ class Replica(Node["ViewstampedReplication"]):
         self.prepared[sender] = max(self.prepared[sender], ok.number)
         stored = sorted([len(self.log), *self.prepared.values()], reverse=True)
         number = stored[self.protocol.majority - 1]
-        self.because(why_count_copies(self, number, stored))
+        self.because(narration.why_count_copies(self, number, stored))
         self.execute_up_to(number)
 
     def execute_up_to(self, number: int) -> None:
@@ -190,17 +153,19 @@ class Replica(Node["ViewstampedReplication"]):
                 self.executed.append(entry)
                 self.executed_in.append(self.view)
             if self.is_primary():
-                self.send(client_of(entry), Reply(self.view, entry), why_reply(self, entry))
+                self.send(
+                    client_of(entry), Reply(self.view, entry), narration.why_reply(self, entry)
+                )
 
     @timeout("heartbeat", title="heartbeat timer")
     def on_heartbeat_timeout(self) -> None:
         """{self}, the primary, contacts all backups again."""
-        self.because(why_heartbeat(self))
+        self.because(narration.why_heartbeat(self))
         for backup, number in self.prepared.items():
             if max(number, self.commit) < len(self.log):
-                self.send(backup, self.last_prepare(), why_repeat_prepare(self, backup))
+                self.send(backup, self.last_prepare(), narration.why_repeat_prepare(self, backup))
             else:
-                self.send(backup, Commit(self.view, self.commit), why_heartbeat(self))
+                self.send(backup, Commit(self.view, self.commit), narration.why_heartbeat(self))
         self.reset_heartbeat_timer()
 
     @upon(Commit)
@@ -211,12 +176,12 @@ class Replica(Node["ViewstampedReplication"]):
         if self.is_behind(heartbeat.view, heartbeat.commit):
             self.request_state(sender, heartbeat.view)
             return
-        self.because(why_learn_commit(self, sender, heartbeat))
+        self.because(narration.why_learn_commit(self, sender, heartbeat))
         self.execute_up_to(heartbeat.commit)
-        self.reset_view_timer(why_wait_for_primary(self))
+        self.reset_view_timer(narration.why_wait_for_primary(self))
 
     def reset_heartbeat_timer(self) -> None:
-        self.set_timer("heartbeat", self.protocol.h, why=why_set_heartbeat_timer(self))
+        self.set_timer("heartbeat", self.protocol.h, why=narration.why_set_heartbeat_timer(self))
 
     def reset_view_timer(self, why: str) -> None:
         self.set_timer("view", self.protocol.t, why=why)
@@ -226,14 +191,14 @@ class Replica(Node["ViewstampedReplication"]):
     @timeout("view", title="view timeout", countdown=True)
     def on_view_timeout(self) -> None:
         """{self} times out and starts a view change to view {view}."""
-        self.start_view_change(self.latest_view() + 1, why_time_out(self))
+        self.start_view_change(self.latest_view() + 1, narration.why_time_out(self))
 
     def start_view_change(self, view: int, why: Explanation) -> None:
         self.because(why)
         self.set_status(VIEW_CHANGE)
         self.view = view
         self.send(self.peers(), StartViewChange(view), why)
-        self.reset_view_timer(why_wait_for_new_view(self))
+        self.reset_view_timer(narration.why_wait_for_new_view(self))
 
     @upon(StartViewChange, DoViewChange)
     def on_view_change(self, sender: str, change: StartViewChange | DoViewChange) -> None:
@@ -244,9 +209,9 @@ class Replica(Node["ViewstampedReplication"]):
         if not joins_anyway and self.ignores(sender, change.view):
             return
         if change.view > self.latest_view():
-            self.start_view_change(change.view, why_join(self, sender, change.view))
+            self.start_view_change(change.view, narration.why_join(self, sender, change.view))
         if self.status != VIEW_CHANGE:
-            self.because(why_ignore_finished_change(self, sender, change.view))
+            self.because(narration.why_ignore_finished_change(self, sender, change.view))
         elif isinstance(change, DoViewChange):
             self.collect_log(sender, change)
         elif sender not in self.changing:
@@ -262,16 +227,16 @@ class Replica(Node["ViewstampedReplication"]):
         if self.primary() == self.id:
             self.collect_log(self.id, offer)
         else:
-            self.send(self.primary(), offer, why_send_log(self))
+            self.send(self.primary(), offer, narration.why_send_log(self))
 
     def collect_log(self, sender: str, offer: DoViewChange) -> None:
         self.offers[sender] = (offer.last_normal, offer.entries, offer.commit)
         if self.id not in self.offers or len(self.offers) < self.protocol.majority:
-            self.because(why_need_more_logs(self, sender))
+            self.because(narration.why_need_more_logs(self, sender))
             return
         chosen = max(sorted(self.offers), key=self.rank_of_log)
         commit = max(commit for _, _, commit in self.offers.values())
-        why = why_start_view(self, chosen)
+        why = narration.why_start_view(self, chosen)
         self.because(why)
         self.enter_view(self.view, self.offers[chosen][1])
         self.send(self.peers(), StartView(self.view, tuple(self.log), commit), why)
@@ -290,9 +255,11 @@ class Replica(Node["ViewstampedReplication"]):
         if self.ignores(sender, start.view):
             return
         if start.view == self.last_normal:  # a late StartView must not shorten the log
-            self.because(why_ignore_finished_change(self, sender, start.view))
+            self.because(narration.why_ignore_finished_change(self, sender, start.view))
             return
-        self.because(why_follow(self, sender, start.view, start.entries, NEW_VIEW))
+        self.because(
+            narration.why_follow(self, sender, start.view, start.entries, narration.NEW_VIEW)
+        )
         self.follow(start.view, start.entries, start.commit)
 
     def follow(self, view: int, log: Sequence[str], commit: int) -> None:
@@ -300,7 +267,7 @@ class Replica(Node["ViewstampedReplication"]):
         self.enter_view(view, log)
         self.execute_up_to(commit)
         if commit < len(self.log):
-            self.send(self.primary(), PrepareOk(view, len(self.log)), why_confirm(self))
+            self.send(self.primary(), PrepareOk(view, len(self.log)), narration.why_confirm(self))
 
     def enter_view(self, view: int, log: Sequence[str]) -> None:
         self.set_status(NORMAL)
@@ -310,7 +277,7 @@ class Replica(Node["ViewstampedReplication"]):
             self.cancel_timer("view", why=f"{self.title} is now the primary")
             self.reset_heartbeat_timer()
         else:
-            self.reset_view_timer(why_wait_for_primary(self))
+            self.reset_view_timer(narration.why_wait_for_primary(self))
 
     def set_status(self, status: str) -> None:
         """Forgets what the replica has collected in its previous status."""
@@ -328,12 +295,12 @@ class Replica(Node["ViewstampedReplication"]):
             self.view = 0
         self.status = RECOVERING
         self.nonce += 1
-        self.ask_for_recovery(why_recover(self))
+        self.ask_for_recovery(narration.why_recover(self))
 
     @timeout("recovery", title="recovery timeout")
     def on_recovery_timeout(self) -> None:
         """{self} asks the other replicas for the current state again."""
-        self.ask_for_recovery(why_recover_again(self))
+        self.ask_for_recovery(narration.why_recover_again(self))
 
     def ask_for_recovery(self, why: Explanation) -> None:
         self.because(why)
@@ -344,19 +311,19 @@ class Replica(Node["ViewstampedReplication"]):
     def on_recovery(self, sender: str, ask: Recovery) -> None:
         """{self} tells {sender} the current view."""
         if self.status != RECOVERING and ask.view > self.latest_view():
-            self.start_view_change(ask.view, why_join_saved_view(self, sender, ask))
+            self.start_view_change(ask.view, narration.why_join_saved_view(self, sender, ask))
         elif self.status != NORMAL:
-            self.because(why_not_answer(self, sender))
+            self.because(narration.why_not_answer(self, sender))
         else:
             log = tuple(self.log) if self.is_primary() else None
             response = RecoveryResponse(self.view, ask.nonce, log, self.commit)
-            self.send(sender, response, why_answer_recovery(self, sender))
+            self.send(sender, response, narration.why_answer_recovery(self, sender))
 
     @upon(RecoveryResponse)
     def on_recovery_response(self, sender: str, response: RecoveryResponse) -> None:
         """{self} recovers once a majority has answered, including the latest primary."""
         if self.status != RECOVERING or response.nonce != self.nonce:
-            self.because(why_ignore_old_response(self, sender))
+            self.because(narration.why_ignore_old_response(self, sender))
             return
         if sender not in self.responses or response.view >= self.responses[sender][0]:
             self.responses[sender] = (response.view, response.entries or (), response.commit)
@@ -364,9 +331,9 @@ class Replica(Node["ViewstampedReplication"]):
         primary = self.protocol.primary_of(latest)
         has_primary = primary in self.responses and self.responses[primary][0] == latest
         if len(self.responses) < self.protocol.majority or not has_primary:
-            self.because(why_need_more_responses(self, sender, latest))
+            self.because(narration.why_need_more_responses(self, sender, latest))
             return
-        self.because(why_recovered(self, primary))
+        self.because(narration.why_recovered(self, primary))
         self.follow(*self.responses[primary])
 
     # State transfer (§5.2)
@@ -376,7 +343,7 @@ class Replica(Node["ViewstampedReplication"]):
         return view > self.last_normal or number > len(self.log)
 
     def request_state(self, primary: str, view: int) -> None:
-        why = why_request_state(self, primary, view)
+        why = narration.why_request_state(self, primary, view)
         self.because(why)
         if view == self.last_normal:
             after = len(self.log)
@@ -388,7 +355,7 @@ class Replica(Node["ViewstampedReplication"]):
             self.set_status(TRANSFERRING)
             self.missed_view = view
         self.send(primary, GetState(view, after), why)
-        self.reset_view_timer(why_wait_for_state(self, primary))
+        self.reset_view_timer(narration.why_wait_for_state(self, primary))
 
     @upon(GetState)
     def on_get_state(self, sender: str, ask: GetState) -> None:
@@ -396,7 +363,7 @@ class Replica(Node["ViewstampedReplication"]):
         if self.ignores(sender, ask.view):
             return
         state = NewState(self.view, ask.after, tuple(self.log[ask.after :]), self.commit)
-        self.send(sender, state, why_send_state(self, sender))
+        self.send(sender, state, narration.why_send_state(self, sender))
 
     @upon(NewState)
     def on_new_state(self, sender: str, state: NewState) -> None:
@@ -409,7 +376,7 @@ class Replica(Node["ViewstampedReplication"]):
         else:  # of an earlier view's log, only the committed part is certain to be kept
             is_useful = state.after <= self.commit
         if not is_useful:
-            self.because(why_ignore_old_response(self, sender))
+            self.because(narration.why_ignore_old_response(self, sender))
             return
-        self.because(why_follow(self, sender, state.view, log, TRANSFER))
+        self.because(narration.why_follow(self, sender, state.view, log, narration.TRANSFER))
         self.follow(state.view, log, state.commit)

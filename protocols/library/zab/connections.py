@@ -4,16 +4,8 @@ from __future__ import annotations
 
 from protocols.kernel import Message, timeout, upon
 
+from . import narration
 from .election import Election
-from .narration import (
-    why_broken_connection,
-    why_closed_connection,
-    why_drop_silent_follower,
-    why_leader_silent,
-    why_lost_majority,
-    why_no_majority_in_time,
-    why_ping,
-)
 from .state import BROADCAST, FOLLOWER, Seq
 
 
@@ -43,13 +35,13 @@ class Connections(Election):
         """Whether the message is the next one of an open connection, which a gap closes."""
         connection, count = self.received.get(peer, (None, 0))
         if seq[0] != connection:
-            self.because(why_closed_connection(self, peer))
+            self.because(narration.why_closed_connection(self, peer))
             return False
         if seq[1] != count + counted:
             if self.role == FOLLOWER:
-                self.start_election(why_broken_connection(self, peer))
+                self.start_election(narration.why_broken_connection(self, peer))
             else:
-                self.because(why_broken_connection(self, peer))
+                self.because(narration.why_broken_connection(self, peer))
                 self.disconnect(peer)
             return False
         self.received[peer] = seq
@@ -79,14 +71,14 @@ class Connections(Election):
         """{self}, the leader, pings its followers."""
         for follower, pings in list(self.unanswered_pings.items()):
             if pings * self.protocol.ping >= self.protocol.sync_limit:
-                self.because(why_drop_silent_follower(self, follower))
+                self.because(narration.why_drop_silent_follower(self, follower))
                 self.disconnect(follower)
         if self.phase == BROADCAST and 1 + len(self.acked) < self.protocol.majority:
-            self.start_election(why_lost_majority(self))
+            self.start_election(narration.why_lost_majority(self))
             return
         for follower, seq in self.sent.items():
             self.unanswered_pings[follower] = self.unanswered_pings.get(follower, 0) + 1
-            self.send(follower, Ping(seq), why_ping(self))
+            self.send(follower, Ping(seq), narration.why_ping(self))
         self.set_ping_timer()
 
     @upon(Ping)
@@ -107,9 +99,9 @@ class Connections(Election):
     @timeout("leader", title="leader timeout", countdown=True)
     def on_leader_timeout(self) -> None:
         """{self} hears nothing from its leader and returns to the election."""
-        self.start_election(why_leader_silent(self))
+        self.start_election(narration.why_leader_silent(self))
 
     @timeout("majority", title="synchronisation timeout")
     def on_majority_timeout(self) -> None:
         """{self} gives up as the leader and returns to the election."""
-        self.start_election(why_no_majority_in_time(self))
+        self.start_election(narration.why_no_majority_in_time(self))

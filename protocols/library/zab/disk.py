@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from protocols.kernel import Explanation, timeout
 
-from .narration import why_confirm_leader, why_write_epoch, why_write_history
+from . import narration
 from .state import EPOCH, HISTORY, ServerState
 
 
@@ -28,7 +28,7 @@ class Disk(ServerState):
     @timeout(HISTORY, title="history write")
     def on_history_written(self) -> None:
         """{self} has written the leader's history."""
-        self.because(why_write_history(self))
+        self.because(narration.why_write_history(self))
         self.write(self.unwritten)
         self.unwritten = []
         self.finish_disk_write()
@@ -37,7 +37,7 @@ class Disk(ServerState):
     def on_epoch_written(self) -> None:
         """{self} has written its current epoch."""
         self.current_epoch = self.accepted_epoch
-        self.because(why_write_epoch(self))
+        self.because(narration.why_write_epoch(self))
         self.finish_disk_write()
 
     def finish_disk_write(self) -> None:
@@ -45,7 +45,7 @@ class Disk(ServerState):
         if self.writes_due:
             self.start_disk_write()
         elif self.leader and not self.confirmed_leader:
-            self.confirm_leader(self.leader, why_confirm_leader(self))
+            self.confirm_leader(self.leader, narration.why_confirm_leader(self))
 
     # Server defines this.
 

@@ -7,17 +7,7 @@ from typing import Final
 
 from protocols.kernel import Explanation, Message, timeout, upon
 
-from .narration import (
-    why_announce_leader,
-    why_answer_old_round,
-    why_elected,
-    why_ignore_vote,
-    why_join,
-    why_prefer,
-    why_receive_vote,
-    why_repeat_vote,
-    why_wait_for_better_vote,
-)
+from . import narration
 from .state import (
     DISCOVERY,
     ELECTION,
@@ -77,19 +67,19 @@ class Election(ServerState):
     @timeout("vote", title="vote timer")
     def on_vote_timeout(self) -> None:
         """{self} still has no leader and repeats its vote."""
-        self.send_vote(self.other_servers(), why_repeat_vote(self))
+        self.send_vote(self.other_servers(), narration.why_repeat_vote(self))
         self.set_timer("vote", self.protocol.ping, why="a vote may get lost")
 
     @upon(Vote)
     def on_vote(self, sender: str, vote: Vote) -> None:
         """{self} votes for the better of two candidates: its own, and that of {sender}."""
-        self.because(why_receive_vote(self, sender))
+        self.because(narration.why_receive_vote(self, sender))
         if self.role == LEADER:
-            self.send(sender, Leading(), why_announce_leader(self, sender))
+            self.send(sender, Leading(), narration.why_announce_leader(self, sender))
         elif self.role == FOLLOWER:
-            self.because(why_ignore_vote(self, sender))
+            self.because(narration.why_ignore_vote(self, sender))
         elif vote.round < self.round:
-            self.send_vote([sender], why_answer_old_round(self, sender, vote))
+            self.send_vote([sender], narration.why_answer_old_round(self, sender, vote))
         else:
             self.count_vote(sender, vote)
 
@@ -100,14 +90,16 @@ class Election(ServerState):
             self.round, self.votes = vote.round, {}
         mine = self.votes.get(self.id, self.as_candidate())
         best = max(mine, theirs, key=rank)
-        why = why_prefer(self, mine, theirs)
+        why = narration.why_prefer(self, mine, theirs)
         self.because(why)
         is_waiting = best == mine and len(self.supporters()) >= self.protocol.majority
         self.votes[sender] = theirs
         if is_new_round or best != mine:
             self.vote_for(best, why)
         if len(self.supporters()) >= self.protocol.majority and not is_waiting:
-            self.set_timer("decide", BETTER_VOTE_TICKS, why=why_wait_for_better_vote(self))
+            self.set_timer(
+                "decide", BETTER_VOTE_TICKS, why=narration.why_wait_for_better_vote(self)
+            )
 
     def supporters(self) -> list[str]:
         """The servers that vote as this one does, including itself."""
@@ -118,15 +110,15 @@ class Election(ServerState):
         """{self} ends the election."""
         _, _, winner = self.votes[self.id]
         if winner == self.id:
-            self.become_leader(why_elected(self, winner))
+            self.become_leader(narration.why_elected(self, winner))
         else:
-            self.become_follower(winner, why_elected(self, winner))
+            self.become_follower(winner, narration.why_elected(self, winner))
 
     @upon(Leading)
     def on_leading(self, sender: str, _: Leading) -> None:
         """{self} learns that {sender} leads."""
         if self.role == LOOKING:
-            self.become_follower(sender, why_join(self, sender))
+            self.become_follower(sender, narration.why_join(self, sender))
         else:
             self.because(f"{self.title} has already ended its election")
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message, Node, durable, request, upon
 
-from .narration import why_answer_read, why_behind_client, why_keep_newest, why_not_serving
+from . import narration
 from .state import BROADCAST, ServerState
 from .transactions import NO_ZXID, describe_value, order, zxid_of
 
@@ -37,12 +37,12 @@ class Reads(ServerState):
     def on_read(self, sender: str, read: Read) -> None:
         """{self} answers the read from its own committed transactions."""
         if self.phase != BROADCAST:
-            self.answer(sender, Refusal(), why_not_serving(self))
+            self.answer(sender, Refusal(), narration.why_not_serving(self))
         elif order(read.seen) > order(self.committed_zxid()):
-            self.answer(sender, Refusal(), why_behind_client(self, read))
+            self.answer(sender, Refusal(), narration.why_behind_client(self, read))
         else:
             newest = self.known()[self.committed - 1] if self.committed else ""
-            self.answer(sender, Value(newest), why_answer_read(self))
+            self.answer(sender, Value(newest), narration.why_answer_read(self))
 
     def answer(self, to: str, reply: Message, why: Explanation) -> None:
         self.because(why)
@@ -67,7 +67,7 @@ class Client(Node["Zab"]):
         if order(zxid_of(value.transaction) or NO_ZXID) >= order(self.seen_zxid()):
             self.seen = value.transaction
         self.answer = describe_value(self.seen)
-        self.because(why_keep_newest(self, sender, value))
+        self.because(narration.why_keep_newest(self, sender, value))
 
     @upon(Refusal)
     def on_refusal(self, sender: str, _: Refusal) -> None:

@@ -10,34 +10,10 @@ from typing import Final
 
 from protocols.kernel import Explanation, Message, recovered, request, started, upon
 
+from . import narration
 from .connections import Connections
 from .disk import Disk
 from .election import Election
-from .narration import (
-    why_accept_epoch,
-    why_admit,
-    why_commit,
-    why_confirm_early,
-    why_count_promises,
-    why_established,
-    why_follow_commit,
-    why_follower_ahead,
-    why_limit_start,
-    why_look_at_start,
-    why_not_leading,
-    why_note_ack,
-    why_outdated_leader,
-    why_pick_epoch,
-    why_propose,
-    why_refuse_epoch,
-    why_reject_write,
-    why_send_history,
-    why_store_proposal,
-    why_take_history,
-    why_tell_epoch,
-    why_unknown_commit,
-    why_wait_for_synchronisation,
-)
 from .reads import Reads
 from .state import (
     BROADCAST,
@@ -150,12 +126,12 @@ class Server(Reads, Connections, Disk, Election):
         if self.protocol.start == RUNNING:
             self.start_in_broadcast()
         else:
-            self.start_election(why_look_at_start(self))
+            self.start_election(narration.why_look_at_start(self))
 
     @recovered
     def on_restart(self) -> None:
         """{self} restarts, reads its disk and votes for itself."""
-        self.start_election(why_look_at_start(self))
+        self.start_election(narration.why_look_at_start(self))
 
     # Phase 1: discovery
 
@@ -171,7 +147,7 @@ class Server(Reads, Connections, Disk, Election):
     def become_leader(self, why: Explanation) -> None:
         self.because(why)
         self.end_election(LEADER, self.id)
-        self.set_timer("majority", self.protocol.init_limit, why=why_limit_start(self))
+        self.set_timer("majority", self.protocol.init_limit, why=narration.why_limit_start(self))
         self.set_ping_timer()
         self.pick_epoch()
 
@@ -179,7 +155,7 @@ class Server(Reads, Connections, Disk, Election):
     def on_c_epoch(self, sender: str, report: CEpoch) -> None:
         """{self} learns that {sender} follows it and has accepted epoch {accepted_epoch}."""
         if self.role == FOLLOWER:
-            self.because(why_not_leading(self, sender))
+            self.because(narration.why_not_leading(self, sender))
             return
         # A looking server keeps the report: the follower may have ended the election first.
         self.disconnect(sender)
@@ -190,9 +166,9 @@ class Server(Reads, Connections, Disk, Election):
         elif not self.has_epoch():
             self.pick_epoch()
         elif report.accepted_epoch > self.accepted_epoch:
-            self.start_election(why_outdated_leader(self, sender, report))
+            self.start_election(narration.why_outdated_leader(self, sender, report))
         else:
-            self.send_new_epoch(sender, why_tell_epoch(self, sender))
+            self.send_new_epoch(sender, narration.why_tell_epoch(self, sender))
 
     def has_epoch(self) -> bool:
         return self.id in self.promised
@@ -202,7 +178,7 @@ class Server(Reads, Connections, Disk, Election):
             return
         self.accepted_epoch = 1 + max(self.accepted_epoch, *self.epochs.values())
         self.promised = {self.id}
-        why = why_pick_epoch(self)
+        why = narration.why_pick_epoch(self)
         self.because(why)
         for follower in self.epochs:
             self.send_new_epoch(follower, why)
@@ -216,9 +192,9 @@ class Server(Reads, Connections, Disk, Election):
         if not self.receive(sender, new.seq):
             return
         if new.epoch < self.accepted_epoch:
-            self.start_election(why_refuse_epoch(self, sender, new))
+            self.start_election(narration.why_refuse_epoch(self, sender, new))
             return
-        why = why_accept_epoch(self, new)
+        why = narration.why_accept_epoch(self, new)
         self.because(why)
         first_time, self.accepted_epoch = new.epoch > self.accepted_epoch, new.epoch
         seq, zxid = self.next_seq(sender), last_zxid(self.history)
@@ -235,11 +211,11 @@ class Server(Reads, Connections, Disk, Election):
             return
         own = (self.current_epoch, order(last_zxid(self.history)))
         if (ack.current_epoch, order(ack.last_zxid)) > own:
-            self.start_election(why_follower_ahead(self, sender, ack))
+            self.start_election(narration.why_follower_ahead(self, sender, ack))
             return
         if ack.first_time:  # two leaders may pick the same epoch, but only one gets a majority
             self.promised.add(sender)
-        self.because(why_count_promises(self))
+        self.because(narration.why_count_promises(self))
         if len(self.promised) >= self.protocol.majority:
             self.start_synchronisation()
 
@@ -257,7 +233,7 @@ class Server(Reads, Connections, Disk, Election):
         keep, missing = last_zxid(self.history[:shared]), tuple(self.history[shared:])
         truncate = keep != self.last_zxids[follower]
         new = NewLeader(self.next_seq(follower), self.current_epoch, truncate, keep, missing)
-        self.send(follower, new, why_send_history(self, follower, new))
+        self.send(follower, new, narration.why_send_history(self, follower, new))
 
     @upon(NewLeader)
     def on_new_leader(self, sender: str, new: NewLeader) -> None:
@@ -265,14 +241,14 @@ class Server(Reads, Connections, Disk, Election):
         if not self.receive(sender, new.seq):
             return
         kept = count_up_to(self.history, new.keep)
-        self.because(why_take_history(self, sender, new, self.history[kept:]))
+        self.because(narration.why_take_history(self, sender, new, self.history[kept:]))
         self.history, self.unwritten = self.history[:kept], list(new.missing)
         self.phase, self.committed = SYNCHRONISATION, min(self.committed, kept)
         self.writes_due = [HISTORY, EPOCH]
         if self.mutated("epoch-before-history"):
             self.writes_due = [EPOCH, HISTORY]
         if self.mutated("acks-before-flush"):
-            self.confirm_leader(sender, why_confirm_early(self))
+            self.confirm_leader(sender, narration.why_confirm_early(self))
         self.start_disk_write()
 
     def confirm_leader(self, leader: str, why: Explanation) -> None:
@@ -287,15 +263,15 @@ class Server(Reads, Connections, Disk, Election):
             return
         self.acked[sender] = ack.zxid
         if self.phase == BROADCAST:
-            self.send_commit_leader(sender, why_admit(self, sender))
+            self.send_commit_leader(sender, narration.why_admit(self, sender))
             self.commit_stored()
         elif 1 + len(self.acked) >= self.protocol.majority:
             self.start_broadcast()
         else:
-            self.because(why_wait_for_synchronisation(self))
+            self.because(narration.why_wait_for_synchronisation(self))
 
     def start_broadcast(self) -> None:
-        why = why_established(self)
+        why = narration.why_established(self)
         self.because(why)
         self.phase = BROADCAST
         self.cancel_timer("majority", why="a majority is synchronised")
@@ -313,13 +289,13 @@ class Server(Reads, Connections, Disk, Election):
     def submit(self, value: str) -> None:
         """{self}, the leader, proposes to write value {value}."""
         if not self.is_established():
-            self.because(why_reject_write(self, value))
+            self.because(narration.why_reject_write(self, value))
             return
         epoch, counter = order(last_zxid(self.history))
         counter = counter + 1 if epoch == self.current_epoch else 1
         transaction = f"{self.current_epoch}.{counter}{value}"
         self.write([transaction])
-        why = why_propose(self, transaction)
+        why = narration.why_propose(self, transaction)
         self.because(why)
         followers = self.last_zxids  # all that were sent NEWLEADER
         if self.mutated("proposes-to-synced-only"):
@@ -341,7 +317,7 @@ class Server(Reads, Connections, Disk, Election):
             self.unwritten.append(proposal.transaction)
         else:
             self.write([proposal.transaction])
-        why = why_store_proposal(self, proposal)
+        why = narration.why_store_proposal(self, proposal)
         self.because(why)
         if self.confirmed_leader:  # otherwise ACK-LD will confirm the transaction
             zxid = zxid_of(proposal.transaction)
@@ -352,7 +328,7 @@ class Server(Reads, Connections, Disk, Election):
         """{self} learns that {sender} stores zxid {zxid}."""
         if self.receive(sender, ack.seq):
             self.acked[sender] = ack.zxid
-            self.because(why_note_ack(self, ack))
+            self.because(narration.why_note_ack(self, ack))
             self.commit_stored()
 
     def commit_stored(self) -> None:
@@ -363,7 +339,7 @@ class Server(Reads, Connections, Disk, Election):
         count = sorted(stored, reverse=True)[self.protocol.majority - 1]
         if count <= self.committed:
             return
-        why = why_commit(self, count)
+        why = narration.why_commit(self, count)
         self.because(why)
         self.commit_to(count)
         for follower in self.acked:
@@ -379,9 +355,9 @@ class Server(Reads, Connections, Disk, Election):
         count = count_up_to(known, commit.zxid)
         if last_zxid(known[:count]) != commit.zxid:
             self.unknown_commit = commit.zxid
-            self.start_election(why_unknown_commit(self, sender))
+            self.start_election(narration.why_unknown_commit(self, sender))
             return
-        self.because(why_follow_commit(self, sender, known[self.committed : count]))
+        self.because(narration.why_follow_commit(self, sender, known[self.committed : count]))
         self.phase = BROADCAST
         self.commit_to(count)
 
