@@ -12,7 +12,12 @@ from hypothesis import HealthCheck, settings
 from tests.support.published import publish_for_tests
 from tests.support.serving import ROOT, SharedSite, Site, once, static_root
 
-pytest_plugins = ["tests.support.file_times", "tests.support.markers", "tests.support.retries"]
+pytest_plugins = [
+    "tests.support.file_times",
+    "tests.support.markers",
+    "tests.support.retries",
+    "tests.support.selection",
+]
 
 GOLDEN = Path(__file__).parent / "golden"
 
@@ -50,7 +55,12 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Func
         if grows and config.option.markexpr.startswith("soak"):
             item.add_marker(pytest.mark.soak)
             item.add_marker(pytest.mark.timeout(3_600))
-        item.add_marker(pytest.mark.xdist_group(slug_of(item) or item.module.__name__))
+        item.add_marker(pytest.mark.xdist_group(group_of(item)))
+
+
+def group_of(item: pytest.Function) -> str:
+    slug = item.callspec.params.get("slug") if hasattr(item, "callspec") else None
+    return slug or item.module.__name__
 
 
 @pytest.hookimpl(specname="pytest_collection_modifyitems", trylast=True)
@@ -59,10 +69,6 @@ def pytest_start_with_slow_files(items: list[pytest.Function]) -> None:
     marks = ("slow", "real_server")
     slow_files = {item.path for item in items if any(map(item.get_closest_marker, marks))}
     items.sort(key=lambda item: item.path not in slow_files)
-
-
-def slug_of(item: pytest.Function) -> str | None:
-    return item.callspec.params.get("slug") if hasattr(item, "callspec") else None
 
 
 @pytest.fixture

@@ -88,3 +88,11 @@ def test_an_old_python_is_said_plainly(clone: Path, bare: Path):
     script(bare, "python3", "case $1 in --version) echo Python 3.9.2;; *) exit 1;; esac")
     done = dev("run", folder=clone, PATH=str(bare))
     assert done.stderr == "dev: Parley needs Python 3.11 or later; this is Python 3.9.2\n"
+
+
+@pytest.mark.parametrize("line", ["check --al", "quick --all"])
+def test_an_unknown_option_is_refused_before_anything_is_installed(line: str, clone: Path):
+    done = dev(*line.split(), folder=clone)
+    assert done.returncode == 1
+    assert f"but got: {line.split()[1]}" in done.stderr
+    assert not (clone / ".venv").exists()

@@ -25,6 +25,7 @@ def name_of(rule: Rule) -> str:
     return rule.__name__
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", RULES, ids=name_of)
 def test_the_house_keeps(rule: Rule):
     wrong = [sentence for name, text in TREE for sentence in rule(name, text)]
@@ -134,6 +135,7 @@ def import_graph() -> dict[str, set[str]]:
     }
 
 
+@pytest.mark.slow
 def test_no_module_imports_itself_through_others():
     graph = import_graph()
     assert len(graph) > 100
@@ -150,6 +152,7 @@ def test_requirements_are_pinned_for_what_is_asked():
             assert re.search(rf"^{package.lower()}==", pins, re.MULTILINE), f"{name}: ./dev lock"
 
 
+@pytest.mark.slow
 def test_every_runtime_requirement_is_used():
     files_asked = [ROOT / "requirements.in", ROOT / "requirements-cluster.in"]
     text = "\n".join(path.read_text("utf-8") for path in files_asked)

@@ -41,6 +41,7 @@ def test_every_file_is_listed_and_hides_no_protocol():
     assert not files & set(protocols.catalogue())
 
 
+@pytest.mark.slow
 @every_exercise
 def test_right_answers_pass_every_run(name):
     for answer in (ANSWERS[name].model, ANSWERS[name].other):
@@ -50,6 +51,7 @@ def test_right_answers_pass_every_run(name):
         ]
 
 
+@pytest.mark.slow
 @every_exercise
 @pytest.mark.parametrize("number", [0, 1])
 def test_a_wrong_answer_passes_the_presets_and_the_search_finds_it(name, number):
@@ -75,6 +77,7 @@ def test_the_page_names_everything_that_the_model_answer_uses(name):
     assert [one for one in used if one not in shown] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "old", "new"),
     [

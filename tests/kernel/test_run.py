@@ -123,6 +123,7 @@ def test_a_branch_is_a_fresh_run_byte_for_byte(slug, often):
     assert branch_and_compare(slug, range(BRANCHES)) > least
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", ["chatter", "byzantine-generals"])
 def test_a_branch_with_the_usual_snapshots(slug):
     assert branch_and_compare(slug, range(1_000, 1_010)) > 0

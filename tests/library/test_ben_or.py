@@ -85,6 +85,7 @@ def test_who_is_always_heard_first_decides_more_often_in_phase_1():
         assert all(first["Report", to] == first["Proposal", to] for to in "012")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "phases"),
     [("n=4&f=0&ones=2", 13 / 5), ("n=5&f=0&ones=2", 1), ("n=7&f=3&ones=7", 1), ("n=5&ones=1", 1)],
@@ -175,6 +176,7 @@ def test_the_liar_needs_a_protocol_that_does_not_expect_one():
 # --- Lies ----------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", protocols.get(SLUG).strategies())
 def test_one_liar_among_six_never_splits_them_and_never_makes_them_wait_for_ever(strategy):
     for seed, ones in product(range(4), (0, 3)):

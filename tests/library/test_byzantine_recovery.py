@@ -44,6 +44,7 @@ def logs(run, slug, nodes):
     return [[one[1] if slug == "tendermint" else one for one in log] for log in found]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", SLUGS)
 @pytest.mark.parametrize(
     "fault", [("crash:3@10", "recover:3@300"), ("cut:3/0,1,2{more}@10", "heal@300")]
@@ -56,6 +57,7 @@ def test_a_replica_that_has_missed_many_requests_catches_up_without_a_new_one(sl
     assert late == other and len(late) >= 15
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("slug", "cut"),
     [("hotstuff", "0,1/2,3,4,5"), ("pbft", "client/0,1,2,3"), ("pbft", "client,0,1/2,3"),

@@ -1,5 +1,7 @@
 """PBFT, HotStuff, Tendermint and Nakamoto consensus show how they recover from a fault."""
 
+import pytest
+
 from tests.support.library.player import Player
 from tests.support.library.reading import state
 from tests.support.library.shown import cells_at, statuses
@@ -43,6 +45,7 @@ def test_a_restarted_replica_of_pbft_shows_the_reports_until_it_votes_again():
     assert "caught up" not in player.wait(8).situation["text"]
 
 
+@pytest.mark.slow
 def test_hotstuff_shows_the_block_that_a_crashed_leader_costs():
     player = after_classic_fault("hotstuff", 16)
     assert statuses(player.run, "0")[-1] == "leader"
@@ -53,6 +56,7 @@ def test_hotstuff_shows_the_block_that_a_crashed_leader_costs():
     assert {"takes over in view 7", "leads view 10 and executes b"} <= set(marks(player))
 
 
+@pytest.mark.slow
 def test_no_view_of_hotstuff_fails_after_the_crashed_leader_has_restarted():
     player = after_classic_fault("hotstuff", 16)
     player.repair()

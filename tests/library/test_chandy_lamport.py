@@ -98,6 +98,7 @@ def busy(rng, fifo):
     return ran(SLUG, f"n={n}&net=1-12&seed={seed}&fifo={fifo}&{'&'.join(asked)}")
 
 
+@pytest.mark.slow
 def test_in_order_every_snapshot_adds_up_and_without_order_most_do_not():
     rng, wrong = Random(1), 0
     for _ in range(50):
@@ -140,6 +141,7 @@ def test_the_next_snapshot_records_the_accounts_as_they_are_then():
     assert shown(player.wait(10).run) == ([90, 90, 100], {"0→2": [20]})
 
 
+@pytest.mark.slow
 def test_snapshots_that_overlap_add_up_while_the_banks_pay():
     for seed in range(15):
         rng = Random(seed)

@@ -207,6 +207,7 @@ def test_cancelled_while_it_waits_on_the_counter():
     assert "TimerCanceled pickup" in history(one)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("net", ["1", "1-4"])
 @pytest.mark.parametrize("tick", range(42))
 def test_cancelled_at_any_tick_the_history_decides(tick, net):
@@ -266,6 +267,7 @@ def test_nobody_answers_where_no_worker_is():
 STORIES = ("", "comes=0", "do=request:inventory:refuse@0", "do=request:customer:cancel@20")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("story", STORIES)
 @pytest.mark.parametrize("away", [1, 4, 33])
 def test_the_worker_may_be_killed_at_any_tick(story, away):
@@ -285,6 +287,7 @@ def test_the_worker_may_be_killed_at_any_tick(story, away):
             assert len(history(one)) - len(history(plain)) + early in (0, 3), tick
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("node", ["server", "payment", "barista", "inventory", "notifier"])
 @pytest.mark.parametrize("story", STORIES[:3])
 def test_anybody_else_may_be_killed_at_any_tick(story, node):

@@ -319,6 +319,7 @@ def survives(query, crash):
     assert extra in (0, 3), crash
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("story", STORIES)
 @pytest.mark.parametrize("away", [1, 4, 33])
 def test_the_worker_may_be_killed_at_any_tick(story, away):
@@ -332,6 +333,7 @@ def test_the_worker_may_be_killed_after_any_of_its_words(story):
         survives(story, f"do=crash:worker@{event.message}&do=recover:worker@{event.at + 5}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("node", ["server", "payment", "inventory", "shipping", "notification"])
 @pytest.mark.parametrize("story", STORIES[:4])
 def test_anybody_else_may_be_killed_at_any_tick(story, node):
@@ -344,6 +346,7 @@ def test_anybody_else_may_be_killed_at_any_tick(story, node):
         assert one.report()["budget"]["inside"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("story", STORIES[:4])
 def test_any_message_may_be_lost_or_doubled_or_late(story):
     plain = run(story)

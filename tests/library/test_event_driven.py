@@ -322,6 +322,7 @@ def test_the_view_marks_the_subscriber_that_applies_an_event_twice():
     assert cells["notifier"] == ["applied twice final broken"]
 
 
+@pytest.mark.slow
 def test_every_press_of_the_button_signs_up_another_user():
     player = Player("event-driven").wait(10)
     for _ in range(12):

@@ -32,13 +32,18 @@ SAME_RUN_PROMISED = {("hotstuff", "steady")}  # the hint says that the change ma
 
 
 @pytest.fixture(params=SLUGS)
-def protocol(request):
-    return protocols.get(request.param)
+def slug(request):
+    return request.param
 
 
-@pytest.fixture(params=SLUGS)
-def told(request):
-    return protocols.describe(request.param)
+@pytest.fixture
+def protocol(slug):
+    return protocols.get(slug)
+
+
+@pytest.fixture
+def told(slug):
+    return protocols.describe(slug)
 
 
 # --- The description ---------------------------------------------------------------------------

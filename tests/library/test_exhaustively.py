@@ -55,12 +55,14 @@ FOUND = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("text", "faults", "properties"), SOUND)
 def test_no_run_within_the_bounds_is_wrong(text, faults, properties):
     found = protocols.explore(protocols.parse(text), faults, properties=properties)
     assert found.verdict == "none", found.found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("text", "faults", "name", "fewest"), FOUND)
 def test_a_run_that_is_wrong_is_found(text, faults, name, fewest):
     one = protocols.explore(protocols.parse(text), faults, properties=(name,))

@@ -112,6 +112,7 @@ def test_the_group_of_a_preset_is_that_of_its_run(slug):
         assert preset["group"] == group, preset["name"]
 
 
+@pytest.mark.slow
 def test_raft_commands_go_to_the_leader_from_a_to_z_and_again():
     assert beside(play("raft", 3), "button") == [
         {"label": "Send a command", "do": [], "why_not": "There is no leader."}

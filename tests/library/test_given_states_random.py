@@ -185,6 +185,7 @@ def random_run(slug, number, bug, *, has_faults=True):
     return Run(scenario).finish()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", COUNTS)
 @pytest.mark.parametrize("slug", CASES)
 def test_without_a_bug_only_an_unreachable_state_violates_safety(slug, count):
@@ -195,6 +196,7 @@ def test_without_a_bug_only_an_unreachable_state_violates_safety(slug, count):
         assert not violated(run) or "is unreachable" in warning, run.scenario
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", COUNTS)
 @pytest.mark.parametrize("slug", CASES)
 def test_without_faults_no_liveness_property_is_violated(slug, count):
@@ -203,6 +205,7 @@ def test_without_faults_no_liveness_property_is_violated(slug, count):
         assert violated(run) or not violated(run, "liveness"), run.scenario
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", COUNTS)
 @pytest.mark.parametrize("slug", CASES)
 def test_with_a_bug_each_violation_that_occurs_is_reported(slug, count):
@@ -212,6 +215,7 @@ def test_with_a_bug_each_violation_that_occurs_is_reported(slug, count):
         assert violated(run) == CASES[slug][1](run), run.scenario
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("slug", "preset", "state"),
     [

@@ -57,12 +57,14 @@ def agrees(mode, n, seeds, loss="0"):
     return abs(float(found.mean) - mean_rounds(n, mode, float(loss))) < 4 * error
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("n", [3, 16])
 @pytest.mark.parametrize("mode", ["push", "pull", "push-pull"])
 def test_rounds_until_everybody_knows(mode, n):
     assert agrees(mode, n, 150)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mode", ["push", "push-pull"])
 @pytest.mark.parametrize("loss", ["0.2", "0.5"])
 def test_loss_only_slows_it_down(mode, loss):

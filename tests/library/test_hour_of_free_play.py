@@ -21,6 +21,7 @@ def test_free_play_and_its_views_last_an_hour(slug):
     assert hour.stopped_views == []
 
 
+@pytest.mark.slow
 def test_only_a_live_run_goes_on_beyond_the_limit_of_events():
     link = f"raft/?n=5&until={HOUR_TICKS}"
     end, events = end_of(f"{link}&live=1")
@@ -35,6 +36,7 @@ def test_a_live_run_still_ends():
     assert end["reason"] == "limit:events_max" and len(events) < LIVE_EVENTS_MAX
 
 
+@pytest.mark.slow
 def test_a_view_that_changes_with_each_event_lasts_as_long_as_its_run(monkeypatch):
     monkeypatch.setattr("protocols.kernel.reporting.view_changes.view_work_max", 10_000)
     run = Run(parse(protocols.describe("token-ring")["free_play"]).extended(400)).finish()

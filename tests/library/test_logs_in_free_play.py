@@ -115,6 +115,7 @@ def test_a_leader_timeout_must_leave_time_for_a_heartbeat():
         protocols.parse("multi-paxos/?t=3")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", ["multi-paxos", "kafka", "sentinel"])
 def test_timeouts_and_retries_keep_safety_under_loss_and_crashes(slug):
     for seed in range(8):
@@ -198,6 +199,7 @@ def test_kafkas_way_out_starts_a_broker_that_was_shut_down():
     assert player.way_out().wait(20).word == ""
 
 
+@pytest.mark.slow
 def test_viewstamped_replication_is_stuck_from_the_crash_of_a_majority_on():
     player = after_requests("viewstamped-replication", 0).do("crash:r1")
     assert player.word == ""

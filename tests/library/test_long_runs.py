@@ -95,6 +95,7 @@ def test_nakamoto_discards_a_branch_that_is_already_archived():
     assert len({(one["archive"], one["chain"][0]) for one in states}) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", ["pbft", "payments", "nakamoto", "hotstuff", "event-driven"])
 def test_the_views_of_a_long_run_keep_only_its_end(slug):
     run = Run(after_requests(slug, 30)[-1]).finish()

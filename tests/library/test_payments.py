@@ -371,6 +371,7 @@ def harmless(query):
     assert status(one)["ends"] == "holds", query
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("story", STORIES)
 @pytest.mark.parametrize("node", ["gateway", "p1", "p2"])
 def test_anybody_may_crash_at_any_tick(story, node):

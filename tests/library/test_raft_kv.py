@@ -457,6 +457,7 @@ def test_a_lease_must_be_shorter_than_the_election_timeout():
         run("reads=lease&lease=12")
 
 
+@pytest.mark.slow
 def test_free_play_answers_100_requests():
     requests = (
         f"do=request:c{1 + i % 2}:{'read' if i % 3 else 'write:value=' + 'abcd'[i % 4]}@{10 + i}"

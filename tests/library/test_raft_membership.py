@@ -234,6 +234,7 @@ def test_only_a_removed_server_that_is_not_ignored_deposes_the_leader():
 REMOVES_S3 = f"sticky=0&{ELECTED}&do=request:s1:remove:server=s3@14"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(1, 6))
 def test_progress_does_not_hold_between_two_disruptions(seed):
     run = run_of(f"seed={seed}&{REMOVES_S3}")

@@ -24,6 +24,7 @@ def after_orders(link, count):
     return player
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", SHOPS)
 def test_the_stock_is_shared_and_refilled(slug):
     run = after_orders(slug, 7).run
@@ -52,6 +53,7 @@ def test_each_order_has_its_own_keys_and_history(slug):
     assert state(third, "server")["history"] == state(first, "server")["history"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", SHOPS)
 def test_the_state_view_shows_only_the_current_order(slug):
     player = after_orders(slug, 2)
@@ -61,6 +63,7 @@ def test_the_state_view_shows_only_the_current_order(slug):
         assert cells_at(run, placed_at + ticks) == cells_at(run, ticks)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("link", "message", "precaution"),
     [
@@ -77,6 +80,7 @@ def test_a_late_message_charges_its_own_order_twice(link, message, precaution):
     assert player.way_out().word == ""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", SHOPS)
 def test_a_service_refuses_orders_until_it_accepts_them_again(slug):
     player = after_orders(slug, 1).do("request:inventory:refuse")

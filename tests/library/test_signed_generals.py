@@ -342,6 +342,7 @@ def test_one_traitor_breaks_nothing_under_sm_1(n, traitor, order):
     assert reds_among(n, 1, traitor, f"order={order}") == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("traitors", list(combinations("0123", 2)))
 def test_no_two_traitors_break_anything_under_sm_2(traitors):
     assert reds_among(4, 2, traitors) == set()
@@ -350,6 +351,7 @@ def test_no_two_traitors_break_anything_under_sm_2(traitors):
 ASKS = [[f"request:{i}:show_again@{at}"] for i in "123" for at in (3, 6, 10, 12)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("traitors", ["03", "23"])
 def test_not_even_by_showing_late(traitors):
     assert reds_among(4, 2, traitors, asks=ASKS, count=200) == set()

@@ -408,6 +408,7 @@ def test_whoever_was_taken_for_dead_says_that_it_is_not():
     assert status(one)["everyone_enters"] == "holds" and safe(one)
 
 
+@pytest.mark.slow
 def test_a_lone_survivor_enters():
     one = run("n=3&ack=1&do=crash:1@4&do=crash:2@4&do=request:0:want@5")
     assert [node for _, node in entries(one)] == ["0"]
@@ -483,6 +484,7 @@ def test_the_view_does_not_show_a_lost_token_as_on_its_way():
     assert lost.views_at(len(lost.events) - 1)["tokens"].content.caption.startswith("No node holds")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "cause"),
     [

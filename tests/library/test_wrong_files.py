@@ -89,6 +89,7 @@ def found(folder: Path) -> dict[str, Any]:
     return run(ASK, folder, *(f"wrong-{name}" for name in IN_A_RUN))[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ON_LOADING)
 def test_a_mistake_in_the_file_is_told_with_its_line(
     name: str, found: dict[str, Any], folder: Path
@@ -137,6 +138,7 @@ def test_all_other_protocols_stay(found: dict[str, Any]) -> None:
     assert "Pings has no title." in found["show"][2]
 
 
+@pytest.mark.slow
 def test_the_pages_stay_and_that_of_the_wrong_file_tells_the_mistake(folder: Path) -> None:
     pages, log = run(VISIT, folder)
     assert {page: status for page, (status, _) in pages.items()} == {

@@ -21,6 +21,7 @@ def in_an_empty_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
 
+@pytest.mark.slow
 def test_new_writes_a_test_that_passes_and_notices_the_suggested_bug(capsys):
     def run_test() -> str:
         command, env = [sys.executable, "test_my_lock.py"], os.environ | {"PYTHONPATH": str(ROOT)}
@@ -85,6 +86,7 @@ def test_the_printed_command_shows_the_counterexample(command, capsys):
     assert told(capsys, *again)[0] == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "line"),
     [
@@ -136,6 +138,7 @@ SHARED_LIST = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["list", "show", "run", "measure", "find", "shrink"])
 def test_every_command_warns_on_standard_error(command, capsys):
     Path("a.py").write_text(with_step("self.total += 1; id(self)"))
@@ -146,6 +149,7 @@ def test_every_command_warns_on_standard_error(command, capsys):
     assert "Warning" not in out
 
 
+@pytest.mark.slow
 def test_a_violation_that_earlier_runs_cause_is_no_counterexample(capsys):
     Path("a.py").write_text(SHARED_LIST)
     status, _, error = told(capsys, "find", "a.py", "--faults", "none", "--within", "0.5")

@@ -196,6 +196,7 @@ for slug in sys.argv[2:]:
 """
 
 
+@pytest.mark.slow
 def test_a_mistake_in_a_package_of_the_library_names_its_file_and_line(tmp_path):
     names, places = ("query", "message", "timer", "mutation", "in a service", "syntax"), []
     for number, name in enumerate(names):

@@ -199,6 +199,7 @@ NAMES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", SHARED, ids=name_of)
 def test_a_change_of_shared_state_is_reported(text):
     found = warnings_of(text)
@@ -206,6 +207,7 @@ def test_a_change_of_shared_state_is_reported(text):
     assert re.search("is shared|Change a copy", found[0].said)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("top", "step", "advice"), OUTSIDE)
 def test_clocks_and_unseeded_randomness_are_reported(top, step, advice):
     text = changed(step + HERE, top=top)
@@ -214,6 +216,7 @@ def test_clocks_and_unseeded_randomness_are_reported(top, step, advice):
     assert advice in warning.said
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("step", UNORDERED)
 def test_a_result_that_depends_on_the_order_of_a_set_is_reported(step):
     text = changed(step + HERE, role=ROLE)
@@ -222,6 +225,7 @@ def test_a_result_that_depends_on_the_order_of_a_set_is_reported(step):
     assert "order of a set" in warning.said
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("step", CORRECT)
 def test_correct_code_gets_no_warning(step):
     assert warnings_of(changed(step, role=ROLE, top=TOP)) == ()

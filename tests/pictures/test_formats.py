@@ -46,6 +46,7 @@ def mermaid_errors(texts):
     return json.loads(done.stdout)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("every", [7, pytest.param(1, marks=pytest.mark.soak)])
 def test_mermaid_parses_the_presets(presets, every):
     texts = [pictures.mermaid(run) for run in presets[::every]]
@@ -54,6 +55,7 @@ def test_mermaid_parses_the_presets(presets, every):
     assert "Parse error" in control
 
 
+@pytest.mark.slow
 def test_mermaid_has_an_arrow_for_every_message_of_every_preset(presets):
     for run in presets:
         text = pictures.mermaid(run)
@@ -77,6 +79,7 @@ def test_mermaid_names_faults_and_the_result(scenario, pattern):
     assert re.search(pattern, pictures.mermaid(run_of(scenario)))
 
 
+@pytest.mark.slow
 def test_a_long_run_is_cut_at_the_limit_of_mermaid():
     text = pictures.mermaid(run_of("byzantine-generals/?n=9&m=3"))
     assert len(text) <= mermaid_diagram.CHARACTERS_MAX
@@ -111,6 +114,7 @@ def test_a_large_png_is_reduced_or_refused(monkeypatch):
         pictures.png(run_of(MERE_DROP))
 
 
+@pytest.mark.slow
 def test_a_gif_loops_within_its_limit_and_stays_on_the_result(monkeypatch):
     monkeypatch.setattr(raster, "GIF_TOTAL_PIXELS_MAX", 4_000_000)
     run = run_of(MERE_DROP)
@@ -150,6 +154,7 @@ def box_of(text):
     return left, y - 0.8 * size, left + width, y + 0.24 * size
 
 
+@pytest.mark.slow
 def test_no_text_of_a_preview_overlaps_or_is_cut_off(presets):
     for run in presets:
         texts = ET.fromstring(preview_svg(run)).findall("{*}text")

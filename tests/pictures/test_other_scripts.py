@@ -66,6 +66,7 @@ def ink(text, anchor="start"):
     return Image.open(BytesIO(raster.rasterize(svg))).getchannel("A")
 
 
+@pytest.mark.slow
 @linux
 @pytest.mark.parametrize("name", ["run.png", "run.gif"])
 def test_the_command_warns_once_if_no_font_has_a_character(no_fonts, export, capsys, name):
@@ -81,6 +82,7 @@ def test_svg_and_characters_of_the_shipped_font_need_no_other_font(no_fonts, exp
     assert capsys.readouterr().err == ""
 
 
+@pytest.mark.slow
 @linux
 @pytest.mark.parametrize("name", ["run.png", "run.gif"])
 def test_a_font_of_the_system_draws_other_characters(dejavu, export, capsys, name):
@@ -124,6 +126,7 @@ def test_the_limit_of_mermaid_counts_an_emoji_twice(export):
     assert len(text.encode("utf-16-le")) / 2 <= mermaid_diagram.CHARACTERS_MAX
 
 
+@pytest.mark.slow
 def test_mermaid_reads_whole_labels(export):
     labels = ["style:x<y", "classDef:a;b", "a lifestyle c:#1", "wrap:a", "¶ß ﬂ°"]
     texts = [export(label, "run.mmd").read_text("utf-8") for label in labels]

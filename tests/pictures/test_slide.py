@@ -49,6 +49,7 @@ def test_any_moment_of_a_random_run_is_legible(slug):
         assert defects(slide_svg(run, options)) == [], (run.scenario.text, options)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("link", ["pbft/?f=2", "byzantine-generals/?n=7&m=2", "raft/?n=7"])
 def test_seven_nodes_keep_large_type(link):
     run = run_of(link)
@@ -73,6 +74,7 @@ def test_an_earlier_moment_reveals_nothing_later():
         assert re.sub("<metadata.*", "", one) == re.sub("<metadata.*", "", other)
 
 
+@pytest.mark.slow
 def test_the_png_carries_its_link_and_an_unknown_view_is_refused():
     run = run_of("raft/?n=3")
     image = Image.open(BytesIO(pictures.slide_png(run, PictureOptions(events=40))))

@@ -57,6 +57,7 @@ def test_figure_8_has_the_logs_of_the_papers_panels():
     assert terms[5][1:] == ["13"] * 4  # (d); S1 is down and keeps its log
 
 
+@pytest.mark.slow
 def test_captions_tell_writes_crashes_lies_and_violations():
     captions = panels(storyboard_svg(run_of(FIGURE_8)))
     assert "appends command c to its log. S5 crashes." in " ".join(captions[26])
@@ -97,6 +98,7 @@ def fault_ticks(run):
     return ticks
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "slug", [pytest.param(one, marks=() if one in UNLIKE else pytest.mark.soak) for one in SLUGS]
 )
@@ -149,6 +151,7 @@ def test_no_text_overlaps_or_leaves_the_picture(slug, count):
         assert size(picture) == (1280, 720)
 
 
+@pytest.mark.slow
 def test_a_crowded_grid_in_print_has_all_headings_its_signs_and_a_legend():
     run = protocols.Run(protocols.parse("swim/?n=20&do=crash:b@3&until=60"))
     picture = storyboard_svg(run, PictureOptions(theme="print"))
@@ -166,6 +169,7 @@ def test_the_default_view_is_the_first_that_changes():
     assert "What is in each log?" in logs
 
 
+@pytest.mark.slow
 def test_the_panels_of_a_steady_run_are_spread():
     ticks = list(panels(storyboard_svg(run_of("gossip/?n=16"))))
     assert ticks[0] < ticks[-1] / 2 < ticks[-2]
@@ -189,12 +193,14 @@ def test_the_first_events_reveal_nothing_later(events):
     assert "3c" not in picture and "overwritten" not in picture
 
 
+@pytest.mark.slow
 def test_the_png_carries_its_link():
     run = run_of("raft/?n=3")
     image = Image.open(BytesIO(pictures.storyboard_png(run)))
     assert (image.size, image.text) == ((2560, 1440), {"parley-link": f"/{run.scenario.text}"})
 
 
+@pytest.mark.slow
 def test_the_whole_view_folds_nothing_and_has_a_limit(monkeypatch):
     commands = "".join(f"&do=request:s2:submit:command=b@{10 + tick}" for tick in range(20))
     run = run_of(f"raft/?n=3&do=fire:s2.election@2{commands}")

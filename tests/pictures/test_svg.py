@@ -118,6 +118,7 @@ def test_every_preset_is_legible_as_chromium_measures_it():
             assert defects(picture, page.evaluate(MEASURE)) == [], run.scenario
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
@@ -281,6 +282,7 @@ def test_a_long_run_names_its_next_part_until_every_tick_is_drawn():
     assert drawn == sorted({one.at for one in run.events})
 
 
+@pytest.mark.slow
 def test_a_tick_with_too_many_messages_says_so():
     run = run_of("byzantine-generals/?n=10&m=2")
     assert "Tick 12 has too many events" in words(svg(run, PictureOptions(ticks=(12, 12))))
@@ -314,6 +316,7 @@ def test_any_text_gives_well_formed_xml():
     assert ET.fromstring(element).text == '<b> & "\ufffd'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", ["1", "2"])
 def test_the_bytes_do_not_depend_on_the_hash_seed(seed):
     names = ["crdt/add-wins", "pbft/small-quorum", "gossip/six"]

@@ -124,6 +124,7 @@ def answer(line: str) -> dict[str, Any]:
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", COMMANDS)
 def test_commands_are_there_and_answer_in_the_same_form(command: str):
     gone = lost(COMMANDS[command], look(command))

@@ -59,6 +59,7 @@ def imports(path: Path, service: str) -> bool:
     return any(one == PACKAGE / service or imports(one, service) for one in named if one.exists())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LINKS)
 def test_a_link_with_edited_code_keeps_its_run(name: str):
     link, shows = LINKS[name]["link"], LINKS[name].get("shows", "")

@@ -219,6 +219,7 @@ def test_identifiers_keep_their_meaning(part: str, identifiers_now: Entries):
     assert not gone, "\n".join(["", *gone])
 
 
+@pytest.mark.slow
 def test_python_names_are_there_and_are_called_the_same_way():
     gone = lost_python_names(PYTHON, python_names())
     assert not gone, "\n".join(["", *gone])

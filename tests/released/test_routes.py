@@ -181,6 +181,7 @@ def named(file: str) -> list[str]:
     return sorted(set(re.findall(r"(?:\$\{|environ\.get\(\")([A-Z_]+)", text)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ADDRESSES)
 def test_addresses_answer_as_before(path: str):
     before = ADDRESSES[path]

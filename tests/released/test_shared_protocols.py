@@ -31,6 +31,7 @@ def outcomes() -> Entries:
     return {copy.stem: outcomes_of(copy) for copy in COPIES}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("copy", COPIES, ids=lambda copy: copy.stem)
 def test_a_shared_protocol_keeps_its_runs(copy: Path):
     assert outcomes_of(copy) == load("shared_protocols.json")[copy.stem]

@@ -51,6 +51,7 @@ def test_without_a_proof_nothing_is_claimed():
     assert (finding.verdict, finding.minimal) == ("found", False)
 
 
+@pytest.mark.slow
 def test_where_timers_go_off_for_ever_it_says_how_far_it_is_proven():
     given_up = last("raft/?n=3", CRASH, properties=("election_safety",), states_max=5_000)
     assert said(given_up) == (
@@ -66,12 +67,14 @@ def test_none_means_that_nothing_was_left_out():
     assert (finding.verdict, finding.found, finding.bound) == ("none", None, "")
 
 
+@pytest.mark.slow
 def test_is_there_a_smaller_one():
     asked = {"properties": ("everybody_learns",)}
     assert last("two-phase-commit/?n=2", CRASH, **asked).found.faults == 1
     assert last("two-phase-commit/?n=2", CRASH, fewer_than=1, **asked).verdict == "none"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("bounds", "said"), [({"states_max": 50}, "50 states"), ({}, "time")])
 def test_it_says_where_it_gave_up(bounds, said):
     stop = {} if bounds else {"stop": lambda: True}

@@ -10,6 +10,7 @@ STATES = 20_000
 KNOWN = [bug for bug in BUGS if bug.fewest]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", KNOWN, ids=lambda bug: bug.name)
 def test_the_smallest_run_is_as_the_table_says(bug):
     """And the simulation confirms it; what a moment does not prove is at least no smaller."""
@@ -20,6 +21,7 @@ def test_the_smallest_run_is_as_the_table_says(bug):
     assert real(came.found, faults)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS, ids=lambda bug: bug.name)
 def test_without_the_bug_nothing_is_found(bug):
     scenario = parse(bug.twin) if bug.twin else parse(bug.text).mended()

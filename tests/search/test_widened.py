@@ -43,6 +43,7 @@ def found_within(scenario, faults=None, runs=2_000, **options):
     return one.found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("slug", "bug"),
     [

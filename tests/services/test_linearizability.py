@@ -89,6 +89,7 @@ def random_history(random):
     return history
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("specification", [REGISTER, QUEUE], ids=["register", "queue"])
 @pytest.mark.parametrize("count", [400, pytest.param(20_000, marks=pytest.mark.soak)])
 def test_it_agrees_with_trying_all_orders(specification, count):
@@ -197,6 +198,7 @@ def long_history(random):
     return history
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 def test_100_operations_need_few_steps(seed):
     history = long_history(Random(seed))
@@ -360,6 +362,7 @@ def test_the_manuals_property_checks_each_key_alone():
     assert red(run(Store, "request:c:write:key=y@1", *reads)) == {"linearizable": 3}
 
 
+@pytest.mark.slow
 def test_a_run_with_100_operations_applies_the_specification_rarely():
     """Property and view together check each of the 200 histories once."""
     applied = []

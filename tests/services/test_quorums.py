@@ -25,6 +25,7 @@ def test_fewer_than_a_third_of_the_nodes_may_lie(n: int):
     assert quorums.nodes_needed(f) <= n < quorums.nodes_needed(f + 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("n", "f"), [(n, f) for n, f in product(NODES, range(13)) if n > 3 * f])
 def test_two_byzantine_quorums_share_an_honest_node(n: int, f: int):
     size = quorums.byzantine_quorum(n, f)

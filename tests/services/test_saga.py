@@ -192,6 +192,7 @@ def test_without_compensation_it_ends_as_it_is():
     assert status(refused) == REJECTED and booked(refused) == ["hotel"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("no", ["nobody", *PATH[:3]])
 @pytest.mark.parametrize("down", [1, 4, 30])
 def test_the_orchestrator_may_crash_at_any_tick(no, down):

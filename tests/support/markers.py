@@ -1,53 +1,20 @@
-"""A pytest plugin that derives the markers `real_server` and `slow` from fixtures and paths.
+"""A pytest plugin that derives the markers `real_server`, `slow`, `protocol` and `sweep`.
 
-A single test that these rules miss gets its marker from a decorator.
+It reads fixtures, parameters and paths. A test that these rules miss has a decorator.
 """
 
+from collections import defaultdict
+
 import pytest
+
+from tests.support.library.changes import SLUGS, subject_of
 
 SERVER_FIXTURES = {"browser", "shared_site", "own_site", "postgres_server", "redis"}
 SLOW_FIXTURES = {"statics", "published", "scale"}
 WITH_PUBLISHING_S = 600
 """for a test of the published folder: any of them may be the first, and wait for its build"""
-
-# Both lists hold prefixes of test ids.
-SERVER_TESTS = (
-    "tests/playground/features/rooms/live/test_cancellation.py::test_while_redis",
-    "tests/playground/features/rooms/test_creator.py",
-    "tests/playground/features/rooms/test_unread_sockets.py",
-    "tests/test_cluster.py",
-    "tests/test_nginx",
-)
-SLOW_TESTS = (
-    "tests/search/explain/test_violation.py::test_every_mistake",
-    "tests/kernel/common/test_limits.py::test_a_hostile_scenario",
-    "tests/kernel/common/test_randomness.py::test_before_it_hears_of_the_drop",
-    "tests/kernel/scenario/test_link_text.py::test_a_changed_link",
-    "tests/kernel/scenario/test_scenario.py::test_parse_and_print",
-    "tests/search/exhaustive/test_search.py",
-    "tests/kernel/test_run.py::test_a_branch",
-    "tests/teaching/lessons/test_tour_texts.py::test_the_last_step",
-    "tests/pictures/test_formats.py",
-    "tests/pictures/test_svg.py::test_every_preset",
-    "tests/playground/features/lab/test_jobs.py",
-    "tests/playground/test_settings.py::test_a_public_server",
-    "tests/library/test_byzantine_generals.py::test_inside_the_budget",
-    "tests/library/test_challenges.py::test_the_search",
-    "tests/library/test_coffee_shop.py",
-    "tests/library/test_durable_execution.py",
-    "tests/library/test_exhaustively.py",
-    "tests/library/test_gossip",
-    "tests/library/test_mutations.py",
-    "tests/library/test_payments.py::test_random",
-    "tests/library/test_signed_generals.py::test_no_two_traitors",
-    "tests/library/test_two_generals.py::test_five_messengers",
-    "tests/library/test_two_generals_random.py",
-    "tests/library/test_wrong_files.py",
-    "tests/test_deploy.py::test_what_the_image_holds",
-    "tests/test_docs.py::test_an_example_of_the_command_line",
-    "tests/test_docs.py::test_the_example_protocol",
-    "tests/test_install.py",
-)
+SWEEP_MIN_PROTOCOLS = 10
+"""A test with fewer has chosen its examples on purpose, so every command keeps all of them."""
 
 
 def uses_random_input(item: pytest.Function) -> bool:
@@ -56,17 +23,31 @@ def uses_random_input(item: pytest.Function) -> bool:
     return hasattr(item.obj, "hypothesis") or "campaign" in names or "scenarios" in names
 
 
+def slug_of(item: pytest.Function) -> str | None:
+    return item.callspec.params.get("slug") if hasattr(item, "callspec") else None
+
+
+def sweeps(items: list[pytest.Function]) -> set[object]:
+    """The test functions whose parameter `slug` runs through the library."""
+    slugs = defaultdict(set)
+    for item in items:
+        slugs[item.function].add(slug_of(item))
+    return {one for one, found in slugs.items() if len(found & SLUGS) >= SWEEP_MIN_PROTOCOLS}
+
+
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects tests
 def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
+    sweeping = sweeps(items)
     for item in items:
         fixtures = set(item.fixturenames)
-        if fixtures & SERVER_FIXTURES or item.nodeid.startswith(SERVER_TESTS):
+        if fixtures & SERVER_FIXTURES:
             item.add_marker(pytest.mark.real_server)
         if "published" in fixtures:
             item.add_marker(pytest.mark.timeout(WITH_PUBLISHING_S))
-        if (
-            fixtures & SLOW_FIXTURES
-            or item.nodeid.startswith(SLOW_TESTS)
-            or uses_random_input(item)
-        ):
+        if fixtures & SLOW_FIXTURES or uses_random_input(item):
             item.add_marker(pytest.mark.slow)
+        if item.function in sweeping and slug_of(item) in SLUGS:
+            item.add_marker(pytest.mark.protocol(slug_of(item)))
+            item.add_marker(pytest.mark.sweep)
+        elif slug := subject_of(item.nodeid.partition("::")[0]):
+            item.add_marker(pytest.mark.protocol(slug))

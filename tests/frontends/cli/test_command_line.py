@@ -220,6 +220,7 @@ def test_columns_of_the_terminal_count(say: Say, monkeypatch: pytest.MonkeyPatch
     assert say("run", LIAR)[1] != say("run", LIAR, "--width", "120")[1]
 
 
+@pytest.mark.slow
 def test_a_terminal_without_the_letters_gets_the_same_drawing_in_ascii() -> None:
     words = ("run", MERE_DROP, "--width", "90")
     plain, _ = start(*words, PYTHONIOENCODING="ascii").communicate()
@@ -243,6 +244,7 @@ def test_colours_on_a_terminal(say: Say, monkeypatch: pytest.MonkeyPatch) -> Non
     assert "\x1b[1;31m" in say("run", MERE_DROP)[1]
 
 
+@pytest.mark.slow
 def test_a_reader_who_leaves_early_is_no_error() -> None:
     started = start("run", "byzantine-generals", "n=7", "m=2")
     assert started.stdout is not None

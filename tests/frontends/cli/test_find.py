@@ -91,6 +91,7 @@ def test_lines_say_how_far_it_is_and_the_finding_last() -> None:
     assert json.loads(one_line(last)) == last
 
 
+@pytest.mark.slow
 def test_a_smaller_one_and_another_one(say: Say) -> None:
     blocked = ("two-phase-commit", "n=1", "--property", "everybody_learns", "--faults", "crash=1")
     status, link, _ = say(*blocked, "--format", "url")

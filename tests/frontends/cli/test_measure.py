@@ -98,6 +98,7 @@ def test_a_sweep_stands_beside_what_theory_says(say: Say) -> None:
     assert say(*OM, "--format", "csv")[1].startswith("n,name,unit,")
 
 
+@pytest.mark.slow
 def test_what_a_formula_is_about_can_be_measured(say: Say) -> None:
     """With a request that is not in the scenario; and with a ring of its own for every seed."""
     words = ("ricart-agrawala", "--sweep", "n=2..4", "--seeds", "1", "--formula", "1")

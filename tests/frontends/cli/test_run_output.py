@@ -12,6 +12,7 @@ from protocols.__main__ import main
 SLUG = "byzantine-generals"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "export"),
     [

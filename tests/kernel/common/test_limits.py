@@ -124,6 +124,7 @@ def test_the_table_of_limits_is_the_limits():
 # --- Events ------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_run_for_ever_ends_at_its_limit_of_events():
     reason, run = ended("burst=1")
     assert reason == "limit:events_max"
@@ -139,6 +140,7 @@ def test_the_limit_of_events_at_its_boundary(monkeypatch, limit, reason):
     assert ended("burst=2&returns=0")[0] == reason
 
 
+@pytest.mark.slow
 def test_a_limit_in_mid_tick_keeps_the_books():
     run = Run(squash("burst=4000&until=60")).finish()
     counts = run.report()["counts"]
@@ -248,6 +250,7 @@ HOSTILE = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("query", HOSTILE, ids=[query[:40] for query in HOSTILE])
 def test_a_hostile_scenario_ends_in_bounded_time_and_memory(query):
     began = time.process_time()
@@ -258,6 +261,7 @@ def test_a_hostile_scenario_ends_in_bounded_time_and_memory(query):
     assert spent < 20, "seconds on a slow and busy machine"
 
 
+@pytest.mark.slow
 def test_what_a_hostile_scenario_keeps_in_memory_is_bounded(monkeypatch):
     monkeypatch.setattr("protocols.kernel.simulation.live_run.events_max", 12_000)
     tracemalloc.start()

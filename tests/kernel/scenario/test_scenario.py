@@ -27,6 +27,7 @@ def many():
 with_many = pytest.mark.xdist_group("many")  # one worker makes them for all
 
 
+@pytest.mark.slow
 @with_many
 def test_parse_and_print_undo_each_other(many):
     for scenario in many:
@@ -36,6 +37,7 @@ def test_parse_and_print_undo_each_other(many):
         assert hash(parse(scenario.text)) == hash(scenario)
 
 
+@pytest.mark.slow
 @with_many
 def test_a_canonical_text_needs_no_escape(many):
     for scenario in many:
@@ -43,6 +45,7 @@ def test_a_canonical_text_needs_no_escape(many):
         assert quote(scenario.text, safe="~:@,/=*?&-._") == scenario.text
 
 
+@pytest.mark.slow
 @with_many
 def test_raw_and_encoded_writings_are_read_alike(many):
     for scenario in many:
@@ -54,6 +57,7 @@ def test_raw_and_encoded_writings_are_read_alike(many):
             assert parse(f"{scenario.slug}/?{query}").text == scenario.text
 
 
+@pytest.mark.slow
 @with_many
 def test_order_and_repetition_of_interventions_mean_nothing(many):
     for scenario in many:

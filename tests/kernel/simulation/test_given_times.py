@@ -98,6 +98,7 @@ def test_an_explanation_names_both():
     assert "Every message between" in told and "The Ok timeout of Node 1 fires early." in told
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("live", [0, 1])
 def test_a_branch_equals_a_new_run(live):
     rng = Random(live)

@@ -82,6 +82,7 @@ def finished(link: str) -> Run:
     return Run(protocols.parse(link)).finish()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "query",
     [

@@ -77,6 +77,7 @@ def found(run, key):
     return [run.beside(n)[key] for n in range(len(run.events)) if key in run.beside(n)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("content_at", "marked"),
     [
@@ -236,6 +237,7 @@ def test_the_inputs_of_a_tree_are_optional():
     assert cells_at(run) == {1: ["root"], 2: ["leaf", "x"]}
 
 
+@pytest.mark.slow
 def test_a_view_with_too_many_cells_says_so():
     run = run_with(lambda _: Tree({key: (None, Cell(), ()) for key in range(5_000)}))
     assert "at most 4,500" in found(run, "views")[-1]["time"]["stopped"]["sentence"]

@@ -37,6 +37,7 @@ def test_what_does_not_matter_is_gone(scenario, name, left):
     assert [str(one) for one in shrink(scenario, name).do] == left
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", ["bully", "byzantine-generals", "paxos", "chain-replication"])
 def test_random_runs_become_as_short_as_they_can(slug):
     drawn = (random_scenario(slug, Random(f"{slug} {i}"), most=12) for i in range(400))
@@ -48,6 +49,7 @@ def test_random_runs_become_as_short_as_they_can(slug):
         assert short._replace(do=()) == scenario._replace(do=())
 
 
+@pytest.mark.slow
 def test_a_run_that_shows_a_mutation_still_shows_it():
     for slug in ("paxos", "chain-replication"):
         for one in protocols.get(slug).presets:

@@ -60,6 +60,7 @@ class TestWhatMayHappen:
         assert found_by("clerks=2", "equal").verdict == "none"
         assert found_by("clerks=2", "equal", duplicate=1).found.faults == 1
 
+    @pytest.mark.slow
     def test_copies_may_be_without_end(self):
         counts = parse("raft/?n=4&mutation=counts-copies")
         bounds = {"properties": ("election_safety",), "timeouts_max": 2}
@@ -87,6 +88,7 @@ class TestWords:
             given_up = explore(scenario, properties=names, **bounds)
             assert (given_up.verdict, given_up.bound) == ("gave up", said)
 
+    @pytest.mark.slow
     def test_what_tries_for_ever_is_searched_by_timeouts(self):
         """Else it would never come to the first fault."""
         vote = parse("raft/?n=3&mutation=forgets-vote")
@@ -133,6 +135,7 @@ PINNED = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("text", "faults", "names", "unique", "generated"), PINNED)
 def test_nothing_is_left_out_and_nothing_found(text, faults, names, unique, generated):
     timeouts = {"paxos": 0, "raft": 2}.get(text.partition("/")[0])  # else they try for ever
@@ -158,6 +161,7 @@ CLASSICS = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("text", "faults", "name", "fewest"), CLASSICS)
 def test_the_classics_are_found_with_the_fewest_faults(text, faults, name, fewest):
     search = explore(

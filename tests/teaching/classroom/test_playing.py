@@ -117,6 +117,7 @@ def test_the_frontier_never_goes_back_and_what_was_seen_stays(text: str, seed: i
         before = front.shown, now
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", LIARS)
 def test_masked_nobody_can_tell_who_would_lie(text: str):
     games = [

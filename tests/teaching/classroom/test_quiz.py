@@ -141,6 +141,7 @@ def test_nothing_is_asked_where_nothing_follows():
     assert questions(run, last + 1) == questions(run, 10_000) == []
 
 
+@pytest.mark.slow
 def test_the_place_of_the_right_answer_says_nothing():
     """Every place that an option can have is the right one's now and then."""
     rng, places = Random(11), Counter[tuple[int, int]]()
@@ -154,6 +155,7 @@ def test_the_place_of_the_right_answer_says_nothing():
         assert min(found) > sum(found) / options / 4, places
 
 
+@pytest.mark.slow
 def test_no_number_can_be_told_from_the_step_between_them():
     """The ratio of the truth to the step is now this, now that."""
     rng, ratios = Random(5), set[int]()

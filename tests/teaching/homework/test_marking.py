@@ -168,6 +168,7 @@ def attempts(start, rng):
     return [*found, start.doing(start.do[1:]), found[0]._replace(seed=99)]
 
 
+@pytest.mark.slow
 def test_the_page_and_the_tasks_of_lessons_accept_the_same_links(check):
     slugs = ("two-generals", "lamport-mutex", "two-phase-commit", "byzantine-generals", "bully")
     cases, by_command, by_task = [], [], []

@@ -51,6 +51,7 @@ def errors_in(text):
     return [(one["line"], one["sentence"]) for one in caught.value.errors]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variant", SAVED)
 def test_the_way_of_saving_does_not_change_the_lesson(variant):
     assert read_lesson(decode(SAVED[variant]))["lesson"] == read_lesson(EXAMPLE)["lesson"]

@@ -65,6 +65,7 @@ def on_the_page(module, function, cases):
     )
 
 
+@pytest.mark.slow
 def test_the_server_and_the_page_accept_the_same_solutions():
     cases, expected = [], []
     for link, attempts in ATTEMPTS.items():

@@ -66,6 +66,7 @@ def added_paragraphs(text):
     return file["lesson"]["steps"][0]["text"][1:]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "note",
     [
@@ -107,6 +108,7 @@ def test_code_without_an_end_does_not_publish_a_note(text):
     assert "SECRET" not in json.dumps(file["lesson"]) + file["markdown"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("replacements", "lines"),
     [
@@ -247,6 +249,7 @@ def test_the_command_prints_warnings_and_succeeds(tmp_path, capsys):
     assert "no mistakes" not in printed
 
 
+@pytest.mark.slow
 def test_the_command_loads_an_own_protocol(tmp_path):
     (tmp_path / "lesson.md").write_text("# Title\n## Step\n[Run](/mine/?seed=1)")
     for words_typed in (["new", "mine"], ["lesson", "mine.py", "lesson.md"]):

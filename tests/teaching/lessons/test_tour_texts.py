@@ -272,6 +272,7 @@ MARKED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("tour", "title"), MARKED)
 def test_a_marked_answer_follows_from_the_run(tour, title):
     step = steps_of(tour)[title]
@@ -325,6 +326,7 @@ def test_quoted_views_and_arrow_labels_exist(tour):
             assert run.beside(sent)["arrow"]["label"].startswith(label)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tour", INTRODUCTIONS)
 def test_the_last_step_offers_an_exercise_or_a_solvable_challenge(tour):
     *_, last = steps_of(tour).values()
@@ -357,6 +359,7 @@ def test_a_real_failure_is_short_has_a_question_and_a_task_and_names_its_limits(
     assert re.search(r"https://(?!parley\.example)", SOURCES[tour]), "a link to the source"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tour", FAILURES)
 def test_a_real_failure_begins_with_a_link_to_the_tour_that_it_builds_on(tour):
     first, *_ = steps_of(tour).values()

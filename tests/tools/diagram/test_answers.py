@@ -27,6 +27,7 @@ def test_question_1_the_last_receipt_has_lamport_8_and_vector_4_3_3():
     assert (last["kind"], last["lamport"], last["vector"]) == ("receipt", "8", "(4, 3, 3)")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_clocks_and_concurrency_agree_with_their_definitions(seed):
     sketch, random = sketch_of(seed)
@@ -54,6 +55,7 @@ def test_clocks_and_concurrency_agree_with_their_definitions(seed):
     assert with_event["reasons"][0].startswith(f"In {len(ending)} of these")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_verdict_messages_in_transit_and_repair_agree_with_their_definitions(seed):
     sketch, random = sketch_of(seed)

@@ -26,6 +26,7 @@ def smaller_conflicts(history, conflict):
         yield [one for one in conflict if one not in gone]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("count", "operations_max"), [(600, 6), pytest.param(3_000, 7, marks=pytest.mark.soak)]
 )
@@ -49,6 +50,7 @@ def test_verdicts_orders_and_conflicts(count, operations_max):
     assert len(seen) == 4, "each level of the hierarchy occurs"
 
 
+@pytest.mark.slow
 def test_no_argument_refutes_a_sequentially_consistent_history():
     for seed in range(400):
         history = random_history(Random(seed), 6)
