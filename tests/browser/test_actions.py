@@ -28,6 +28,7 @@ def made(stage: Stage, added: str) -> None:
     expect(stage.rows()).to_have_count(len(stage.changes()))
 
 
+@pytest.mark.journey
 def test_partition_by_the_gap_and_heal(opened: Callable[[str], Stage]):
     stage = opened(BULLY)
     page = stage.page
@@ -95,6 +96,7 @@ def test_one_link_is_cut_from_its_message(opened: Callable[[str], Stage]):
     expect(stage.page.locator(".dg-wall")).to_have_count(0)
 
 
+@pytest.mark.journey
 def test_crash_and_recover(opened: Callable[[str], Stage]):
     stage = opened(BULLY)
     stage.seek(8)
@@ -150,6 +152,7 @@ def test_pause_and_an_early_timer(opened: Callable[[str], Stage]):
     made(stage, next(one for one in stage.changes() if one.startswith("pause:4@")))
 
 
+@pytest.mark.journey
 def test_a_lie_by_hand(opened: Callable[[str], Stage]):
     stage = opened(TRAITOR)
     stage.grasp("2~1.Order")
@@ -170,6 +173,7 @@ def test_a_lie_by_hand(opened: Callable[[str], Stage]):
     assert len(stage.changes()) == 2
 
 
+@pytest.mark.journey
 def test_delay_with_ticks(opened: Callable[[str], Stage]):
     stage = opened(GENERALS)
     stage.grasp("0~2.Order")

@@ -56,6 +56,7 @@ def person(profile: Callable[..., BrowserContext]) -> Page:
     return profile(**WIDE, permissions=["clipboard-read", "clipboard-write"]).new_page()
 
 
+@pytest.mark.journey
 def test_by_mouse(person: Page, profile: Callable[..., BrowserContext]):
     stage = Stage(person).open(f"/{LOYAL}")
     assert set(stage.verdicts().values()) == {"holds"}

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from tests.support.browser.stage import Stage
@@ -11,6 +12,7 @@ SEARCH_MS = 40_000
 """milliseconds to wait for a search of ten seconds on a busy machine"""
 
 
+@pytest.mark.journey
 def test_an_attack_is_found_opened_and_shared(
     profile: Callable[..., BrowserContext], accessible: Callable[[Page], None]
 ):

@@ -12,7 +12,7 @@ from tests.library.test_demonstration import DECIDE_ONCE
 from tests.support.browser.live import FAST_FORWARD, changes, let_ticks_pass, tick
 from tests.support.browser.stage import Stage, large_sentence, promised, situation_of
 from tests.support.library.progress import progress_of
-from tests.support.variants import in_soak
+from tests.support.variants import in_soak, with_journeys
 
 IN_CHECK = (
     "coffee-shop", "two-phase-commit", "token-ring", "hotstuff", "raft", "byzantine-generals",
@@ -78,7 +78,11 @@ class Teacher:
 
 
 @pytest.mark.parametrize(
-    "slug", [*IN_CHECK, *in_soak(*(one for one in protocols.catalogue() if one not in IN_CHECK))]
+    "slug",
+    [
+        *with_journeys(IN_CHECK, "raft"),
+        *in_soak(*(one for one in protocols.catalogue() if one not in IN_CHECK)),
+    ],
 )
 def test_watch_request_break_repair_and_see_it_work_again(person: Callable[..., Page], slug: str):
     page = person(viewport={"width": 1366, "height": 768})

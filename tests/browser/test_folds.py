@@ -42,6 +42,7 @@ def test_a_stretch_that_repeats_itself_unfolds_and_folds_by_mouse_and_key(
     expect(row).to_be_focused()
 
 
+@pytest.mark.journey
 def test_the_transcript_is_searched_and_the_playhead_goes_from_hit_to_hit(stage: Stage):
     page = stage.page
     events = promised(stage.text()).events

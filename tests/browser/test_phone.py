@@ -46,6 +46,7 @@ def whole(part: Locator, page: Page) -> bool:
     )  # fmt: skip
 
 
+@pytest.mark.journey
 def test_controls_are_at_hand(stage: Stage):
     page = stage.page
     for name in ("undo", "share-open", "step-back", "play", "step-on", "speed", "scrubber"):
@@ -91,6 +92,7 @@ def test_the_sheet_covers_no_selected_message(stage: Stage):
         stage.page.locator("#sheet-close").tap()
 
 
+@pytest.mark.journey
 def test_a_long_press_takes_hold(stage: Stage):
     page = stage.page
     touch = page.context.new_cdp_session(page)

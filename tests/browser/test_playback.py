@@ -27,6 +27,7 @@ def test_it_opens_paused_where_most_is_to_be_seen(stage: Stage):
     assert stage.page.evaluate(RUNNING) == 0
 
 
+@pytest.mark.journey
 def test_by_mouse(stage: Stage):
     page = stage.page
     choose(page, "#to-start")
@@ -55,6 +56,7 @@ def test_by_mouse(stage: Stage):
     expect(page.locator("#play")).to_have_accessible_name("Replay")
 
 
+@pytest.mark.journey
 def test_by_keyboard(stage: Stage):
     press, at = stage.page.keyboard.press, stage.scrubber
     steps = [

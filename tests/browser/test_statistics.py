@@ -2,11 +2,13 @@
 
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
 from tests.support.browser.stage import choose
 
 
+@pytest.mark.journey
 def test_a_sweep_beside_its_theory(
     profile: Callable[..., BrowserContext], accessible: Callable[[Page], None]
 ):

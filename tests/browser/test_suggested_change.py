@@ -14,7 +14,11 @@ def button(stage, name):
     return stage.page.locator("#next-step").get_by_role("button", name=name)
 
 
-@pytest.mark.parametrize("name", ["blocked", "doubt-aborts"], ids=["a fault", "a parameter"])
+@pytest.mark.parametrize(
+    "name",
+    [pytest.param("blocked", marks=pytest.mark.journey), "doubt-aborts"],
+    ids=["a fault", "a parameter"],
+)
 def test_it_is_performed_undone_and_compared(page, name):
     original, action = PRESETS[name]["query"], PRESETS[name]["action"]
     stage = Stage(page).open(f"/{original}")

@@ -146,7 +146,11 @@ def solve(page: Page, task: LessonTask) -> None:
 
 
 @pytest.mark.parametrize(
-    "name", ["two-generals", *in_soak(*(one for one in TOURS if one != "two-generals"))]
+    "name",
+    [
+        pytest.param("two-generals", marks=pytest.mark.journey),
+        *in_soak(*(one for one in TOURS if one != "two-generals")),
+    ],
 )
 def test_a_reader_takes_a_tour(person: Callable[..., Page], name: str) -> None:
     lesson = read_lesson(tour_markdown(name))["lesson"]
@@ -314,6 +318,7 @@ def test_next_and_back_never_wait_for_a_run_or_an_animation(page: Page) -> None:
     expect(page.locator("#undo")).to_be_disabled()
 
 
+@pytest.mark.journey
 def test_a_teacher_corrects_a_file_and_tries_it(page: Page, watch: Watch) -> None:
     watch.allow("status of 4")
     mistaken = LESSON.replace("n=3", "n=300")
