@@ -22,9 +22,11 @@ from playwright.sync_api import (
 )
 
 from tests.support.browser.labels import can_judge
-from tests.support.chromium import launched
+from tests.support.browser.profiles import KeptProfile, ProfilePool, Profiles
+from tests.support.browser.python_start import hold_machine_code, load_snapshot, save_snapshot
+from tests.support.chromium import FRUGAL_ARGUMENTS, launched
 from tests.support.published import FileServer
-from tests.support.serving import Site
+from tests.support.serving import Site, once
 
 HERE = Path(__file__).parent
 PATIENCE_MS = 10_000
@@ -76,7 +78,7 @@ class Watch:
 @pytest.fixture(scope="session")
 def browser() -> Iterator[Browser]:
     with sync_playwright() as playwright:
-        browser = launched(playwright)
+        browser = launched(playwright, FRUGAL_ARGUMENTS)
         yield browser
         browser.close()
 
@@ -96,40 +98,36 @@ def watch(ears: Watch) -> Iterator[Watch]:
     assert not ears.left(), "the browser complained:\n" + "\n".join(ears.left())
 
 
-Profiles = Callable[..., BrowserContext]
+@pytest.fixture(scope="session")
+def pool(browser: Browser, ears: Watch) -> ProfilePool:
+    return ProfilePool(lambda options: watched_context(browser, ears, options))
 
 
 @pytest.fixture
-def profile(browser: Browser, site: Site, watch: Watch) -> Iterator[Profiles]:
+def profile(pool: ProfilePool, site: Site, watch: Watch) -> Iterator[Profiles]:
     """`profile(color_scheme="dark")`: one more person with a browser of their own."""
-    contexts: list[BrowserContext] = []
+    watch.origins.add(urlsplit(site.url).netloc)
+    yield lambda **options: pool.take({"base_url": site.url, **options})
+    pool.take_back_all()
 
-    def make(**options: Any) -> BrowserContext:
-        contexts.append(new_profile(browser, site, watch, options))
-        return contexts[-1]
 
-    yield make
-    for context in contexts:
-        context.close()
+def watched_context(browser: Browser, watch: Watch, options: dict[str, Any]) -> BrowserContext:
+    context = browser.new_context(**options)
+    context.set_default_timeout(PATIENCE_MS)
+    context.on("page", watch.follow)
+    return context
 
 
 def new_profile(
     browser: Browser, site: Site, watch: Watch, options: dict[str, Any]
 ) -> BrowserContext:
     watch.origins.add(urlsplit(site.url).netloc)
-    context = browser.new_context(base_url=site.url, **options)
-    context.set_default_timeout(PATIENCE_MS)
-    context.on("page", watch.follow)
-    return context
+    return watched_context(browser, watch, {"base_url": site.url, **options})
 
 
 @pytest.fixture
 def person(profile: Profiles) -> Callable[..., Page]:
-    """`person(color_scheme="dark")`: a page of a profile of its own.
-
-    Used pages are not used again, though a new one costs a second: now and then a mouse would find
-    nothing in them.
-    """
+    """`person(color_scheme="dark")`: a page of a profile of its own."""
     return lambda **options: profile(**options).new_page()
 
 
@@ -139,23 +137,42 @@ def page(person: Callable[..., Page]) -> Page:
     return person()
 
 
+def profile_with_python(browser: Browser, watch: Watch, url: str, snapshot: Path) -> KeptProfile:
+    """Python has started in it before. Only one test process pays for that, and leaves the
+    sandbox's snapshot in the folder `snapshot` for the others."""
+    watch.origins.add(urlsplit(url).netloc)
+    watch.complaints.clear()
+    kept = KeptProfile(watched_context(browser, watch, {"base_url": url}))
+    kept.context.set_default_timeout(PYTHON_START_MS)
+    hold_machine_code(kept.blank_page)
+    page = kept.context.new_page()
+    once(snapshot, lambda folder: save_snapshot(page, folder))
+    load_snapshot(page, snapshot)
+    kept.close_pages()
+    assert not watch.complaints, "the browser complained at Python's first start"
+    return kept
+
+
 @pytest.fixture(scope="session")
-def python_profile(browser: Browser, shared_site: Site, ears: Watch) -> BrowserContext:
-    """Keeps the sandbox's snapshot, so that only the first test waits for Python's first start."""
-    context = new_profile(browser, shared_site, ears, {})
-    context.set_default_timeout(PYTHON_START_MS)
-    return context
+def shared_tmp(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """One folder for all test processes."""
+    mine = tmp_path_factory.getbasetemp()
+    return mine.parent if hasattr(request.config, "workerinput") else mine
+
+
+@pytest.fixture(scope="session")
+def python_profile(
+    browser: Browser, shared_site: Site, ears: Watch, shared_tmp: Path
+) -> KeptProfile:
+    return profile_with_python(browser, ears, shared_site.url, shared_tmp / "site-snapshot")
 
 
 @pytest.fixture
-def python_page(python_profile: BrowserContext, shared_site: Site, watch: Watch) -> Iterator[Page]:
+def python_page(python_profile: KeptProfile, watch: Watch) -> Iterator[Page]:
     """A page for tests that run Python in the browser, with an empty localStorage."""
-    page = python_profile.new_page()
-    storage = {"origin": shared_site.url, "storageTypes": "local_storage"}
-    python_profile.new_cdp_session(page).send("Storage.clearDataForOrigin", storage)
-    yield page
-    for opened in python_profile.pages:
-        opened.close()
+    python_profile.clear("local_storage")
+    yield python_profile.context.new_page()
+    python_profile.close_pages()
 
 
 @pytest.fixture(scope="session")
@@ -178,24 +195,21 @@ def folder(shared_folder: FileServer, watch: Watch) -> Iterator[FileServer]:
 
 
 @pytest.fixture(scope="session")
-def folder_profile(browser: Browser, shared_folder: FileServer, ears: Watch) -> BrowserContext:
-    """Keeps the sandbox's snapshot, as `python_profile` does."""
-    context = browser.new_context(base_url=shared_folder.url)
-    context.set_default_timeout(PYTHON_START_MS)
-    context.on("page", ears.follow)
-    return context
+def folder_profile(
+    browser: Browser, shared_folder: FileServer, ears: Watch, shared_tmp: Path
+) -> KeptProfile:
+    shared_folder.missing.clear()
+    kept = profile_with_python(browser, ears, shared_folder.url, shared_tmp / "folder-snapshot")
+    assert not shared_folder.missing
+    return kept
 
 
 @pytest.fixture
-def folder_page(folder_profile: BrowserContext, folder: FileServer) -> Iterator[Page]:
+def folder_page(folder_profile: KeptProfile, folder: FileServer) -> Iterator[Page]:
     """A page with an empty localStorage. Paths have no first slash: `goto("raft/?n=3")`."""
-    page = folder_profile.new_page()
-    origin = f"http://{urlsplit(folder.url).netloc}"
-    storage = {"origin": origin, "storageTypes": "local_storage"}
-    folder_profile.new_cdp_session(page).send("Storage.clearDataForOrigin", storage)
-    yield page
-    for opened in folder_profile.pages:
-        opened.close()
+    folder_profile.clear("local_storage")
+    yield folder_profile.context.new_page()
+    folder_profile.close_pages()
 
 
 @pytest.fixture(scope="session")

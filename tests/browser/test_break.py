@@ -3,9 +3,10 @@
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import BrowserContext, Locator, Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 import protocols
+from tests.support.browser.profiles import Person, Profiles
 from tests.support.browser.stage import Stage, choose, promised, situation_of, unfold
 
 LOYAL = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
@@ -40,7 +41,7 @@ def shared(stage: Stage, share: Callable[[], None]) -> str:
     return str(stage.page.evaluate("navigator.clipboard.readText()"))
 
 
-def opens_alike(link: str, mine: Stage, other: BrowserContext) -> None:
+def opens_alike(link: str, mine: Stage, other: Person) -> None:
     theirs = Stage(other.new_page()).open(link)
     assert theirs.digest() == mine.digest() == promised(BROKEN).digest()
     assert theirs.at() == mine.at()
@@ -52,12 +53,12 @@ def opens_alike(link: str, mine: Stage, other: BrowserContext) -> None:
 
 
 @pytest.fixture
-def person(profile: Callable[..., BrowserContext]) -> Page:
+def person(profile: Profiles) -> Page:
     return profile(**WIDE, permissions=["clipboard-read", "clipboard-write"]).new_page()
 
 
 @pytest.mark.journey
-def test_by_mouse(person: Page, profile: Callable[..., BrowserContext]):
+def test_by_mouse(person: Page, profile: Profiles):
     stage = Stage(person).open(f"/{LOYAL}")
     assert set(stage.verdicts().values()) == {"holds"}
     stage.seize("2")
@@ -75,7 +76,7 @@ def test_by_mouse(person: Page, profile: Callable[..., BrowserContext]):
     opens_alike(link, stage, profile(**WIDE))
 
 
-def test_by_keyboard_alone(person: Page, profile: Callable[..., BrowserContext]):
+def test_by_keyboard_alone(person: Page, profile: Profiles):
     stage = Stage(person).open(f"/{LOYAL}")
     keys = person.keyboard
     tab_to(person, stage.head("2"))

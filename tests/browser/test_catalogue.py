@@ -4,11 +4,12 @@ import re
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import BrowserContext, Locator, Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 from playground.features.pages.tour_list import TOURS
 from protocols import catalogue
 from tests.browser.conftest import Watch
+from tests.support.browser.profiles import Profiles
 from tests.support.variants import in_soak
 
 
@@ -108,7 +109,7 @@ def test_a_failed_search_says_so_and_can_be_repeated(page: Page, watch: Watch, f
 
 
 def test_without_a_script_the_form_and_the_links_do_the_same(
-    profile: Callable[..., BrowserContext],
+    profile: Profiles,
 ):
     page = profile(java_script_enabled=False).new_page()
     page.goto("/")

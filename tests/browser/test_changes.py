@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
-from tests.browser.conftest import Profiles
+from tests.support.browser.profiles import Profiles
 from tests.support.browser.stage import Stage, promised
 
 LOYAL = "byzantine-generals/?n=4&m=1&order=attack&seed=1"

@@ -11,6 +11,8 @@ from tests.support.serving import Site
 LAPTOP = {"width": 1366, "height": 768}
 STILL = {"reduced_motion": "reduce"}
 RINGS = "#diagram .countdown:visible"
+RECONNECT_MS = 40_000
+"""The longer the server takes to start again, the longer a page waits between its attempts."""
 
 
 @pytest.fixture
@@ -51,7 +53,7 @@ def test_a_class_follows_raft_through_a_killed_worker_and_a_question(
     host.page.get_by_role("button", name="Crash S1").click()
     site.start()
     for one in (host, screen, phone):
-        expect(one.rows()).to_have_count(2)
+        expect(one.rows()).to_have_count(2, timeout=RECONNECT_MS)
     play_on(phone)
     pause(host, screen, phone)
     expect(screen.page.locator(RINGS)).to_have_text(host.page.locator(RINGS).all_text_contents())

@@ -3,8 +3,9 @@
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import BrowserContext, Page, expect
+from playwright.sync_api import Page, expect
 
+from tests.support.browser.profiles import Profiles
 from tests.support.browser.stage import Stage
 
 WIDEN = "Also try more requests, fewer nodes and other parameters"
@@ -14,7 +15,7 @@ SEARCH_MS = 40_000
 
 @pytest.mark.journey
 def test_an_attack_is_found_opened_and_shared(
-    profile: Callable[..., BrowserContext], accessible: Callable[[Page], None]
+    profile: Profiles, accessible: Callable[[Page], None]
 ):
     page = profile(reduced_motion="reduce").new_page()
     page.goto("/byzantine-generals/?n=4&m=1")
@@ -49,7 +50,7 @@ def test_an_attack_is_found_opened_and_shared(
     expect(page.locator("#changes-title")).to_contain_text("none")
 
 
-def test_a_search_is_stopped_and_a_run_is_shrunk(profile: Callable[..., BrowserContext]):
+def test_a_search_is_stopped_and_a_run_is_shrunk(profile: Profiles):
     page = profile(reduced_motion="reduce").new_page()
     more = "&do=traitor:3:flip&do=traitor:2:flip&do=drop:0~1.Order"
     page.goto(f"/byzantine-generals/?n=4&m=1{more}")
@@ -67,7 +68,7 @@ def test_a_search_is_stopped_and_a_run_is_shrunk(profile: Callable[..., BrowserC
 
 
 def test_a_bug_is_found_from_free_play_and_the_card_says_what_was_changed(
-    profile: Callable[..., BrowserContext], accessible: Callable[[Page], None]
+    profile: Profiles, accessible: Callable[[Page], None]
 ):
     page = profile(reduced_motion="reduce").new_page()
     stage = Stage(page)

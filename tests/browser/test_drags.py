@@ -5,8 +5,9 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from playwright.sync_api import BrowserContext, Locator, Page, expect
+from playwright.sync_api import Locator, Page, expect
 
+from tests.support.browser.profiles import Profiles
 from tests.support.browser.stage import Stage, promised
 
 BULLY = "bully/?n=5&t_ok=3&t_coord=6&tell_all=0&seed=3&net=3-6&do=request:2:elect@0"
@@ -15,7 +16,7 @@ Point = tuple[float, float]
 
 
 @pytest.fixture
-def opened(profile: Callable[..., BrowserContext]) -> Callable[..., Stage]:
+def opened(profile: Profiles) -> Callable[..., Stage]:
     """A page of its own: a drag is about what the page does in the very moment."""
 
     def make(text: str, on: Page | None = None) -> Stage:
@@ -25,7 +26,7 @@ def opened(profile: Callable[..., BrowserContext]) -> Callable[..., Stage]:
 
 
 @pytest.fixture
-def finger(profile: Callable[..., BrowserContext]) -> Page:
+def finger(profile: Profiles) -> Page:
     return profile(
         viewport={"width": 390, "height": 844}, has_touch=True, is_mobile=True
     ).new_page()

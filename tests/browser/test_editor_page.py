@@ -57,7 +57,9 @@ def assert_python_has_the_run(link, load_code):
     assert digest.startswith(re.search("#.*&b=([0-9a-f]{8})", link)[1])
 
 
-def test_a_changed_rule_is_shared_downloaded_and_opened_again(python_page, person, tmp_path):
+def test_a_changed_rule_is_shared_downloaded_and_opened_again(
+    python_page, python_profile, tmp_path
+):
     page, folder = python_page, ROOT / "protocols/library/paxos"
     page.goto("/paxos/")
     page.get_by_role("link", name="Edit this protocol").click()
@@ -78,7 +80,9 @@ def test_a_changed_rule_is_shared_downloaded_and_opened_again(python_page, perso
     link = shared_link(page)
     assert set(source_in(link)["files"]) == {f"library/paxos/{p.name}" for p in folder.glob("*.py")}
 
-    reader = opened(person(), link)
+    python_profile.close_pages()
+    python_profile.clear("local_storage")
+    reader = opened(python_profile.context.new_page(), link)
     expect(reader.locator("#source-notes")).to_contain_text(
         re.compile("Paxos with 1 line changed in rules.py.*somebody else wrote this code")
     )

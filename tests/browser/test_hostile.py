@@ -7,12 +7,12 @@ it, and the strict CSP need not step in (a violation would be a complaint of the
 
 import json
 import re
-from collections.abc import Callable
 from typing import Any
 
-from playwright.sync_api import BrowserContext, Page, WebSocketRoute, expect
+from playwright.sync_api import Page, WebSocketRoute, expect
 
 from tests.support.browser.lesson import start_class
+from tests.support.browser.profiles import Profiles
 from tests.support.browser.stage import Stage, promised
 
 EVIL = '"><img class=evil src=x onerror=alert(1)><script class=evil>alert(1)</script>{{7*7}}'
@@ -52,7 +52,7 @@ def only_text(page: Page) -> None:
     assert page.evaluate(ELEMENTS) == []
 
 
-def test_hostile_text_in_every_field_stays_text(profile: Callable[..., BrowserContext]):
+def test_hostile_text_in_every_field_stays_text(profile: Profiles):
     stage, phone = (Stage(profile().new_page()) for _ in range(2))
     for one in (stage, phone):
         poison(one.page)

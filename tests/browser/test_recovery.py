@@ -5,8 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Profiles, Watch
+from tests.browser.conftest import Watch
 from tests.support.browser import live
+from tests.support.browser.profiles import Profiles
 from tests.support.browser.stage import Stage, promised
 from tests.support.serving import Site
 

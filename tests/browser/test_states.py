@@ -6,8 +6,9 @@ from collections.abc import Callable
 from itertools import pairwise
 
 import pytest
-from playwright.sync_api import BrowserContext, Page, WebSocketRoute, expect
+from playwright.sync_api import Page, WebSocketRoute, expect
 
+from tests.support.browser.profiles import Profiles
 from tests.support.browser.stage import Stage
 from tests.support.variants import in_soak
 
@@ -17,7 +18,7 @@ RUN = "bully/?n=5&seed=1"
 @pytest.mark.parametrize("scheme", ["light", *in_soak("dark")])
 def test_a_silent_server_shows_lifelines_and_a_full_one_says_when_it_tries_again(
     scheme: str,
-    profile: Callable[..., BrowserContext],
+    profile: Profiles,
     accessible: Callable[[Page], None],
 ):
     page = profile(color_scheme=scheme, reduced_motion="reduce").new_page()
@@ -38,7 +39,7 @@ def test_a_silent_server_shows_lifelines_and_a_full_one_says_when_it_tries_again
 
 
 def test_a_fault_of_ours_stays_with_the_line_that_shows_it_again(
-    profile: Callable[..., BrowserContext], accessible: Callable[[Page], None]
+    profile: Profiles, accessible: Callable[[Page], None]
 ):
     page = profile().new_page()
     fault = {"revision": 1, "sentence": "The run broke at tick 7.", "scenario": RUN}
@@ -58,7 +59,7 @@ def test_a_fault_of_ours_stays_with_the_line_that_shows_it_again(
 
 
 def test_without_javascript_there_is_the_command_and_the_scenarios(
-    profile: Callable[..., BrowserContext],
+    profile: Profiles,
 ):
     page = profile(java_script_enabled=False).new_page()
     page.goto(f"/{RUN}")

@@ -3,15 +3,14 @@
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import BrowserContext, Page, expect
+from playwright.sync_api import Page, expect
 
+from tests.support.browser.profiles import Profiles
 from tests.support.browser.stage import choose
 
 
 @pytest.mark.journey
-def test_a_sweep_beside_its_theory(
-    profile: Callable[..., BrowserContext], accessible: Callable[[Page], None]
-):
+def test_a_sweep_beside_its_theory(profile: Profiles, accessible: Callable[[Page], None]):
     page = profile(reduced_motion="reduce").new_page()
     complaints: list[str] = []
     page.on("console", lambda said: complaints.append(said.text) if said.type == "error" else None)

@@ -2,6 +2,7 @@
 
 import os
 import shutil
+from collections.abc import Sequence
 from pathlib import Path
 
 from playwright.sync_api import Browser, Playwright
@@ -18,14 +19,18 @@ ARGUMENTS = [
     "--disable-sync",
     "--no-first-run",
 ]
+FRUGAL_ARGUMENTS = [
+    "--renderer-process-limit=1",  # a new page takes the process that its profile has already
+]
+"""These save CPU time in the tests. A benchmark must measure without them."""
 # Set FONTCONFIG_FILE to run with other fonts, such as /etc/fonts/fonts.conf for the machine's own.
 FONTS = {"FONTCONFIG_FILE": str(Path(__file__).with_name("fonts.conf"))}
 
 
-def launched(playwright: Playwright) -> Browser:
+def launched(playwright: Playwright, more: Sequence[str] = ()) -> Browser:
     path = os.environ.get("CHROMIUM") or next(filter(None, map(shutil.which, NAMES)), None)
     if not path:
         raise FileNotFoundError("no Chromium: ./dev check installs one, or set CHROMIUM to yours")
     return playwright.chromium.launch(
-        executable_path=path, args=ARGUMENTS, env={**FONTS, **os.environ}
+        executable_path=path, args=[*ARGUMENTS, *more], env={**FONTS, **os.environ}
     )

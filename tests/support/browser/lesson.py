@@ -4,13 +4,14 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
-from playwright.sync_api import BrowserContext, Locator, Page, WebSocket, expect
+from playwright.sync_api import Locator, Page, WebSocket, expect
 
+from tests.support.browser.profiles import Person
 from tests.support.browser.stage import Stage, choose
 
 RUN = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 PHONE = {"width": 390, "height": 844}
-Profile = Callable[..., BrowserContext]
+Profile = Callable[..., Person]
 
 
 @dataclass

@@ -17,6 +17,8 @@ from protocols.frontends.stage import RunStream, StartedRun
 from tests.support.published import SUB_PATH
 
 LONGEST_S = 15
+FIRST_PAUSE_MS, PAUSE_MAX_MS = 10, 50
+"""between two looks at the page; each look costs CPU time in four processes"""
 
 
 @cache
@@ -106,10 +108,11 @@ class Stage:
 
     def until(self, true: Callable[[], Any]) -> None:
         """Lets the page go on until it is true: frames are heard only meanwhile."""
-        end = time.monotonic() + LONGEST_S
+        end, pause_ms = time.monotonic() + LONGEST_S, FIRST_PAUSE_MS
         while not true():
             assert time.monotonic() < end, "it never came true"
-            self.page.wait_for_timeout(10)
+            self.page.wait_for_timeout(pause_ms)
+            pause_ms = min(pause_ms + FIRST_PAUSE_MS, PAUSE_MAX_MS)
 
     def traces(self) -> list[dict[str, Any]]:
         return [frame["trace"] for frame in self.frames if "trace" in frame]
