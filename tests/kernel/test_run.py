@@ -7,9 +7,9 @@ import pytest
 
 import protocols
 from protocols import Run, Simulation, errors, limits
-from tests.support.kernel.campaign import EVERY, campaign
+from tests.support.kernel.campaign import EVERY, campaign, harsh_scenario
 from tests.support.kernel.toys import office, parse, run, told
-from tests.support.random_scenarios import MAKERS, Occurring, makers, random_scenario
+from tests.support.random_scenarios import MAKERS, Occurring, makers
 
 BRANCHES = 8  # ./dev soak: a thousand
 
@@ -97,7 +97,7 @@ def branch_and_compare(slug, numbers):
     spared = 0
     for number in numbers:
         rng = Random(f"branch {slug} {number}")
-        found = Run(random_scenario(slug, rng))
+        found = Run(harsh_scenario(slug, number))
         found.extend(rng.choice((50, 300, 9_999)))
         for _ in range(3):
             here = Occurring(found.scenario, found, rng)

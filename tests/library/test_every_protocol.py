@@ -17,6 +17,7 @@ from protocols.search.analysis.conditions import unmet
 from protocols.search.analysis.sweep import Sweep, points, theory
 from tests.support.kernel.audit import audit
 from tests.support.kernel.campaign import campaign
+from tests.support.library.preset_runs import preset_run
 
 SLUGS = protocols.catalogue()
 PRESETS = [(slug, one.name) for slug in SLUGS for one in protocols.get(slug).presets]
@@ -124,7 +125,7 @@ def test_every_parameter_can_stand_at_both_its_ends(told):
 
 @pytest.mark.parametrize(("slug", "name"), PRESETS)
 def test_a_preset_is_worth_opening(slug, name):
-    run = Run(protocols.preset(slug, name)).finish()
+    run = preset_run(slug, name)
     one = next(one for one in protocols.get(slug).presets if one.name == name)
     report = run.report()
     assert ID.fullmatch(name) and one.title and one.text
@@ -146,7 +147,7 @@ def test_the_suggested_change_does_what_the_text_promises(slug, name):
     assert changed.report()["ineffective"] == [], "each change must show"
     assert one.action.leads_to, "a promise is needed to compare with"
     assert unmet(changed, one.action.leads_to) == []
-    original = Run(protocols.preset(slug, name)).finish()
+    original = preset_run(slug, name)
     if (slug, name) in SAME_RUN_PROMISED:
         assert changed.digest() == original.digest()
     else:
@@ -177,7 +178,7 @@ def test_presets_have_different_names_and_scenarios(protocol):
 @pytest.mark.parametrize(("slug", "name", "sibling"), SIBLINGS)
 def test_a_sibling_is_another_preset_that_somebody_cannot_tell_apart(slug, name, sibling):
     assert sibling != name
-    mine, other = (Run(protocols.preset(slug, n)).finish() for n in (name, sibling))
+    mine, other = (preset_run(slug, n) for n in (name, sibling))
     nodes = mine.scenario.protocol.places
     views = [protocols.same_view(mine.events, other.events, node) for node in nodes]
     assert any(view.whole for view in views) and not all(view.whole for view in views)
@@ -195,7 +196,7 @@ PRESETS_WITH_NUMBERS = [
 @pytest.mark.parametrize(("slug", "name"), PRESETS_WITH_NUMBERS)
 def test_the_numbers_in_a_preset_s_text_are_those_of_its_run(slug, name):
     """“tick 14” is a tick at which something happens, “12 messages” how many are sent."""
-    run = Run(protocols.preset(slug, name)).finish()
+    run = preset_run(slug, name)
     text = next(one.text for one in protocols.get(slug).presets if one.name == name)
     counts = run.report()["counts"]
     ticks = {event.at for event in run.events}
@@ -206,7 +207,7 @@ def test_the_numbers_in_a_preset_s_text_are_those_of_its_run(slug, name):
 
 @pytest.mark.parametrize(("slug", "name"), PRESETS)
 def test_golden(slug, name, golden):
-    run = Run(protocols.preset(slug, name)).finish()
+    run = preset_run(slug, name)
     golden(f"presets/{slug}/{name}.txt", transcript(run))
 
 

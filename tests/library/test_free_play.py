@@ -7,6 +7,7 @@ from protocols import Run, loader
 from protocols.kernel.authoring.message import lies
 from protocols.kernel.common.errors import ProtocolMistake
 from protocols.kernel.reporting.request_button import request_button
+from tests.support.library.preset_runs import annotated, preset_run
 
 SLUGS = protocols.catalogue()
 OWN = """
@@ -39,6 +40,7 @@ def play(slug, until, *interventions):
 
 
 def beside(run, key):
+    annotated(run)
     return [run.beside(n)[key] for n in range(len(run.events)) if key in run.beside(n)]
 
 
@@ -103,7 +105,7 @@ def test_the_group_of_a_preset_is_that_of_its_run(slug):
         if "mutation=" in preset["query"]:
             assert preset["group"] == "bug"
             continue
-        report = Run(protocols.parse(preset["query"])).finish().report()
+        report = preset_run(slug, preset["name"]).report()
         left_to_user = (slug, preset["name"]) == ("gossip", "your-turn")
         disturbed = any(not one.startswith(("request:", "choose:")) for one in preset["do"])
         group = "tolerated" if disturbed or any(report["budget"]["used"].values()) else "normal"

@@ -1,13 +1,15 @@
 """A late request in free play costs about as much as an early one. Counts calls, never time."""
 
-import sys
+from cProfile import Profile
 from itertools import islice
+from unittest.mock import patch
 
 import pytest
 
 import protocols
 from protocols import Run
 from protocols.kernel.execution.state_machine import StateMachine
+from protocols.kernel.reporting import view_changes
 from tests.support.library.long_play import after_each_press, free_play
 from tests.support.library.shown import cells_at
 
@@ -41,18 +43,13 @@ def advance(run, tick):
 
 def cost_per_event(run, first_tick, last_tick):
     """Calls and bytes. Each item of a generator counts as a call."""
+    # A layout depends only on the view at that event, so most of them can be left out.
+    with patch.object(view_changes, "lay_out", lambda _: view_changes.HIDDEN):
+        advance(run, max(run.scenario.until, first_tick - 2 * REQUEST_TICKS))
     advance(run, first_tick)
-    calls = 0
-
-    def count(*_):
-        nonlocal calls
-        calls += 1
-
-    sys.setprofile(count)
-    try:
+    with Profile() as profile:
         lines = advance(run, last_tick)
-    finally:
-        sys.setprofile(None)
+    calls = sum(one.callcount for one in profile.getstats())
     return calls / len(lines), sum(map(len, lines)) / len(lines)
 
 

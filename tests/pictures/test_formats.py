@@ -19,23 +19,14 @@ from protocols.kernel.graphics.text_width import text_width
 from protocols.pictures import PictureOptions, mermaid_diagram, raster
 from protocols.pictures.preview_card import HEIGHT, WIDTH, preview_svg
 from protocols.pictures.preview_summary import summarize
+from tests.support.library.preset_runs import annotated_presets, preset_run
 
 ROOT = Path(__file__).parents[2]
 MERE_DROP = "byzantine-generals/?do=drop:2~1.Order&do=traitor:3:always_retreat"
-pytestmark = pytest.mark.xdist_group("formats")  # one process simulates the presets
 
 
 def run_of(text):
     return protocols.Run(protocols.parse(text)).finish()
-
-
-@pytest.fixture(scope="module")
-def presets():
-    return [
-        protocols.Run(protocols.preset(slug, one.name)).finish()
-        for slug in protocols.catalogue()
-        for one in protocols.get(slug).presets
-    ]
 
 
 def mermaid_errors(texts):
@@ -48,16 +39,17 @@ def mermaid_errors(texts):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("every", [7, pytest.param(1, marks=pytest.mark.soak)])
-def test_mermaid_parses_the_presets(presets, every):
-    texts = [pictures.mermaid(run) for run in presets[::every]]
+def test_mermaid_parses_the_presets(every):
+    names = [(s, one.name) for s in protocols.catalogue() for one in protocols.get(s).presets]
+    texts = [pictures.mermaid(preset_run(*one)) for one in names[::every]]
     *errors, control = mermaid_errors([*texts, "sequenceDiagram\na->>b: one; two"])
     assert errors == [""] * len(texts)
     assert "Parse error" in control
 
 
-@pytest.mark.slow
-def test_mermaid_has_an_arrow_for_every_message_of_every_preset(presets):
-    for run in presets:
+@pytest.mark.parametrize("slug", protocols.catalogue())
+def test_mermaid_has_an_arrow_for_every_message_of_every_preset(slug):
+    for run in annotated_presets(slug):
         text = pictures.mermaid(run)
         counts = run.report()["counts"]
         for name, arrow in {"delivered": "--?>>", "dropped": "-x", "in_flight": r"--\)"}.items():
@@ -140,8 +132,8 @@ def test_a_preview_shows_the_messages_that_caused_the_violation():
     }
 
 
-def test_a_preview_shows_the_nodes_at_the_moment_of_the_violation(presets):
-    runs = [run for run in presets if run.scenario.slug == "ricart-agrawala"]
+def test_a_preview_shows_the_nodes_at_the_moment_of_the_violation():
+    runs = annotated_presets("ricart-agrawala")
     run = next(run for run in runs if "at the same time" in pictures.preview_headline(run))
     statuses = {node.status for node in summarize(run).nodes if node.violates}
     assert len(statuses) == 1 and statuses != {"idle"}
@@ -154,9 +146,9 @@ def box_of(text):
     return left, y - 0.8 * size, left + width, y + 0.24 * size
 
 
-@pytest.mark.slow
-def test_no_text_of_a_preview_overlaps_or_is_cut_off(presets):
-    for run in presets:
+@pytest.mark.parametrize("slug", protocols.catalogue())
+def test_no_text_of_a_preview_overlaps_or_is_cut_off(slug):
+    for run in annotated_presets(slug):
         texts = ET.fromstring(preview_svg(run)).findall("{*}text")
         written = " ".join(one.text for one in texts)
         assert "…" not in written and pictures.preview_headline(run) in written

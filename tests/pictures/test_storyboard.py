@@ -3,7 +3,6 @@
 import re
 from io import BytesIO
 from itertools import pairwise
-from random import Random
 
 import pytest
 from PIL import Image
@@ -17,9 +16,10 @@ from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.pictures import PictureOptions, storyboard_svg, view_picture, view_svg
 from tests.frontends.stage.test_stream import frames
 from tests.pictures.test_svg import SLUGS, run_of, words
+from tests.support.kernel.campaign import harsh_scenario
 from tests.support.library.player import Player
+from tests.support.library.preset_runs import annotated_presets
 from tests.support.pictures.svg_geometry import defects, elements, size, texts
-from tests.support.random_scenarios import random_scenario
 
 UNLIKE = ("payments", "two-phase-commit", "byzantine-generals", "bully", "token-ring", "lease")
 FAULT_KINDS = {"node-crashed", "node-paused", "clock-changed", "message-duplicated"}
@@ -75,8 +75,7 @@ def test_the_last_frame_has_the_ticks_of_the_storyboard():
 
 def presets_and_tries(slug):
     """The presets, and free play after each “Try this”."""
-    for one in protocols.get(slug).presets:
-        yield protocols.Run(protocols.preset(slug, one.name)).finish()
+    yield from annotated_presets(slug)
     player = Player(slug).wait(40)
     if player.request():
         player.wait(20)
@@ -143,11 +142,10 @@ def test_a_backoff_shows_an_error_and_a_wait():
 @pytest.mark.parametrize("count", [1, pytest.param(20, marks=pytest.mark.soak)])
 @pytest.mark.parametrize("slug", SLUGS)
 def test_no_text_overlaps_or_leaves_the_picture(slug, count):
-    scenarios = [protocols.preset(slug, one.name) for one in protocols.get(slug).presets[-count:]]
-    scenarios += [random_scenario(slug, Random(seed)) for seed in range(count)]
-    for scenario in scenarios:
-        picture = storyboard_svg(protocols.Run(scenario))
-        assert defects(picture) == [], scenario.text
+    unfinished = [protocols.Run(harsh_scenario(slug, number)) for number in range(count)]
+    for run in (*annotated_presets(slug)[-count:], *unfinished):
+        picture = storyboard_svg(run)
+        assert defects(picture) == [], run.scenario.text
         assert size(picture) == (1280, 720)
 
 

@@ -23,6 +23,7 @@ from protocols.pictures.svg_picture import animation_frames, svg
 from protocols.pictures.themes import THEMES
 from tests.frontends.stage.test_stream import folded, frames
 from tests.support.kernel.toys import office
+from tests.support.library.preset_runs import annotated_presets
 from tests.support.library.shown import final_situation
 from tests.support.pictures.svg_geometry import defects, elements, numbers, size, texts
 from tests.support.random_scenarios import random_scenario
@@ -37,10 +38,6 @@ def run_of(name):
     return protocols.Run(scenario).finish()
 
 
-def presets(slug):
-    return [run_of(f"{slug}/{one.name}") for one in protocols.get(slug).presets]
-
-
 def arrows(document):
     lines = elements(document, "line")
     lines = [one for one in lines if one.get("stroke-dasharray") != arrow_shapes.TAIL_DASHES]
@@ -53,7 +50,7 @@ def words(document):
 
 @pytest.mark.parametrize("slug", SLUGS)
 def test_every_preset_is_complete_and_legible(slug):
-    for run in presets(slug):
+    for run in annotated_presets(slug):
         picture, report = svg(run), run.report()
         said = words(picture)
         assert defects(picture) == [], run.scenario
@@ -112,7 +109,7 @@ def test_every_preset_is_legible_as_chromium_measures_it():
 
     with sync_playwright() as playwright, launched(playwright) as browser:
         page = browser.new_page()
-        for run in (run for slug in SLUGS for run in presets(slug)):
+        for run in (run for slug in SLUGS for run in annotated_presets(slug)):
             picture = svg(run)
             page.set_content(picture)
             assert defects(picture, page.evaluate(MEASURE)) == [], run.scenario

@@ -85,7 +85,9 @@ class Annotations:
 
     def views_at(self, number: int) -> dict[str, ViewState]:
         """The views that are shown after the event with that number, by their ids."""
-        views = self._reader_after(range(len(self._events))[number] + 1).views
+        count = range(len(self._events))[number] + 1
+        current = self._reader if count == len(self._news) else None
+        views = (current or self._reader_after(count)).views
         return {one.id: one.tracker.state for one in views if one.tracker.state and not one.stopped}
 
     def adopt(self, other: Annotations, count: int) -> None:

@@ -7,7 +7,7 @@ import pytest
 
 from protocols import Run
 from protocols.kernel.common.randomness import KeyedRandom, between, keyed, threshold
-from tests.support.kernel.campaign import EVERY
+from tests.support.kernel.campaign import EVERY, harsh_scenario
 from tests.support.kernel.divergence import difference, parted
 from tests.support.kernel.toys import parse
 from tests.support.random_scenarios import random_scenario
@@ -18,8 +18,9 @@ PAIRS = 20  # ./dev soak: a thousand
 def pair(slug, number):
     """A run with interventions of every kind, and the same with one message of it dropped."""
     rng = Random(f"common {slug} {number}")
+    scenario = harsh_scenario(slug, number)
     while True:
-        one = Run(random_scenario(slug, rng)).finish()
+        one = Run(scenario).finish()
         dropped = {str(i).removeprefix("drop:") for i in one.scenario.do if "drop" in str(i)}
         names = [
             str(e.message) for e in one.events if e.kind in ("message-sent", "message-duplicated")
@@ -28,6 +29,7 @@ def pair(slug, number):
         if names and len(one.scenario.do) < 200:
             name = rng.choice(names)
             return one, Run(one.scenario.add(f"drop:{name}")).finish(), name
+        scenario = random_scenario(slug, rng)
 
 
 def check(slug, numbers):

@@ -22,6 +22,7 @@ from protocols.kernel.views.past import Past
 from protocols.kernel.views.tracker import ViewTracker
 from tests.support.kernel.campaign import scenarios
 from tests.support.library.player import Player
+from tests.support.library.preset_runs import annotated, annotated_presets
 
 pytestmark = pytest.mark.parametrize("slug", protocols.catalogue())
 EVENTS_MAX = 400
@@ -31,6 +32,11 @@ def begun(scenario):
     run = Run(scenario)
     run.extend(EVENTS_MAX)
     return run
+
+
+def end_of_tick(run, count):
+    """The first so many events and the rest of their last tick, as a count."""
+    return bisect_right(run.events, run.events[count - 1].at, key=lambda event: event.at)
 
 
 def annotations_of(run):
@@ -123,19 +129,17 @@ def test_free_play_shows_the_rows_of_its_first_view_from_the_start(slug):
 
 def test_the_presets_have_readable_views(slug):
     assert protocols.get(slug).state_views
-    for preset in protocols.get(slug).presets:
-        run = begun(protocols.preset(slug, preset.name))
+    for run in annotated_presets(slug):
         msgspec.convert(changes_of(run), list[ViewChange])
         assert stops_of(run) == []
-        assert_readable(run, len(run.events) - 1)
+        assert_readable(run, end_of_tick(run, min(EVENTS_MAX, len(run.events))) - 1)
 
 
 def test_a_view_is_the_same_whether_or_not_later_events_are_known(slug, scale):
     for scenario in scenarios(slug, count=4 * scale):
-        run = begun(scenario)
+        run = annotated(begun(scenario))
         assert not stops_of(run), scenario.text
-        count = Random(scenario.text).randint(1, len(run.events))
-        count = bisect_right(run.events, run.events[count - 1].at, key=lambda event: event.at)
+        count = end_of_tick(run, Random(scenario.text).randint(1, len(run.events)))
         is_unordered = scenario.protocol.network.fifo and not scenario.network.fifo
         truncated = Annotations(run.machine, run.events[:count], breaks_fifo=is_unordered)
         assert [truncated.beside(n) for n in range(count)] == annotations_of(run)[:count]

@@ -23,10 +23,22 @@ SIZE = 100  # ./dev soak: two thousand
 TOYS = 60
 
 
+def _scenario(slug: str, number: int) -> Scenario:
+    return random_scenario(slug, Random(f"{slug} {number}"), gentle=number % 2 == 1)
+
+
+_kept_scenario = cache(_scenario)  # drawing one takes longer than simulating it
+
+
 def scenarios(slug: str, first: int = 0, count: int = SIZE) -> list[Scenario]:
     """The random scenarios number `first` and on; every second one is gentle to the budget."""
     numbers = range(first, first + count)
-    return [random_scenario(slug, Random(f"{slug} {i}"), gentle=i % 2 == 1) for i in numbers]
+    return [(_kept_scenario if one < SIZE else _scenario)(slug, one) for one in numbers]
+
+
+def harsh_scenario(slug: str, number: int) -> Scenario:
+    """Counts only the scenarios that ignore the budget."""
+    return scenarios(slug, 2 * number, 1)[0]
 
 
 @cache

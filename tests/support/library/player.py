@@ -5,6 +5,7 @@ from collections.abc import Iterable
 import protocols
 from protocols import Run, Scenario
 from protocols.kernel.scenario.intervention import Request
+from tests.support.library.preset_runs import annotated
 
 
 class Player:
@@ -38,12 +39,13 @@ class Player:
 
     def latest(self, key: str):
         """The last annotation of that kind, or None."""
-        besides = map(self.run.beside, reversed(range(len(self.run.events))))
+        besides = map(annotated(self.run).beside, reversed(range(len(self.run.events))))
         return next((one[key] for one in besides if key in one), None)
 
     def situations(self) -> list[tuple[int, str, str]]:
         """The tick, the word and the sentence of each."""
-        found = ((e.at, self.run.beside(n).get("situation")) for n, e in enumerate(self.run.events))
+        run = annotated(self.run)
+        found = ((e.at, run.beside(n).get("situation")) for n, e in enumerate(run.events))
         return [(at, one["word"], one["text"]) for at, one in found if one]
 
     def pending(self) -> list[str]:

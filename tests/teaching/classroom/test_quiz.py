@@ -15,6 +15,7 @@ from protocols.teaching.classroom.quiz import (
     OPTIONS_MAX,
     QUESTIONS_MAX,
 )
+from tests.support.kernel.campaign import harsh_scenario
 from tests.support.random_scenarios import random_scenario
 
 RUNS = 6
@@ -122,11 +123,12 @@ def judged(seen: Seen, question: Question) -> None:
 def test_the_run_itself_answers(slug: str, scale: int):
     rng = Random(f"quiz {slug}")
     asked: Counter[str] = Counter()
-    for _ in range(RUNS * scale):
-        run = Run(random_scenario(slug, rng)).finish()
+    for number in range(RUNS * scale):
+        run = Run(harsh_scenario(slug, number)).finish()
+        again = Run(parse(run.scenario.text))
         for count in sorted(rng.randint(0, len(run.events)) for _ in range(MOMENTS)):
             found = questions(run, count)
-            assert found == questions(Run(parse(run.scenario.text)), count), "the same again"
+            assert found == questions(again, count), "the same again"
             assert len({one.text for one in found}) == len(found) <= QUESTIONS_MAX
             for one in found:
                 judged(Seen(run, count), one)
