@@ -1,9 +1,9 @@
 """Links and downloads with edited code that a release wrote keep their runs.
 
-The editor of 34e0d545 wrote edited_code/34e0d545/, and its kernel computed the outcomes. An entry
-of links.json is named after the files that its link carries, each with one edited line. The edit
-changes the events, or it adds the text `shows` if the service has no rules. `unedited_line` is the
-number and the released text of a service's edited line.
+The editor of each release wrote its folder in edited_code/, and its kernel computed the outcomes.
+An entry of links.json is named after the files or the package that its link carries, each with one
+edited line. The edit changes the events, or it adds the text `shows`. `unedited_line` is the number
+and the released text of a service's edited line.
 """
 
 from __future__ import annotations
@@ -22,9 +22,13 @@ from tests.released.test_runs import outcome
 from tests.support.own_file.source_links import scenario_in, source_in
 from tests.support.reference_client import whole, wire_events
 
-FOLDER = "edited_code/34e0d545"
-LINKS = load(f"{FOLDER}/links.json")
-SERVICES = [name for name in LINKS if name.startswith("services/")]
+FOLDER = HERE / "edited_code"
+LINKS = {
+    f"{file.parent.name}:{name}": entry
+    for file in sorted(FOLDER.glob("*/links.json"))
+    for name, entry in load(str(file)).items()
+}
+SERVICES = [name for name in LINKS if ":services/" in name]
 PACKAGE = Path(protocols.__file__).parent
 
 
@@ -45,9 +49,10 @@ def all_texts(scenario: str) -> str:
     return json.dumps([about, wire_events(run), run.report()])
 
 
-def released_text(service: str) -> str:
-    lines = source_in(LINKS[service]["link"])["files"][service].split("\n")
-    number, line = LINKS[service]["unedited_line"]
+def released_text(name: str) -> str:
+    (text,) = source_in(LINKS[name]["link"])["files"].values()
+    lines = text.split("\n")
+    number, line = LINKS[name]["unedited_line"]
     return "\n".join([*lines[: number - 1], line, *lines[number:]])
 
 
@@ -68,28 +73,38 @@ def test_a_link_with_edited_code_keeps_its_run(name: str):
         assert outcome(scenario) != recorded_outcome(name), "the edit must change the run"
     protocols.use_source(**source_in(link))
     assert outcome(scenario) == recorded_outcome(name)
-    assert shows in all_texts(scenario)
+    texts = all_texts(scenario)
+    assert shows in texts
+    assert '"stopped":' not in texts, "a state view fails"
 
 
 def test_a_downloaded_file_keeps_its_run(tmp_path: Path):
-    name, file = "library/two_generals.py", tmp_path / "two_generals.py"
-    file.write_bytes((HERE / FOLDER / "two_generals.py.txt").read_bytes())
+    name, file = "34e0d545:library/two_generals.py", tmp_path / "two_generals.py"
+    file.write_bytes((FOLDER / "34e0d545/two_generals.py.txt").read_bytes())
     use_file(file)
     assert outcome(scenario_in(LINKS[name]["link"])) == recorded_outcome(name)
 
 
+def test_a_downloaded_package_keeps_its_run():
+    name = "27d0431c:library/lamport_mutex/ and services/entry_labels.py"
+    scenario = scenario_in(LINKS[name]["link"])
+    use_file(FOLDER / "27d0431c/lamport_mutex.zip")
+    assert outcome(scenario) == recorded_outcome(name)
+    assert LINKS[name]["shows"] in all_texts(scenario)
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("service", SERVICES)
-def test_every_protocol_runs_with_the_released_text_of_its_service(service: str):
+@pytest.mark.parametrize("name", SERVICES)
+def test_every_protocol_runs_with_the_released_text_of_its_service(name: str):
     """A link that edits only a service joins that old text with the current library."""
-    text = released_text(service)
+    service, text = name.partition(":")[2], released_text(name)
     if text == (PACKAGE / service).read_text("utf-8"):
         return  # the library's own tests run this text
     folders = (PACKAGE / "library" / slug.replace("-", "_") for slug in protocols.catalogue())
     users = [one.name for one in folders if imports(one, service)]
     assert users
-    for name in users:
-        slug = protocols.use_source(f"library/{name}.py", {service: text})
+    for user in users:
+        slug = protocols.use_source(f"library/{user}.py", {service: text})
         for preset in protocols.describe(slug)["presets"]:
             events = wire_events(whole(preset["query"]))
             views = (view for one in events for view in one.get("views", {}).values())

@@ -42,7 +42,7 @@ SERVICES = tuple(one.name for one in iter_modules(services.__path__, "protocols.
 FACES = {"protocols.errors": protocols.errors, "protocols.limits": protocols.limits}
 ANNOTATED = (
     "two-phase-commit/?tries=0&live=1&until=20&do=request:c:begin@7",
-    "crdt/?live=1&until=1",
+    "raft-kv/?live=1&until=1",
 )
 
 
@@ -53,6 +53,7 @@ def identifiers() -> Entries:
         "all/faults": [str(one) for one in protocols.Fault],
         "all/interventions": list(GRAMMAR),
         "all/annotations": annotation_keys(),
+        "all/header": sorted(protocols.header(protocols.parse("raft/?logs=12-22-0"))),
     }
     for name in ("nodes_max", "ticks_max", "interventions_max", "text_max_chars"):
         found[f"all/limit/{name}"] = {"hi": getattr(protocols.limits, name)}

@@ -22,6 +22,17 @@ RUNS = load("runs.json")
 SLUGS = sorted({name.partition("/")[0] for name in RUNS})
 NEWEST = list(CORRECTED)[-2]
 FREE_PLAY_TICKS = 120
+TYPED = {  # as people write them, for what the presets do not use
+    "raft/typed/logs": "raft/?logs=111-11222-1123&until=40",
+    "raft/typed/logs-and-term": "raft/?logs=1.9.12-1.9-0&term=14&until=40",
+    "raft/typed/named-commands": "raft/?logs=1a1b12c-1a1b-1a&live=1&until=40",
+    "raft/typed/lag": "raft/?n=3&until=40&do=lag:s1~s2:3&do=lag:s3/s2,s1:4",
+    "raft/typed/running-timer": "raft/?n=3&until=40&do=fire:s3.election.running@25",
+    "paxos/typed/accepted": "paxos/?accepted=1x-1x-0&do=request:p2:propose:value=y@0",
+    "paxos/typed/promised": "paxos/?accepted=1x.3-0.3-0&do=request:p2:propose:value=y@0",
+    "ring-election/typed/order": "ring-election/?order=7-2-5-3&do=request:2:elect@0",
+    "chandy-lamport/typed/coins": "chandy-lamport/?coins=10-3-0&do=request:1:snapshot@2",
+}
 
 
 def links(slug: str) -> dict[str, str]:
@@ -31,7 +42,8 @@ def links(slug: str) -> dict[str, str]:
     follow from the names of messages and timers.
     """
     about = protocols.describe(slug)
-    found = {}
+    typed = {name: link for name, link in TYPED.items() if name.startswith(f"{slug}/")}
+    found = {name: protocols.parse(link).text for name, link in typed.items()}
     for one in about["presets"]:
         name = f"{slug}/preset/{one['name']}"
         found[name] = protocols.preset(slug, one["name"]).text
