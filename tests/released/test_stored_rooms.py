@@ -11,8 +11,9 @@ import sqlite3
 import time
 import urllib.request
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import closing
+from functools import cache
 from io import StringIO
 from pathlib import Path
 from typing import Any, Final
@@ -27,6 +28,7 @@ RELEASES: Final = sorted(path.stem for path in (HERE / "rooms").glob("*.sql"))
 WITH_LESSONS: Final = [name for name in RELEASES if "prepared_lesson" in load(f"rooms/{name}.json")]
 WITH_FREE_PLAY: Final = [name for name in RELEASES if "free_play" in load(f"rooms/{name}.json")]
 NOW: Final = int(time.time())
+Servers = Callable[[Path, str], str]
 
 
 def stored(release: str, path: str) -> sqlite3.Connection:
@@ -58,14 +60,34 @@ def migrated(release: str, statics: Path, tmp_path_factory: pytest.TempPathFacto
     return path
 
 
+@pytest.fixture(scope="module")
+def servers(statics: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Servers]:
+    """`servers(database, purpose)`: the address of this version's server on a copy of it."""
+    sites: list[Site] = []
+
+    @cache
+    def started(database: Path, purpose: str) -> str:
+        folder = tmp_path_factory.mktemp(purpose)
+        copy = shutil.copy(database, folder / "rooms.sqlite3")
+        sites.append(Site(statics, folder / "site.log", DATABASE_URL=f"sqlite:///{copy}"))
+        return sites[-1].url
+
+    yield started
+    for site in sites:
+        site.stop()
+    assert not [site.complaints() for site in sites if site.complaints()]
+
+
 @pytest.fixture
-def url(migrated: Path, statics: Path, tmp_path: Path) -> Iterator[str]:
-    """This version's server on a copy of the migrated database."""
-    copy = shutil.copy(migrated, tmp_path / "rooms.sqlite3")
-    site = Site(statics, tmp_path / "site.log", DATABASE_URL=f"sqlite:///{copy}")
-    yield site.url
-    site.stop()
-    assert not site.complaints(), site.complaints()
+def url(servers: Servers, migrated: Path) -> str:
+    """For the tests that only join rooms."""
+    return servers(migrated, "joined")
+
+
+@pytest.fixture
+def changed_url(servers: Servers, migrated: Path) -> str:
+    """For the tests that change a room. No two of them may use the same room."""
+    return servers(migrated, "changed")
 
 
 def back(url: str, room: dict[str, Any], seat: int) -> Person:
@@ -137,10 +159,10 @@ def counts(chosen: list[list[int | None]], options: int) -> list[list[int]]:
     return [[[one[now] for one in chosen].count(n) for n in range(options)] for now in (0, 1)]
 
 
-async def test_the_votes_count_and_the_open_vote_goes_on(url: str, rooms: Entries):
+async def test_the_votes_count_and_the_open_vote_goes_on(changed_url: str, rooms: Entries):
     room = rooms["lesson"]
-    host = back(url, room, 1)
-    students = [back(url, room, seat) for seat in (2, 3, 4)]
+    host = back(changed_url, room, 1)
+    students = [back(changed_url, room, seat) for seat in (2, 3, 4)]
     question = room["state"]["question"]["number"]
     chosen = room["chosen"][str(question)]
     async with people(host, *students):
@@ -165,12 +187,12 @@ async def test_the_votes_count_and_the_open_vote_goes_on(url: str, rooms: Entrie
 
 
 @pytest.mark.parametrize("release", WITH_LESSONS, indirect=True)
-async def test_a_prepared_lesson_goes_on_with_its_projector(url: str, rooms: Entries):
+async def test_a_prepared_lesson_goes_on_with_its_projector(changed_url: str, rooms: Entries):
     room = rooms["prepared_lesson"]
-    host, student, _ = (back(url, room, one["seat"]) for one in room["people"])
+    host, student, _ = (back(changed_url, room, one["seat"]) for one in room["people"])
     join = {"secret": room["projector_link"].partition("=")[2], "screen": True}
-    projector = Person([url], room["code"], **join)
-    still_open = Person([url], room["code"], **join, token=room["projector_token"])
+    projector = Person([changed_url], room["code"], **join)
+    still_open = Person([changed_url], room["code"], **join, token=room["projector_token"])
     async with people(host, student, projector, still_open):
         for name, one in (("host", host), ("student", student), ("projector", projector)):
             assert not lost(room["pages"][name], await one.say("page", {"page": True})), name
@@ -183,9 +205,9 @@ async def test_a_prepared_lesson_goes_on_with_its_projector(url: str, rooms: Ent
 
 
 @pytest.mark.parametrize("release", WITH_FREE_PLAY, indirect=True)
-async def test_a_class_in_free_play_goes_on(url: str, rooms: Entries):
+async def test_a_class_in_free_play_goes_on(changed_url: str, rooms: Entries):
     room = rooms["free_play"]
-    host, student, _ = (back(url, room, one["seat"]) for one in room["people"])
+    host, student, _ = (back(changed_url, room, one["seat"]) for one in room["people"])
     longer = room["state"]["scenario"].replace("until=80", "until=100")
     async with people(host, student):
         await student.shown()
@@ -196,10 +218,10 @@ async def test_a_class_in_free_play_goes_on(url: str, rooms: Entries):
         assert crashes == [50]
 
 
-async def test_a_game_goes_on(url: str, rooms: Entries):
+async def test_a_game_goes_on(changed_url: str, rooms: Entries):
     room = rooms["games"]
-    host = back(url, room, room["people"][0]["seat"])
-    players = {seat: back(url, room, int(seat)) for seat in room["cards"]}
+    host = back(changed_url, room, room["people"][0]["seat"])
+    players = {seat: back(changed_url, room, int(seat)) for seat in room["cards"]}
     async with people(host, *players.values()):
         for seat, player in players.items():
             await player.until(lambda player=player: player.game is not None)
@@ -215,11 +237,15 @@ async def test_a_game_goes_on(url: str, rooms: Entries):
         assert "traitor:" in host.state.scenario
 
 
-async def test_the_first_host_takes_the_room_back(url: str, rooms: Entries):
+async def test_the_first_host_takes_the_room_back(changed_url: str, rooms: Entries):
     room = rooms["handed_over"]
     teacher, heir = room["people"][:2]
     join = {"code": room["code"], "token": teacher["token"], "secret": room["host"]}
-    (_, answer), _ = await ask(url, {"id": "j", "join": join}, {"id": "t", "takeback": True})
+    (_, answer), _ = await ask(
+        changed_url, {"id": "j", "join": join}, {"id": "t", "takeback": True}
+    )
     assert "ack" in answer, answer
-    roles = [(await welcomed(url, room, token=one["token"]))["role"] for one in (teacher, heir)]
+    roles = [
+        (await welcomed(changed_url, room, token=one["token"]))["role"] for one in (teacher, heir)
+    ]
     assert roles == ["host", "viewer"]
