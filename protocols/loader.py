@@ -26,12 +26,13 @@ from protocols.kernel.common.errors import (
     ProtocolWarning,
     Refused,
 )
-from protocols.kernel.common.source_modules import SourceModules, folder_of
+from protocols.kernel.common.source_modules import SHARED, SourceModules, folder_of
 from protocols.kernel.declaration_checks import check, check_links, protocol_in
 from protocols.kernel.own_protocols import own_protocols_in
 from protocols.kernel.reporting.free_play import first_scenario
 from protocols.kernel.reporting.protocol_json import describe as _describe
 from protocols.kernel.run import Run
+from protocols.own_file.shared_files import with_shared_files
 from protocols.tools.diagram import OwnDiagram
 
 NEAR_MAX = 4  # names of protocols in an answer to somebody who has mistyped one
@@ -42,7 +43,8 @@ TOOLS: Final[dict[str, type[Protocol]]] = {OwnDiagram.slug(): OwnDiagram}
 @cache
 def _files() -> dict[str, str]:
     """The name of each protocol's file by its slug; nothing has to be registered."""
-    return {one.name.replace("_", "-"): one.name for one in iter_modules(library.__path__)}
+    names = (one.name for one in iter_modules(library.__path__) if one.name != SHARED)
+    return {name.replace("_", "-"): name for name in names}
 
 
 class _Loaded(NamedTuple):
@@ -70,11 +72,12 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
     `files` has the text of each new or edited file by its path, such as `library/lock.py` or
     `services/quorums.py`. If it lacks `main`, `library/raft.py` stands for the package
     `library/raft/`: the one in `files`, which must then be complete, or else the library's.
+    The library supplies each file of `library/_shared/` that the package imports and `files` lacks.
     Returns the slug of the first protocol. A later call replaces them all.
     Raises ProtocolMistake with such a path and a line; the protocols from before then stay.
     With `trial_run`, a mistake in the run of each protocol's first scenario counts too.
     """
-    texts = _with_main(main, files)
+    texts = with_shared_files(main, _with_main(main, files))
     main_file = main if main in texts else f"{folder_of(main)}__init__.py"
     if main_file not in texts:
         raise ProtocolMistake("This file is missing. A package needs it.", main_file, 1)
@@ -91,7 +94,7 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
         mistake = _mistake(error, main_file)  # reads the new text, so it precedes the next line
         _activate(before)
         raise mistake from error
-    _activate(_Own(modules, loaded, (main, dict(files))))
+    _activate(_Own(modules, loaded, (main, with_shared_files(main, files))))
     return found[0].slug()
 
 
@@ -106,7 +109,7 @@ def own_slugs() -> tuple[str, ...]:
 
 
 def own_source() -> tuple[str, dict[str, str]] | None:
-    """`main` and `files` of the `use_source` that is in effect."""
+    """`main` and `files` of the `use_source` that is in effect, with the shared files they need."""
     return _own.source
 
 

@@ -6,7 +6,7 @@ from graphlib import CycleError, TopologicalSorter
 
 import pytest
 
-from tests.support.house import PYTHON_RULES, ROOT, Rule, files, imports, within
+from tests.support.house import PYTHON_RULES, ROOT, Rule, files, imports, relative_imports, within
 from tests.support.house_web import WEB_RULES, bare, safe_markup
 from tests.support.import_rules import (
     IMPORT_RULES,
@@ -63,6 +63,8 @@ def test_literals_are_set_aside():
         ("protocols/kernel/run.py", "protocols"),
         ("protocols/services/saga.py", "protocols.library.orders"),
         ("protocols/library/raft/rules.py", "protocols.library.bully"),
+        ("protocols/library/raft/rules.py", "protocols.library._shared.votes"),
+        ("protocols/library/_shared/votes.py", "protocols.library.raft"),
         ("protocols/library/raft/rules.py", "protocols.kernel.common.values"),
         ("protocols/library/raft/rules.py", "protocols.catalogue"),
         ("protocols/__init__.py", "protocols.frontends.cli.arguments"),
@@ -80,6 +82,13 @@ def test_a_folder_imports_only_those_below_it(name: str, module: str):
         "protocols/library/raft/rules.py", "from protocols.kernel import Node"
     )
     assert not allowed_imports("playground/urls.py", "from playground.features.rooms import views")
+
+
+def test_two_dots_lead_only_to_the_shared_files():
+    name = "protocols/library/raft/rules.py"
+    assert not relative_imports(name, "from .._shared.votes import a\nfrom .._shared import votes")
+    for module in ("..", "..bully", "..bully.rules", "..._shared"):
+        assert relative_imports(name, f"from {module} import a"), module
 
 
 def test_the_table_of_imports_has_no_circle_and_every_folder_of_the_server():

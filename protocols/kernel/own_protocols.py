@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from protocols.kernel.authoring.fault import Budget
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.common.source_modules import slug_of
+from protocols.kernel.common.source_modules import OWN_SHARED, SERVICES, slug_of
 from protocols.kernel.declaration_checks import protocols_in
 
 FAMILY: Final = "Your protocols"
@@ -59,7 +59,7 @@ def _inherit_properties(protocol: type[Protocol]) -> None:
     inherited = {
         one.name: one
         for base in protocol.__bases__
-        if issubclass(base, Protocol) and not base.__module__.startswith("protocols.services")
+        if issubclass(base, Protocol) and not base.__module__.startswith((SERVICES, OWN_SHARED))
         for one in base.properties
         if one.name not in vars(protocol)
     }

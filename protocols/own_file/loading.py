@@ -6,15 +6,16 @@ import ast
 import os
 import sys
 from codecs import BOM_UTF16_BE, BOM_UTF16_LE
-from functools import lru_cache
+from functools import lru_cache, partial
 from importlib.util import decode_source
 from pathlib import Path
 from typing import Final, NamedTuple
 
 from protocols.kernel.common.errors import ProtocolMistake, Refused
-from protocols.kernel.common.source_modules import slug_of
+from protocols.kernel.common.source_modules import SHARED, slug_of
 from protocols.loader import own_source, use_source
 from protocols.own_file.packages import INIT, package_at, plain_name
+from protocols.own_file.shared_files import in_library, with_shared_files
 from protocols.own_file.watchdog import start_watchdog
 
 NOT_HELPERS: Final = sys.stdlib_module_names | {"protocols", "playground"}
@@ -86,7 +87,16 @@ def read_source(path: Path) -> Source:
         for name, content in package.contents.items()
     }
     files = {name: _decoded(content, name) for name, content in contents.items()}
-    return Source(f"{package.name}/{INIT}", files)
+    main = f"{package.name}/{INIT}"
+    return Source(main, with_shared_files(main, files, partial(_shared_file, package.folder)))
+
+
+def _shared_file(package: Path | None, name: str) -> dict[str, str]:
+    """The file beside the package's folder, where Python would look, or else the library's."""
+    path = f"{SHARED}/{name}.py"
+    if package and (package.parent / path).is_file():
+        return {path: _read(package.parent, path)}
+    return in_library(name)
 
 
 def _with_helpers(main: Path) -> dict[str, str]:

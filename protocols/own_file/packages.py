@@ -1,6 +1,7 @@
 """Reads a protocol that is a package: a folder, or a .zip of one, as the editor's Download writes.
 
 The package's modules stand beside its `__init__.py`, and edited services in `services/` below it.
+Its copies of the library's shared files are in `_shared/` below it.
 static/js/editor/source-zip.js reads the same. A .zip is read in memory and never unpacked.
 """
 
@@ -18,7 +19,7 @@ RULES: Final = "rules.py"
 FILES_MAX: Final = 200
 CODE_MAX_BYTES: Final = 5_000_000
 NAMES_SHOWN_MAX: Final = 3
-MODULE: Final = re.compile(r"(?:services/(?!__init__))?[^\W\d]\w*\.py")
+MODULE: Final = re.compile(r"(?:(?:services|_shared)/(?!__init__))?[^\W\d]\w*\.py")
 """a path below the package's folder that Python can import"""
 ADDED: Final = re.compile(r"(?:^|/)(?:\.|__MACOSX/|__pycache__/)")
 """what Finder, editors and Python add to a folder"""
@@ -28,10 +29,11 @@ CLASS: Final = re.compile(rb"^class ", re.MULTILINE)
 
 
 class Package(NamedTuple):
-    """Its name, and the bytes of its modules and services by their paths in its folder."""
+    """Its name, the bytes of its files by their paths in its folder, and that folder on a disk."""
 
     name: str
     contents: dict[str, bytes]
+    folder: Path | None = None
 
 
 def package_at(path: Path) -> Package | None:
@@ -78,11 +80,12 @@ def _init_files(folder: Path) -> list[str]:
 
 def _from_folder(given: Path) -> Package:
     folder = given / _root(given, _init_files(given))
-    found = (*folder.glob("*.py"), *folder.glob("services/*.py"))
+    found = (*folder.glob("*.py"), *folder.glob("services/*.py"), *folder.glob("_shared/*.py"))
     paths = {one.relative_to(folder).as_posix(): one for one in found}
     modules = {path: one for path, one in paths.items() if MODULE.fullmatch(path)}
     _check_size(given, {path: one.stat().st_size for path, one in modules.items()})
-    return Package(plain_name(folder), {path: one.read_bytes() for path, one in modules.items()})
+    contents = {path: one.read_bytes() for path, one in modules.items()}
+    return Package(plain_name(folder), contents, folder.resolve())
 
 
 def _from_zip(file: Path) -> Package:

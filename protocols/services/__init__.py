@@ -1,5 +1,9 @@
 """Parts that several protocols share, and general building blocks such as a circuit breaker.
 
+This folder is closed: it gets no new module and no new public name. People's own protocols import
+these modules, and links carry edited copies of them, so each of them stays, and the library goes on
+importing it. New code that protocols of the library share goes into `library/_shared/`.
+
 Consensus and replication:
 
 - `quorums`: how many nodes must agree, and how many faulty nodes are tolerated.
@@ -35,7 +39,8 @@ Services:
 - `workflow_diagram`: the activities as phases of the diagram, and the words for their effects.
 - `repeated_orders`, `workflow_orders`: nodes with a record of each order, and the roles of durable
   execution for one order after another.
-- `_instances`, which is not public: the records and messages of earlier orders and transactions.
+- `_instances`: the records and messages of earlier orders and transactions. It is public despite
+  its name, because packages in links import it.
 - `idempotence_reason`: why a receiver ignores repeated requests.
 
 Situations and the faults under “Try this”:

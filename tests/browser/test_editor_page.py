@@ -63,8 +63,7 @@ def test_a_changed_rule_is_shared_downloaded_and_opened_again(
     page, folder = python_page, ROOT / "protocols/library/paxos"
     page.goto("/paxos/")
     page.get_by_role("link", name="Edit this protocol").click()
-    handler = page.locator(".cm-line", has_text=re.compile(r"^ *@(upon|timeout|request|started)"))
-    expect(handler.first).to_be_in_viewport()
+    expect(page.locator(".cm-line", has_text="class Proposer(")).to_be_in_viewport()
     expect(page.locator(".cm-line", has_text="import annotations")).not_to_be_in_viewport()
     tabs = page.locator(".source-tabs").get_by_role("tab")
     assert tabs.all_inner_texts()[:2] == ["rules.py", "paxos_acceptors.py"]

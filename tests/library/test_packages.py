@@ -21,7 +21,7 @@ def modules_of(package):
 
 def imported_at_run_time(module):
     """The modules of the same package. Imports for the type checker are not at the top level."""
-    relative = (one for one in module.body if isinstance(one, ast.ImportFrom) and one.level)
+    relative = (one for one in module.body if isinstance(one, ast.ImportFrom) and one.level == 1)
     return {one.module or alias.name for one in relative for alias in one.names}
 
 

@@ -70,14 +70,18 @@ def imports(text: str) -> Iterator[str]:
 
 
 def relative_imports(name: str, text: str) -> list[str]:
-    """They hide who imports whom. Only a protocol's package has them, so that it can be copied."""
+    """They hide who imports whom. Only the library has them, so that a package can be copied.
+
+    With two dots it may import only from library/_shared/.
+    """
     if not name.endswith(".py"):
         return []
-    levels_max = 1 if name.startswith("protocols/library/") else 0
+    allowed = r"\.\w*|\.\._shared(\.\w+)?" if name.startswith("protocols/library/") else ""
     return [
         f"{name}:{node.lineno} has a relative import"
         for node in nodes(text)
-        if isinstance(node, ast.ImportFrom) and node.level > levels_max
+        if isinstance(node, ast.ImportFrom) and node.level
+        if not re.fullmatch(allowed, "." * node.level + (node.module or ""))
     ]
 
 

@@ -64,6 +64,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.tools.history": (),
     "protocols.teaching.link_fragment": ("protocols.kernel.scenario",),
     "protocols.services": ("protocols.kernel",),
+    # Also library/_shared/, which a package imports relatively: see `relative_imports` in house.py.
     "protocols.library": ("protocols.kernel", "protocols.services"),
     "protocols.search.explain": (*KERNEL, *RUN),
     "protocols.teaching.classroom": (*KERNEL, *RUN),
@@ -82,6 +83,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.own_file.lint",
         "protocols.tools.diagram",
         "protocols.library",
+        "protocols.own_file.shared_files",
     ),
     "protocols": (
         *KERNEL,
@@ -96,7 +98,13 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.search.bug_parameters": (*AUTHORING, "protocols"),
     "protocols.frontends.reference": ("protocols.kernel", "protocols.services"),
     "protocols.search.jobs": (*KERNEL, "protocols.search.analysis", "protocols"),
-    "protocols.own_file": (*COMMON, "protocols.loader", "protocols"),
+    "protocols.own_file.shared_files": COMMON,
+    "protocols.own_file": (
+        *COMMON,
+        "protocols.own_file.shared_files",
+        "protocols.loader",
+        "protocols",
+    ),
     "protocols.exercises": (*COMMON, *RUN, "protocols.kernel", "protocols"),
     "protocols.teaching.lessons": (
         *KERNEL,

@@ -14,10 +14,14 @@ from django.views.decorators.http import require_safe
 from playground.features.pages.page_cache import KNOWN_GZIP_LEVEL, conditional_response
 from playground.infrastructure.body_store import Body, compressed
 from protocols import Protocol, get
+from protocols.own_file.shared_files import with_shared_files
 
 
 class FirstSource(TypedDict):
-    """What the editor starts from. `files` has the protocol's files and the `rule_services`."""
+    """What the editor starts from.
+
+    `files` has the protocol's files, the shared files that they import, and the `rule_services`.
+    """
 
     main: str
     files: dict[str, str]
@@ -29,10 +33,11 @@ def original_sources() -> dict[str, str]:
     """The text of each file by its path below protocols/, such as "library/raft/rules.py"."""
     library, services = files("protocols") / "library", files("protocols") / "services"
     texts = _texts_in(library, "library") | _texts_in(services, "services")
-    del texts["library/__init__.py"], texts["services/__init__.py"]
     for folder in library.iterdir():
         if folder.is_dir():
             texts |= _texts_in(folder, f"library/{folder.name}")
+    for path in ("library", "library/_shared", "services"):
+        del texts[f"{path}/__init__.py"]
     return texts
 
 
@@ -52,9 +57,12 @@ def library_source(slug: str) -> FirstSource:
 
 
 def _protocol_files(main: str) -> dict[str, str]:
-    folder = f"{main.removesuffix('.py')}/"
-    every = original_sources().items()
-    return {path: text for path, text in every if path == main or path.startswith(folder)}
+    """With the shared files that they import. Empty for a name that is no protocol's."""
+    folder, every = f"{main.removesuffix('.py')}/", original_sources()
+    if main not in every and f"{folder}__init__.py" not in every:
+        return {}
+    own = {path: text for path, text in every.items() if path == main or path.startswith(folder)}
+    return with_shared_files(main, own)
 
 
 def _rule_services(protocol: type[Protocol]) -> list[str]:

@@ -22,5 +22,6 @@ def add_code_pages(site: Site) -> None:
         site.add_page(f"/exercises/{name}/")
     site.add_file("/write/definitions.json")
     for path in original_sources():
-        if path.startswith("services/"):  # a protocol's own files come with its editor's page
+        # A protocol's own files come with its editor's page.
+        if path.startswith(("services/", "library/_shared/")):
             site.add_file(f"/source/{path}")

@@ -14,7 +14,7 @@ from types import CodeType, FrameType, ModuleType
 from typing import Any, Final
 
 from protocols.kernel.common.errors import Misdeclared, ProtocolMistake
-from protocols.kernel.common.source_modules import OWN_PACKAGE, SourceModules
+from protocols.kernel.common.source_modules import OWN_PACKAGE, OWN_SHARED, SourceModules
 
 ROOT: Final = __file__.rpartition("protocols")[0]
 CALLERS: Final = tuple(
@@ -26,6 +26,7 @@ STANDARD: Final = ast.__file__.rpartition("ast")[0]
 NOT_IMPORTED: Final = re.compile(r"cannot import name '(\w+)' from '([\w.]+)'")
 WHERE_IMPORTED: Final = re.compile(r" \([^()]*\.py\)$")
 """the path of the machine that Python adds to a failed import"""
+SHARED_IMPORT: Final = re.compile(r"\bfrom \.+_shared\b")
 OWN_MODULE: Final = re.compile(rf"'{OWN_PACKAGE}\.")
 
 
@@ -200,10 +201,14 @@ def _import_advice(error: ImportError, frame: FrameType) -> str:
     package, missing = frame.f_globals.get("__package__") or "", error.name or ""
     if not package.startswith(f"{OWN_PACKAGE}."):
         has_dot = re.search(f"'{OWN_PACKAGE}|relative import", str(error))
+        if has_dot and SHARED_IMPORT.search(source(frame.f_globals.get("__name__", ""))):
+            return "Only a package can import from _shared. Copy what you need into this file."
         advice = "Import a file beside this one without the dot: `from helper import name`."
         return advice if has_dot else ""
     if not isinstance(error, ModuleNotFoundError):
         return ""
+    if missing.startswith(f"{OWN_SHARED}."):
+        return f"There is no file _shared/{missing.removeprefix(f'{OWN_SHARED}.')}.py."
     if missing.startswith(f"{package}."):
         return f"This package has no file {missing.removeprefix(f'{package}.')}.py."
     advice = f"Import a file of this package with a dot: `from .{missing} import name`."

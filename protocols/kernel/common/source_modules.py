@@ -18,6 +18,9 @@ from protocols.kernel.common.errors import Interrupted
 OWN_PACKAGE: Final = "parley_own"
 """The package of the main file, so that a copy of raft.py does not replace the library's module."""
 SERVICES: Final = "protocols.services"
+SHARED: Final = "_shared"
+"""The folder in library/ with the code that its packages import as `.._shared`."""
+OWN_SHARED: Final = f"{OWN_PACKAGE}.{SHARED}"
 INTERRUPTED: Final = "__interrupted__"
 """The name of `Interrupted` in each of these modules."""
 INIT: Final = "/__init__.py"
@@ -39,6 +42,18 @@ def folder_of(main: str) -> str:
     return f"{main.removesuffix(INIT).removesuffix('.py')}/"
 
 
+def is_package(main: str, files: Mapping[str, str]) -> bool:
+    """Whether `main` stands for the package in `folder_of(main)`, and not for one file."""
+    return main.endswith(INIT) or main not in files
+
+
+def shared_name(path: str, main: str) -> str:
+    """`x` for `_shared/x.py` in any folder; empty for other files, and for those of the package."""
+    *folders, file = path.split("/")
+    is_shared = folders[-1:] == [SHARED] and path != f"{folder_of(main)}{file}"
+    return file.removesuffix(".py") if is_shared else ""
+
+
 def modules_with(module: str) -> list[ModuleType]:
     """The loaded module of that name and, if it is a package, its loaded modules."""
     first = sys.modules[module]
@@ -53,7 +68,8 @@ class SourceModules:
     `a/b.py` is imported as `a.b`. If the main file is in a folder, such as `library/`, the paths
     are those below protocols/, and `services/x.py` replaces `protocols.services.x`.
     If `main` is an `__init__.py` or is not in `files`, the main module is the package in
-    `folder_of(main)`. It then has only the modules that `files` has.
+    `folder_of(main)`. It then has only the modules that `files` has. Its `.._shared` has the files
+    with a `shared_name`, and is never the library's module.
     """
 
     def __init__(self, main: str, files: Mapping[str, str]) -> None:
@@ -66,13 +82,17 @@ class SourceModules:
             if not name.startswith(SERVICES)
             for dot in re.finditer(r"\.", name)
         }
+        if is_package(main, files):
+            self._packages.add(OWN_SHARED)  # also if it is empty, so that an error names the file
         self.edits_services = any(name.startswith(SERVICES) for name in self._paths)
         self._set_aside: dict[str, ModuleType] = {}
 
     def _module_name(self, path: str, main: str) -> str:
-        is_package = main.endswith(INIT) or main not in self._files
-        if is_package and path.startswith(folder := folder_of(main)):
-            return _dotted(f"{self.main}/{path.removeprefix(folder)}")
+        if is_package(main, self._files):
+            if shared := shared_name(path, main):
+                return _dotted(f"{OWN_SHARED}/{shared}")
+            if path.startswith(folder := folder_of(main)):
+                return _dotted(f"{self.main}/{path.removeprefix(folder)}")
         if path == main:
             return self.main
         name = _dotted(path)
@@ -130,8 +150,8 @@ class SourceModules:
             is_service = self.edits_services and name.startswith(SERVICES)
             return _unedited_service(name, folders) if is_service else None
         path = self._paths.get(name)
-        is_package = name in self._packages or str(path).endswith(INIT)
-        spec = ModuleSpec(name, self, origin=path, is_package=is_package)  # type: ignore[arg-type]
+        is_folder = name in self._packages or str(path).endswith(INIT)
+        spec = ModuleSpec(name, self, origin=path, is_package=is_folder)  # type: ignore[arg-type]
         spec.has_location = path is not None
         return spec
 

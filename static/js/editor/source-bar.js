@@ -2,13 +2,15 @@
 // search button.
 import { button, el, fill, icon, setText, show } from "../ui/dom.js";
 import { changesLabel } from "./changes.js";
-import { fileName } from "./package-files.js";
+import { shownName } from "./package-files.js";
 
 /** @typedef {import("./changes.js").Change & {path: string}} FileChange */
 /** @typedef {{path: string, selected: boolean, edited: boolean, hasMistake: boolean}} Tab */
 
 const STEPS = new Map([["ArrowRight", 1], ["ArrowLeft", -1]]);
-const HEADINGS = { rules: "Rules", other: "Other files of the protocol", services: "Services that it uses" };
+const HEADINGS = {
+  rules: "Rules", other: "Other files of the protocol", shared: "Shared with other protocols", services: "Services that it uses",
+};
 /** More tabs do not fit into the row, so a list shows them all. */
 const TABS_WITHOUT_LIST_MAX = 3;
 
@@ -47,17 +49,17 @@ export function createSourceBar({ select, search, goTo, restore }) {
   /** @param {Tab} tab */
   const tabButton = (tab) => button(
     { role: "tab", "aria-selected": String(tab.selected), tabindex: tab.selected ? 0 : -1, "data-key": tab.path },
-    () => select(tab.path), fileName(tab.path), markOf(tab));
+    () => select(tab.path), shownName(tab.path), markOf(tab));
 
   /** @param {string} heading @param {Tab[]} tabs */
   const fileSection = (heading, tabs) => tabs.length > 0 && el("section", {},
     el("div", { class: "over" }, heading),
     ...tabs.map((tab) => button({ class: "drop-item", "aria-current": tab.selected && "true", "data-key": `listed ${tab.path}` },
-      () => select(tab.path), fileName(tab.path), markOf(tab))));
+      () => select(tab.path), shownName(tab.path), markOf(tab))));
 
   /** @param {FileChange} change */
   function changeRow(change) {
-    const place = `${fileName(change.path)}, line ${change.line}`;
+    const place = `${shownName(change.path)}, line ${change.line}`;
     return el("div", { class: "source-change" },
       button({ class: "drop-item" }, () => goTo(change.path, change.line), place, el("code", {}, change.excerpt)),
       button({ class: "drop-item", "aria-label": `Restore ${place}` }, () => restore(change), "Restore"));
@@ -66,10 +68,11 @@ export function createSourceBar({ select, search, goTo, restore }) {
   return {
     element: el("div", { class: "source-bar" }, tabList, fileMenu, menu, button({ class: "source-tool" }, search, "Search")),
     /** @param {Record<keyof typeof HEADINGS, Tab[]>} groups @param {FileChange[]} changes */
-    draw({ rules, other, services }, changes) {
-      const tabs = [...rules, ...other, ...services];
+    draw({ rules, other, shared, services }, changes) {
+      const tabs = [...rules, ...other, ...shared, ...services];
       fill(tabList, ...tabs.map(tabButton));
-      fill(fileList, fileSection(HEADINGS.rules, rules), fileSection(HEADINGS.other, other), fileSection(HEADINGS.services, services));
+      fill(fileList, fileSection(HEADINGS.rules, rules), fileSection(HEADINGS.other, other),
+        fileSection(HEADINGS.shared, shared), fileSection(HEADINGS.services, services));
       show(fileMenu, tabs.length > TABS_WITHOUT_LIST_MAX);
       fill(list, ...changes.map(changeRow));
       setText(label, changesLabel(changes));

@@ -1,16 +1,17 @@
-// The editor for a protocol's files and the services that they import. It runs nothing: it reports
-// each edit, and shows the error that it is given.
+// The editor for a protocol's files, and the shared files and services that they import. It runs
+// nothing: it reports each edit, and shows the error that it is given.
 import { EditorView, isolateHistory, openSearchPanel } from "../../vendor/codemirror/codemirror.js";
 import { fetchOriginal } from "../connection/source-files.js";
 import { el } from "../ui/dom.js";
 import { changesOf, comparedWith } from "./changes.js";
 import { relatedCode } from "./completion-and-help.js";
 import { fileGroups } from "./file-groups.js";
-import { essayFolding, openFile } from "./first-handler.js";
+import { essayFolding, openFile } from "./open-file.js";
 import { reachableFiles } from "./imported-services.js";
 import { setMistake } from "./mistake-line.js";
 import { editedSource, protocolFiles, withProtocolFiles } from "./package-files.js";
 import { createPythonView, goToLine, pythonState } from "./python-view.js";
+import { importedSharedFiles, isShared } from "./shared-files.js";
 import { createSourceBar } from "./source-bar.js";
 
 /** @typedef {import("./package-files.js").Source} Source */
@@ -25,8 +26,9 @@ const DOWNLOADS_AT_ONCE_MAX = 30;
 
 /**
  * Appends the editor to `root`. `originals` must have the library's files of the protocol, the
- * `ruleServices` (those with its handlers) and every service of `source`, unless it is new; the editor
- * downloads the other imported services. `onChange` is called after every keystroke that changes a file.
+ * `ruleServices` (those with its handlers) and every service and shared file of `source`, unless it is new; the
+ * editor downloads the other imported files. `onChange` is called after every keystroke that changes a file, and
+ * when a shared file arrives that an edit has imported.
  * @param {HTMLElement} root
  * @param {{source: Source, originals: Record<string, string>, ruleServices: string[],
  *   onChange: (source: Source) => void}} options
@@ -44,11 +46,13 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
   let mistake = null;
   let selected = "";
   let downloadTimer = 0;
+  let wasEdited = false;
 
   const fileAt = (/** @type {string} */ path) => /** @type {OpenFile} */ (files.get(path));
   const textOf = (/** @type {string} */ path) => files.get(path)?.state.doc.toString() ?? "";
   const editedPaths = () => [...files.keys()].filter((path) => textOf(path) !== known[path]);
   const currentSource = () => editedSource(main, Object.fromEntries([...files.keys()].map((path) => [path, textOf(path)])), known);
+  const withShared = () => [...own, ...importedSharedFiles(own, textOf)];
   const groups = () => fileGroups(own, ruleServices, textOf);
   const changes = () => [...files].flatMap(([path, { state }]) =>
     changesOf(state, known[path] ?? "").map((change) => ({ ...change, path })));
@@ -56,6 +60,7 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
   const followEdits = EditorView.updateListener.of(({ state, docChanged }) => {
     fileAt(selected).state = state;
     if (!docChanged) return;
+    wasEdited = true;
     drawBar();
     clearTimeout(downloadTimer);
     downloadTimer = setTimeout(downloadImports, DOWNLOAD_DELAY_MS);
@@ -65,12 +70,13 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
   /** @param {string} path @param {string} text */
   function addFile(path, text) {
     const comparison = path in known ? comparedWith(known[path]) : [];
-    const related = own.includes(path) ? relatedCode(() => own.filter((other) => other !== path).map(textOf).join("\n")) : [];
+    const related = own.includes(path) || isShared(path)
+      ? relatedCode(() => withShared().filter((other) => other !== path).map(textOf).join("\n")) : [];
     files.set(path, { state: pythonState(text, `Source of ${path}`, [comparison, related, essayFolding, followEdits]) });
   }
 
   function downloadImports() {
-    const missing = reachableFiles(own, textOf).slice(0, DOWNLOADS_AT_ONCE_MAX)
+    const missing = reachableFiles(withShared(), textOf).slice(0, DOWNLOADS_AT_ONCE_MAX)
       .filter((path) => !files.has(path) && !requested.has(path));
     for (const path of missing) {
       requested.add(path);
@@ -79,6 +85,7 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
         known[path] = original;
         addFile(path, original);
         drawBar();
+        if (wasEdited && isShared(path)) onChange(currentSource());
         downloadImports();
       }, () => requested.delete(path)); // the next edit tries again
     }
@@ -86,13 +93,16 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
 
   function drawBar() {
     const edited = editedPaths();
-    const { rules, other, services } = groups();
-    // An edited service keeps its tab without an import, because the link still carries it.
+    const { rules, other, shared, services } = groups();
+    // An edited service or shared file keeps its tab without an import, because the link still carries it.
     const unused = [...edited, selected].filter((path) => !rules.includes(path) && !other.includes(path));
     const tabs = (/** @type {string[]} */ paths) => [...new Set(paths)].filter((path) => files.has(path)).map((path) => ({
       path, selected: path === selected, edited: edited.includes(path), hasMistake: mistake?.file === path,
     }));
-    bar.draw({ rules: tabs(rules), other: tabs(other), services: tabs([...services, ...unused]) }, changes());
+    bar.draw({
+      rules: tabs(rules), other: tabs(other), shared: tabs([...shared, ...unused.filter(isShared)]),
+      services: tabs([...services, ...unused.filter((path) => !isShared(path))]),
+    }, changes());
   }
 
   /** Marks the line and the tab, and leaves the cursor where it is. @param {Mistake | null} next */
@@ -133,8 +143,8 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
     view.dispatch({ changes: change.restore, annotations: isolateHistory.of("full") });
   }
 
-  const services = Object.entries(originals).filter(([path]) => path.startsWith("services/"));
-  for (const [path, text] of Object.entries({ ...Object.fromEntries(services), ...opened })) addFile(path, text);
+  const imports = Object.entries(originals).filter(([path]) => path.startsWith("services/") || isShared(path));
+  for (const [path, text] of Object.entries({ ...Object.fromEntries(imports), ...opened })) addFile(path, text);
   const [firstChange] = changes();
   selected = firstChange?.path ?? Object.values(groups()).flat()[0];
   const bar = createSourceBar({ select, goTo, restore, search: () => openSearchPanel(view) });

@@ -1,13 +1,14 @@
 // Writes a protocol with several files as a .zip, and reads it back. The .zip has one folder with the
-// package's files, and the edited services in services/ inside it. protocols/own_file/packages.py
-// reads the same.
+// package's files, and inside it the edited services in services/ and the shared files in _shared/.
+// protocols/own_file/packages.py reads the same.
 import { strToU8, unzipSync, zipSync } from "../../vendor/fflate/fflate.js";
 import { FILES_MAX, fileName, folderOf } from "./package-files.js";
+import { isShared } from "./shared-files.js";
 import { SOURCE_BYTES_MAX } from "./source-link.js";
 
 const INIT = "__init__.py";
 /** A path below the package's folder that Python can import. */
-const MODULE = /^(?:services\/(?!__init__))?[A-Za-z_]\w{0,99}\.py$/;
+const MODULE = /^(?:(?:services|_shared)\/(?!__init__))?[A-Za-z_]\w{0,99}\.py$/;
 /** What Finder, editors and Python add to a folder. */
 const ADDED = /(?:^|\/)(?:\.|__MACOSX\/|__pycache__\/)/;
 const NAMES_SHOWN_MAX = 3;
@@ -17,7 +18,7 @@ const NAMES_SHOWN_MAX = 3;
 export function zipOf({ main, files }) {
   const folder = folderOf(fileName(main));
   const entries = Object.entries(files).map(([path, text]) => [
-    folder + (path === main ? INIT : path.replace(folderOf(main), "")),
+    folder + (path === main ? INIT : path.replace(isShared(path) ? "library/" : folderOf(main), "")),
     strToU8(text),
   ]);
   return zipSync(Object.fromEntries(entries));

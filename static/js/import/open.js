@@ -1,6 +1,8 @@
 // Opens the run or lesson in a dropped or pasted file or text. Only what may be a lesson is sent to the server.
 import { request } from "../connection/request.js";
+import { fetchOriginal } from "../connection/source-files.js";
 import { linkWithSource, moduleName, ONE_PYTHON_FILE } from "../editor/link-with-source.js";
+import { withSharedFiles } from "../editor/package-files.js";
 import { encodeSource } from "../editor/source-link.js";
 import { openSavedAnswer } from "../exercises/saved-answer.js";
 import { lessonLinkIn } from "../lesson/link.js";
@@ -130,16 +132,18 @@ async function pathOfPython(file) {
   return /^EXERCISE\b/m.test(text) ? `/exercises/own/#src=${await encodeSource({ main, files })}` : editorPath(name, files);
 }
 
-/** A package that has only its __init__.py opens as one file. @param {File} file */
+/** A package that has only its __init__.py, and imports no shared file, opens as one file. @param {File} file */
 async function pathOfZip(file) {
   const { packageIn } = await import("../editor/source-zip.js");
   const { folder, files } = packageIn(await read(file));
   const name = moduleName(folder || file.name);
   const isService = (/** @type {string} */ path) => path.startsWith("services/");
-  const isOneFile = Object.keys(files).filter((path) => !isService(path)).length === 1;
-  const ownPath = (/** @type {string} */ path) => (isOneFile ? `library/${name}.py` : `library/${name}/${path}`);
-  return editorPath(name, Object.fromEntries(
-    Object.entries(files).map(([path, bytes]) => [isService(path) ? path : ownPath(path), pythonText(bytes)])));
+  const ownPath = (/** @type {string} */ path) => `library/${path.startsWith("_shared/") ? "" : `${name}/`}${path}`;
+  const main = `library/${name}.py`;
+  const texts = await withSharedFiles({ main, files: Object.fromEntries(
+    Object.entries(files).map(([path, bytes]) => [isService(path) ? path : ownPath(path), pythonText(bytes)])) }, fetchOriginal);
+  const { [ownPath("__init__.py")]: init, ...others } = texts;
+  return editorPath(name, Object.keys(others).every(isService) ? { [main]: init, ...others } : texts);
 }
 
 /** The editor with these files. With the name of a library protocol, they are compared with that one.

@@ -1,6 +1,6 @@
 // The notes above the source, which say where the code came from.
 import { changesLabel } from "../editor/changes.js";
-import { fileName } from "../editor/package-files.js";
+import { shownName } from "../editor/package-files.js";
 import { button, byId, el, icon } from "../ui/dom.js";
 
 /** @param {import("../ui/dom.js").Child[]} content */
@@ -14,7 +14,7 @@ export function addNote(...content) {
  * @param {ReturnType<typeof import("../editor/source-editor.js").createSourceEditor>} editor */
 export function noteForeignCode({ slug, title }, editor) {
   const [paths, changes] = [editor.editedPaths(), editor.changes()];
-  const names = paths.map(fileName).join(", ");
+  const names = paths.map(shownName).join(", ");
   // The library has no original of a new file, or of a whole protocol in one file.
   const areCounted = paths.every((path) => changes.some((change) => change.path === path));
   const what = slug

@@ -1,5 +1,6 @@
 // The row below the source: the error, or what the edit did to the run; and above it the
 // warnings and what the code prints.
+import { shownName } from "../editor/package-files.js";
 import { plural } from "../text/format.js";
 import { button, byId, el, fill, icon, set, show } from "../ui/dom.js";
 import { drawWarnings, withCode } from "./warning-list.js";
@@ -19,7 +20,7 @@ export function createStatusRow(goTo) {
 
   /** @param {import("../sandbox/sandbox.js").Mistake} mistake */
   const place = ({ file, line }) =>
-    file && button({ class: "source-place" }, () => goTo(file, line), `${file.split("/").pop()}${line ? `, line ${line}` : ""}:`);
+    file && button({ class: "source-place" }, () => goTo(file, line), `${shownName(file)}${line ? `, line ${line}` : ""}:`);
 
   /** @param {string} text */
   function showOutput(text) {

@@ -2,6 +2,7 @@
 import { loadRun } from "../branches/load-run.js";
 import { fetchOriginal } from "../connection/source-files.js";
 import { fileName, withProtocolFiles } from "../editor/package-files.js";
+import { isShared } from "../editor/shared-files.js";
 import { createSourceEditor } from "../editor/source-editor.js";
 import { readSource } from "../own-protocol/editor-link.js";
 import { createSandboxStage } from "../own-protocol/sandbox-stage.js";
@@ -28,7 +29,7 @@ const RUN_DELAY_MS = 500;
 
 /** At /new/ its slug is empty. @type {import("../store.js").Description} */
 const original = JSON.parse(byId("description").textContent ?? "");
-/** The library's protocol with the services that have its handlers, or the template.
+/** The library's protocol with its shared files and the services that have its handlers, or the template.
  * @type {Source & {rule_services: string[]}} */
 const firstSource = JSON.parse(byId("first-source").textContent ?? "");
 const inLibrary = original.slug !== "";
@@ -42,8 +43,8 @@ async function openedSource() {
   try {
     if (saved.opened) {
       const source = await readSource(saved.opened, inLibrary ? firstSource.main : null);
-      const services = Object.keys(source.files).filter((path) => path.startsWith("services/") && !(path in originals));
-      await Promise.all(services.map(async (path) => {
+      const imports = Object.keys(source.files).filter((path) => (path.startsWith("services/") || isShared(path)) && !(path in originals));
+      await Promise.all(imports.map(async (path) => {
         const text = await fetchOriginal(path).catch(() => null); // the file then opens without a comparison
         if (text !== null) originals[path] = text;
       }));
@@ -182,7 +183,7 @@ function isOneFile(main, files) {
   return main in files && Object.keys(files).length === 1;
 }
 
-/** Saves the protocol and the edited services as one file. @param {Source} source @param {Source["files"]} originals */
+/** Saves the protocol, its shared files and the edited services as one file. @param {Source} source @param {Source["files"]} originals */
 async function download(source, originals) {
   const { main } = source;
   const files = withProtocolFiles(source, originals);

@@ -2,9 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { fileGroups, startOfRules } from "../../../static/js/editor/file-groups.js";
+import { linkWithSource } from "../../../static/js/editor/link-with-source.js";
 import { namesAt } from "../../../static/js/editor/names-at.js";
-import { editedSource, withProtocolFiles } from "../../../static/js/editor/package-files.js";
-import { encodeSource } from "../../../static/js/editor/source-link.js";
+import { editedSource, withProtocolFiles, withSharedFiles } from "../../../static/js/editor/package-files.js";
+import { importedSharedFiles } from "../../../static/js/editor/shared-files.js";
+import { encodedSourceIn, encodeSource } from "../../../static/js/editor/source-link.js";
 import { packageIn, zipOf } from "../../../static/js/editor/source-zip.js";
 import { readSource } from "../../../static/js/own-protocol/editor-link.js";
 import { strFromU8, strToU8, zipSync } from "../../../static/vendor/fflate/fflate.js";
@@ -30,6 +32,60 @@ test("a protocol in a link is never completed from the library", () => {
   assert.deepEqual(withProtocolFiles({ main, files: SERVICE }, ORIGINALS), { ...PACKAGE, ...SERVICE });
 });
 
+const IMPORTING = { ...PACKAGE, "library/lock/rules.py": "from .._shared.votes import A" };
+const SHARED = { "library/_shared/votes.py": "from .bonus import A", "library/_shared/bonus.py": "A = 1" };
+const LIBRARY = { ...IMPORTING, ...SHARED, "library/_shared/other.py": "" };
+
+test("every form of import of a shared file is found, and none in a comment or of the package", () => {
+  const texts = {
+    "library/p/rules.py": `from .._shared.a import x
+from .._shared import b, c as other
+from .._shared import (
+    d,  # (for x), y
+)
+# from .._shared import z
+from . import narration
+from .z import x
+    from .._shared.e import *`,
+    "library/_shared/a.py": "from . import f\nfrom .g import x\nfrom .._shared.h import x",
+    "library/_shared/f.py": "from . import a",
+  };
+  assert.deepEqual(
+    importedSharedFiles(["library/p/rules.py"], (path) => texts[path]),
+    [..."abcdefgh"].map((name) => `library/_shared/${name}.py`),
+  );
+  assert.deepEqual(
+    importedSharedFiles(["library/p.py"], () => "from .._shared.a import x"),
+    [],
+  );
+});
+
+test("a package is carried with the shared files that it imports, also if only one of those is edited", () => {
+  const carriedOf = (edits) => editedSource(main, { ...LIBRARY, ...edits }, LIBRARY).files;
+  assert.deepEqual(carriedOf({}), {});
+  assert.deepEqual(carriedOf(SERVICE), SERVICE);
+  for (const edit of [{ "library/lock/__init__.py": "" }, { "library/_shared/bonus.py": "A = 2" }]) {
+    assert.deepEqual(carriedOf(edit), { ...IMPORTING, ...SHARED, ...edit });
+  }
+  assert.deepEqual(carriedOf(PACKAGE), PACKAGE);
+});
+
+test("the library supplies only the shared files that a download or a dropped .zip lacks", async () => {
+  const own = { ...IMPORTING, "library/_shared/votes.py": "from . import bonus, unknown" };
+  const complete = { ...SHARED, ...own };
+  assert.deepEqual(withProtocolFiles({ main, files: {} }, LIBRARY), { ...IMPORTING, ...SHARED });
+  assert.deepEqual(withProtocolFiles({ main, files: own }, LIBRARY), complete);
+  assert.deepEqual(await withSharedFiles({ main, files: own }, async (path) => LIBRARY[path] ?? null), complete);
+});
+
+test("shared files from the command line get the editor's paths, wherever they were", async () => {
+  const files = { "lock/__init__.py": "", "lock/_shared/a.py": "", "_shared/b.py": "", "library/_shared/c.py": "" };
+  const link = await linkWithSource("/lock/?seed=1", { main: "lock/__init__.py", files });
+  const source = await readSource(encodedSourceIn(link.slice(link.indexOf("#"))), null);
+  const shared = [..."abc"].map((name) => `library/_shared/${name}.py`);
+  assert.deepEqual(Object.keys(source.files), ["library/lock/__init__.py", ...shared]);
+});
+
 test("a link with a package opens at its protocol and at /new/", async () => {
   const source = { main, files: PACKAGE };
   for (const page of [main, null]) assert.deepEqual(await readSource(await encodeSource(source), page), source);
@@ -39,29 +95,37 @@ test("a link with a package opens at its protocol and at /new/", async () => {
 
 test("the tabs begin with the rules, also those in a service", () => {
   const texts = {
-    "p/display.py": "from protocols.services import words, voter",
-    "p/challenges.py": "",
-    "p/election.py": "    @upon(Vote)",
-    "p/messages.py": "class Vote(Message):",
-    "p/rules.py": "",
-    "p/__init__.py": "",
+    "l/p/display.py": "from protocols.services import voter\nfrom .._shared import roles, texts",
+    "l/p/challenges.py": "",
+    "l/p/election.py": "    @upon(Vote)",
+    "l/p/messages.py": "class Vote(Message):",
+    "l/p/rules.py": "",
+    "l/p/__init__.py": "",
+  };
+  const shared = {
+    "library/_shared/roles.py": "    @upon(Vote)",
+    "library/_shared/texts.py": "from protocols.services import words",
   };
   const ruleServices = ["services/voter.py", "services/no_longer_imported.py"];
   assert.deepEqual(
-    fileGroups(Object.keys(texts), ruleServices, (path) => texts[path] ?? ""),
+    fileGroups(Object.keys(texts), ruleServices, (path) => texts[path] ?? shared[path] ?? ""),
     {
-      rules: ["p/rules.py", "p/election.py", "services/voter.py", "p/messages.py"],
-      other: ["p/__init__.py", "p/display.py", "p/challenges.py"],
+      rules: ["l/p/rules.py", "l/p/election.py", "library/_shared/roles.py", "services/voter.py", "l/p/messages.py"],
+      other: ["l/p/__init__.py", "l/p/display.py", "l/p/challenges.py"],
+      shared: ["library/_shared/texts.py"],
       services: ["services/words.py"],
     },
   );
 });
 
-test("rules open at the first handler or workflow, or else below the imports", () => {
-  const [head, handler] = ["import a\n\ndef helper():\n    return 1\n\n", "    @upon(Vote)\n"];
+test("rules open at the first message or workflow, or else at the first class or function", () => {
+  const [head, role] = ["import a\n\ndef helper():\n    return 1\n\n", "class Voter(Node):\n    @upon(Vote)\n"];
   const workflow = "def order():\n    a = 1\n\n    paid = yield pay()\n";
-  assert.equal(startOfRules(head + handler + workflow), head.length);
-  assert.equal(startOfRules(head + workflow + handler), head.length);
+  for (const message of ["class Vote(Message):\n", 'class Vote(\n    Ballot,\n    says="Yes",\n):\n']) {
+    assert.equal(startOfRules(head + role + message + workflow), (head + role).length);
+    assert.equal(startOfRules(head + workflow + message), head.length);
+  }
+  assert.equal(startOfRules(head + role), head.length);
   assert.equal(startOfRules(head), head.indexOf("def"));
 });
 
@@ -81,8 +145,10 @@ function opened(zip) {
   return [folder, mapped(files, ([name, bytes]) => [name, strFromU8(bytes)])];
 }
 
-test("a download has the package or the one file, and the edited services", () => {
+test("a download has the package or the one file, the edited services and the shared files", () => {
   assert.deepEqual(opened(zipOf({ main, files: { ...PACKAGE, ...SERVICE } })), ["lock", UNPACKED]);
+  const shared = zipOf({ main, files: { ...PACKAGE, ...SERVICE, "library/_shared/a.py": "A" } });
+  assert.deepEqual(opened(shared), ["lock", { ...UNPACKED, "_shared/a.py": "A" }]);
   const oneFile = zipOf({ main, files: { [main]: "whole", ...SERVICE } });
   assert.deepEqual(opened(oneFile), ["lock", { "__init__.py": "whole", ...SERVICE }]);
 });

@@ -1,4 +1,4 @@
-// Opens a file at its rules: the cursor is on the first handler, and the essay is folded.
+// Opens a file at its rules: the cursor is on the first message, and the essay is folded.
 import { codeFolding, EditorView, foldEffect, foldKeymap, keymap } from "../../vendor/codemirror/codemirror.js";
 import { startOfRules } from "./file-groups.js";
 
@@ -6,7 +6,7 @@ import { startOfRules } from "./file-groups.js";
 const ESSAY = /^(""".*)(\n[\s\S]*?)"""/;
 /** A shorter docstring is not folded. */
 const ESSAY_MIN_LINES = 12;
-/** Shows the lines just above the handler. */
+/** Shows the lines just above the message. */
 const MARGIN_PX = 60;
 
 export const essayFolding = [codeFolding({ placeholderText: "Show the description" }), keymap.of(foldKeymap)];
