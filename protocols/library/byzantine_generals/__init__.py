@@ -90,22 +90,19 @@ from math import perm
 
 from protocols.kernel import (
     Budget,
-    Fault,
     FreePlay,
     Lie,
     Message,
-    Network,
-    Timing,
     choice,
-    faults,
     formula,
     param,
     strategy,
 )
 from protocols.services import generals
-from protocols.services.generals import ATTACK, RETREAT, GeneralsProtocol
+from protocols.services.generals import ATTACK, RETREAT
 from protocols.services.shared_accidents import accidents_of
 
+from .._shared.generals_model import RelayingGenerals, faulty_generals
 from . import display, situation
 from .narration import PAPER
 from .presets import PRESETS
@@ -134,21 +131,14 @@ def mislead(lie: Lie) -> Message | None:
     return lie.message.but(value=RETREAT if lie.message.value == ATTACK else ATTACK)
 
 
-class ByzantineGenerals(GeneralsProtocol, parts=(display, situation)):
+class ByzantineGenerals(RelayingGenerals, parts=(display, situation)):
     """The algorithm OM(m) for oral messages: its nodes, parameters, properties and presets."""
 
     title = "Byzantine generals"
     family = "Agreement"
     shelf = 10
-    timing = Timing.SYNCHRONOUS
     links = "reliable; the receiver knows the sender and notices a missing message after the round"
-    faults = faults(
-        Fault.TRAITOR, Fault.DROP, Fault.DELAY, Fault.DUPLICATE, Fault.CRASH, Fault.RECOVER,
-        Fault.PARTITION,
-    )  # fmt: skip
-    network = Network(2, 6)
     roles = (Commander, Lieutenant)
-    layout = "star: Commander"
     messages = (Order,)
     own_strategies = (always_attack, always_retreat, mislead)
     accidents = accidents_of("byzantine-generals")
@@ -172,19 +162,7 @@ class ByzantineGenerals(GeneralsProtocol, parts=(display, situation)):
         For n > 3m this is m. With fewer generals, a larger m tolerates fewer traitors: in each
         further round, fewer lieutenants are left who can confirm a report.
         """
-        nodes = max(0, min(self.m, (self.n - self.m - 1) // 2))
-        free = faults(Fault.DUPLICATE, Fault.RECOVER)
-        return Budget(nodes, faults(Fault.TRAITOR, Fault.CRASH), free)
-
-    def rounds(self) -> int:
-        """One round for the commander's order and m rounds of relaying."""
-        return self.m + 1
-
-    def check(self) -> str | None:
-        """A path of m + 1 generals needs one more general who receives the message."""
-        if self.m <= self.n - 2:
-            return None
-        return f"m={self.m} needs at least {self.m + 2} generals; n={self.n}."
+        return faulty_generals(max(0, min(self.m, (self.n - self.m - 1) // 2)))
 
     @formula(
         "messages sent", "Σ (n−1)(n−2)…(n−k), k = 1 … m+1", source=PAPER,

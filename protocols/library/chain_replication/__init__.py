@@ -110,6 +110,7 @@ from protocols.services.client_updates import (
 )
 from protocols.services.shared_accidents import accidents_of
 
+from .._shared.repeated_updates import applied_twice
 from . import display, situation
 from .narration import PAPER, awaited_in_words
 from .presets import PRESETS
@@ -293,13 +294,7 @@ class ChainReplication(Protocol, parts=(display, situation)):
     @safety("No server applies an update twice", title="At-most-once execution")
     def once(self, view: View) -> str | None:
         """Also where an update was sent again."""
-        for one in view.each(Server):
-            if len(set(one.history)) < len(one.history):
-                twice = next(entry for entry in one.history if one.history.count(entry) > 1)
-                said = f"{one.title} has applied {update_in_words(twice, one.name_of)} twice."
-                cells = {(one.id, column_of(twice)): "applied it twice"}
-                return Violation(said, f"{one.id}.history", cells=cells)
-        return None
+        return applied_twice(view.each(Server), "history")
 
     @liveness(
         "Every live client gets its reply, and all live servers finish the repair of the chain",

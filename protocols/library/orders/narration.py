@@ -8,6 +8,7 @@ from protocols.kernel import Explanation, listed, quantity
 from protocols.services.idempotence_reason import ONCE
 from protocols.services.saga import BARE, CONFIRMED, ENDS, UNDO
 
+from .._shared.breaker_texts import half_open_breaker
 from .names import dollars, named
 
 if TYPE_CHECKING:
@@ -84,9 +85,7 @@ def why_repeat_reply(me: Order, order: str) -> Explanation:
 
 
 def why_half_open(me: Order, service: str) -> Explanation:
-    name = me.name_of(service)
-    test = f"the next call tests whether {name} works again"
-    return Explanation(narration=f"The circuit breaker for {name} becomes half-open: {test}.")
+    return half_open_breaker(me, service, "call")
 
 
 def why_reply(me: Order, order: str, why: str) -> Explanation:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.circuit_breaker import CLOSED, OPEN
 
+from .._shared.breaker_texts import open_breaker
 from .display import is_in_doubt, order_name, order_title, result_of
 from .names import key_of
 from .narration import step_in_words
@@ -80,7 +81,7 @@ def _held_up(protocol: Orders, order: str, step: str) -> str:
 
 def _running(protocol: Orders, view: NetworkView) -> str:
     orders = view.get("order", Order)
-    pending, breaker = orders.pending_orders(), _breaker(view)
+    pending, breaker = orders.pending_orders(), open_breaker(orders)
     if len(pending) > 1:
         return f"Order Service works on {len(pending)} orders.{breaker}"
     if pending:
@@ -111,7 +112,7 @@ def _compensation(view: NetworkView, order: str) -> str:
 
 
 def _settled(protocol: Orders, view: NetworkView) -> str | Problem:
-    if breaker := _breaker(view):
+    if breaker := open_breaker(view.get("order", Order)):
         return f"{breaker.strip()} New orders fail without a call to that service."
     short = view.get("product", Product).short_items()
     # A prepared run may end with an empty stock. It is a problem for a user who keeps ordering.
@@ -119,12 +120,6 @@ def _settled(protocol: Orders, view: NetworkView) -> str | Problem:
         said = f"The stock of item {short[0]} is too low, so the next order would be refused."
         return Problem("Waiting", said, RESTOCK)
     return result_of(protocol, view)
-
-
-def _breaker(view: NetworkView) -> str:
-    breakers = view.get("order", Order).breakers
-    service = next((name for name, one in breakers.items() if one.state == OPEN), "")
-    return service and f" The circuit breaker for {view.name_of(service)} is open."
 
 
 @try_this("Payment Service crashes", "situation=Waiting", "situation~cannot know whether")

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation
 from protocols.services.idempotence_reason import ONCE
 
+from .._shared.breaker_texts import half_open_breaker
 from .constants import CALL, KEY_LIFETIME, QUESTIONS, VOID
 from .messages import VOIDED, Webhook
 
@@ -167,9 +168,7 @@ def why_review(me: Gateway) -> str:
 
 
 def why_half_open(me: Gateway, provider: str) -> Explanation:
-    name = me.name_of(provider)
-    test = f"the next charge tests whether {name} works again"
-    return Explanation(narration=f"The circuit breaker for {name} becomes half-open: {test}.")
+    return half_open_breaker(me, provider, "charge")
 
 
 def why_answer(me: Gateway) -> Explanation:

@@ -6,9 +6,9 @@ from collections import Counter
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.circuit_breaker import OPEN
 from protocols.services.side_effect_texts import how_often
 
+from .._shared.breaker_texts import open_breaker
 from .constants import CALL
 from .display import payment_of, result_of
 from .messages import FAILED, REFUND, REVIEW
@@ -71,7 +71,8 @@ def _running(view: NetworkView) -> str:
         if gateway.step != CALL:
             return f"The Gateway must find out whether {provider} has charged the card for {key}."
         again = " again" if gateway.tried + (not gateway.waiting) > 1 else ""
-        return f"The Gateway asks {provider}{again} to charge the card for {key}.{_breaker(view)}"
+        said = f"The Gateway asks {provider}{again} to charge the card for {key}."
+        return f"{said}{open_breaker(gateway)}"
     for one in view.up(Payer):
         if not one.told:
             what = "the refund of" if one.key.startswith(REFUND) else "the result for"
@@ -86,13 +87,7 @@ def _settled(protocol: Payments, view: NetworkView) -> str:
         return f"{said} A person must check {payment_of(last.key)}."
     if protocol.payments(view) > 1 and last.told == FAILED:
         return f"{said} The payment for {payment_of(last.key)} has failed."
-    return f"{said}{_breaker(view)}"
-
-
-def _breaker(view: NetworkView) -> str:
-    breakers = view.get("gateway", Gateway).breakers
-    provider = next((name for name, one in breakers.items() if one.state == OPEN), "")
-    return provider and f" The circuit breaker for {view.name_of(provider)} is open."
+    return said + open_breaker(view.get("gateway", Gateway))
 
 
 def _payer(view: NetworkView) -> str:

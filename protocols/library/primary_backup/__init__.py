@@ -94,9 +94,10 @@ from protocols.kernel import (
     switch,
     usual_request,
 )
-from protocols.services.client_updates import column_of, lost_update_cells, update_in_words
+from protocols.services.client_updates import lost_update_cells
 from protocols.services.shared_accidents import accidents_of
 
+from .._shared.repeated_updates import applied_twice
 from . import display, situation
 from .presets import PRESETS
 from .rules import BACKUP, EMPTY, Ack, Client, Copy, Done, Forward, Join, Server, State, Update
@@ -189,13 +190,7 @@ class PrimaryBackup(Protocol, parts=(display, situation)):
     @safety("No server applies an update twice", title="At-most-once execution")
     def once(self, view: View) -> str | None:
         """Also where a client has sent the update to both servers."""
-        for one in view.each(Server):
-            if len(set(one.log)) < len(one.log):
-                twice = next(what for what in one.log if one.log.count(what) > 1)
-                said = f"{one.title} has applied {update_in_words(twice, one.name_of)} twice."
-                cells = {(one.id, column_of(twice)): "applied it twice"}
-                return Violation(said, f"{one.id}.log", cells=cells)
-        return None
+        return applied_twice(view.each(Server), "log")
 
     @liveness("Every live client gets a reply to each of its updates", title="Termination")
     def answered(self, view: View) -> str | None:

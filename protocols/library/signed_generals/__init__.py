@@ -63,15 +63,11 @@ from __future__ import annotations
 
 from protocols.kernel import (
     Budget,
-    Fault,
     FreePlay,
     Lie,
     Message,
-    Network,
-    Timing,
     View,
     choice,
-    faults,
     formula,
     param,
     safety,
@@ -79,9 +75,10 @@ from protocols.kernel import (
     switch,
 )
 from protocols.services import generals
-from protocols.services.generals import ATTACK, COMMANDER, RETREAT, GeneralsProtocol
+from protocols.services.generals import ATTACK, COMMANDER, RETREAT
 from protocols.services.shared_accidents import accidents_of
 
+from .._shared.generals_model import RelayingGenerals, faulty_generals
 from . import display, situation
 from .narration import PAPER
 from .presets import PRESETS
@@ -96,21 +93,14 @@ def confide(lie: Lie) -> Message | None:
     return lie.message if lie.to == fresh[0] else None
 
 
-class SignedGenerals(GeneralsProtocol, parts=(display, situation)):
+class SignedGenerals(RelayingGenerals, parts=(display, situation)):
     """The algorithm SM(m) for signed messages: its nodes, parameters, properties and presets."""
 
     title = "Signed generals"
     family = "Agreement"
     shelf = 12
-    timing = Timing.SYNCHRONOUS
     links = "reliable; nobody can forge a signature; a missing message is noticed after the round"
-    faults = faults(
-        Fault.TRAITOR, Fault.DROP, Fault.DELAY, Fault.DUPLICATE, Fault.CRASH, Fault.RECOVER,
-        Fault.PARTITION,
-    )  # fmt: skip
-    network = Network(2, 6)
     roles = (Commander, Lieutenant)
-    layout = "star: Commander"
     messages = (Signed,)
     own_strategies = (confide,)
     compare = ("byzantine-generals",)
@@ -140,19 +130,7 @@ class SignedGenerals(GeneralsProtocol, parts=(display, situation)):
         If the lieutenants do not count signatures, at most one. Two traitors can then divide the
         loyal lieutenants: a commander who signs two orders, and a lieutenant who hides one of them.
         """
-        nodes = self.m if self.check_length else min(self.m, 1)
-        free = faults(Fault.DUPLICATE, Fault.RECOVER)
-        return Budget(nodes, faults(Fault.TRAITOR, Fault.CRASH), free)
-
-    def rounds(self) -> int:
-        """One round for the commander's order and m rounds of relaying."""
-        return self.m + 1
-
-    def check(self) -> str | None:
-        """Among fewer than m + 2 generals, m traitors leave no two loyal generals to disagree."""
-        if self.m <= self.n - 2:
-            return None
-        return f"m={self.m} needs at least {self.m + 2} generals; n={self.n}."
+        return faulty_generals(self.m if self.check_length else min(self.m, 1))
 
     @formula(
         "messages sent",

@@ -41,3 +41,12 @@ def test_the_address_of_a_protocol_has_all_its_files_and_the_rules_first():
 @pytest.mark.parametrize("path", ["library/raft", "library/raft/", "library.py", "services.py"])
 def test_a_folder_is_not_served(path):
     assert Client().get(f"/source/{path}").status_code == 404
+
+
+def test_a_shared_file_comes_with_the_packages_that_import_it_and_has_an_address():
+    path = "library/_shared/repeated_updates.py"
+    text = (ROOT / "protocols" / path).read_text("utf-8")
+    assert first_source("primary-backup")["files"] == package("primary_backup") | {path: text}
+    assert Client().get(f"/source/{path}").text == text
+    assert text in Client().get("/source/library/primary_backup.py").text
+    assert Client().get("/source/library/_shared.py").status_code == 404
