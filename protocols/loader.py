@@ -210,10 +210,17 @@ def _challenges(package: ModuleType) -> tuple[tuple[Challenge, ...], ModuleType 
 
 @cache
 def _shelf() -> dict[str, type[Protocol]]:
-    """Every protocol without a mistake, in the order of the catalogue."""
+    """Every protocol without a mistake, in the order of the catalogue.
+
+    One without a `shelf` follows the last protocol of its family, or else all others.
+    """
     loaded = [found for slug in _files() if isinstance(found := _load(slug), _Loaded)]
     every = sorted((one.protocol for one in loaded), key=lambda one: (one.shelf, one.slug()))
-    return {one.slug(): one for one in every}
+    ordered = [one for one in every if one.shelf != Protocol.shelf]
+    for one in (one for one in every if one.shelf == Protocol.shelf):
+        ends = (at for at, other in enumerate(ordered, 1) if other.family == one.family)
+        ordered.insert(max(ends, default=len(ordered)), one)
+    return {one.slug(): one for one in ordered}
 
 
 def mistakes() -> dict[str, ProtocolMistake]:

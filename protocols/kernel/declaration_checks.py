@@ -197,9 +197,6 @@ def _missing(protocol: Kind) -> Wrong:
     if protocol.seats is Protocol.seats:
         said = "Write `def seats(self)`, which returns a Seat for each node."
         yield Misdeclared(f"{name} does not say which nodes take part. {said}", protocol)
-    if protocol.tolerates is Protocol.tolerates:
-        said = "Write `def tolerates(self)`, which returns a Budget; `Budget()` stands for none."
-        yield Misdeclared(f"{name} does not say which faults it tolerates. {said}", protocol)
 
 
 def _parameters(protocol: Kind) -> Wrong:

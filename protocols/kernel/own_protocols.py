@@ -1,12 +1,11 @@
-"""Finds the protocols in a person's own file, and fills in what only the library must declare."""
+"""Finds the protocols in a person's own file, and gives them slugs and a family."""
 
 from __future__ import annotations
 
 import re
 from types import ModuleType
-from typing import Any, Final
+from typing import Final
 
-from protocols.kernel.authoring.fault import Budget
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.source_modules import OWN_SHARED, SERVICES, slug_of
 from protocols.kernel.declaration_checks import protocols_in
@@ -25,7 +24,7 @@ def own_protocols_in(module: ModuleType) -> list[type[Protocol]]:
         _inherit_properties(one)
     found = [one for one in classes if hasattr(one, "title") or not one.__subclasses__()]
     for one in found:
-        _add_defaults(one)
+        _add_family(one)
     for one in found[1:]:
         one._slug = f"{found[0].slug()}-{_class_slug(one)}"
     return found
@@ -39,7 +38,7 @@ def complete_class(protocol: type[Protocol]) -> None:
         if issubclass(base, Protocol) and base.__module__ == protocol.__module__:
             complete_class(base)
     _inherit_properties(protocol)
-    _add_defaults(protocol)
+    _add_family(protocol)
     protocol._slug = _class_slug(protocol)
 
 
@@ -47,11 +46,9 @@ def _class_slug(protocol: type[Protocol]) -> str:
     return slug_of(re.sub("(?<=[a-z0-9])(?=[A-Z])", "-", protocol.__name__))
 
 
-def _add_defaults(protocol: Any) -> None:
-    if not hasattr(protocol, "family"):
+def _add_family(protocol: type[Protocol]) -> None:
+    if not any("family" in vars(base) for base in protocol.__mro__ if base is not Protocol):
         protocol.family = FAMILY
-    if protocol.tolerates is Protocol.tolerates:
-        protocol.tolerates = lambda _: Budget()
 
 
 def _inherit_properties(protocol: type[Protocol]) -> None:

@@ -12,7 +12,7 @@ import protocols
 from protocols.__main__ import main
 from protocols.kernel.common.errors import ProtocolMistake
 from protocols.own_file.loading import use_file
-from tests.support.own_file.packages import INIT, PINGS, SEVEN, changed, write_files
+from tests.support.own_file.packages import PINGS, SEVEN, changed, write_files
 from tests.support.own_file.texts import GOOD, line_of
 from tests.support.reference_client import whole, wire_events
 from tests.support.serving import ROOT
@@ -202,8 +202,6 @@ def test_a_mistake_in_a_package_of_the_library_names_its_file_and_line(tmp_path)
     for number, name in enumerate(names):
         file, old, new, _ = MISTAKES[name]
         files = changed(file, old, new)
-        files["__init__.py"] = INIT.replace("Protocol, Seat", "Budget, Protocol, Seat")
-        files["__init__.py"] += '    family = "Tests"\n    def tolerates(self): return Budget()\n'
         folder = write_files(tmp_path / f"wrong{number}", files)
         line = line_of(files[file], new.partition("\n")[0])
         places.append(f"{folder / file}, line {line}")

@@ -49,7 +49,7 @@ class Protocol:
     """
 
     title: ClassVar[str]
-    family: ClassVar[str]
+    family: ClassVar[str] = "Other protocols"
     shelf: ClassVar[int] = 100  # its position in the catalogue, lowest first
     timing: ClassVar[Timing] = Timing.ASYNCHRONOUS
     links: ClassVar[str] = "reliable"
@@ -124,8 +124,8 @@ class Protocol:
         raise NotImplementedError
 
     def tolerates(self) -> Budget:
-        """The faults that the protocol tolerates with these parameters."""
-        raise NotImplementedError
+        """The faults that the protocol tolerates with these parameters; by default none."""
+        return Budget()
 
     def due_within(self) -> int | None:
         """The ticks within which every liveness property is reached once there are no more faults.

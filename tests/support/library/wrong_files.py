@@ -94,9 +94,7 @@ SECOND = '\n        Preset("two", "Two pings", "do=request:1:ping@1", "Node 1 pi
 ON_LOADING = {
     "syntax": M("count: int = 0", "count: int = = 0", "not valid Python: invalid syntax", "count:"),
     "no-title": M('    title = "Pings"\n', "", "Pings has no title. Write", "class Pings"),
-    "no-family": M('    family = "Toys"\n', "", "Pings has no family. Write", "class Pings"),
     "no-seats": M("def seats", "def sits", "Write `def seats(self)`", "class Pings"),
-    "no-budget": M("def tolerates", "def bears", "Write `def tolerates(self)`", "class Pings"),
     "no-protocol": M("(Protocol)", "", "defines no protocol", '"""One node'),
     "misspelt-import": M(
         "timeout, upon", "timeout, upom", "Did you mean “upon”?", "from protocols"
