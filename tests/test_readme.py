@@ -1,33 +1,48 @@
-"""The README names every family of the catalogue, and docs/protocols.md every protocol."""
+"""The README names the families of the front page, and docs/protocols.md every protocol."""
 
+import os
 import re
 
+import pytest
+
 import protocols
+from playground.features.pages.protocol_list import FAMILIES
 from tests.support.serving import ROOT
 
-
-def rows() -> list[str]:
-    """The table as it must be, one row for each protocol, in the catalogue's order."""
-    made = []
-    for slug in protocols.catalogue():
-        told = protocols.describe(slug)
-        path = f"../protocols/library/{slug.replace('-', '_')}/"
-        made.append(f"| [{told['title']}]({path}) | {told['family']} | {told['subtitle']} |")
-    return made
+PAGE = ROOT / "docs" / "protocols.md"
+ROW = re.compile(r"^\| \[.*\]\(\.\./protocols/library/.*$", re.MULTILINE)
 
 
-def test_the_table_is_the_catalogue(request):
-    page = ROOT / "docs" / "protocols.md"
-    text = page.read_text("utf-8")
-    found = re.findall(r"^\| \[.*\]\(\.\./protocols/library/.*$", text, re.MULTILINE)
+def row_of(slug: str) -> str:
+    told = protocols.describe(slug)
+    path = f"../protocols/library/{slug.replace('-', '_')}/"
+    return f"| [{told['title']}]({path}) | {told['family']} | {told['subtitle']} |"
+
+
+def write_table() -> None:
+    text = PAGE.read_text("utf-8")
+    found = ROW.findall(text)
+    assert found, "one row must be there, to say where the table stands"
+    rows = map(row_of, protocols.catalogue())
+    draft = PAGE.with_suffix(f".{os.getpid()}")  # another test process may be reading the page
+    draft.write_text(text.replace("\n".join(found), "\n".join(rows)), "utf-8")
+    draft.replace(PAGE)
+
+
+@pytest.fixture
+def table(request) -> list[str]:
     if request.config.option.golden:
-        assert found, "one row must be there, to say where the table stands"
-        page.write_text(text.replace("\n".join(found), "\n".join(rows())), "utf-8")
-        return
-    assert found == rows(), "./dev golden writes the table anew"
+        write_table()
+    return ROW.findall(PAGE.read_text("utf-8"))
 
 
-def test_the_readme_has_a_row_for_every_family():
+@pytest.mark.parametrize("slug", protocols.catalogue())
+def test_the_table_has_the_protocol_at_its_place(slug, table):
+    place, hint = protocols.catalogue().index(slug), "./dev golden writes the table anew"
+    assert table[place : place + 1] == [row_of(slug)], hint
+    assert len(table) == len(protocols.catalogue()), hint
+
+
+def test_the_readme_has_a_row_for_every_family_of_the_front_page():
     text = (ROOT / "README.md").read_text("utf-8")
-    families = {protocols.describe(slug)["family"] for slug in protocols.catalogue()}
-    assert [family for family in sorted(families) if f"\n| {family} |" not in text] == []
+    assert [family for family in FAMILIES if f"\n| {family} |" not in text] == []

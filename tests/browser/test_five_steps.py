@@ -8,9 +8,9 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 import protocols
-from tests.library.test_demonstration import DECIDE_ONCE
 from tests.support.browser.live import FAST_FORWARD, changes, let_ticks_pass, tick
 from tests.support.browser.stage import Stage, large_sentence, promised, situation_of
+from tests.support.library.optional_parts import has_part
 from tests.support.library.progress import progress_of
 from tests.support.variants import in_soak, with_journeys
 
@@ -24,7 +24,6 @@ CLICKS_MAX = 10
 class Teacher:
     def __init__(self, page: Page, slug: str) -> None:
         self.page, self.stage, self.progress = page, Stage(page), progress_of(slug)
-        self.needs_request = slug not in {*DECIDE_ONCE, "swim"}
         page.add_init_script(FAST_FORWARD)
         page.goto("/")
         page.locator(f'.families a[href^="/{slug}/"]').first.click()
@@ -56,7 +55,7 @@ class Teacher:
     def sees_it_work(self) -> None:
         """Makes a request if it can, and sees it served."""
         button, since = self.page.locator("#usual-request"), tick(self.page) + 1
-        if self.needs_request or (button.is_visible() and button.is_enabled()):
+        if self.progress.takes_requests or (button.is_visible() and button.is_enabled()):
             before = set(self.stage.changes())
             self.press(button)
             (request,) = set(self.stage.changes()) - before
@@ -89,6 +88,8 @@ def test_watch_request_break_repair_and_see_it_work_again(person: Callable[..., 
     teacher = Teacher(page, slug)
     assert teacher.watch(0) == ""
     teacher.sees_it_work()
+    if not has_part(slug, "try this"):
+        return
 
     now = tick(page)
     expect(page.locator("#try-this")).to_be_in_viewport(ratio=1)

@@ -11,25 +11,6 @@ from protocols.search.analysis.solve_challenge import asked, shrink_within, spen
 ALL = [(slug, one) for slug in protocols.catalogue() for one in protocols.challenges_of(slug)]
 IDS = [f"{slug}/{one.name}" for slug, one in ALL]
 REACHED = ("violated", "witnessed")
-# The challenges that ask whether something is possible, and whose answer is no.
-IMPOSSIBLE = {
-    "bully/crashes",
-    "byzantine-generals/of-four",
-    "causal-broadcast/order",
-    "chandy-lamport/in-order",
-    "flooding-consensus/two-rounds",
-    "lamport-mutex/late",
-    "lease/numbered",
-    "maekawa/one-lock-twice",
-    "primary-backup/one-dies",
-    "quorum-store/overlap",
-    "ricart-agrawala/both-inside",
-    "ring-election/two",
-    "signed-generals/of-three",
-    "three-phase-commit/crashes",
-    "total-order-broadcast/order",
-    "two-phase-commit/half-committed",
-}
 
 
 def status(scenario, name):
@@ -47,12 +28,14 @@ def solve(start, one):
 
 
 @pytest.mark.parametrize(("slug", "one"), ALL, ids=IDS)
-def test_the_search_settles_it(slug, one):
+def test_the_search_settles_it(slug, one, golden):
     start = parse(f"{slug}/?{one.query}")
     assert status(start, one.goal) not in REACHED and not spent(start)
     finding = solve(start, one)
-    if f"{slug}/{one.name}" in IMPOSSIBLE:
-        assert one.asks and finding.verdict == "none"
+    is_impossible = one.asks and finding.verdict == "none"
+    if one.asks:
+        golden(f"answers/{slug}/{one.name}.txt", "impossible\n" if is_impossible else "possible\n")
+    if is_impossible:
         return
     assert finding.found, "give it more faults, or ask whether it is possible"
     solved = finding.found.scenario

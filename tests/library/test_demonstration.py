@@ -5,25 +5,30 @@ import pytest
 import protocols
 from protocols.kernel.authoring.try_this import TRIES_MAX, tries_of
 from protocols.search.analysis.conditions import unmet
+from tests.support.library.optional_parts import has_part, slugs_with
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
 
 SLUGS = protocols.catalogue()
 TRIES = [(slug, at) for slug in SLUGS for at, _ in enumerate(tries_of(protocols.get(slug)))]
 SENTENCE_MAX_CHARS = 130
-DECIDE_ONCE = {
-    "ben-or", "byzantine-generals", "flooding-consensus", "paxos", "reliable-broadcast",
-    "signed-generals", "two-generals",
-}  # fmt: skip
 
 
 def works(player, slug):
     """Makes a request if there is a button, and sees it served."""
     progress, tick = progress_of(slug), player.now + 1
-    assert player.request() or slug in {*DECIDE_ONCE, "swim"}, player.latest("button")
+    assert player.request() or not progress.takes_requests, player.latest("button")
     player.wait(progress.settles_in)
     assert progress.has_served(player.run, tick), player
     assert player.word == "", player
+
+
+def lose_a_message(player, slug):
+    """The fault for a protocol that offers none: the last message, if it tolerates the loss."""
+    sent = [event.message for event in player.run.events if event.kind == "message-sent"]
+    is_possible = sent and "drop" in player.scenario.protocol.faults
+    is_tolerated = "drop" not in progress_of(slug).stopped_by
+    return player.add(f"drop:{sent[-1]}") if is_possible and is_tolerated else player
 
 
 @pytest.mark.parametrize("slug", SLUGS)
@@ -33,18 +38,19 @@ def test_watch_request_break_repair_and_see_it_work_again(slug):
     works(player, slug)
     assert {word for _, word, _ in player.situations()} == {""}
 
-    player.try_this(0).wait(ticks)
+    has_tries = has_part(slug, "try this")
+    (player.try_this(0) if has_tries else lose_a_message(player, slug)).wait(ticks)
     if player.word:
         player.way_out()
     else:
-        assert player.repair(), f"The first fault leaves nothing to repair.\n{player}"
+        assert player.repair() or not has_tries, f"The fault leaves nothing to repair.\n{player}"
     player.wait(ticks)
     assert player.word == "", player
     works(player, slug)
     assert max(len(text) for *_, text in player.situations()) <= SENTENCE_MAX_CHARS
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", slugs_with("try this"))
 def test_each_protocol_offers_one_to_three_faults(slug):
     assert 1 <= len(tries_of(protocols.get(slug))) <= TRIES_MAX
 

@@ -17,10 +17,12 @@ from protocols.search.analysis.conditions import unmet
 from protocols.search.analysis.sweep import Sweep, points, theory
 from tests.support.kernel.audit import audit
 from tests.support.kernel.campaign import campaign
+from tests.support.library.optional_parts import has_part
 from tests.support.library.preset_runs import preset_run
 
 SLUGS = protocols.catalogue()
 PRESETS = [(slug, one.name) for slug in SLUGS for one in protocols.get(slug).presets]
+CHANGES = [(s, one.name) for s in SLUGS for one in protocols.get(s).presets if one.action]
 SIBLINGS = [
     (s, one.name, one.beside) for s in SLUGS for one in protocols.get(s).presets if one.beside
 ]
@@ -135,12 +137,18 @@ def test_a_preset_is_worth_opening(slug, name):
     audit(run)
     red = [p for p in report["properties"] if (p["type"], p["status"]) == ("safety", "violated")]
     assert not (red and report["budget"]["inside"])
+    check_headline(run)
 
 
-@pytest.mark.parametrize(("slug", "name"), PRESETS)
+def check_headline(run):
+    text = run.report()["result"]["text"]
+    assert len(text) <= HEADLINE and (text or not has_part(run.scenario.slug, "result_of"))
+
+
+@pytest.mark.parametrize(("slug", "name"), CHANGES)
 def test_the_suggested_change_does_what_the_text_promises(slug, name):
     one = next(one for one in protocols.get(slug).presets if one.name == name)
-    assert one.hint and one.action, "every scenario suggests a change"
+    assert one.hint, "a hint says what to expect of the change"
     changed = Run(protocols.parse(f"{slug}/?{one.changed_query()}")).finish()
     assert changed.scenario != protocols.preset(slug, name)
     assert 4 < len(one.action.label) <= LABEL and one.action.label[0].isupper()
@@ -152,8 +160,7 @@ def test_the_suggested_change_does_what_the_text_promises(slug, name):
         assert changed.digest() == original.digest()
     else:
         assert unmet(original, one.action.leads_to), "the promise also holds without the change"
-    for run in (original, changed):
-        assert 0 < len(run.report()["result"]["text"]) <= HEADLINE
+    check_headline(changed)
 
 
 @pytest.mark.parametrize("slug", SLUGS)
@@ -273,7 +280,7 @@ def test_every_event_is_told_in_a_plain_sentence(slug):
 def test_every_send_says_why(slug):
     for run in campaign(slug)[:40]:
         for event in run.events:
-            assert event.kind != "message-sent" or event.why, event
+            assert event.kind != "message-sent" or event.why or not has_part(slug, "reasons"), event
 
 
 @pytest.mark.parametrize("slug", SLUGS)

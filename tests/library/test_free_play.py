@@ -4,10 +4,13 @@ import pytest
 
 import protocols
 from protocols import Run, loader
+from protocols.kernel.authoring.free_play import usual_requests_of
 from protocols.kernel.authoring.message import lies
 from protocols.kernel.common.errors import ProtocolMistake
 from protocols.kernel.reporting.request_button import request_button
+from tests.support.library.optional_parts import has_part
 from tests.support.library.preset_runs import annotated, preset_run
+from tests.support.library.progress import progress_of
 
 SLUGS = protocols.catalogue()
 OWN = """
@@ -57,29 +60,33 @@ def own():
 
 @pytest.mark.parametrize("slug", SLUGS)
 def test_free_play_starts_early_and_works_without_faults(slug):
-    run = play(slug, 100)
+    is_declared = has_part(slug, "free play")
+    run = play(slug, 100 if is_declared else protocols.get(slug).horizon)
     report = run.report()
-    assert next(event.at for event in run.events if event.kind == "message-sent") <= 6
+    first_tick = next(event.at for event in run.events if event.kind == "message-sent")
+    assert first_tick <= 6 or not is_declared
     assert report["budget"]["inside"] or run.scenario.protocol.budget().nothing
     assert report["budget"]["used"] == {"nodes": 0}
     assert report["ineffective"] == unmet(run) == []
     assert run.scenario.live
 
 
-def has_button(slug):
-    return (
-        request_button(protocols.parse(protocols.describe(slug)["free_play"]).protocol) is not None
-    )
+def declares_button(slug):
+    protocol = protocols.parse(protocols.describe(slug)["free_play"]).protocol
+    is_declared = has_part(slug, "free play") or usual_requests_of(type(protocol))
+    return is_declared and request_button(protocol) is not None
 
 
-@pytest.mark.parametrize("slug", list(filter(has_button, SLUGS)))
+@pytest.mark.parametrize("slug", list(filter(declares_button, SLUGS)))
 def test_the_button_can_be_pressed_ten_times(slug):
     run = play(slug, 20)
-    for _ in range(1 if slug == "paxos" else 10):  # each proposer proposes once
+    for press in range(1 if slug == "paxos" else 10):  # each proposer proposes once
         for _ in range(4):
             if beside(run, "button")[-1]["why_not"]:  # the last request may still be served
                 run = run.branch(run.scenario._replace(until=run.scenario.until + 15))[0].finish()
         tick, button = run.scenario.until + 1, beside(run, "button")[-1]
+        if press and button["why_not"] and not progress_of(slug).takes_requests:
+            break
         assert not button["why_not"]
         pressed = run.scenario._replace(until=tick + 15).add(f"{button['do'][0]}@{tick}")
         run = run.branch(pressed)[0].finish()

@@ -32,18 +32,23 @@ def names_in(module):
 @pytest.mark.parametrize("package", PACKAGES)
 def test_each_part_is_in_its_file(package):
     modules = modules_of(package)
-    assert {"__init__", "rules", "display", "presets"} <= modules.keys()
+    assert {"__init__", "rules"} <= modules.keys()
+    display, presets, situation = (
+        name if name in modules else "__init__" for name in ("display", "presets", "situation")
+    )
     for name, module in modules.items():
         functions = [one for one in ast.walk(module) if isinstance(one, ast.FunctionDef)]
         decorators = set().union(*(names_in(d) for one in functions for d in one.decorator_list))
         assert name not in NOT_RULES or not decorators & HANDLERS, name
         assert name == "narration" or not any(f.name.startswith("why_") for f in functions), name
-        assert name == "display" or not decorators & {"state_view", "display_of"}, name
-        assert name == "presets" or "Preset" not in names_in(module), name
-        assert name == "situation" or not decorators & {"situation", "try_this"}, name
+        assert name == display or not decorators & {"state_view", "display_of"}, name
+        assert name == presets or "Preset" not in names_in(module), name
+        assert name == situation or not decorators & {"situation", "try_this"}, name
 
 
-@pytest.mark.parametrize("package", PACKAGES)
+@pytest.mark.parametrize(
+    "package", [one for one in PACKAGES if (LIBRARY / one / "display.py").exists()]
+)
 def test_no_message_or_role_has_a_display_method_in_its_class(package):
     protocol = protocols.get(package.replace("_", "-"))
     methods = [one for kind in protocol.messages for one in (kind.in_words, kind.drawn_as)]

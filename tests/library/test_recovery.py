@@ -7,6 +7,7 @@ import pytest
 import protocols
 from protocols import Run
 from protocols.kernel.scenario.validation import MENU
+from tests.support.library.optional_parts import has_part
 from tests.support.library.player import Player
 from tests.support.library.progress import FAULTS, progress_of
 
@@ -46,7 +47,7 @@ def disturbed(slug, seed):
     rng, player = Random(f"{slug} {seed}"), Player(slug)
     menu = [kind for kind in sorted(FAULTS) if MENU[kind] in player.scenario.protocol.faults]
     menu += [kind for kind in ("crash", "crash", "cut", "drop") if kind in menu]
-    kinds = rng.choices(menu, k=rng.randint(1, 4))
+    kinds = rng.choices(menu, k=rng.randint(1, 4)) if menu else []
     if player.latest("button"):
         player.wait(rng.choice((0, 0, 3, 10, 25)))
     for kind in kinds:
@@ -94,8 +95,22 @@ def check_situation(player, progress):
 
 
 def check_recovery(slug, seed):
-    progress = progress_of(slug)
-    player, kinds = disturbed(slug, seed)
+    check = check_own_situation if has_part(slug, "situation") else check_general_situation
+    check(*disturbed(slug, seed), progress_of(slug))
+
+
+def check_general_situation(player, kinds, progress):
+    """It cannot tell every blocked run from a slow one, so it need not say Waiting or Stuck."""
+    if player.wait(progress.settles_in).word == "Waiting":
+        check_waiting(player.fork(), progress)
+    player.repair()
+    tick = player.wait(progress.settles_in).now + 1
+    player.request()
+    if not progress.has_served(player.wait(progress.settles_in).run, tick):
+        assert progress.stopped_by.keys() & set(kinds), f"It must recover from {kinds}.\n{player}"
+
+
+def check_own_situation(player, kinds, progress):
     check_situation(player, progress)
     player.wait(progress.settles_in)
     check_situation(player, progress)

@@ -26,10 +26,10 @@ def have_delivered(run: Run, _tick: int) -> bool:
 
 
 PROGRESS = {
-    "byzantine-generals": Progress(have_decided, settles_in=30),
-    "signed-generals": Progress(have_decided, settles_in=30),
-    "two-generals": Progress(have_decided, settles_in=30),
-    "reliable-broadcast": Progress(have_delivered, STOPPED_BY, settles_in=35),
-    "flooding-consensus": Progress(have_decided, settles_in=30),
-    "ben-or": Progress(have_decided, STOPPED_BY, settles_in=50),
+    "byzantine-generals": Progress(have_decided, settles_in=30, takes_requests=False),
+    "signed-generals": Progress(have_decided, settles_in=30, takes_requests=False),
+    "two-generals": Progress(have_decided, settles_in=30, takes_requests=False),
+    "reliable-broadcast": Progress(have_delivered, STOPPED_BY, settles_in=35, takes_requests=False),
+    "flooding-consensus": Progress(have_decided, settles_in=30, takes_requests=False),
+    "ben-or": Progress(have_decided, STOPPED_BY, settles_in=50, takes_requests=False),
 }

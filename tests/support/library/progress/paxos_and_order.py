@@ -33,7 +33,7 @@ def is_delivered_everywhere(run, tick):
 
 NEVER_REPEATED = "a broadcast is lost, and the protocol never sends it again"
 PROGRESS = {
-    "paxos": Progress(has_learned, settles_in=55),
+    "paxos": Progress(has_learned, settles_in=55, takes_requests=False),
     "crdt": Progress(has_converged, settles_in=30),
     "causal-broadcast": Progress(
         is_delivered_everywhere,

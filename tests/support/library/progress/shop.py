@@ -44,5 +44,5 @@ PROGRESS = {
     "choreography": Progress(order_has_ended("PlaceOrder", {"Mail"}), settles_in=50),
     "event-driven": Progress(user_is_known_everywhere, settles_in=70),
     "gossip": Progress(version_has_spread, settles_in=20),
-    "swim": Progress(all_members_are_alive, settles_in=90),
+    "swim": Progress(all_members_are_alive, settles_in=90, takes_requests=False),
 }

@@ -67,12 +67,13 @@ def test_htmx_gets_only_the_results_of_the_same_page(web: Client) -> None:
 
 def test_every_family_can_be_shown_alone_with_its_purpose(web: Client) -> None:
     declared = {slug: describe(slug)["family"] for slug in catalogue()}
-    assert list(web.get("/").context["families"]) == list(FAMILIES)
-    for family, purpose in FAMILIES.items():
+    families = list(dict.fromkeys([*FAMILIES, *declared.values()]))
+    assert list(web.get("/").context["families"]) == families
+    for family in families:
         page = web.get("/", {"family": family})
         members = [slug for slug in declared if declared[slug] == family]
         assert [card["slug"] for card in page.context["cards"]] == members
-        assert purpose in page.text
+        assert FAMILIES.get(family, "") in page.text
     assert web.get("/?family=nonsense").text == web.get("/").text
 
 
