@@ -6,8 +6,10 @@ import doctest
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -20,7 +22,7 @@ from tests.support.serving import ROOT
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").glob("*.md"))]
 NAMES = [page.relative_to(ROOT).as_posix() for page in PAGES]
 TITLE = re.compile(r"^#+ (.+)$", re.MULTILINE)
-LINK = re.compile(r"\]\(([^)\s]+)\)")
+LINK = re.compile(r'\]\(([^)\s]+)(?: "[^"]*")?\)')
 CODE_SPAN = re.compile(r"`[^`\n]+`")  # Markdown makes no link of what it contains
 COMMAND = "python -m protocols "
 
@@ -77,43 +79,79 @@ def test_a_table_of_contents_lists_every_section(page: Path):
     assert listed in ([], re.findall(r"^## (.+)$", prose(page), re.MULTILINE))
 
 
-# --- Writing a protocol ------------------------------------------------------------------------
+# --- Adding a protocol to the library ----------------------------------------------------------
 
-PLUGIN = """
-from protocols import library
-
-library.__path__.append({library!r})
-"""
+ADDING = "docs/adding-to-the-library.md"
+EXAMPLE = ROOT / "docs" / "examples" / "stop_and_wait"
+COPIED = ("docs", "protocols", "playground", "tests")
 
 
-def test_the_example_protocol_keeps_the_rules_for_every_protocol(tmp_path: Path):
-    """The example as a package of the library, with the challenges and the test of the manual."""
-    pages = ("docs/writing-a-protocol.md", "docs/adding-to-the-library.md")
-    protocol, challenges, test = (
-        next(code for page in pages for code in blocks(page, "python") if start in code)
-        for start in ("class StopAndWait(Protocol)", "CHALLENGES = (", "def test_")
+def step(start: str) -> list[str]:
+    """The arguments of the step's command that begins so."""
+    [line] = re.findall(
+        rf"^\| \d\. .*`{start} (.*?)`", (ROOT / ADDING).read_text("utf-8"), re.MULTILINE
     )
-    package = tmp_path / "library" / "stop_and_wait"
-    package.mkdir(parents=True)
-    (package / "__init__.py").write_text(protocol, "utf-8")
-    (package / "challenges.py").write_text(challenges, "utf-8")
-    (tmp_path / "with_example.py").write_text(PLUGIN.format(library=str(package.parent)), "utf-8")
-    (tmp_path / "test_stop_and_wait.py").write_text(test, "utf-8")
-    rules = [
-        f"tests/library/test_{name}.py" for name in ("every_protocol", "mutations", "challenges")
-    ]
+    return shlex.split(line)
+
+
+def copy_checkout(folder: Path) -> None:
+    """With the compiled modules, which would take longer to make than the tests take to run."""
+    for path in ROOT.iterdir():
+        if path.name in COPIED:
+            shutil.copytree(path, folder / path.name, ignore=shutil.ignore_patterns("*.pyc.*"))
+        elif path.name != "var" and not path.name.startswith("."):
+            (folder / path.name).symlink_to(path)
+
+
+def contents(folder: Path) -> set[tuple[str, bytes]]:
+    paths = (path for name in COPIED for path in (folder / name).rglob("*"))
+    files = (path for path in paths if path.is_file() and "__pycache__" not in path.parts)
+    return {(path.relative_to(folder).as_posix(), path.read_bytes()) for path in files}
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(600)
+def test_the_example_protocol_joins_the_library_by_the_steps_of_the_manual(tmp_path: Path):
+    copy_checkout(tmp_path)
+    shutil.copytree(*(tmp_path / path for path in step("cp -r")))
+    before = contents(tmp_path)
     ran = subprocess.run(
-        [
-            *(sys.executable, "-m", "pytest", "-q", "-p", "with_example", "-p", "no:cacheprovider"),
-            *("--rootdir", str(ROOT), "-c", str(ROOT / "pyproject.toml")),
-            *(*rules, str(tmp_path / "test_stop_and_wait.py")),
-            *("-k", "(stop-and-wait or stop_and_wait) and not test_golden"),
-        ],
-        cwd=ROOT, env={**os.environ, "PYTHONPATH": f"{tmp_path}{os.pathsep}{ROOT}"},
+        [sys.executable, "-m", "pytest", "-q", "--ignore=tests/browser", *step("./dev test")],
+        cwd=tmp_path, env={**os.environ, "PYTHONPATH": str(tmp_path)},
         capture_output=True, text=True, check=False,
     )  # fmt: skip
     assert ran.returncode == 0, ran.stdout + ran.stderr
-    assert int(re.findall(r"(\d+) passed", ran.stdout)[0]) > 20
+    assert {name for name, _ in before ^ contents(tmp_path)} == {
+        "docs/protocols.md",
+        "tests/golden/defaults/stop-and-wait.txt",
+        "tests/golden/presets/stop-and-wait/lost-ack.txt",
+        "tests/golden/presets/stop-and-wait/no-faults.txt",
+    }
+
+
+@pytest.fixture
+def defined() -> Iterator[dict]:
+    """What the page's code defines, while the example is loaded."""
+    files = {f"stop_and_wait/{path.name}": path.read_text("utf-8") for path in EXAMPLE.glob("*.py")}
+    protocols.use_source("stop_and_wait.py", files)
+    names = {}
+    exec("\n".join(blocks(ADDING, "python")), names)
+    yield names
+    protocols.forget_source()
+
+
+def test_the_tests_of_the_manual_pass_on_the_example(defined: dict):
+    tests = [value for name, value in defined.items() if name.startswith("test_")]
+    assert tests
+    for test in tests:
+        test()
+
+
+def test_the_challenge_of_the_manual_can_be_solved(defined: dict):
+    [challenge] = defined["CHALLENGES"]
+    start = protocols.parse(f"stop-and-wait/?{challenge.query}")
+    *_, finding = protocols.find(start, challenge.faults, properties=(challenge.goal,))
+    assert finding.found
 
 
 # --- Command line and Python -------------------------------------------------------------------

@@ -46,6 +46,26 @@ def test_an_example_is_run_corrected_and_opened_in_the_editor(
     expect(page.get_by_label("Source of")).to_contain_text("if sender not in self.paid:")
 
 
+def test_the_complete_example_runs_as_a_package(python_page: Page):
+    page = python_page
+    page.goto("/write/#a-complete-example")
+    rules, rest = (
+        page.get_by_role("group", name=f"Example stop_and_wait/{name}.py")
+        for name in ("rules", "__init__")
+    )
+    replace_line(page, rules.get_by_text("ACK_TIMEOUT_TICKS = 5"), "ACK_TIMEOUT_TICKS = five")
+    page.keyboard.press("Control+Enter")
+    rest.get_by_text(re.compile("rules.py, line 5: .*five")).wait_for()
+    expect(rules.locator("[data-mistake]")).to_have_text("ACK_TIMEOUT_TICKS = five")
+
+    rest.get_by_role("button", name="Restore").click()
+    rest.get_by_role("button", name="Run").click()
+    expect(rest.get_by_role("status")).to_contain_text("Termination holds.")
+    rest.get_by_role("link", name="Open in the editor").click()
+    page.locator('.dg-arrow[data-name="sender~receiver.Item.2"]').wait_for(state="attached")
+    expect(page.get_by_role("tab", name="rules.py")).to_be_visible()
+
+
 @pytest.fixture
 def editor(page: Page) -> Locator:
     """The editor of Raft, with the cursor at the end of the service quorums.py."""

@@ -12,7 +12,7 @@ import protocols
 from protocols.__main__ import main
 from protocols.kernel.common.errors import ProtocolMistake
 from protocols.own_file.loading import use_file
-from tests.support.own_file.packages import PINGS, SEVEN, changed, write_files
+from tests.support.own_file.packages import INIT, PINGS, SEVEN, changed, write_files
 from tests.support.own_file.texts import GOOD, line_of
 from tests.support.reference_client import whole, wire_events
 from tests.support.serving import ROOT

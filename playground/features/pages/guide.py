@@ -23,6 +23,17 @@ LINK_TO_TOPIC: Final = re.compile(rf"\]\(({'|'.join(TOPICS)})\.md\)")
 LINK_WITHIN_GUIDE: Final = re.compile(r"\]\((?:writing-a-protocol|protocol-reference)\.md#")
 LINK_TO_SECTION: Final = re.compile(r"\[([^]]+)\]\(links\.md(#[\w-]+)\)")
 LINK_TO_FILE: Final = re.compile(r"\[([^]]+)\]\(([\w-]+\.md)[^)]*\)")
+LINK_TO_EXAMPLE: Final = re.compile(
+    r'^\[([^]]+)\]\(examples/(\S+\.py)(?: "(\S+)")?\)((?:.+\n)+)', re.MULTILINE
+)
+"""a paragraph that begins with a link to a file; the link's title is the scenario to run"""
+
+
+def _with_code(paragraph: re.Match[str]) -> str:
+    """The paragraph without its link, followed by the file as a code block."""
+    name, path, query, rest = paragraph.groups("")
+    code = (folders().files / "docs" / "examples" / path).read_text("utf-8")
+    return f"{name}{rest}\n```python {path} {query}\n{code}```\n"
 
 
 def guide_text() -> str:
@@ -34,6 +45,7 @@ def guide_text() -> str:
         (folders().files / "docs" / f"{name}.md").read_text("utf-8")
         for name in ("writing-a-protocol", "protocol-reference", "links", *TOPICS)
     )
+    tutorial = LINK_TO_EXAMPLE.sub(_with_code, tutorial)
     # The page has its own title and table of contents.
     reference_sections = reference[reference.index("\n## ") :]
     guide = "\n#".join([tutorial + reference_sections, *topics])  # their titles go one level down

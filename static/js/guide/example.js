@@ -6,17 +6,25 @@ import { button, el, fill, recallInTab, rememberInTab, set, show } from "../ui/d
 /** @type {Record<string, string>} */
 const VERDICTS = { holds: "holds", violated: "is broken", pending: "is not reached", witnessed: "occurred" };
 
-/** @param {HTMLElement} root @param {{file: string, query: string, text: string}} original
+/** @typedef {{root: HTMLElement, path: string, query: string, text: string}} ExampleFile */
+
+const draftKey = (/** @type {string} */ path) => `parley.example.${path}`;
+
+/** The last file has the scenario, and gets the buttons and the result.
+ * @param {string} name of the file, without ".py", or of the package @param {ExampleFile[]} originals
  * @param {ReturnType<typeof import("./runner.js").createExampleRunner>} run */
-export function createExample(root, original, run) {
-  const { file } = original;
-  const main = `library/${file}`;
-  const draftKey = `parley.example.${file}`;
-  const field = createCodeField(root, {
-    text: recallInTab(draftKey, "") || original.text, label: `Source of ${file}`, onChange: edited, onSubmit: submit,
+export function createExample(name, originals, run) {
+  const main = `library/${name}.py`;
+  const last = originals[originals.length - 1];
+  const files = originals.map(({ root, path, text }) => {
+    set(root, { class: "example", role: "group", "aria-label": `Example ${path}` });
+    const field = createCodeField(root, {
+      text: recallInTab(draftKey(path), "") || text, label: `Source of ${path}`, onChange: edited, onSubmit: submit,
+    });
+    return { path, original: text, field };
   });
   const scenario = /** @type {HTMLInputElement} */ (el("input", {
-    class: "field", value: original.query, placeholder: "no faults", spellcheck: "false", autocapitalize: "off",
+    class: "field", value: last.query, placeholder: "no faults", spellcheck: "false", autocapitalize: "off",
   }));
   const editorLink = el("a", { class: "button" }, "Open in the editor");
   const restoreButton = button({ class: "button" }, restore, "Restore");
@@ -25,26 +33,31 @@ export function createExample(root, original, run) {
   const result = el("div", { class: "example-result", role: "status" });
   const output = el("pre", { role: "log", tabindex: 0, "aria-label": "Printed output" });
 
-  const source = () => ({ main, files: { [main]: `${field.text()}\n` } });
+  const source = () => ({
+    main, files: Object.fromEntries(files.map(({ path, field }) => [`library/${path}`, `${field.text()}\n`])),
+  });
   // A reader may paste a whole link.
   const query = () => scenario.value.trim().replace(/#.*|^[^?#]*\?/g, "");
 
   function edited() {
-    const changed = field.text() !== original.text;
-    rememberInTab(draftKey, changed ? field.text() : "");
-    show(restoreButton, changed || scenario.value !== original.query);
-    const text = field.text();
+    const changed = files.filter(({ field, original }) => field.text() !== original);
+    for (const file of files) rememberInTab(draftKey(file.path), changed.includes(file) ? file.field.text() : "");
+    show(restoreButton, changed.length > 0 || scenario.value !== last.query);
+    const texts = files.map(({ field }) => field.text());
+    const isCurrent = () => files.every(({ field }, place) => field.text() === texts[place]);
     encodeSource(source()).then(
-      (encoded) => text === field.text() && set(editorLink, { href: `/new/?${query()}#src=${encoded}` }),
+      (encoded) => isCurrent() && set(editorLink, { href: `/new/?${query()}#src=${encoded}` }),
       (error) => fill(result, mistakeView({ sentence: error.message })),
     );
   }
 
   function restore() {
-    scenario.value = original.query;
-    field.setText(original.text);
-    field.showMistake(null);
-    field.focus();
+    scenario.value = last.query;
+    for (const { field, original } of files) {
+      field.setText(original);
+      field.showMistake(null);
+    }
+    files[files.length - 1].field.focus();
     fill(result);
     fill(output);
   }
@@ -54,14 +67,14 @@ export function createExample(root, original, run) {
     onProgress("Running…");
     fill(output);
     const outcome = await run(source(), query(), { onProgress, onOutput: (text) => output.append(text) });
-    field.showMistake("mistake" in outcome && outcome.mistake.file === main ? outcome.mistake : null);
+    const mistake = "mistake" in outcome ? outcome.mistake : null;
+    for (const { path, field } of files) field.showMistake(mistake?.file === `library/${path}` ? mistake : null);
     fill(result, ...("mistake" in outcome ? [mistakeView(outcome.mistake)] : runView(outcome.run)));
     await Promise.allSettled([...result.querySelectorAll("img")].map((picture) => picture.decode()));
     if (form.matches(":focus-within")) result.scrollIntoView({ block: "nearest" });
   }
 
-  set(root, { class: "example", role: "group", "aria-label": `Example ${file}` });
-  root.append(form, result, output);
+  last.root.append(form, result, output);
   scenario.addEventListener("input", edited);
   form.addEventListener("submit", (event) => {
     event.preventDefault();

@@ -20,14 +20,14 @@ from tests.support.own_file.texts import greetings
 from tests.support.serving import ROOT
 
 BLOCK = re.compile(r"^```python (\S+) ?(\S*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
-EXAMPLES = {file: (query, code) for file, query, code in BLOCK.findall(guide_text())}
+BLOCKS = {file: (query, code) for file, query, code in BLOCK.findall(guide_text())}
+EXAMPLES = {file: block for file, block in BLOCKS.items() if "/" not in file}
 BROKEN_AS_PRINTED = {
     "ping.py": [],
     "deposit.py": ["Integrity"],
     "election.py": ["Election safety"],
     "minimum.py": ["Agreement"],
     "replicas.py": ["Log matching"],
-    "stop_and_wait.py": [],
     "stale_read.py": ["Linearizability"],
 }
 
@@ -51,6 +51,17 @@ def test_an_example_ends_as_the_guide_says(file: str):
     query, code = EXAMPLES[file]
     assert broken(file, query, code) == BROKEN_AS_PRINTED[file]
     assert broken(file, "", code) == []
+
+
+def test_the_complete_example_is_the_package_of_the_manual():
+    paths = (ROOT / "docs/examples/stop_and_wait").glob("*.py")
+    package = {f"stop_and_wait/{path.name}": path.read_text("utf-8") for path in paths}
+    assert {file: code for file, (_, code) in BLOCKS.items() if "/" in file} == package
+    files = {f"library/{file}": code for file, code in package.items()}
+    slug = protocols.use_source("library/stop_and_wait.py", files)
+    run = run_example(f"{slug}/?{BLOCKS['stop_and_wait/__init__.py'][0]}")
+    assert [one["status"] for one in run["properties"]] == ["holds", "holds"]
+    assert run["ineffective"] == [] and protocols.own_warnings() == ()
 
 
 def test_the_suggested_fault_breaks_the_first_example():
