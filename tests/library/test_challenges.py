@@ -28,12 +28,13 @@ def solve(start, one):
 
 
 @pytest.mark.parametrize(("slug", "one"), ALL, ids=IDS)
-def test_the_search_settles_it(slug, one, golden):
+def test_the_search_settles_it(slug, one, request):
     start = parse(f"{slug}/?{one.query}")
     assert status(start, one.goal) not in REACHED and not spent(start)
     finding = solve(start, one)
     is_impossible = one.asks and finding.verdict == "none"
     if one.asks:
+        golden = request.getfixturevalue("golden")  # as an argument, it would put all into `check`
         golden(f"answers/{slug}/{one.name}.txt", "impossible\n" if is_impossible else "possible\n")
     if is_impossible:
         return

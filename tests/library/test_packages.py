@@ -7,15 +7,15 @@ from pathlib import Path
 import pytest
 
 import protocols
+from tests.support.library.optional_parts import slugs_with
 
 LIBRARY = Path(protocols.__file__).parent / "library"
-PACKAGES = [slug.replace("-", "_") for slug in protocols.catalogue()]
 NOT_RULES = {"__init__", "narration", "display", "situation", "presets", "challenges"}
 HANDLERS = {"upon", "timeout", "request", "started", "recovered", "on_round"}
 
 
-def modules_of(package):
-    paths = (LIBRARY / package).glob("*.py")
+def modules_of(slug):
+    paths = (LIBRARY / slug.replace("-", "_")).glob("*.py")
     return {path.stem: ast.parse(path.read_text("utf-8")) for path in paths}
 
 
@@ -29,9 +29,9 @@ def names_in(module):
     return {node.id for node in ast.walk(module) if isinstance(node, ast.Name)}
 
 
-@pytest.mark.parametrize("package", PACKAGES)
-def test_each_part_is_in_its_file(package):
-    modules = modules_of(package)
+@pytest.mark.parametrize("slug", protocols.catalogue())
+def test_each_part_is_in_its_file(slug):
+    modules = modules_of(slug)
     assert {"__init__", "rules"} <= modules.keys()
     display, presets, situation = (
         name if name in modules else "__init__" for name in ("display", "presets", "situation")
@@ -46,20 +46,18 @@ def test_each_part_is_in_its_file(package):
         assert name == situation or not decorators & {"situation", "try_this"}, name
 
 
-@pytest.mark.parametrize(
-    "package", [one for one in PACKAGES if (LIBRARY / one / "display.py").exists()]
-)
-def test_no_message_or_role_has_a_display_method_in_its_class(package):
-    protocol = protocols.get(package.replace("_", "-"))
+@pytest.mark.parametrize("slug", slugs_with("display.py"))
+def test_no_message_or_role_has_a_display_method_in_its_class(slug):
+    protocol = protocols.get(slug)
     methods = [one for kind in protocol.messages for one in (kind.in_words, kind.drawn_as)]
     methods += [one for r in protocol.roles for one in (r.shown_as, r.waits_for, r.player_prompt)]
     own = [one for one in methods if one.__module__.startswith("protocols.library")]
     assert [one for one in own if not one.__module__.endswith(".display")] == []
 
 
-@pytest.mark.parametrize("package", PACKAGES)
-def test_imports_go_in_one_direction_and_rules_need_no_display(package):
-    modules = modules_of(package)
+@pytest.mark.parametrize("slug", protocols.catalogue())
+def test_imports_go_in_one_direction_and_rules_need_no_display(slug):
+    modules = modules_of(slug)
     imported = {name: imported_at_run_time(module) for name, module in modules.items()}
     assert set().union(*imported.values()) <= modules.keys()
     TopologicalSorter(imported).prepare()  # raises CycleError
@@ -67,9 +65,9 @@ def test_imports_go_in_one_direction_and_rules_need_no_display(package):
         assert not imported[name] & {"display", "situation", "presets", "challenges"}, name
 
 
-@pytest.mark.parametrize("package", PACKAGES)
-def test_sentences_are_called_through_their_module(package):
-    for name, module in modules_of(package).items():
+@pytest.mark.parametrize("slug", protocols.catalogue())
+def test_sentences_are_called_through_their_module(slug):
+    for name, module in modules_of(slug).items():
         imports = (one for one in module.body if isinstance(one, ast.ImportFrom))
         sentences = [a.name for one in imports for a in one.names if a.name.startswith("why_")]
         assert name == "narration" or not sentences, name

@@ -11,8 +11,9 @@ from importlib.util import find_spec
 import protocols
 from protocols import Run
 from protocols.kernel import Protocol
+from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.free_play import free_play_of
-from protocols.kernel.authoring.situation import situation_of
+from protocols.kernel.authoring.situation import DeclaredSituation
 from protocols.kernel.authoring.try_this import tries_of
 from tests.support.library.progress import written_progress
 
@@ -30,7 +31,7 @@ PARTS: dict[str, Callable[[type[Protocol]], object]] = {
     "reasons": _gives_reasons,
     "suggested changes": lambda one: all(preset.action for preset in one.presets),
     "free play": free_play_of,
-    "situation": situation_of,
+    "situation": lambda one: declared_in(one, DeclaredSituation),
     "try this": tries_of,
     "progress": lambda one: one.slug() in written_progress(),
     "display.py": lambda one: find_spec(f"{one.__module__}.display"),
