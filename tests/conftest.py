@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from hypothesis import HealthCheck, settings
 
+from tests.support.installed import InstalledParley, wheel_environment
 from tests.support.published import publish_for_tests
 from tests.support.serving import ROOT, SharedSite, Site, once, static_root
 
@@ -95,21 +96,36 @@ def golden(request: pytest.FixtureRequest) -> Callable[[str, str], None]:
 
 
 @pytest.fixture(scope="session")
-def statics(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The static files under their hashed names, as a deployment has them."""
+def builds(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Where `once` keeps what all test processes share. TEST_BUILDS may name a folder that several
+    runs of pytest share."""
     mine = tmp_path_factory.getbasetemp()
     shared = mine.parent if hasattr(request.config, "workerinput") else mine
-    return once(shared / "static", static_root)
+    folder = Path(os.environ.get("TEST_BUILDS") or shared).resolve()
+    folder.mkdir(parents=True, exist_ok=True)
+    return folder
 
 
 @pytest.fixture(scope="session")
-def published(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A folder from `parley publish`, which was renamed afterwards. Do not change it.
+def statics(builds: Path) -> Path:
+    """The static files under their hashed names, as a deployment has them."""
+    return once(builds / "static", static_root)
 
-    TEST_PUBLISHED may name a path at which it is kept from one pytest to the next."""
-    mine = tmp_path_factory.getbasetemp()
-    shared = mine.parent if hasattr(request.config, "workerinput") else mine
-    return once(Path(os.environ.get("TEST_PUBLISHED", shared / "published")), publish_for_tests)
+
+@pytest.fixture(scope="session")
+def installed(
+    builds: Path, statics: Path, tmp_path_factory: pytest.TempPathFactory
+) -> InstalledParley:
+    """Parley from a wheel. Do not change its environment."""
+    parley = InstalledParley(wheel_environment(builds), tmp_path_factory.mktemp("home"))
+    parley.reuse_compressed_files(statics)
+    return parley
+
+
+@pytest.fixture(scope="session")
+def published(builds: Path) -> Path:
+    """A folder from `parley publish`, which was renamed afterwards. Do not change it."""
+    return once(builds / "published", lambda folder: publish_for_tests(folder, builds))
 
 
 @pytest.fixture(scope="session")

@@ -21,6 +21,8 @@ from scripts import local_servers
 from tests.support.rooms.room_client import Person, new_room, people
 from tests.support.serving import ROOT, environment
 
+pytestmark = pytest.mark.real_server
+
 
 class Cluster:
     """The launcher, and what it says."""

@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+import socket
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -40,6 +41,9 @@ def container(statics: Path, folder: Path = ROOT, **settings: str) -> Iterator[S
 
         def healthy() -> bool:
             assert process.poll() is None, "the container has ended"
+            with socket.socket() as probe:  # each check starts a Python, so none begins in vain
+                if probe.connect_ex(("127.0.0.1", port)):
+                    return False
             check = subprocess.run(
                 command("HEALTHCHECK"), env=env, capture_output=True, check=False
             )
@@ -51,6 +55,7 @@ def container(statics: Path, folder: Path = ROOT, **settings: str) -> Iterator[S
             process.kill()
 
 
+@pytest.mark.journey
 def test_one_container_needs_no_setting(statics: Path, tmp_path: Path):
     for name in re.findall(r"^COPY (?!--)(\S+) \S+$", DOCKERFILE, re.MULTILINE):
         (shutil.copytree if (ROOT / name).is_dir() else shutil.copy)(ROOT / name, tmp_path / name)

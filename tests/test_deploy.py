@@ -36,6 +36,7 @@ def address(service: str) -> str:
     return str(SERVICES[service]["networks"]["back"]["ipv4_address"])
 
 
+@pytest.mark.thorough
 def test_what_the_image_holds_is_enough(tmp_path: Path):
     copied = re.findall(r"^COPY (?!--)(\S+) \S+$", read("Dockerfile"), re.MULTILINE)
     kept = {line[1:] for line in read(".dockerignore").splitlines() if line.startswith("!")}
@@ -47,12 +48,13 @@ def test_what_the_image_holds_is_enough(tmp_path: Path):
     prepare = "from playground.server import ParleyServer; ParleyServer(0)"
     lab = "import playground.lab.worker, playground.features.lab.celery_app"
     collect = ["manage.py", "collectstatic", "--noinput", "--dry-run"]
-    for command in (collect, ["-c", prepare], ["-c", f"{prepare}; {lab}"]):
+    for command in (collect, ["-c", f"{prepare}; {lab}"]):
         url = f"sqlite:///{tmp_path}/none"
         env = environment(tmp_path / "statics", DATABASE_URL=url)
         subprocess.run([sys.executable, *command], cwd=tmp_path, env=env, check=True, timeout=60)
 
 
+@pytest.mark.journey
 @pytest.mark.parametrize("who", ["cluster", "compose"])
 @pytest.mark.real_server
 def test_nginx_takes_its_configuration(who: str):

@@ -16,15 +16,14 @@ from websockets.sync.client import ClientConnection, connect
 
 import protocols
 from scripts.local_servers import wait_for
-from tests.support.installed import PROJECT, Installation, build, run
+from tests.support.installed import PROJECT, Installation, InstalledParley, build, run, wheel
 from tests.support.reference_client import whole, wire_events
 from tests.support.rooms.room_client import new_room
 from tests.support.saved_data import data_of
-from tests.support.serving import ROOT, once
-from tests.support.socket_client import LARGE, Page
+from tests.support.serving import ROOT
+from tests.support.socket_client import LARGE, SMALL, Page
 
-# One process for all of them: each would install anew.
-pytestmark = pytest.mark.xdist_group("install")
+pytestmark = pytest.mark.slow
 
 
 def asked_for(name: str) -> set[Requirement]:
@@ -40,19 +39,7 @@ def test_what_is_installed_is_what_the_requirements_files_name():
 
 
 @pytest.fixture(scope="module")
-def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A folder with the wheel and the sdist."""
-    return once(tmp_path_factory.mktemp("install") / "dist", build)
-
-
-@pytest.fixture(scope="module")
-def installed(built: Path, tmp_path_factory: pytest.TempPathFactory) -> Installation:
-    folder = tmp_path_factory.mktemp("wheel")
-    return Installation(folder, next(built.glob("*.whl")), PROJECT["dependencies"])
-
-
-@pytest.fixture(scope="module")
-def server(installed: Installation) -> Iterator[str]:
+def server(installed: InstalledParley) -> Iterator[str]:
     with installed.serving() as url:
         yield url
 
@@ -62,14 +49,15 @@ def read(url: str) -> str:
         return answer.read().decode()
 
 
-def test_the_command_runs(installed: Installation):
+def test_the_command_runs(installed: InstalledParley):
     assert installed.parley("--version") == f"Parley {protocols.__version__}\n"
     assert installed.parley("run", "raft", "--format", "url").startswith("/raft/?n=")
     drawn = installed.parley("run", "two-generals")
     assert "To run it again: parley run 'two-generals/?" in drawn
 
 
-def test_the_command_exports_web_pages_and_writes_nothing_else(installed: Installation):
+@pytest.mark.thorough
+def test_the_command_exports_web_pages_and_writes_nothing_else(installed: InstalledParley):
     before = set(installed.home.rglob("*"))
     forms = {"run": [], "embed": ["--embed"], "python": ["--changes"]}
     for name, options in forms.items():
@@ -80,19 +68,39 @@ def test_the_command_exports_web_pages_and_writes_nothing_else(installed: Instal
     assert {one.stem for one in set(installed.home.rglob("*")) - before} == set(forms)
 
 
+def page_with_files(url: str, path: str) -> str:
+    """The page, followed by the scripts and style sheets that it names."""
+    page = read(url + path)
+    names = set(re.findall(r'"/(static/bundles/[\w-]+\.[0-9a-f]{12}\.(?:js|css))"', page))
+    assert {Path(name).suffix for name in names} == {".js", ".css"}
+    return page + "".join(read(url + name) for name in sorted(names))
+
+
+def assert_serves_stage_editor_and_tour(url: str) -> None:
+    assert f"This is Parley {protocols.__version__}." in read(url)
+    stage = page_with_files(url, "raft/")
+    assert all(text in stage for text in ("bundles/pages-stage.", "WebSocket", "@layer"))
+    with connect(url.replace("http", "ws", 1) + "ws/") as connection:
+        page = Page(connection)
+        page.say(id="c1", open={"scenario": SMALL})
+        assert page.whole_run() == wire_events(whole(SMALL))
+
+    assert "library/bully/rules.py" in page_with_files(url, "bully/edit/")
+    manifest = re.search(r'id="manifest".*?>(.*?)</script>', read(f"{url}sandbox/frame.html"))
+    for address in json.loads(manifest[1])["addresses"].values():  # Python and protocols/
+        with urllib.request.urlopen(url + address[1:], timeout=30) as answer:
+            assert answer.read()
+
+    assert "bundles/pages-tour." in page_with_files(url, "learn/two-generals/1")
+
+
+@pytest.mark.journey
 @pytest.mark.real_server
-def test_the_server_has_its_pages_scripts_and_styles(server: str):
-    assert f"This is Parley {protocols.__version__}." in read(server)
-    page = read(f"{server}raft/")
-    script = re.search(r'src="/(static/bundles/pages-stage\.[0-9a-f]{12}\.js)"', page)
-    style = re.search(r'href="/(static/bundles/stage\.[0-9a-f]{12}\.css)"', page)
-    assert script
-    assert style
-    chunks = re.findall(r'rel="modulepreload" href="/([^"]+)"', page)
-    assert "WebSocket" in "".join(read(server + name) for name in (script[1], *chunks))
-    assert "@layer" in read(server + style[1])
+def test_a_wheel_serves_the_stage_the_editor_and_a_tour(server: str):
+    assert_serves_stage_editor_and_tour(server)
 
 
+@pytest.mark.journey
 @pytest.mark.real_server
 def test_the_server_searches(server: str):
     asked = {"scenario": "two-generals/?r=1", "faults": {}}
@@ -103,14 +111,16 @@ def test_the_server_searches(server: str):
     assert found["line"]["finding"]["verdict"] == "none"
 
 
+@pytest.mark.journey
 @pytest.mark.real_server
-def test_data_are_kept_in_the_users_folder(server: str, installed: Installation):
+def test_data_are_kept_in_the_users_folder(server: str, installed: InstalledParley):
     data = installed.home / ".local" / "share" / "parley"
     names = {path.name for path in data.iterdir()}
     assert {"parley.sqlite3", "secret-key", "static"} <= names
     assert not any(installed.packages.rglob("*.sqlite3*"))
 
 
+@pytest.mark.journey
 @pytest.mark.real_server
 def test_the_guide_for_authors_is_served(server: str):
     with urllib.request.urlopen(f"{server}write/", timeout=30) as answer:
@@ -118,26 +128,30 @@ def test_the_guide_for_authors_is_served(server: str):
 
 
 @pytest.mark.real_server
-def test_the_command_deletes_a_short_link(server: str, installed: Installation):
+def test_the_command_deletes_a_short_link(server: str, installed: InstalledParley):
     with urllib.request.urlopen(f"{server}s/", b"/raft/", timeout=30) as answer:
         path = json.load(answer)["path"]
     assert installed.parley("delete-short-link", path).startswith(f"Deleted {path}, ")
 
 
-def test_a_git_repository_can_be_installed(tmp_path: Path):
+@pytest.mark.real_server
+def test_a_git_installation_serves_the_stage_the_editor_and_a_tour(statics: Path, tmp_path: Path):
     run("git", "clone", "--quiet", ROOT, "clone", cwd=tmp_path)
     source = f"git+file://{tmp_path}/clone"
     installed = Installation(tmp_path / "git", source, PROJECT["dependencies"])
     assert installed.parley("--version") == f"Parley {protocols.__version__}\n"
     assert installed.parley("run", "raft", "--format", "url").startswith("/raft/?n=")
-    assert (installed.packages / "playground" / "templates" / "stage.html").exists()
-    assert (installed.packages / "playground" / "static" / "bundles" / "index.json").exists()
+    installed.reuse_compressed_files(statics)
+    with installed.serving() as url:
+        assert_serves_stage_editor_and_tour(url)
 
 
-def test_the_sdist_holds_all_that_a_wheel_is_built_from(built: Path):
-    with zipfile.ZipFile(next(built.glob("*.whl"))) as wheel:
-        packed = {name for name in wheel.namelist() if ".dist-info/" not in name}
-    with tarfile.open(next(built.glob("*.tar.gz"))) as sdist:
+@pytest.mark.thorough
+def test_the_sdist_holds_all_that_a_wheel_is_built_from(builds: Path, tmp_path: Path):
+    with zipfile.ZipFile(wheel(builds)) as archive:
+        packed = {name for name in archive.namelist() if ".dist-info/" not in name}
+    build(tmp_path, "sdist")
+    with tarfile.open(next(tmp_path.glob("*.tar.gz"))) as sdist:
         sources = {name.partition("/")[2] for name in sdist.getnames()}
     mapped = {re.sub(r"^playground/(?=docs/|static/|templates/)", "", name) for name in packed}
     assert {"pyproject.toml", "README.md", "LICENSE"} < sources
@@ -154,11 +168,11 @@ class PingRecorder(ClientConnection):
 
 @pytest.mark.soak
 @pytest.mark.parametrize("versions", ["lowest", "newest"])
-def test_allowed_versions_serve_websockets(versions: str, built: Path, tmp_path: Path):
+def test_allowed_versions_serve_websockets(versions: str, builds: Path, tmp_path: Path):
     needs = PROJECT["dependencies"]
     if versions == "lowest":
         needs = [one.replace(">=", "==") for one in needs]
-    installed = Installation(tmp_path, next(built.glob("*.whl")), needs, download=True)
+    installed = Installation(tmp_path, wheel(builds), needs, download=True)
     with installed.serving() as url:
         sockets = url.replace("http", "ws", 1) + "ws/"
         with connect(sockets) as connection:

@@ -9,6 +9,8 @@ import pytest
 
 from tests.support.local_servers import nginx
 
+pytestmark = [pytest.mark.real_server, pytest.mark.journey]
+
 
 class Worker(HTTPServer):
     failing = False

@@ -41,6 +41,7 @@ def asked(**env: str) -> dict[str, object]:
     return json.loads(run("-c", ASK, **env).stdout)
 
 
+@pytest.mark.slow
 def test_nothing_set_is_safe_and_local() -> None:
     assert asked() == {
         "DEBUG": False,
@@ -50,6 +51,7 @@ def test_nothing_set_is_safe_and_local() -> None:
     }
 
 
+@pytest.mark.slow
 def test_a_public_address_brings_https() -> None:
     found = asked(PARLEY_BASE_URL="https://parley.example", PARLEY_HOSTS="10.0.0.7, other.example")
     assert found["ALLOWED_HOSTS"] == ["parley.example", "10.0.0.7", "other.example"]
@@ -57,6 +59,7 @@ def test_a_public_address_brings_https() -> None:
     assert found["SECURE_HSTS_SECONDS"] == 63_072_000
 
 
+@pytest.mark.thorough
 def test_the_deployment_check_finds_nothing() -> None:
     env = {"PARLEY_BASE_URL": "https://parley.example", "PARLEY_SECRET_KEY": KEY}
     env["PARLEY_HSTS"] = "preload"
@@ -76,21 +79,28 @@ print(web.get("/healthz").status_code)
 """
 
 
-@pytest.mark.parametrize(
-    ("hsts", "flags"),
-    [("", ""), ("subdomains", "; includeSubDomains"), ("preload", "; includeSubDomains; preload")],
-)
-def test_a_public_server_speaks_https_alone(tmp_path: Path, hsts: str, flags: str) -> None:
+@pytest.mark.slow
+@pytest.mark.parametrize(("hsts", "subdomains"), [("", False), ("subdomains", True)])
+def test_only_preload_asks_for_the_preload_list(hsts: str, subdomains: bool) -> None:
+    names = "s.SECURE_HSTS_SECONDS, s.SECURE_HSTS_INCLUDE_SUBDOMAINS, s.SECURE_HSTS_PRELOAD"
+    code = f"from playground import settings as s; print({names})"
+    said = run("-c", code, PARLEY_BASE_URL="https://parley.example", PARLEY_HSTS=hsts)
+    assert said.stdout == f"63072000 {subdomains} False\n", said.stderr
+
+
+@pytest.mark.slow
+def test_a_public_server_speaks_https_alone(tmp_path: Path) -> None:
     env = {"DJANGO_SETTINGS_MODULE": "playground.settings", "PARLEY_STATIC_ROOT": str(tmp_path)}
-    env["PARLEY_HSTS"] = hsts
+    env["PARLEY_HSTS"] = "preload"
     said = run("-c", GET, PARLEY_BASE_URL="https://parley.example", PARLEY_SECRET_KEY=KEY, **env)
     assert said.stdout.splitlines() == [
-        f"max-age=63072000{flags}",
+        "max-age=63072000; includeSubDomains; preload",
         "301 https://parley.example/?a=1",
         "200",
     ], said.stderr
 
 
+@pytest.mark.slow
 def test_debug_must_be_asked_for() -> None:
     assert asked(PARLEY_DEBUG="1")["DEBUG"] is True
     assert asked(PARLEY_DEBUG="no")["DEBUG"] is False
@@ -103,15 +113,15 @@ def test_an_address_that_is_none_is_said(url: str, monkeypatch: pytest.MonkeyPat
         environment.read()
 
 
-@pytest.mark.parametrize(("lab", "redis"), [("yes", "redis://x"), ("workers", "")])
+@pytest.mark.parametrize(("lab", "url"), [("yes", "redis://x"), ("workers", "")])
 def test_lab_workers_are_reached_over_redis(
-    lab: str, redis: str, monkeypatch: pytest.MonkeyPatch
+    lab: str, url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("PARLEY_LAB", "workers")
     monkeypatch.setenv("REDIS_URL", "redis://x")
     assert environment.read().lab_workers
     monkeypatch.setenv("PARLEY_LAB", lab)
-    monkeypatch.setenv("REDIS_URL", redis)
+    monkeypatch.setenv("REDIS_URL", url)
     with pytest.raises(ImproperlyConfigured, match="PARLEY_LAB"):
         environment.read()
 

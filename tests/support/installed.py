@@ -17,22 +17,38 @@ from contextlib import contextmanager
 from importlib.metadata import distribution
 from pathlib import Path
 from sysconfig import get_path
+from tempfile import mkdtemp
 
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
 from scripts.local_servers import wait_for
-from tests.support.serving import COMPLAINT, ROOT, require_current_bundles
+from tests.support.serving import COMPLAINT, ROOT, once, require_current_bundles
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
 START_S = 60
 COMMAND_S = 600  # enough for pip to download every dependency
 
 
-def build(folder: Path) -> None:
-    """Build the wheel and the sdist into the folder."""
+def build(folder: Path, target: str = "wheel") -> None:
+    """Build the wheel or the sdist into the folder."""
     require_current_bundles()
-    run(sys.executable, "-m", "hatchling", "build", "-d", folder, cwd=ROOT)
+    run(sys.executable, "-m", "hatchling", "build", "-t", target, "-d", folder, cwd=ROOT)
+
+
+def wheel(builds: Path) -> Path:
+    """The wheel, which is built once for all tests."""
+    return next(once(builds / "dist", build).glob("*.whl"))
+
+
+def wheel_environment(builds: Path) -> Path:
+    """A virtual environment in which the wheel is installed once for all tests."""
+
+    def install(link: Path) -> None:  # an environment cannot be renamed, but a link to it can
+        folder = Path(mkdtemp(dir=builds))
+        link.symlink_to(Installation(folder, wheel(builds), PROJECT["dependencies"]).folder)
+
+    return once(builds / "environment", install).resolve()
 
 
 def run(*words: str | Path, cwd: Path, **env: str) -> str:
@@ -78,37 +94,27 @@ def link_packages(wanted: Iterable[str], folder: Path) -> None:
                 ahead.append(needed)
 
 
-class Installation:
+class InstalledParley:
     """A virtual environment with Parley in it, and the home folder of its user."""
 
-    def __init__(
-        self, folder: Path, source: Path | str, needs: Iterable[str], *, download: bool = False
-    ) -> None:
-        """Install from `source`, a file or an address that pip takes. With `download`, pip gets
-        the requirements `needs` from its index."""
-        self.folder, self.home = folder / "environment", folder / "home"
-        self.home.mkdir(parents=True)
-        venv.create(self.folder, with_pip=False, symlinks=True)
-        places = {"base": str(self.folder), "platbase": str(self.folder)}
+    def __init__(self, folder: Path, home: Path) -> None:
+        self.folder, self.home = folder, home
+        places = {"base": str(folder), "platbase": str(folder)}
         self.packages = Path(get_path("purelib", "venv", places))
-        pip = [sys.executable, "-m", "pip", "--python", str(self.folder / "bin" / "python")]
-        if download:
-            run(*pip, "install", "--no-compile", "--quiet", source, *needs, cwd=folder)
-            return
-        link_packages(needs, self.packages)
-        tools = folder / "build"  # for a source that must be built, and for that alone
-        tools.mkdir()
-        link_packages(["hatchling"], tools)
-        how = ["--no-index", "--no-build-isolation", "--no-compile", "--quiet"]
-        # Without --no-deps: pip looks whether all that the metadata ask for is there.
-        run(*pip, "install", *how, source, cwd=folder, PYTHONPATH=str(tools))
-        shutil.rmtree(tools)
 
     def parley(self, *words: str | Path) -> str:
         """What the command `parley` prints. It finds no Node, nor any other program."""
         programs = self.folder / "bin"
         places = {"HOME": str(self.home), "PATH": str(programs)}
         return run(programs / "parley", *words, cwd=self.home, **places)
+
+    def reuse_compressed_files(self, statics: Path) -> None:
+        """Spares the first start most of its time. These files are named after their content, and
+        are served only beside an original, which Parley must still collect itself."""
+        for file in (*statics.glob("bundles/*.br"), *statics.glob("vendor/pyodide/*.gz")):
+            copy = self.home / ".local/share/parley/static" / file.relative_to(statics)
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(file, copy)
 
     @contextmanager
     def serving(self) -> Iterator[str]:
@@ -139,3 +145,28 @@ class Installation:
             server.terminate()
             server.wait(20)
         assert not COMPLAINT.search(log.read_text("utf-8")), log.read_text("utf-8")
+
+
+class Installation(InstalledParley):
+    """In a new environment, for a new user."""
+
+    def __init__(
+        self, folder: Path, source: Path | str, needs: Iterable[str], *, download: bool = False
+    ) -> None:
+        """Install from `source`, a file or an address that pip takes. With `download`, pip gets
+        the requirements `needs` from its index."""
+        super().__init__(folder / "environment", folder / "home")
+        self.home.mkdir(parents=True)
+        venv.create(self.folder, with_pip=False, symlinks=True)
+        pip = [sys.executable, "-m", "pip", "--python", str(self.folder / "bin" / "python")]
+        if download:
+            run(*pip, "install", "--no-compile", "--quiet", source, *needs, cwd=folder)
+            return
+        link_packages(needs, self.packages)
+        tools = folder / "build"  # for a source that must be built, and for that alone
+        tools.mkdir()
+        link_packages(["hatchling"], tools)
+        how = ["--no-index", "--no-build-isolation", "--no-compile", "--quiet"]
+        # Without --no-deps: pip looks whether all that the metadata ask for is there.
+        run(*pip, "install", *how, source, cwd=folder, PYTHONPATH=str(tools))
+        shutil.rmtree(tools)

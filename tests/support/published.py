@@ -7,7 +7,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from threading import Thread
 
-from tests.support.installed import PROJECT, Installation, build
+from tests.support.installed import InstalledParley, wheel_environment
 from tests.support.serving import ROOT
 
 SUB_PATH = "/course/parley/"
@@ -20,11 +20,10 @@ def run_publish(*arguments: str | Path, cwd: Path = ROOT) -> subprocess.Complete
     return subprocess.run(command, cwd=cwd, capture_output=True, text=True, check=False)
 
 
-def publish_for_tests(folder: Path) -> None:
+def publish_for_tests(folder: Path, builds: Path) -> None:
     """By an installed Parley: from a wheel, outside the checkout and without Node."""
-    with TemporaryDirectory() as name:
-        build(dist := Path(name) / "dist")
-        installed = Installation(Path(name), next(dist.glob("*.whl")), PROJECT["dependencies"])
+    with TemporaryDirectory() as home:
+        installed = InstalledParley(wheel_environment(builds), Path(home))
         own = (*sorted(OWN_FILES.glob("*.md")), *OWN_FILES.glob("*.py"))
         installed.parley("publish", folder, *own)
         assert not any(installed.home.iterdir()), "publish wrote outside its folder"

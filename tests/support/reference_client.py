@@ -10,6 +10,11 @@ from playground.features.stage_socket.session import Session, attempt
 from playground.infrastructure.wire.frames import Down, write
 from protocols import Run, parse
 
+BESIDE = {"text", "status", "waits", "recalls", "between", "why", "rule", "reason"}
+BESIDE |= {"arrow", "views", "marks", "button", "further_buttons", "ignored", "countdown"}
+BESIDE |= {"situation", "tries", "instance", "note"}
+CANONICAL = json.JSONEncoder(sort_keys=True, separators=(",", ":"), ensure_ascii=False)
+
 
 def wire_events(run: Run) -> list[dict[str, Any]]:
     """The whole run as a client must end up with it."""
@@ -42,6 +47,7 @@ class TraceClient:
         self.report: dict[str, Any] | None = None
         self.digest = sha256(b"").hexdigest()
         self.done = False
+        self._lines: dict[int, tuple[dict[str, Any], str]] = {}  # by the event's id
 
     def fold(self, trace: dict[str, Any]) -> None:
         """Keep, then append; a pair stands for events of the former list."""
@@ -62,19 +68,19 @@ class TraceClient:
         self.revision, self.digest, self.done = trace["revision"], trace["digest"], trace["done"]
         self.report = trace.get("report")
         assert (self.report is not None) == self.done
-        assert self.digest == digest_of(self.events)
+        assert self.digest == self._computed_digest()
+
+    def _computed_digest(self) -> str:
+        """Each event is written once, not for each frame. It is kept, so that its id is too."""
+        known = self._lines
+        self._lines = {id(one): known.get(id(one)) or (one, line_of(one)) for one in self.events}
+        text = "\n".join(self._lines[id(one)][1] for one in self.events)
+        return sha256(text.encode()).hexdigest()
 
 
-def digest_of(events: list[dict[str, Any]]) -> str:
-    """The digest as anybody can compute it from what is on the wire."""
-    beside = {"text", "status", "waits", "recalls", "between", "why", "rule", "reason"}
-    beside |= {"arrow", "views", "marks", "button", "further_buttons", "ignored", "countdown"}
-    beside |= {"situation", "tries", "instance", "note"}
-    bare = [{key: value for key, value in one.items() if key not in beside} for one in events]
-    lines = [
-        json.dumps(one, sort_keys=True, separators=(",", ":"), ensure_ascii=False) for one in bare
-    ]
-    return sha256("\n".join(lines).encode()).hexdigest()
+def line_of(event: dict[str, Any]) -> str:
+    """What counts of an event for the digest, which anybody can compute from the wire."""
+    return CANONICAL.encode({key: value for key, value in event.items() if key not in BESIDE})
 
 
 class Conversation:

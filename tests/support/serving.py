@@ -76,18 +76,24 @@ def environment(statics: Path, **more: str) -> dict[str, str]:
 
 
 def migrate(statics: Path, root: Path = ROOT, **more: str) -> None:
-    """Prepare the database that the environment names. `root`: a checkout of Parley."""
+    """Prepare the database that the environment names. `root`: a checkout of Parley.
+
+    Django's checks would import the whole server."""
     subprocess.run(
-        [sys.executable, "manage.py", "migrate", "--noinput", "-v", "0"],
+        [sys.executable, "manage.py", "migrate", "--noinput", "--skip-checks", "-v", "0"],
         cwd=root,
         env=environment(statics, **more),
         check=True,
     )
 
 
-def blank_database(path: Path) -> None:
-    """A SQLite file that is ready for rooms."""
-    migrate(path.parent, DATABASE_URL=f"sqlite:///{path}")
+def copy_blank_database(statics: Path, path: Path) -> None:
+    """Write a SQLite file that is ready for rooms. The original stays beside the static files."""
+
+    def create(blank: Path) -> None:
+        migrate(statics, DATABASE_URL=f"sqlite:///{blank}")
+
+    shutil.copy(once(statics.with_name("blank.sqlite3"), create), path)
 
 
 class Site:
@@ -100,8 +106,7 @@ class Site:
         self.statics, self.log, self.root = statics, log, root
         self.more = {"DATABASE_URL": f"sqlite:///{log.with_suffix('.sqlite3')}", **more}
         if "DATABASE_URL" not in more:
-            blank = once(statics.with_name("blank.sqlite3"), blank_database)
-            shutil.copy(blank, log.with_suffix(".sqlite3"))
+            copy_blank_database(statics, log.with_suffix(".sqlite3"))
         self.port = 0
         self.read = 0  # bytes of the log that earlier tests have answered for
         self.start()

@@ -4,7 +4,11 @@ import signal
 import subprocess
 import sys
 
+import pytest
+
 from tests.support.serving import ROOT
+
+pytestmark = pytest.mark.slow
 
 REFUSING = """
 import resource

@@ -30,6 +30,8 @@ from protocols.own_file.template import protocol_text
 from protocols.search.jobs import Find, Job, Measure
 from tests.playground.features.stage_socket.test_consumer import Page
 
+pytestmark = pytest.mark.slow
+
 SMALL = {"scenario": "byzantine-generals/?n=4&m=1", "sweep": "n=3..5", "seeds": 2}
 LONG = {"scenario": "byzantine-generals/?n=8&m=2", "sweep": "n=8,9,10", "seeds": 2000}
 LONG_JOB = Measure("byzantine-generals/?n=8&m=2", "n=8,9", seeds=2000)

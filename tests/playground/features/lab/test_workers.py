@@ -80,6 +80,7 @@ async def somebody_waits(jobs: Jobs) -> None:
     raise AssertionError("nobody waits")
 
 
+@pytest.mark.journey
 async def test_one_process_for_all_who_ask_and_none_for_nobody(
     jobs: Jobs, hire: Callable[[], LabWorker], redis: RedisServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:

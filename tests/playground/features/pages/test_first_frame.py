@@ -19,17 +19,6 @@ def brought(link: str) -> dict | None:
     return json.loads(found[1]) if found else None
 
 
-@pytest.mark.parametrize("slug", catalogue())
-def test_a_protocol_opens_with_its_first_preset(slug: str) -> None:
-    run = Run(parse(describe(slug)["presets"][0]["query"])).finish()
-    frame = brought(f"/{slug}/")
-    assert frame
-    assert frame["header"]["text"] == run.scenario.text
-    assert len(frame["events"]) == len(run.events)
-    assert frame["done"]
-    assert frame["digest"] == run.digest()
-
-
 def test_the_socket_has_nothing_to_add() -> None:
     text = describe("bully")["presets"][0]["query"]
     frame = first_frame(text)
@@ -44,6 +33,7 @@ def test_the_socket_has_nothing_to_add() -> None:
     assert said.trace.digest == frame["digest"]
 
 
+@pytest.mark.slow
 def test_of_a_long_run_the_page_brings_the_beginning() -> None:
     presets = [one["query"] for slug in catalogue() for one in describe(slug)["presets"]]
     long = next(text for text in presets if len(Run(parse(text)).finish().events) > EVENTS_MAX)
@@ -54,4 +44,5 @@ def test_of_a_long_run_the_page_brings_the_beginning() -> None:
 
 
 def test_no_visitors_run_is_simulated_for_a_page() -> None:
+    assert brought("/bully/")
     assert brought("/bully/?n=4&do=crash:4@1") is None

@@ -44,6 +44,7 @@ def test_neither_answer_revalidates_the_other():
             assert "Sec-Fetch-Dest" in answer["Vary"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", ["/embed/raft/", "/sandbox/frame.html", "/protocols.json"])
 def test_embeds_the_sandbox_and_files_are_not_replaced(address: str):
     answer = get(address)
@@ -78,6 +79,7 @@ def test_an_unknown_tour_is_named_in_the_frame():
     assert "No tour is called “nothing”" in answer.content.decode()
 
 
+@pytest.mark.journey
 def test_nginx_keeps_both_answers_apart(site: Site):
     orders = {"raft/": ["document", "iframe"] * 2, "paxos/": ["iframe", "document"] * 2}
     with nginx(site.port, site.port) as front:

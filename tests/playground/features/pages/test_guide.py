@@ -46,6 +46,7 @@ def broken(file: str, query: str, code: str) -> list[str]:
     return [one["title"] for one in run["properties"] if one["status"] == "violated"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("file", sorted({*EXAMPLES, *BROKEN_AS_PRINTED}))
 def test_an_example_ends_as_the_guide_says(file: str):
     query, code = EXAMPLES[file]
@@ -76,6 +77,7 @@ def test_the_suggested_edits_fix_the_bugs():
         assert broken(file, query, code.replace(old, new)) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["deposit", "election", "minimum"])
 def test_the_default_search_finds_the_bug(name: str, capsys: pytest.CaptureFixture[str]):
     path = f"library/{name}.py"
@@ -105,6 +107,7 @@ def test_an_intervention_without_effect_is_named():
     assert run_example("bully/?do=recover:1@3")["ineffective"] == ["recover:1@3"]
 
 
+@pytest.mark.slow
 def test_every_link_of_the_page_leads_somewhere():
     client = Client()
     page = client.get("/write/").text
@@ -118,6 +121,7 @@ def test_every_link_of_the_page_leads_somewhere():
     assert "majority(n: int) -> int" in html.unescape(page)
 
 
+@pytest.mark.slow
 def test_the_help_explains_every_name_of_the_kernel():
     listed = Client().get("/write/definitions.json").json()
     found = {(d["owner"], d["name"]): d for d in listed if d["module"] == "protocols.kernel"}

@@ -18,6 +18,8 @@ from protocols import Run, parse
 from tests.support.local_servers import nginx
 from tests.support.serving import Site
 
+pytestmark = pytest.mark.slow
+
 CRAWLER = {"User-Agent": "Slackbot-LinkExpanding 1.0"}
 BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"}
 CHANGED = "raft/?n=5&do=crash:s1@5"
@@ -67,6 +69,7 @@ def test_a_browser_gets_only_known_results(web: Client, monkeypatch: pytest.Monk
     assert result(CHANGED) not in tags(web.get(f"/{CHANGED}").text)["description"]
 
 
+@pytest.mark.journey
 def test_a_crawler_gets_the_result_after_a_browser_has_filled_the_caches(site: Site) -> None:
     with nginx(site.port, site.port) as front:
         for client in (BROWSER, CRAWLER) * 2:
@@ -111,6 +114,7 @@ def test_all_rooms_have_the_same_preview(web: Client) -> None:
     assert others == [first] * 3
 
 
+@pytest.mark.journey
 def test_only_whatsapp_gets_og_url_whatever_the_caches_hold(site: Site) -> None:
     whatsapp = {"User-Agent": "WhatsApp/2.23.20.0 A"}
     with nginx(site.port, site.port) as front:

@@ -47,6 +47,7 @@ def test_a_known_page_comes_with_brotli_unless_the_client_refuses_it(web: Client
     assert get(OTHER[0], "gzip, br")["Content-Encoding"] == "gzip"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", KNOWN + OTHER)
 def test_a_page_is_rendered_once_and_then_revalidated(address: str, web: Client) -> None:
     first = web.get(address)
@@ -62,6 +63,7 @@ def test_a_page_is_rendered_once_and_then_revalidated(address: str, web: Client)
         assert first[name] == second[name] == third[name]
 
 
+@pytest.mark.journey
 def test_nginx_reads_its_lifetime_before_no_cache(site: Site) -> None:
     with urlopen(site.url) as answer:
         names = [name.lower() for name in answer.headers]
@@ -83,6 +85,7 @@ def test_two_workers_send_the_same_etags(site: Site, own_site: Site) -> None:
         assert etag(site, address) == etag(own_site, address) is not None, address
 
 
+@pytest.mark.slow
 def test_other_links_do_not_displace_known_pages(
     web: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -140,6 +143,7 @@ def test_a_new_scenario_renders_only_the_parts_that_depend_on_it(web: Client) ->
     assert "_partials/about-protocol.html" not in rendered
 
 
+@pytest.mark.slow
 def test_cached_pages_equal_those_rendered_without_caches(web: Client, settings: Any) -> None:
     """Fails if a cached fragment uses something that its key does not name."""
     queries = ("", "?seed=5&fifo=1", "?n=4&loss=0.5&until=30", "?n=99")

@@ -19,7 +19,7 @@ from playground.features.pages import protocol_list, stage
 from playground.features.pages.link_repair import ATTEMPTS_MAX, nearest_scenario
 from playground.features.pages.protocol_list import first_scenario
 from playground.infrastructure.database.tables import Tables
-from protocols import Run, catalogue, parse
+from protocols import Run, catalogue, describe, parse
 
 ORDERS = "byzantine-generals"
 POLICY = {
@@ -63,6 +63,7 @@ def pages() -> list[str]:
     return [*known, "/no/such/page", "/no-such-protocol/", f"/{ORDERS}/?n=99"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", pages())
 def test_every_answer_is_guarded_and_sets_no_cookie(
     address: str, web: Client, monkeypatch: pytest.MonkeyPatch
@@ -110,30 +111,35 @@ def test_the_catalogue_leads_to_every_protocol(web: Client) -> None:
         assert html.escape(protocol_list.description(slug)["free_play"]) in page
 
 
-def test_every_challenge_is_a_link_on_its_page_and_beside_its_stage(web: Client) -> None:
+def test_every_challenge_is_a_link_on_its_page(web: Client) -> None:
     page = web.get("/challenges/").content.decode()
     assert page.index("Make one general attack alone") < page.index(
         "Two traitors among four generals"
     )
-    for slug in catalogue():
-        links = [
-            f'href="/{html.escape(c["link"])}"'
-            for c in protocol_list.description(slug)["challenges"]
-        ]
-        beside = web.get(f"/{slug}/").content.decode() if links else ""
-        assert all(link in page and link in beside for link in links)
+    assert all(link in page for slug in catalogue() for link in challenge_links(slug))
+
+
+def challenge_links(slug: str) -> list[str]:
+    challenges = protocol_list.description(slug)["challenges"]
+    return [f'href="/{html.escape(one["link"])}"' for one in challenges]
 
 
 @pytest.mark.parametrize("slug", catalogue())
-def test_a_bare_address_opens_on_the_first_preset(slug: str, web: Client) -> None:
+def test_a_bare_address_brings_the_first_preset_with_its_run_and_the_challenges(
+    slug: str, web: Client
+) -> None:
     answer = web.get(f"/{slug}/")
     assert answer.status_code == 200
     assert shown(answer) == first_scenario(slug)
-    found = re.search(
-        r'<script id="description"[^>]*>(.*?)</script>', answer.content.decode(), re.DOTALL
-    )
-    assert found
-    assert json.loads(found[1])["slug"] == slug
+    assert all(link in answer.text for link in challenge_links(slug))
+    data = dict(re.findall(r'<script id="(description|forerun)"[^>]*>(.*?)</script>', answer.text))
+    assert json.loads(data["description"])["slug"] == slug
+    frame = json.loads(data["forerun"])
+    run = Run(parse(describe(slug)["presets"][0]["query"])).finish()
+    assert frame["header"]["text"] == run.scenario.text
+    assert len(frame["events"]) == len(run.events)
+    assert frame["done"]
+    assert frame["digest"] == run.digest()
 
 
 def test_no_page_simulates_the_visitors_run(web: Client, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -242,6 +248,7 @@ VALUES = st.one_of(
 )
 
 
+@pytest.mark.thorough
 @given(st.lists(st.tuples(PIECES, VALUES), max_size=8), st.booleans(), st.sampled_from(catalogue()))
 def test_any_link_gets_a_clear_answer(
     pairs: list[tuple[str, str]], escaped: bool, slug: str

@@ -13,6 +13,8 @@ from playground.infrastructure.render_pool import render_limits
 from playground.infrastructure.render_pool.qr_code import QUIET
 from protocols import Run, parse, pictures
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def web() -> Client:

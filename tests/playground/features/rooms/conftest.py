@@ -1,12 +1,13 @@
 """Redis, PostgreSQL and workers for the tests of rooms."""
 
 from collections.abc import Callable, Iterator
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
 
 from tests.support.local_servers import PostgresServer, RedisServer
-from tests.support.serving import Site, migrate
+from tests.support.serving import SharedSite, Site, migrate
 
 
 @pytest.fixture(scope="session")
@@ -41,7 +42,7 @@ def postgres(postgres_server: PostgresServer, blank: str) -> str:
 def workers(
     postgres: str, redis: RedisServer, statics: Path, tmp_path: Path
 ) -> Iterator[Callable[[int], list[Site]]]:
-    """`workers(2)`: so many servers on one PostgreSQL and one Redis."""
+    """`workers(2)`: so many new servers on one PostgreSQL and one Redis, which a test may stop."""
     sites: list[Site] = []
 
     def start(number: int) -> list[Site]:
@@ -54,4 +55,35 @@ def workers(
     for site in sites:
         site.stop()
     for site in sites:
+        assert not site.complaints(), "a worker's log:\n" + site.complaints()
+
+
+@pytest.fixture(scope="session")
+def shared_workers(
+    postgres_server: PostgresServer,
+    blank: str,
+    statics: Path,
+    tmp_path_factory: pytest.TempPathFactory,
+) -> Iterator[list[Site]]:
+    folder = tmp_path_factory.mktemp("workers")
+    with ExitStack() as stack:
+        redis = RedisServer()
+        stack.callback(redis.stop)
+        urls = {"DATABASE_URL": postgres_server.database(like=blank), "REDIS_URL": redis.url}
+        sites: list[Site] = []
+        for name in ("first", "second"):
+            sites.append(SharedSite(statics, folder / f"{name}.log", **urls))
+            stack.callback(sites[-1].stop)
+        yield sites
+
+
+@pytest.fixture
+def two_workers(shared_workers: list[Site]) -> Iterator[list[Site]]:
+    """Servers on one PostgreSQL and one Redis that many tests share. A test may kill a worker."""
+    for site in shared_workers:
+        site.forget()
+        if site.process.poll() is not None:
+            site.start()
+    yield shared_workers
+    for site in shared_workers:
         assert not site.complaints(), "a worker's log:\n" + site.complaints()

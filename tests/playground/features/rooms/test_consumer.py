@@ -38,6 +38,7 @@ def join(code: str, **rest: Any) -> dict[str, Any]:
     return {"id": "j", "join": {"code": code, **rest}}
 
 
+@pytest.mark.journey
 async def test_a_seat_survives_and_a_stranger_does_not_get_it(site: Site):
     room = await new_room(site.url)
     (first,), _ = await ask(site.url, join(room["code"].lower()))
@@ -52,6 +53,7 @@ async def test_a_seat_survives_and_a_stranger_does_not_get_it(site: Site):
     assert forged["welcome"]["seat"] != one["seat"]
 
 
+@pytest.mark.journey
 async def test_the_secret_makes_the_host_and_a_wrong_one_nobody(site: Site):
     room = await new_room(site.url)
     for secret, role in ((room["host"], "host"), (room["cohost"], "cohost")):
@@ -61,6 +63,7 @@ async def test_the_secret_makes_the_host_and_a_wrong_one_nobody(site: Site):
     assert heard["refusal"]["code"] == "NotAllowed"
 
 
+@pytest.mark.journey
 async def test_a_viewer_sees_the_hosts_faults_of_disks_and_clocks(site: Site):
     start = "raft-kv/?clients=1&until=30&do=request:s1:campaign@2"
     faults = ["powerloss:s2@7", "clock:s3:25@8", "wipe:s2@9"]
@@ -75,6 +78,7 @@ async def test_a_viewer_sees_the_hosts_faults_of_disks_and_clocks(site: Site):
     assert viewer.run.events == wire_events(whole("&do=".join([start, *faults])))
 
 
+@pytest.mark.journey
 async def test_who_has_the_state_is_sent_what_came_since(site: Site):
     room = await new_room(site.url)
     host = Person([site.url], room["code"], secret=room["host"])
@@ -93,6 +97,7 @@ async def test_who_has_the_state_is_sent_what_came_since(site: Site):
             assert heard["welcome"]["state"]["revision"] == 5
 
 
+@pytest.mark.journey
 async def test_the_same_command_twice_is_one_change(site: Site):
     room = await new_room(site.url)
     (other,), _ = await ask(site.url, join(room["code"]))
@@ -108,6 +113,7 @@ async def test_the_same_command_twice_is_one_change(site: Site):
     assert heard["welcome"]["role"] == "host"
 
 
+@pytest.mark.journey
 async def test_locked_removed_closed(site: Site):
     room = await new_room(site.url)
     host = Person([site.url], room["code"], secret=room["host"])
@@ -138,6 +144,7 @@ LOCKED = {
 }
 
 
+@pytest.mark.journey
 async def test_the_eleventh_wrong_code_of_a_minute(site: Site):
     room = await new_room(site.url)
     here = {"local_addr": ("127.0.0.11", 0)}
@@ -164,12 +171,14 @@ async def test_one_address_opens_only_so_many_rooms_but_tests_that_share_a_serve
     assert all("created" in one for one in made)
 
 
+@pytest.mark.journey
 async def test_another_sites_page_may_not(site: Site):
     for origin in ("http://evil.example", "null", "https://127.0.0.1"):
         with pytest.raises(InvalidStatus):
             await ask(site.url, origin=origin)
 
 
+@pytest.mark.journey
 async def test_before_joining_nothing_goes(site: Site):
     for name in sorted(set(ROOM_COMMANDS) - {"create", "join", "seen"}):
         value = {"show": {"scenario": "bully/?"}, "playhead": PLAY, "mode": "follow"}
@@ -213,6 +222,7 @@ async def flood(url: str, first: Any, frame: str, number: int = 3_000) -> int | 
             return wire.close_code
 
 
+@pytest.mark.journey
 async def test_a_flood_is_shut_out_and_a_class_does_not_notice(site: Site):
     room = await new_room(site.url)
     host = Person([site.url], room["code"], secret=room["host"])
@@ -298,6 +308,7 @@ async def test_strangers_get_clear_answers(site: Site):
         assert closed is None
 
 
+@pytest.mark.journey
 def test_readiness_and_health(site: Site):
     for path in ("healthz", "readyz"):
         with urllib.request.urlopen(site.url + path, timeout=10) as answer:

@@ -2,24 +2,22 @@
 the room.
 """
 
-import shutil
-import sqlite3
 import subprocess
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import pytest
+from django.test import override_settings
 
 from playground.features.rooms.model import access_codes
 from tests.support.rooms.room_client import Person, ask, new_room, people
 from tests.support.rooms.stored_log import opened
-from tests.support.serving import ROOT, Site, environment, migrate, once
+from tests.support.serving import ROOT, Site, environment, migrate
 
 TAKE_BACK = {"id": "t", "takeback": True}
-CODE = "0123ABCD"
 
 
 def join(code: str, **rest: Any) -> dict[str, Any]:
@@ -49,6 +47,7 @@ async def role(url: str, joined: dict[str, Any]) -> tuple[str, bool]:
     return heard["welcome"]["role"], heard["welcome"]["creator"]
 
 
+@pytest.mark.journey
 async def test_a_student_who_was_made_the_host_can_neither_end_the_room_nor_keep_it(site: Site):
     _, creator, student = await handed_over(site.url)
     assert await role(site.url, student) == ("host", False)
@@ -71,6 +70,7 @@ async def test_a_student_who_was_made_the_host_can_neither_end_the_room_nor_keep
     assert await refusal(site.url, creator, delete=True) is None
 
 
+@pytest.mark.journey
 async def test_a_new_tab_or_device_of_the_creator_can_take_the_role_back(site: Site):
     room, creator, student = await handed_over(site.url)
     link = join(room["code"], secret=room["host"])
@@ -84,6 +84,7 @@ async def test_a_new_tab_or_device_of_the_creator_can_take_the_role_back(site: S
     assert await role(site.url, student) == ("viewer", False)
 
 
+@pytest.mark.journey
 async def test_a_new_link_of_the_creator_voids_the_old_one(site: Site):
     room, creator, _ = await handed_over(site.url)
     heard, _ = await ask(site.url, creator, {"id": "l", "relink": "host"}, TAKE_BACK)
@@ -93,8 +94,9 @@ async def test_a_new_link_of_the_creator_voids_the_old_one(site: Site):
     assert heard["refusal"]["code"] == "NotAllowed"
 
 
-async def test_the_role_is_taken_back_at_another_worker(workers: Callable[[int], list[Site]]):
-    first, second = workers(2)
+@pytest.mark.journey
+async def test_the_role_is_taken_back_at_another_worker(two_workers: list[Site]):
+    first, second = two_workers
     room, creator, student = await handed_over(first.url)
     one = Person([first.url], room["code"], token=student["join"]["token"])
     async with people(one):
@@ -104,133 +106,109 @@ async def test_the_role_is_taken_back_at_another_worker(workers: Callable[[int],
         assert (await one.do(lock=True))["refusal"]["code"] == "NotAllowed"
 
 
-def blank_database(path: Path) -> None:
-    command = [sys.executable, "manage.py", "migrate", "playground", "0002", "-v", "0"]
-    env = environment(path.parent, DATABASE_URL=f"sqlite:///{path}")
-    subprocess.run(command, cwd=ROOT, env=env, check=True)
+class StoredRoom:
+    """A room written by the version before, which did not record who created it."""
 
-
-class Released:
-    """A database written by the version before, which did not record who created a room."""
-
-    def __init__(self, folder: Path, statics: Path) -> None:
-        self.path = folder / "released.sqlite3"
-        self.url = f"sqlite:///{self.path}"
-        self.statics = statics
+    def __init__(self, database: str, number: int) -> None:
+        self.database, self.number, self.code = database, number, f"{number}123ABCD"
         self.secret = access_codes.new_secret()
-        shutil.copy(once(statics.with_name("before-creators.sqlite3"), blank_database), self.path)
-        with closing(sqlite3.connect(self.path)) as database, database:
-            room = (
-                1,
-                CODE,
-                7,
-                "bully/?",
-                access_codes.hashed(self.secret),
-                access_codes.hashed("co"),
-            )
-            database.execute(ROOM, room)
+        self.link = join(self.code, secret=self.secret)
+        self.write(ROOM, self.code, access_codes.hashed(self.secret), access_codes.hashed("co"))
+
+    def write(self, statement: str, *values: object) -> None:
+        """The room's id is the last value of each statement."""
+        with closing(opened(self.database)) as database, database:
+            database.execute(statement, (*values, self.number))
 
     def seat(self, number: int, kind: str, since: int) -> dict[str, Any]:
         """A seat of the room, and how its browser comes back."""
         secret = access_codes.new_secret()
-        with closing(opened(self.url)) as database, database:
-            database.execute(
-                SEAT, (number, kind, since, f"Ann {number}", access_codes.hashed(secret))
-            )
-        ticket = access_codes.Ticket(1, 7, number, secret)
-        return join(CODE, token=access_codes.token(ticket))
+        self.write(SEAT, number, kind, since, f"Ann {number}", access_codes.hashed(secret))
+        ticket = access_codes.Ticket(self.number, 7, number, secret)
+        with override_settings(SECRET_KEY=environment(ROOT)["PARLEY_SECRET_KEY"]):
+            return join(self.code, token=access_codes.token(ticket))
 
     def hand_over(self, revision: int, actor: int, heir: int) -> None:
-        with closing(opened(self.url)) as database, database:
-            body = f'{{"seat":{heir}}}'
-            database.execute(CHANGE, (revision, f"{actor}:h{revision}", actor, body))
-            database.execute("UPDATE playground_room SET host_hash = ''")
+        self.write(CHANGE, revision, f"{actor}:h{revision}", actor, f'{{"seat":{heir}}}')
+        self.write(LINK, "")
 
     def link_anew(self, secret: str) -> None:
         """As whoever is host could."""
-        with closing(opened(self.url)) as database, database:
-            database.execute(
-                "UPDATE playground_room SET host_hash = ?", [access_codes.hashed(secret)]
-            )
+        self.write(LINK, access_codes.hashed(secret))
 
 
 ROOM = """INSERT INTO playground_room
-    (id, code, epoch, scenario, host_hash, cohost_hash, seats, created, touched)
-    VALUES (?, ?, ?, ?, ?, ?, 9, unixepoch(), unixepoch())"""
-SEAT = """INSERT INTO playground_seat (room_id, number, kind, since, name, token_hash)
-    VALUES (1, ?, ?, ?, ?, ?)"""
-CHANGE = """INSERT INTO playground_change (room_id, revision, change_id, actor, kind, body, at)
-    VALUES (1, ?, ?, ?, 'handover', ?, 0)"""
+    (code, host_hash, cohost_hash, id, epoch, scenario, seats, created, touched)
+    VALUES (?, ?, ?, ?, 7, 'bully/?', 9, unixepoch(), unixepoch())"""
+SEAT = """INSERT INTO playground_seat (number, kind, since, name, token_hash, room_id)
+    VALUES (?, ?, ?, ?, ?, ?)"""
+CHANGE = """INSERT INTO playground_change (revision, change_id, actor, body, room_id, kind, at)
+    VALUES (?, ?, ?, ?, ?, 'handover', 0)"""
+LINK = "UPDATE playground_room SET host_hash = ? WHERE id = ?"
 
 
-@pytest.fixture
-def released(tmp_path: Path, statics: Path, settings: Any) -> Released:
-    settings.SECRET_KEY = environment(statics)["PARLEY_SECRET_KEY"]
-    return Released(tmp_path, statics)
+class Update(NamedTuple):
+    """A server after the migrations, and two rooms from before them, each with its seats."""
+
+    url: str
+    database: str
+    kept: tuple[StoredRoom, list[dict[str, Any]]]
+    handed_over: tuple[StoredRoom, list[dict[str, Any]]]
 
 
-@pytest.fixture
-def serve(released: Released, tmp_path: Path) -> Iterator[Callable[[], str]]:
-    """Brings the database up to date and serves it."""
-    sites: list[Site] = []
+@pytest.fixture(scope="module")
+def update(statics: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Update]:
+    folder = tmp_path_factory.mktemp("update")
+    database = f"sqlite:///{folder}/released.sqlite3"
+    command = [sys.executable, "manage.py", "migrate", "playground", "0002", "--skip-checks"]
+    subprocess.run(command, cwd=ROOT, env=environment(statics, DATABASE_URL=database), check=True)
+    kept, handed = StoredRoom(database, 1), StoredRoom(database, 2)
+    seats = [[room.seat(1, "host", 0), room.seat(2, "viewer", 0)] for room in (kept, handed)]
+    handed.hand_over(1, 1, 2)
+    handed.link_anew("by the student")
+    seats[1].append(handed.seat(3, "host", 1))
+    migrate(statics, DATABASE_URL=database)
+    site = Site(statics, folder / "site.log", DATABASE_URL=database)
+    yield Update(site.url, database, (kept, seats[0]), (handed, seats[1]))
+    site.stop()
+    assert not site.complaints(), site.complaints()
 
-    def start() -> str:
-        migrate(released.statics, DATABASE_URL=released.url)
-        log = tmp_path / "site.log"
-        sites.append(Site(released.statics, log, DATABASE_URL=released.url))
-        return sites[0].url
 
-    yield start
-    for site in sites:
-        site.stop()
-        assert not site.complaints(), site.complaints()
-
-
-async def test_a_stored_room_knows_its_creator_by_the_link(
-    released: Released, serve: Callable[[], str]
-):
-    teacher, student = released.seat(1, "host", 0), released.seat(2, "viewer", 0)
-    url = serve()
+@pytest.mark.real_server
+async def test_a_stored_room_knows_its_creator_by_the_link(update: Update):
+    url, (room, (teacher, student)) = update.url, update.kept
     assert await role(url, teacher) == ("host", True)
-    released.hand_over(1, 1, 2)  # by a worker of the version before, during the update
+    room.hand_over(1, 1, 2)  # by a worker of the version before, during the update
     assert await role(url, student) == ("host", False)
-    assert await role(url, join(CODE, secret=released.secret)) == ("cohost", True)
-    assert await refusal(url, join(CODE, secret=released.secret), takeback=True) is None
+    assert await role(url, room.link) == ("cohost", True)
+    assert await refusal(url, room.link, takeback=True) is None
     assert await role(url, teacher) == ("host", True)
 
 
-async def test_a_stored_room_that_was_handed_over_knows_its_first_host(
-    released: Released, serve: Callable[[], str]
-):
-    teacher, student = released.seat(1, "host", 0), released.seat(2, "viewer", 0)
-    released.hand_over(1, 1, 2)
-    released.link_anew("by the student")
-    friend = released.seat(3, "host", 1)
-    url = serve()
+@pytest.mark.real_server
+async def test_a_stored_room_that_was_handed_over_knows_its_first_host(update: Update):
+    url, (room, (teacher, student, friend)) = update.url, update.handed_over
     assert await role(url, student) == ("host", False)
     assert await role(url, friend) == ("host", False)
-    assert await role(url, join(CODE, secret="by the student")) == ("host", False)
-    teacher["join"]["secret"] = released.secret  # which that hand-over voided
+    assert await role(url, join(room.code, secret="by the student")) == ("host", False)
+    teacher["join"]["secret"] = room.secret  # which that hand-over voided
     assert await role(url, teacher) == ("cohost", True)
-    assert await role(url, join(CODE, secret=released.secret)) == ("cohost", True), "a new tab"
+    assert await role(url, room.link) == ("cohost", True), "a new tab"
     assert await refusal(url, student, delete=True) == "NotAllowed"
     assert await refusal(url, teacher, takeback=True) is None
     roles = [await role(url, one) for one in (teacher, student, friend)]
     assert roles == [("host", True), ("viewer", False), ("cohost", False)]
-    (heard,), _ = await ask(url, join(CODE, secret="by the student"))
+    (heard,), _ = await ask(url, join(room.code, secret="by the student"))
     assert heard["refusal"]["code"] == "NotAllowed", "the link is void with the role"
 
 
+@pytest.mark.real_server
 async def test_a_room_that_an_earlier_worker_opens_during_the_update_has_a_creator_too(
-    released: Released, serve: Callable[[], str]
+    update: Update,
 ):
-    url = serve()
-    secret = access_codes.new_secret()
-    with closing(opened(released.url)) as database, database:
-        room = (2, "2345ABCD", 8, "bully/?", access_codes.hashed(secret), access_codes.hashed("co"))
-        database.execute(ROOM, room)
-    link = join("2345ABCD", secret=secret)
-    (student,), _ = await ask(url, join("2345ABCD"))
+    room = StoredRoom(update.database, 3)
+    url, link = update.url, room.link
+    (student,), _ = await ask(url, join(room.code))
     assert await role(url, link) == ("host", True)
     assert await refusal(url, link, handover=student["welcome"]["seat"]) is None
     assert await role(url, link) == ("cohost", True)

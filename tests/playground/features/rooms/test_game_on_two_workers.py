@@ -1,6 +1,5 @@
 """A game on two workers: time runs out once, and a player who reconnects gets the same question."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -8,7 +7,8 @@ import pytest
 from tests.support.rooms.room_client import Person, gathered, new_room, people, text_of
 from tests.support.serving import Site
 
-Workers = Callable[[int], list[Site]]
+pytestmark = pytest.mark.journey
+
 GENERALS = "byzantine-generals/?n=3&m=0"
 
 
@@ -17,8 +17,8 @@ def asked(person: Person) -> int | None:
     return person.game["you"]["at"] if person.game and person.game["you"] else None
 
 
-async def test_time_is_up_once_and_a_seat_comes_back_to_its_card(workers: Workers):
-    urls = [site.url for site in workers(2)]
+async def test_time_is_up_once_and_a_seat_comes_back_to_its_card(two_workers: list[Site]):
+    urls = [site.url for site in two_workers]
     room = await new_room(urls[0], GENERALS)
     host = Person(urls, room["code"], secret=room["host"])
     players = [Person(urls[k % 2 :] + urls[: k % 2], room["code"]) for k in range(3)]
@@ -52,8 +52,8 @@ async def test_time_is_up_once_and_a_seat_comes_back_to_its_card(workers: Worker
 @pytest.mark.parametrize(
     "size", [8, pytest.param(300, marks=[pytest.mark.soak, pytest.mark.timeout(300)])]
 )
-async def test_every_vote_on_the_traitor_counts_at_both_workers(workers: Workers, size: int):
-    urls = [site.url for site in workers(2)]
+async def test_every_vote_on_the_traitor_counts_at_both_workers(two_workers: list[Site], size: int):
+    urls = [site.url for site in two_workers]
     room = await new_room(urls[0], "byzantine-generals/?n=7&m=0")
     host = Person(urls, room["code"], secret=room["host"])
     voters = [Person(urls[k % 2 :] + urls[: k % 2], room["code"]) for k in range(size)]

@@ -3,8 +3,10 @@
 import asyncio
 import json
 import urllib.request
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
+
+import pytest
 
 from tests.support.reference_client import whole, wire_events
 from tests.support.rooms.room_client import Person, ask, gathered, new_room, people
@@ -13,7 +15,6 @@ from tests.support.serving import Site
 RUN = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 EDIT = "drop:0~2.Order"
 QUESTION = {"text": "What now?", "options": ["this", "that"], "made": "hand"}
-Workers = Callable[[int], list[Site]]
 
 
 class Witness(Person):
@@ -65,10 +66,11 @@ async def all_of_it(pupils: list[Witness], text: str) -> None:
     assert all(one.run.events == wire_events(whole(text)) for one in pupils)
 
 
-async def test_nothing_behind_the_curtain_is_sent_to_the_class(workers: Workers):
+@pytest.mark.journey
+async def test_nothing_behind_the_curtain_is_sent_to_the_class(two_workers: list[Site]):
     """Asked at the ninth event; joined, left, shown and edited at two workers."""
-    sites = workers(2)
-    urls = [site.url for site in sites]
+    first, second = two_workers
+    urls = [first.url, second.url]
     room = await new_room(urls[0], RUN)
     code, look = room["code"], {"secret": room["cohost"], "screen": True}
     host = Person(urls, code, secret=room["host"])
@@ -80,12 +82,12 @@ async def test_nothing_behind_the_curtain_is_sent_to_the_class(workers: Workers)
         async with people(*pupils):
             await gathered(one.has(text, 9) for one in pupils)
             assert (await pupils[0].do(explore=text))["refusal"]["code"] == "NotEnabled"
-            sites[1].kill()
-            sites[1].start()
+            second.kill()
+            second.start()
             async with people(late):
                 await late.has(text, 9)
                 await asyncio.sleep(0.3)
-                pages = [seen(sites[0], path) for path in (f"j/{code}", f"room/{code}/screen")]
+                pages = [seen(first, path) for path in (f"j/{code}", f"room/{code}/screen")]
                 nothing_told([*pupils, late], text, 9, pages)
                 await host.do(phase={"question": asked["ack"]["revision"], "to": "done"})
                 await all_of_it([*pupils, late], text)
@@ -108,6 +110,7 @@ async def test_who_was_away_is_sent_only_what_it_lacks(own_site: Site):
     assert again["keep"] == len(one.run.events) and not again["events"] and again["done"]
 
 
+@pytest.mark.journey
 async def test_frames_are_acknowledged_only_with_changes(site: Site):
     room = await new_room(site.url)
     for wrong in ({"id": "a", "ping": True, "frames": 1}, {"seen": 0, "frames": 9}):

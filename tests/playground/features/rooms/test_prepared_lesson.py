@@ -3,7 +3,6 @@
 import asyncio
 import csv
 import json
-from collections.abc import Callable
 from io import StringIO
 from pathlib import Path
 from typing import Any
@@ -13,6 +12,8 @@ import pytest
 from protocols.teaching.lessons.tasks import solution_steps
 from tests.support.rooms.room_client import Person, new_room, people, projector_secret, upload
 from tests.support.serving import Site
+
+pytestmark = pytest.mark.journey
 
 LESSON = (Path(__file__).parent / "prepared_lesson.md").read_bytes()
 TOURS = sorted((Path(__file__).parents[4] / "protocols/teaching/lessons/tours").glob("*.md"))
@@ -136,8 +137,8 @@ async def test_only_the_host_learns_how_many_are_lost(site: Site):
         await host.until(lambda: host.crowd["lost"] == 0)
 
 
-async def test_two_workers_and_a_restart_keep_the_lesson(workers: Callable[[int], list[Site]]):
-    first, second = workers(2)
+async def test_two_workers_and_a_restart_keep_the_lesson(two_workers: list[Site]):
+    first, second = two_workers
     host, student, _ = await room_at(first.url, second.url)
     async with people(host, student):
         await open_lesson(host)

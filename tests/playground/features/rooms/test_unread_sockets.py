@@ -17,6 +17,8 @@ from tests.support.rooms.misbehaving_clients import LONG, NOD_S, SAFE, establish
 from tests.support.rooms.room_client import Person, address, answer_from, new_room, people
 from tests.support.serving import Site
 
+pytestmark = pytest.mark.real_server
+
 NUMBER = 6  # of each kind
 GROWTH_KB = 12_288
 PATIENCE_S = 60

@@ -5,12 +5,15 @@ import csv
 import json
 import sqlite3
 from collections import Counter
-from collections.abc import Callable
 from io import StringIO
 from typing import Any
 
+import pytest
+
 from tests.support.rooms.room_client import Person, gathered, new_room, people
 from tests.support.serving import Site
+
+pytestmark = pytest.mark.journey
 
 RUN = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 HOSTILE = "<img src=x onerror=alert(1)> =1+1"
@@ -150,11 +153,9 @@ async def test_the_server_has_questions_about_the_run(site: Site):
         assert (await host.do(questions=10_000))["ideas"]["ideas"] == []
 
 
-async def test_a_vote_at_the_close_of_its_round_counts_or_is_refused(
-    workers: Callable[[int], list[Site]],
-):
+async def test_a_vote_at_the_close_of_its_round_counts_or_is_refused(two_workers: list[Site]):
     """On PostgreSQL, over two workers: what was acknowledged is what is counted."""
-    urls = [site.url for site in workers(2)]
+    urls = [site.url for site in two_workers]
     room = await new_room(urls[0], RUN)
     host = Hearer(urls[:1], room["code"], secret=room["host"])
     some = [Hearer([urls[n % 2]], room["code"]) for n in range(24)]

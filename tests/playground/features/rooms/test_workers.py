@@ -2,7 +2,8 @@
 
 import asyncio
 import signal
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from pathlib import Path
 
 import pytest
 
@@ -10,13 +11,15 @@ from playground.features.rooms.model import room_limits
 from tests.support.local_servers import PostgresServer, RedisServer
 from tests.support.rooms.lesson import all_equal, class_of, lesson
 from tests.support.rooms.room_client import PATIENCE_S, ask, gathered, new_room, people
-from tests.support.serving import Site
+from tests.support.serving import Site, migrate
 
 Workers = Callable[[int], list[Site]]
 
 
-async def test_after_kill_9_everybody_goes_on_at_another_worker(workers: Workers, scale: int):
-    sites = workers(2)
+async def test_after_kill_9_everybody_goes_on_at_another_worker(
+    two_workers: list[Site], scale: int
+):
+    sites = two_workers
     host, viewers, _ = await class_of([site.url for site in sites], 20 * scale)
     async with people(host, *viewers):
         before = await lesson(host, 0.7)
@@ -47,21 +50,40 @@ async def test_redis_may_die_and_come_back(workers: Workers, redis: RedisServer,
         assert not any(one.closes for one in [host, *viewers])
 
 
+@pytest.fixture(scope="module")
+def own_postgres(statics: Path) -> Iterator[tuple[PostgresServer, str]]:
+    """With a database for rooms. The shared workers would suffer from an outage of theirs."""
+    postgres = PostgresServer()
+    migrate(statics, DATABASE_URL=(url := postgres.database()))
+    yield postgres, url
+    postgres.stop()
+
+
+@pytest.fixture
+def worker(
+    own_postgres: tuple[PostgresServer, str], redis: RedisServer, statics: Path, tmp_path: Path
+) -> Iterator[Site]:
+    site = Site(statics, tmp_path / "log", DATABASE_URL=own_postgres[1], REDIS_URL=redis.url)
+    yield site
+    site.stop()
+    assert not site.complaints(), site.complaints()
+
+
 @pytest.mark.parametrize("frozen", [False, True], ids=["stopped", "frozen"])
 async def test_without_the_database_sockets_stay_and_commands_are_busy(
-    workers: Workers, postgres_server: PostgresServer, frozen: bool
+    worker: Site, own_postgres: tuple[PostgresServer, str], frozen: bool
 ):
-    sites = workers(1)
-    host, viewers, _ = await class_of([sites[0].url], 3)
+    postgres, _ = own_postgres
+    host, viewers, _ = await class_of([worker.url], 3)
     async with people(host, *viewers):
         await lesson(host, 0.2)
-        postgres_server.freeze(True) if frozen else postgres_server.halt()
+        postgres.freeze(True) if frozen else postgres.halt()
         waiting = asyncio.create_task(host.do(lock=True))
         await asyncio.sleep(1.5)
         assert not waiting.done()
-        (heard,), _ = await ask(sites[0].url, {"id": "x", "join": {"code": host.code}})
+        (heard,), _ = await ask(worker.url, {"id": "x", "join": {"code": host.code}})
         assert heard["welcome" if "welcome" in heard else "refusal"]["id"] == "x"
-        postgres_server.freeze(False) if frozen else await asyncio.to_thread(postgres_server.start)
+        postgres.freeze(False) if frozen else await asyncio.to_thread(postgres.start)
         revision = (await waiting)["ack"]["revision"]
         await gathered(one.at(revision) for one in [host, *viewers])
         assert not any(one.closes for one in [host, *viewers])
@@ -69,8 +91,9 @@ async def test_without_the_database_sockets_stay_and_commands_are_busy(
         all_equal([host, *viewers])
 
 
-async def test_a_worker_that_is_told_to_stop_sends_everybody_on(workers: Workers):
-    sites = workers(2)
+@pytest.mark.journey
+async def test_a_worker_that_is_told_to_stop_sends_everybody_on(two_workers: list[Site]):
+    sites = two_workers
     host, viewers, _ = await class_of([site.url for site in sites], 8)
     async with people(host, *viewers):
         running = asyncio.create_task(lesson(host, 2))
@@ -85,8 +108,9 @@ async def test_a_worker_that_is_told_to_stop_sends_everybody_on(workers: Workers
         all_equal([host, *viewers])
 
 
-async def test_a_room_that_is_deleted_is_gone_everywhere(workers: Workers):
-    sites = workers(2)
+@pytest.mark.journey
+async def test_a_room_that_is_deleted_is_gone_everywhere(two_workers: list[Site]):
+    sites = two_workers
     host, viewers, room = await class_of([site.url for site in sites], 4)
     async with people(host, *viewers):
         assert "ack" in await host.do(delete=True)
@@ -96,8 +120,9 @@ async def test_a_room_that_is_deleted_is_gone_everywhere(workers: Workers):
     assert heard["refusal"]["code"] == "NoRoom"
 
 
-async def test_the_host_sees_how_many_follow_and_what_the_others_do(workers: Workers):
-    sites = workers(2)
+@pytest.mark.journey
+async def test_the_host_sees_how_many_follow_and_what_the_others_do(two_workers: list[Site]):
+    sites = two_workers
     host, viewers, _ = await class_of([site.url for site in sites], 6)
     async with people(host, *viewers):
         for one in viewers[:3]:

@@ -6,14 +6,15 @@ from html import unescape
 import pytest
 from django.test import Client
 
+from playground.__main__ import main
 from playground.features.sandbox.without_server import frame_template
-from tests.support.saved_pages import exported
 from tests.support.serving import ROOT
 
 PARLEY = (ROOT / "LICENSE").read_text("utf-8").strip()
 PYTHON = (ROOT / "static/vendor/pyodide/LICENSE").read_text("utf-8").strip()
 
 
+@pytest.mark.slow
 def test_the_frame_has_the_servers_policy_before_its_script():
     (frame,) = re.findall(
         r'<iframe sandbox="allow-scripts" srcdoc="(.*?)"', frame_template(), re.DOTALL
@@ -28,7 +29,8 @@ def test_the_frame_has_the_servers_policy_before_its_script():
 @pytest.mark.slow
 @pytest.mark.parametrize("options", [(), ("--embed",), ("--changes",)], ids=str)
 def test_a_saved_page_has_the_licences_of_what_it_contains(tmp_path, options):
-    text = exported(tmp_path / "run.html", "bully", *options).read_text("utf-8")
+    assert main(["export", "bully", *options, "--output", str(tmp_path / "run.html")]) == 0
+    text = (tmp_path / "run.html").read_text("utf-8")
     assert PARLEY in unescape(text)
     assert (PYTHON in unescape(text)) == ("--changes" in options)
     assert len(text) < 11_000_000

@@ -11,7 +11,10 @@ from protocols import Refused, Run, catalogue, describe, parse
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 
 RAFT = "/raft/?n=3&t=12&h=5&logs=empty&seed=2"
-PRESETS = [one["query"] for slug in catalogue() for one in describe(slug)["presets"]]
+
+
+def presets() -> list[str]:
+    return [one["query"] for slug in catalogue() for one in describe(slug)["presets"]]
 
 
 @pytest.mark.parametrize(
@@ -64,7 +67,7 @@ async def test_a_refusal_names_what_is_wrong(link: str, named: str):
 
 
 async def test_a_choice_that_the_run_uses_is_kept():
-    chosen = parse(next(text for text in PRESETS if "do=choose:" in text))
+    chosen = parse(next(text for text in presets() if "do=choose:" in text))
     with_text = chosen.add(f"choose:{next(iter(chosen.protocol.places))}.hello:World")
     assert await canonical_target(f"/{with_text}") == f"/{chosen}"
     assert Run(with_text).finish().digest() == Run(chosen).finish().digest()
@@ -80,7 +83,7 @@ async def test_checking_choices_has_a_time_limit(monkeypatch: pytest.MonkeyPatch
 async def test_no_word_of_an_intervention_can_be_free_text(kind: str):
     examples = [
         (text.partition("&do=")[0], written)
-        for text in (*PRESETS, "raft/?n=3&do=deliver:s1~s2.RequestVote@20&do=lag:s1~s2:3")
+        for text in (*presets(), "raft/?n=3&do=deliver:s1~s2.RequestVote@20&do=lag:s1~s2:3")
         for written in text.split("&do=")[1:]
         if written.startswith(kind)
     ]

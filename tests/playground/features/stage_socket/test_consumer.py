@@ -71,6 +71,7 @@ async def test_it_greets_with_its_version_and_limits(page: Page) -> None:
     assert hello["limits"]["frame_max_bytes"] == socket_limits.frame_max_bytes
 
 
+@pytest.mark.slow
 async def test_a_run_is_acknowledged_then_streamed(page: Page) -> None:
     await page.say(id="c1", open={"scenario": LARGE})
     assert await page.hear("ack") == {"id": "c1", "revision": 1}
@@ -80,6 +81,7 @@ async def test_a_run_is_acknowledged_then_streamed(page: Page) -> None:
     assert (await page.whole_run()).events == wire_events(whole(LARGE))
 
 
+@pytest.mark.slow
 async def test_commands_are_heard_while_a_run_streams(page: Page) -> None:
     await page.say(id="c1", open={"scenario": LARGE})
     await page.hear("trace")

@@ -4,6 +4,7 @@ run.
 
 from __future__ import annotations
 
+from functools import cache
 from hashlib import sha256
 from typing import Any
 
@@ -17,6 +18,7 @@ from tests.support.reference_client import Conversation, whole, wire_events
 EMPTY = sha256(b"").hexdigest()
 
 
+@cache
 def some_interventions(text: str) -> list[str]:
     """Interventions that find something to act on, and some that the model refuses."""
     run = whole(text)

@@ -134,6 +134,7 @@ def test_an_edit_before_any_scenario_is_refused() -> None:
     assert Conversation().say(add=ORDER)["refusal"]["code"] == "NotEnabled"
 
 
+@pytest.mark.slow
 def test_a_newer_command_supersedes_a_stream_under_way() -> None:
     talk = Conversation()
     talk.say(open={"scenario": "byzantine-generals/?n=7&m=2"})

@@ -67,6 +67,7 @@ def test_every_address_in_every_page_and_script_is_a_file_of_the_folder(files: d
     assert not {one for one in files if "/bundles/" in one or "/vendor/" in one} - used
 
 
+@pytest.mark.thorough
 def test_a_stage_has_the_runs_that_it_offers_with_the_servers_digests(files: dict[str, bytes]):
     for about in map(describe, catalogue()):
         paths = data_of(files[f"{about['slug']}/index.html"])["recordings"]
@@ -105,6 +106,7 @@ def test_the_front_page_links_to_the_licences(files: dict[str, bytes]):
         assert (folder / "LICENSE").read_text("utf-8").strip() in files["licences.txt"].decode()
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("name", "text", "status", "said"),
     [
@@ -113,7 +115,6 @@ def test_the_front_page_links_to_the_licences(files: dict[str, bytes]):
     ],
     ids=["mistake", "name"],
 )
-@pytest.mark.slow
 def test_a_protocol_that_cannot_be_published_gets_a_sentence(tmp_path, name, text, status, said):
     (tmp_path / name).write_text(text, "utf-8")
     done = run_publish(tmp_path / "site", tmp_path / name)

@@ -99,6 +99,7 @@ def test_a_preset_comes_with_its_compared_run_and_its_suggested_change():
     assert set(data_of(page)["recordings"]) == wanted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("crash", "last"), [(100, 350), (900_000, 1250)])
 def test_a_live_run_goes_on_for_a_minute_after_its_last_fault(crash: int, last: int):
     scenario = protocols.parse(f"raft/?n=2&live=1&until=50&do=crash:s1@{crash}")
@@ -108,12 +109,14 @@ def test_a_live_run_goes_on_for_a_minute_after_its_last_fault(crash: int, last: 
     assert (first["until"], first["digest"], end["until"]) == (50, digest_of(scenario), last)
 
 
+@pytest.mark.slow
 def test_the_still_picture_does_not_grow_with_the_run():
     pages = [exported(f"raft/?n=3&live=1&until={until}") for until in (100, 1000)]
     short, long = (len(re.search('<img src="data:image/svg[^>]*', one)[0]) for one in pages)
     assert long < 2 * short
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fragment", ["", "#e=5", "#e=0", "#e=99999"])
 def test_the_still_picture_shows_the_moment_at_which_the_page_opens(fragment: str):
     scenario = protocols.preset("raft", "forgotten-vote")
@@ -124,6 +127,7 @@ def test_the_still_picture_shows_the_moment_at_which_the_page_opens(fragment: st
     assert f"Raft, tick {last.at}." in b64decode(picture[1]).decode()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["my lock.py", "my_lock", "my_lock.zip"])
 def test_own_code_is_only_in_a_page_that_may_be_changed(form: str, tmp_path: Path):
     code = protocol_text("lock") + "# my private remark\n"
@@ -210,6 +214,7 @@ def in_a_process(setup: str, *words: str) -> subprocess.CompletedProcess[str]:
     )
 
 
+@pytest.mark.thorough
 def test_a_full_disk_leaves_the_old_file():
     Path("run.html").write_text("before", "utf-8")
     limit = "import resource; resource.setrlimit(resource.RLIMIT_FSIZE, (9999, 9999))"
@@ -228,12 +233,14 @@ def test_a_symbolic_link_and_the_permissions_stay():
     assert Path("target.html").stat().st_mode & 0o777 == 0o640
 
 
+@pytest.mark.thorough
 def test_it_needs_no_settings_and_no_module_that_windows_lacks():
     unix = "sys.modules.update(dict.fromkeys(['fcntl', 'grp', 'pwd', 'resource', 'termios']))"
     done = in_a_process(unix, "--changes", "--output", "run.html")
     assert (done.returncode, done.stderr) == (0, "")
 
 
+@pytest.mark.thorough
 def test_a_picture_needs_no_django():
     done = in_a_process("sys.modules['django'] = None", "--output", "run.svg")
     assert (done.returncode, done.stderr) == (0, "")

@@ -56,6 +56,7 @@ def test_a_link_a_scenario_and_a_run_show_the_same_page():
     assert shown("bully")["scenario"] == protocols.describe("bully")["first_scenario"]
 
 
+@pytest.mark.slow
 def test_the_frame_is_sandboxed_and_has_python_only_on_request():
     frame = playground.show(BROKEN, height=400)._repr_html_()
     attributes = dict(re.findall(r' (\w+)="([^"]*)"', frame))
@@ -87,6 +88,7 @@ def test_a_search_result_tells_and_shows_its_counterexample(search):
     assert repr(result).startswith(f"{type(result).__name__}(")
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("name", SEARCHES)
 def test_a_search_without_a_counterexample_claims_only_what_it_knows(name: str):
     result = SEARCHES[name](BROKEN.mended())
@@ -110,6 +112,7 @@ def test_a_scenario_displays_its_title_interventions_and_link(slug: str):
     assert all(escape(one) in scenario._repr_html_() for one in wanted)
 
 
+@pytest.mark.slow
 def test_pictures_display_and_stay_text_or_bytes():
     run = protocols.Run(BROKEN)
     svg, png = pictures.storyboard_svg(run), pictures.storyboard_png(run)
@@ -120,6 +123,7 @@ def test_pictures_display_and_stay_text_or_bytes():
     assert not hasattr(run, "_repr_html_")
 
 
+@pytest.mark.slow
 def test_a_protocol_from_a_cell_is_shown_like_its_file(cell):
     counter = cell(protocol_text("counter")).Counter
     query = "n=3&do=drop:server~c1.Done"
@@ -189,6 +193,7 @@ assert state() == before and "twisted" not in sys.modules
 """
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("setup", ["", OWN_DJANGO], ids=["no Django", "the user's Django"])
 def test_the_notebooks_process_stays_as_it_was(setup: str):
     command = [sys.executable, "-c", setup + SHOWING]

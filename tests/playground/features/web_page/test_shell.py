@@ -29,6 +29,7 @@ def test_the_server_offers_the_shell_with_its_markers_and_licence(client: Client
     assert client.get("/web-page/other.txt").status_code == 404
 
 
+@pytest.mark.slow
 def test_the_shell_needs_no_settings():
     code = (
         "from django.conf import settings; from playground.features.web_page.shell import shell\n"

@@ -44,6 +44,7 @@ def figures(site: Site) -> dict[str, float]:
     return {":".join([one.name, *one.labels.values()]): one.value for one in samples}
 
 
+@pytest.mark.journey
 @pytest.mark.real_server
 async def test_a_lesson_in_lines_and_figures(told: Site) -> None:
     room = await new_room(told.url, SCENARIO)
@@ -79,6 +80,7 @@ async def test_a_lesson_in_lines_and_figures(told: Site) -> None:
         assert str(secret) not in text
 
 
+@pytest.mark.journey
 def test_without_a_token_of_its_own_a_server_has_no_such_page(site: Site) -> None:
     for brought in ("", "Bearer ", "Bearer x"):
         assert fetch(site.url + "metrics", Authorization=brought)[0] == 404

@@ -21,6 +21,8 @@ from scripts.local_servers import wait_for
 from tests.support.labworkers import children
 from tests.support.serving import Site
 
+pytestmark = pytest.mark.slow
+
 
 def job(seed: int, kind: str = "result.txt") -> Job:
     return Job(kind, f"two-generals/?r=1&seed={seed}")
@@ -58,6 +60,7 @@ def test_a_killed_process_is_replaced(renderer: Renderer) -> None:
     assert renderer.quick.process.child.poll() is None
 
 
+@pytest.mark.thorough
 def test_a_slow_animation_does_not_delay_a_picture(renderer: Renderer) -> None:
     pid = pause(renderer.slow.process)
     with pytest.raises(Unavailable):
@@ -77,6 +80,7 @@ def test_a_slow_job_moves_to_the_slow_queue_and_is_stopped_there(renderer: Rende
     assert renderer.render(job(1), "a")
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("kind", ["run.json", "view.svg", "run.svg", "run.txt"])
 def test_the_advice_for_a_file_that_is_too_large_makes_it_smaller(kind, monkeypatch) -> None:
     job = Job(kind, "token-ring/?n=3&live=1&until=400&do=request:1:want@0")

@@ -2,6 +2,8 @@
 
 import gc
 
+import pytest
+
 from playground.infrastructure.simulator import shared_runs
 from protocols import Run, parse
 from tests.support.reference_client import Conversation, wire_events
@@ -26,6 +28,7 @@ def test_a_class_that_tries_the_same_simulates_it_once():
     assert first.session.run is not second.session.run
 
 
+@pytest.mark.slow
 def test_nothing_is_kept_that_nobody_has():
     talk = Conversation()
     talk.say(open={"scenario": TEXT})

@@ -15,6 +15,8 @@ from playground.features.pages.protocol_list import FAMILIES
 from playground.features.pages.tour_list import tour_cards
 from protocols import Run, catalogue, describe, preset
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def web() -> Iterator[Client]:

@@ -2,27 +2,31 @@
 
 from __future__ import annotations
 
+from functools import cache
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from playground.features.pages.catalogue.search import build_index, nearest_searches, search
+from playground.features.pages.catalogue.search import Index, build_index, nearest_searches, search
 from playground.features.pages.catalogue.search_terms import MEANINGS, PHRASES
 from playground.features.pages.catalogue.stemming import stems
 from playground.features.pages.catalogue.synonyms import REQUIREMENTS, SYNONYMS, Requirement
 from playground.features.pages.tour_list import FAILURES, failure_cards
 from protocols import catalogue, describe
 
-DESCRIPTIONS = [describe(slug) for slug in catalogue()]
-INDEX = build_index(DESCRIPTIONS, failure_cards())
+
+@cache
+def index() -> Index:
+    return build_index(map(describe, catalogue()), failure_cards())
 
 
 def found(query: str) -> set[str]:
-    return {about["slug"] for about in search(INDEX, query).protocols}
+    return {about["slug"] for about in search(index(), query).protocols}
 
 
 def scenarios(query: str) -> list[str]:
-    return [f"{about['slug']}/{one['name']}" for about, one in search(INDEX, query).scenarios]
+    return [f"{about['slug']}/{one['name']}" for about, one in search(index(), query).scenarios]
 
 
 @pytest.mark.parametrize(
@@ -48,14 +52,14 @@ def test_a_requirement_finds_the_protocols_that_meet_it(query: str, some: str, o
 
 @pytest.mark.parametrize("wanted", REQUIREMENTS, ids=lambda one: one.label)
 def test_only_declarations_meet_a_requirement(wanted: Requirement) -> None:
-    declared = {about["slug"] for about in DESCRIPTIONS if wanted.met(about)}
+    declared = {about["slug"] for about in map(describe, catalogue()) if wanted.met(about)}
     assert declared
     for phrase in (wanted.label, *wanted.phrases.split(", ")):
         assert found(phrase) == declared, phrase
 
 
 def failures(query: str, family: str = "") -> list[str]:
-    return [lesson.name for lesson in search(INDEX, query, family).failures]
+    return [lesson.name for lesson in search(index(), query, family).failures]
 
 
 @pytest.mark.parametrize(
@@ -117,27 +121,29 @@ def test_common_words_find_a_scenario_among_the_first_three(query: str, scenario
     assert scenario in scenarios(query)[:3]
 
 
-@pytest.mark.parametrize("about", DESCRIPTIONS, ids=lambda about: about["slug"])
-def test_every_protocol_and_scenario_is_found_by_its_title(about: dict) -> None:
-    assert search(INDEX, about["title"]).protocols[0]["slug"] == about["slug"]
+@pytest.mark.parametrize("slug", catalogue())
+def test_every_protocol_and_scenario_is_found_by_its_title(slug: str) -> None:
+    about = describe(slug)
+    assert search(index(), about["title"]).protocols[0]["slug"] == about["slug"]
     for one in about["presets"]:
         assert f"{about['slug']}/{one['name']}" in scenarios(one["title"]), one["title"]
 
 
+@pytest.mark.slow
 def test_every_synonym_has_one_meaning_and_finds_something() -> None:
     for typed, meant in SYNONYMS.items():
         for phrase in typed.split(", "):
             assert ", ".join(MEANINGS[PHRASES[phrase]]) == meant, phrase
-            assert any(search(INDEX, phrase)), phrase
+            assert any(search(index(), phrase)), phrase
 
 
 def test_a_new_protocol_is_found_by_its_own_texts() -> None:
     about = describe("gossip")
     preset = about["presets"][0] | {"text": "The toll booth charges the driver twice."}
     new = about | {"slug": "toll-road", "title": "Toll road", "presets": [preset]}
-    index = build_index([about, new])
-    assert search(index, "toll").protocols == [new]
-    assert search(index, "double billing").scenarios == [(new, preset)]
+    own = build_index([about, new])
+    assert search(own, "toll").protocols == [new]
+    assert search(own, "double billing").scenarios == [(new, preset)]
 
 
 @pytest.mark.parametrize(
@@ -169,14 +175,15 @@ def test_versus_finds_both_sides() -> None:
     ],
 )
 def test_without_results_the_nearest_words_are_offered(query: str, nearest: list[str]) -> None:
-    assert not any(search(INDEX, query))
-    assert nearest_searches(INDEX, query) == nearest
+    assert not any(search(index(), query))
+    assert nearest_searches(index(), query) == nearest
 
 
+@pytest.mark.thorough
 @given(st.text(max_size=30) | st.text("acelprstv .…(*\\", max_size=12))
 def test_whatever_is_offered_has_results(query: str) -> None:
-    if not any(search(INDEX, query)):
-        assert all(any(search(INDEX, one)) for one in nearest_searches(INDEX, query))
+    if not any(search(index(), query)):
+        assert all(any(search(index(), one)) for one in nearest_searches(index(), query))
 
 
 def test_a_search_without_terms_finds_all_protocols() -> None:

@@ -8,7 +8,9 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from tests.support.serving import ROOT, environment, migrate
+import pytest
+
+from tests.support.serving import ROOT, copy_blank_database, environment
 
 WRITERS = 50
 
@@ -35,9 +37,10 @@ def judged(found: dict[str, Any], changes: int) -> None:
     assert found["changes"] == WRITERS * changes
 
 
+@pytest.mark.thorough
 def test_on_sqlite(tmp_path: Path, statics: Path, scale: int):
     url = f"sqlite:///{tmp_path}/log.sqlite3"
-    migrate(statics, DATABASE_URL=url)
+    copy_blank_database(statics, tmp_path / "log.sqlite3")
     judged(written(statics, url, 2, 10 * scale), 10 * scale)
     checked = subprocess.run(
         [sys.executable, "-c", CHECK, str(tmp_path / "log.sqlite3")],

@@ -105,6 +105,7 @@ async def test_a_class_is_one_simulation_and_one_text():
     assert late.page.events == pupils[0].page.events
 
 
+@pytest.mark.slow
 async def test_an_edit_sends_what_is_new():
     run_cache, text = RunCache(), LONG
     late = max(one["at"] for one in events_of(text)) - 1
@@ -279,6 +280,7 @@ async def test_live_runs_that_do_not_fit_together_grow_in_place(monkeypatch: pyt
         assert sum("header" in json.loads(frame)["trace"] for frame in pupil.frames) == 1
 
 
+@pytest.mark.slow
 async def test_the_runs_before_many_actions_are_freed(monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(room_limits, "runs_kept_bytes", 0)
     pupil, shown = Pupil(RunCache()), weakref.WeakSet[object]()
