@@ -34,8 +34,8 @@ TESTS = {
         @every
         def test_golden(slug, golden): ...
     """,
-    "tests/library/test_raft_kv": "def test_kv(): ...",
-    "tests/library/test_zab_rules": """
+    "tests/library/test_raft_kv_example": "def test_kv(): ...",
+    "tests/library/test_zab_example": """
         import pytest
         def test_zab(): ...
         @pytest.mark.slow
