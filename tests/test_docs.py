@@ -109,7 +109,7 @@ def contents(folder: Path) -> set[tuple[str, bytes]]:
     return {(path.relative_to(folder).as_posix(), path.read_bytes()) for path in files}
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.timeout(600)
 def test_the_example_protocol_joins_the_library_by_the_steps_of_the_manual(tmp_path: Path):
     copy_checkout(tmp_path)
@@ -150,8 +150,7 @@ def test_the_tests_of_the_manual_pass_on_the_example(defined: dict):
 def test_the_challenge_of_the_manual_can_be_solved(defined: dict):
     [challenge] = defined["CHALLENGES"]
     start = protocols.parse(f"stop-and-wait/?{challenge.query}")
-    *_, finding = protocols.find(start, challenge.faults, properties=(challenge.goal,))
-    assert finding.found
+    assert protocols.wander(start, challenge.faults, properties=(challenge.goal,), walks=50).found
 
 
 # --- Command line and Python -------------------------------------------------------------------
@@ -165,6 +164,7 @@ EXAMPLES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("line", EXAMPLES)
 def test_an_example_of_the_command_line_runs(
     line: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]

@@ -20,7 +20,7 @@ def test_late(change):
 """
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("other_file", "retried"),
     [

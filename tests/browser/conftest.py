@@ -154,17 +154,8 @@ def profile_with_python(browser: Browser, watch: Watch, url: str, snapshot: Path
 
 
 @pytest.fixture(scope="session")
-def shared_tmp(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """One folder for all test processes."""
-    mine = tmp_path_factory.getbasetemp()
-    return mine.parent if hasattr(request.config, "workerinput") else mine
-
-
-@pytest.fixture(scope="session")
-def python_profile(
-    browser: Browser, shared_site: Site, ears: Watch, shared_tmp: Path
-) -> KeptProfile:
-    return profile_with_python(browser, ears, shared_site.url, shared_tmp / "site-snapshot")
+def python_profile(browser: Browser, shared_site: Site, ears: Watch, builds: Path) -> KeptProfile:
+    return profile_with_python(browser, ears, shared_site.url, builds / "site-snapshot")
 
 
 @pytest.fixture
@@ -196,10 +187,10 @@ def folder(shared_folder: FileServer, watch: Watch) -> Iterator[FileServer]:
 
 @pytest.fixture(scope="session")
 def folder_profile(
-    browser: Browser, shared_folder: FileServer, ears: Watch, shared_tmp: Path
+    browser: Browser, shared_folder: FileServer, ears: Watch, builds: Path
 ) -> KeptProfile:
     shared_folder.missing.clear()
-    kept = profile_with_python(browser, ears, shared_folder.url, shared_tmp / "folder-snapshot")
+    kept = profile_with_python(browser, ears, shared_folder.url, builds / "folder-snapshot")
     assert not shared_folder.missing
     return kept
 

@@ -9,25 +9,24 @@ from playwright.sync_api import Browser, expect
 from tests.browser.conftest import PYTHON_START_MS, Watch, new_profile
 from tests.support.browser.saved_pages import offline_page
 from tests.support.browser.stage import Stage
-from tests.support.installed import PROJECT, Installation, build, run
+from tests.support.installed import PROJECT, Installation, run
 from tests.support.serving import ROOT
+from tests.support.variants import in_soak
 
 
-def wheel(folder: Path) -> Path:
-    build(folder / "dist")
-    return next((folder / "dist").glob("*.whl"))
+@pytest.fixture
+def installed_from_git(statics: Path, tmp_path: Path) -> Installation:
+    run("git", "clone", "--quiet", ROOT, "clone", cwd=tmp_path)
+    parley = Installation(tmp_path, f"git+file://{tmp_path}/clone", PROJECT["dependencies"])
+    parley.reuse_compressed_files(statics)
+    return parley
 
 
-def git_address(folder: Path) -> str:
-    run("git", "clone", "--quiet", ROOT, "clone", cwd=folder)
-    return f"git+file://{folder}/clone"
-
-
-@pytest.mark.parametrize("source", [wheel, pytest.param(git_address, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("source", ["installed", *in_soak("installed_from_git")])
 def test_the_stage_a_tour_and_the_editor_run(
-    source, browser: Browser, watch: Watch, tmp_path: Path
+    source: str, request: pytest.FixtureRequest, browser: Browser, watch: Watch, tmp_path: Path
 ):
-    installed = Installation(tmp_path, source(tmp_path), PROJECT["dependencies"])
+    installed = request.getfixturevalue(source)
     with (
         installed.serving() as url,
         new_profile(browser, SimpleNamespace(url=url), watch, {}) as context,

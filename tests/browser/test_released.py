@@ -6,7 +6,9 @@ Python among them. A drop reads none of that.
 
 import gzip
 import re
+from urllib.parse import unquote
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.test_editor_page import wait_for_run
@@ -22,10 +24,11 @@ def drop_page(page, name):
     drop(page, "run.html", gzip.decompress((SAVED / name).read_bytes()), "text/html")
 
 
+@pytest.mark.journey
 def test_a_saved_page_opens_its_run_and_a_saved_answer_its_exercise(person):
     page = person(reduced_motion="reduce")
     drop_page(page, "run.html.gz")
-    scenario = PAGES["run.html.gz"]["link"].partition("#")[0].removeprefix("/")
+    scenario = unquote(PAGES["run.html.gz"]["link"]).partition("#")[0].removeprefix("/")
     expect(page.locator("#stage")).to_have_attribute("data-scenario", scenario)
     expect(page.locator("#scrubber")).to_have_value("4")
     expect(page.locator("#challenge")).to_be_visible()
@@ -39,5 +42,5 @@ def test_a_saved_page_opens_its_run_and_a_saved_answer_its_exercise(person):
 def test_a_saved_page_with_an_edited_package_runs_in_the_editor(python_page):
     drop_page(python_page, "edited-with-changes.html.gz")
     wait_for_run(python_page)
-    expect(python_page.locator("#scrubber")).to_have_value("20")
+    expect(python_page.locator("#scrubber")).to_have_value("15")  # the end of its run
     expect(python_page.locator(".dg").get_by_text("(edited)").first).to_be_visible()

@@ -142,6 +142,7 @@ def test_a_branch_equals_a_fresh_run(kind, monkeypatch):
             assert branched.finish().events == Run(whole).finish().events, (whole.text, one)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fsync", "allowed", "verdict"),
     [

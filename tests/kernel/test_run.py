@@ -117,9 +117,10 @@ def often(monkeypatch):
     monkeypatch.setattr("protocols.kernel.run.SNAPSHOT_EVERY", 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", EVERY)
 def test_a_branch_is_a_fresh_run_byte_for_byte(slug, often):
-    least = 30 if slug == "disk-toy" else 50  # its runs have about ten events
+    least = 30 if slug in ("disk-toy", "office") else 50  # their runs have few events
     assert branch_and_compare(slug, range(BRANCHES)) > least
 
 

@@ -42,6 +42,7 @@ def test_labels_are_short_and_name_no_identifier(slug):
     assert [one for one in found if IDENTIFIER.search(one) or len(one) > LABEL_MAX_CHARS] == []
 
 
+@pytest.mark.slow
 def test_the_labels_of_causal_broadcast_do_not_grow_with_the_run():
     player = Player("causal-broadcast").wait(6)
     for _ in range(12):

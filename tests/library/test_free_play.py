@@ -135,6 +135,7 @@ def test_raft_commands_go_to_the_leader_from_a_to_z_and_again():
     assert {(one["state"]["term"], one["state"]["commit"]) for one in nodes} == {(1, 30)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("faults", [(), ("traitor:0:equivocate@60",), ("crash:0@60",)])
 def test_pbft_executes_operations_that_were_requested_while_the_client_was_busy(faults):
     run = play("pbft", 900, *faults, *(f"request:client:submit@{tick}" for tick in range(27)))

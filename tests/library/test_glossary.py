@@ -11,6 +11,7 @@ from protocols.glossary import TERMS, Term, mentions, terms_of
 WORDS_MAX = 25
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("term", TERMS, ids=lambda term: term.anchor)
 def test_a_definition_is_one_short_sentence(term: Term):
     assert re.fullmatch(r"[A-Z][^.!?]*\.", term.sentence)

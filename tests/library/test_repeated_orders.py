@@ -119,6 +119,7 @@ def test_a_choreography_without_precautions_names_the_missing_one(preset, cause)
     assert player.way_out().word == "" and not player.pending()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", SHOPS)
 def test_tolerated_faults_violate_no_safety_property_in_any_order(slug):
     base = after_orders(slug, 1).scenario._replace(until=200)

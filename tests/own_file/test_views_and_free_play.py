@@ -55,6 +55,7 @@ def test_the_button_takes_nodes_or_their_ids(result):
     assert not any("stopped" in one for one in buttons)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("result", "choices", "words"),
     [
@@ -186,6 +187,7 @@ UNUSED = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("text", "name", "words"), UNUSED, ids=[one[1] for one in UNUSED])
 def test_a_declaration_without_effect_gets_a_warning(text, name, words):
     assert run_of(text, START).report()["counts"]["sent"] == 3

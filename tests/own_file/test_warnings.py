@@ -231,6 +231,7 @@ def test_correct_code_gets_no_warning(step):
     assert warnings_of(changed(step, role=ROLE, top=TOP)) == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("text", "line", "better"), NAMES, ids=[one[1] for one in NAMES])
 def test_a_name_that_a_link_cannot_carry_is_reported(text, line, better):
     (warning,) = warnings_of(text)
@@ -292,7 +293,7 @@ def test_the_library_gets_no_warning(slug):
     assert protocols.own_warnings() == ()
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_the_services_get_no_warning():
     paths = list((ROOT / "protocols/services").glob("[a-z]*.py"))
     files = {f"services/{one.name}": one.read_text("utf-8") for one in paths}

@@ -37,7 +37,7 @@ def mermaid_errors(texts):
     return json.loads(done.stdout)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("every", [7, pytest.param(1, marks=pytest.mark.soak)])
 def test_mermaid_parses_the_presets(every):
     names = [(s, one.name) for s in protocols.catalogue() for one in protocols.get(s).presets]
@@ -161,6 +161,7 @@ def test_no_text_of_a_preview_overlaps_or_is_cut_off(slug):
             assert a[2] <= b[0] or b[2] <= a[0] or a[3] <= b[1] or b[3] <= a[1], written
 
 
+@pytest.mark.slow
 def test_previews_have_the_size_that_chat_programs_expect():
     neutral = pictures.neutral_preview_png("Q&A <\x01> " * 50)
     for content in (pictures.preview_png(run_of(MERE_DROP)), neutral):

@@ -66,6 +66,7 @@ def test_captions_tell_writes_crashes_lies_and_violations():
     assert "Replica 0 lies to Replica 3" in words(storyboard_svg(run_of("pbft/equivocate")))
 
 
+@pytest.mark.slow
 def test_the_last_frame_has_the_ticks_of_the_storyboard():
     run = run_of(FIGURE_8)
     frame = frames(RunStream(1, lambda: StartedRun(run, 0), None))[-1]

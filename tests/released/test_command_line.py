@@ -16,12 +16,14 @@ from importlib.util import find_spec
 from io import StringIO
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 from django.core.management import get_commands
 
 from protocols.__main__ import main
 from protocols.frontends.cli.arguments import USAGE
+from protocols.search.analysis import search
 from tests.released.keeping import Entries, keys_of, load, lost
 
 ROOT = Path(__file__).parents[2]
@@ -90,7 +92,8 @@ def look(command: str) -> dict[str, Any]:
 def said(line: str) -> tuple[int, str]:
     """The exit status of `python -m protocols LINE`, and what it prints."""
     out = StringIO()
-    with redirect_stdout(out), redirect_stderr(StringIO()):
+    always_reporting = patch.object(search, "EVERY", 1e-9)  # else a fast search has no `progress`
+    with redirect_stdout(out), redirect_stderr(StringIO()), always_reporting:
         status = main(shlex.split(line))
     return status, out.getvalue()
 

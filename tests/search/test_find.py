@@ -46,6 +46,7 @@ def test_a_witness_is_looked_for_where_it_is_named():
     assert seen.text == "Site 1 is blocked." and run.events[seen.seq].kind == "property-satisfied"
 
 
+@pytest.mark.slow
 def test_without_a_proof_nothing_is_claimed():
     finding = last(DEEP, properties=("agreement",), prove=False)
     assert (finding.verdict, finding.minimal) == ("found", False)

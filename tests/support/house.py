@@ -69,14 +69,17 @@ def imports(text: str) -> Iterator[str]:
             yield from (f"{node.module}.{alias.name}" for alias in node.names)
 
 
+PACKAGES = ("protocols/library/", "docs/examples/")
+
+
 def relative_imports(name: str, text: str) -> list[str]:
-    """They hide who imports whom. Only the library has them, so that a package can be copied.
+    """They hide who imports whom. Only a protocol's package has them, so that it can be copied.
 
     With two dots it may import only from library/_shared/.
     """
     if not name.endswith(".py"):
         return []
-    allowed = r"\.\w*|\.\._shared(\.\w+)?" if name.startswith("protocols/library/") else ""
+    allowed = r"\.\w*|\.\._shared(\.\w+)?" if name.startswith(PACKAGES) else ""
     return [
         f"{name}:{node.lineno} has a relative import"
         for node in nodes(text)

@@ -165,6 +165,7 @@ WORDS = some.one_of(
 )
 
 
+@pytest.mark.thorough
 @given(some.lists(WORDS, max_size=6))
 def test_whatever_is_typed_is_answered(words: list[str]) -> None:
     assert main(words) in (0, 1, 2)

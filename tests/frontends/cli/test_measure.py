@@ -111,6 +111,7 @@ def test_what_a_formula_is_about_can_be_measured(say: Say) -> None:
     assert sent["theory"] == pytest.approx(8 + 21.743, abs=0.001)
 
 
+@pytest.mark.slow
 def test_theory_may_speak_of_loss(say: Say) -> None:
     words = ("two-generals", "r=3", "--sweep", "loss=0..0.1/0.1", "--seeds", "400")
     found = json.loads(say(*words, "--format", "json")[1])["points"]

@@ -39,6 +39,7 @@ def test_it_counts_what_a_plain_search_counts(text, faults, timeouts):
     assert (found.unique, found.generated) == PlainSearch(scenario, faults, timeouts).count()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", [f"paxos/?nack=0&{PROPOSE}", "raft/?n=3", "hotstuff/?"])
 def test_a_property_says_the_same_whatever_it_remembers(text):
     """It is asked again only where a field has changed that it reads."""

@@ -13,7 +13,9 @@ ROOT = Path(__file__).parents[3]
 SLUGS = frozenset(
     path.parent.name.replace("_", "-") for path in ROOT.glob("protocols/library/[!_]*/__init__.py")
 )
-OWN_FILE = re.compile(r"(?:protocols/library/|tests/golden/presets/|tests/library/test_)([\w-]+)")
+OWN_FILE = re.compile(
+    r"(?:protocols/library/|tests/golden/(?:presets|answers|defaults)/|tests/library/test_)([\w-]+)"
+)
 SHARED_FOLDERS = ("protocols/services", "protocols/library/_shared")
 IMPORT = re.compile(r"^from ([\w.]+) import (\([^)]*|.*)", re.MULTILINE)
 

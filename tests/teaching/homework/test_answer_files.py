@@ -80,6 +80,7 @@ def test_the_line_that_names_the_separator_stays(check):
     assert outcome.content.startswith(b"sep=;\r\nName;Notes;Notes;Answer;solved;")
 
 
+@pytest.mark.slow
 def test_a_link_is_found_in_any_answer(check):
     marks = check(CHALLENGE, list(IN_CELLS.values())).marks()
     found = dict(zip(IN_CELLS, marks, strict=True))

@@ -31,6 +31,7 @@ def with_code(text):
     return "1" + base64.replace("Z", "Zc").replace("+", "Za").replace("/", "Zb")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("link", "solved", "why"),
     [

@@ -152,6 +152,7 @@ def test_options_below_a_numbered_question():
     assert (words(question["text"]), question["right"]) == ("1. Who attacks?", 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "line", "said"),
     [

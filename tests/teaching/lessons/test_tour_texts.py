@@ -311,6 +311,7 @@ def test_asking_and_voiding_prevent_the_second_charge():
     assert not violated(voided)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tour", SOURCES)
 def test_quoted_views_and_arrow_labels_exist(tour):
     sections = SOURCES[tour].split("\n## ")[1:]
@@ -326,7 +327,7 @@ def test_quoted_views_and_arrow_labels_exist(tour):
             assert run.beside(sent)["arrow"]["label"].startswith(label)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("tour", INTRODUCTIONS)
 def test_the_last_step_offers_an_exercise_or_a_solvable_challenge(tour):
     *_, last = steps_of(tour).values()
@@ -349,6 +350,7 @@ def test_a_tour_has_short_steps_two_tasks_and_a_reply_to_each_option(tour):
         assert 15 <= len(" ".join(map(plain_text, prose)).split()) <= 40, step["title"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tour", FAILURES)
 def test_a_real_failure_is_short_has_a_question_and_a_task_and_names_its_limits(tour):
     steps = steps_of(tour).values()

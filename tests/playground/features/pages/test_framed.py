@@ -22,6 +22,7 @@ def may_be_framed(answer) -> bool:
     return "X-Frame-Options" not in answer and "frame-ancestors" not in policy
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "address",
     ["/", "/raft/?n=3", "/raft/?n=99", "/learn/paxos/1", "/learn/own/", "/exercises/raft-vote/"],

@@ -41,6 +41,7 @@ def test_the_page_has_every_term_in_alphabetical_order(web: Client) -> None:
         assert html.escape(term.sentence) in page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", ["/", "/raft/"])
 def test_other_pages_lead_to_it(address: str, web: Client) -> None:
     assert 'href="/glossary/"' in web.get(address).content.decode()

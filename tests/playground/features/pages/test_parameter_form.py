@@ -122,6 +122,7 @@ def test_an_unknown_protocol_has_no_form() -> None:
     assert answer.status_code == 404
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "query",
     [

@@ -61,6 +61,7 @@ def test_the_front_page_leads_to_the_real_failures(web: Client) -> None:
     assert [name for name in TOURS if f'data-tour="{name}"' in section] == list(FAILURES)
 
 
+@pytest.mark.slow
 def test_the_real_failures_follow_the_last_introduction(web: Client) -> None:
     link = f'href="/learn/{next(iter(FAILURES))}/1">Next real failure: '
     assert link in web.get(f"/learn/{INTRODUCTIONS[-1]}/1").text

@@ -148,6 +148,7 @@ def test_no_page_simulates_the_visitors_run(web: Client, monkeypatch: pytest.Mon
         assert web.get(address).status_code < 500
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "nearest_has", "dropped"),
     [

@@ -69,6 +69,7 @@ def test_what_is_typed_stays_text(web: Client):
     assert web.get("/j/%3Cscript%3E").status_code == 404
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 def test_people_are_named_but_those_who_were_removed():
     row = store.create(RUN).row

@@ -70,6 +70,7 @@ def test_a_longer_run_keeps_no_more_events() -> None:
     assert played(until=400).session.weight < 1.5 * played(until=100).session.weight
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", ["crash:s4@95", "crash:s4@50", "drop:s4~s1.AppendEntries.7"])
 def test_a_change_keeps_all_events_before_the_first_difference(change: str) -> None:
     talk = played()
@@ -142,6 +143,7 @@ def test_a_session_that_forgot_its_run_sends_only_what_is_new() -> None:
     assert_has_the_run(talk)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("claim", [{"have": 0}, {"have": 5}, {"digest": "0" * 64}])
 def test_a_client_that_lacks_forgotten_events_gets_them(claim: dict[str, Any]) -> None:
     talk = played()
