@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import cache
 from typing import Any, Final
 
+from playground.features.pages.card_facts import CAVEATS, timing_phrase
 from playground.infrastructure.monitoring.bug_log import logger
 from protocols import catalogue, describe, mistakes, own_slugs
 from protocols.tools.diagram import OwnDiagram
@@ -71,5 +72,6 @@ def _card(slug: str) -> dict[str, str]:
     return {
         **{key: about[key] for key in ("slug", "title", "subtitle", "family", "tolerates")},
         "href": f"/{about['free_play']}",
-        "timing": about["timing"].replace("-", " "),
+        "timing": timing_phrase(about),
+        "caveat": "" if slug in own_slugs() else CAVEATS.get(slug, ""),
     }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from protocols.kernel.authoring.fault import AnyFault, Budget, Fault, HardwareFault
+from protocols.kernel.authoring.fault import AnyFault, Budget, Fault, HardwareFault, Timing
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.wording import listed, quantity
 
@@ -32,8 +32,16 @@ def tolerance(protocol: Protocol) -> str:
     if budget.nothing:
         return NO_FAULT
     nodes = _nodes(budget, menu, budget.of or len(protocol.places))
+    if (
+        protocol.timing == Timing.SYNCHRONOUS
+        and Fault.DELAY in budget.free
+        and not protocol.rounds()
+    ):
+        # Its checked properties survive any delay, but its purpose does not, as in proof of work.
+        return ", ".join(nodes) or NO_FAULT
     if budget.free >= NETWORK & menu and menu > NETWORK - {Fault.OVERTAKE}:
-        return ", ".join([*nodes, "whatever the network does"])
+        # No protocol makes progress in every network, so the phrase promises only safety.
+        return f"{nodes[0]}; safe whatever the network does" if nodes else "any network fault"
     free = budget.free & menu
     slow = [word for kind, word in SLOW.items() if kind in free and Fault.DELAY not in free]
     whole = [*nodes, *(["partitions"] if Fault.PARTITION in free else []), *slow]

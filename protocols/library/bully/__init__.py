@@ -127,7 +127,7 @@ class Bully(Protocol, parts=(display, situation)):
     title = "Bully election"
     family = "Election"
     shelf = 30
-    timing = Timing.PARTIAL_SYNCHRONY
+    timing = Timing.SYNCHRONOUS
     links = "no message is lost, and each arrives within a known time; no node is paused"
     faults = faults(
         Fault.CRASH, Fault.RECOVER, Fault.DELAY, Fault.DROP, Fault.DUPLICATE, Fault.PARTITION,

@@ -142,7 +142,7 @@ class ChainReplication(Protocol, parts=(display, situation)):
     title = "Chain replication"
     family = "Replication"
     shelf = 57
-    timing = Timing.PARTIAL_SYNCHRONY
+    timing = Timing.SYNCHRONOUS
     links = "reliable, first in first out, with a known bound on the delay"
     faults = frozenset(Fault) - {Fault.TRAITOR}
     network, horizon = Network(1, 1, fifo=True), 150

@@ -163,7 +163,7 @@ class Gossip(Protocol, parts=(display, situation)):
     title = "Gossip"
     family = "Dissemination"
     shelf = 60
-    timing = Timing.PARTIAL_SYNCHRONY
+    timing = Timing.SYNCHRONOUS
     links = "scheduled calls need a reliable network; random contacts also work with message loss"
     faults = faults(
         Fault.DROP, Fault.DELAY, Fault.DUPLICATE, Fault.CRASH, Fault.RECOVER, Fault.PARTITION,

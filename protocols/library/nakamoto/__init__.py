@@ -81,6 +81,7 @@ from protocols.kernel import (
     Mutation,
     Protocol,
     Seat,
+    Timing,
     View,
     Violation,
     choice,
@@ -124,7 +125,8 @@ class Nakamoto(Protocol, parts=(display, situation)):
     title = "Nakamoto consensus"
     family = "Consensus"
     shelf = 29
-    links = "the network may lose, delay and duplicate messages; a block arrives within a few ticks"
+    timing = Timing.SYNCHRONOUS
+    links = "may lose, delay and duplicate messages; payments are safe only if delays are short"
     faults = frozenset(Fault) - {Fault.TRAITOR}
     horizon = 3_000
     roles = (Miner, Attacker, Shop)

@@ -35,9 +35,9 @@ def test_what_is_harmless_is_listed_the_worst_first():
 def test_all_that_a_network_can_do_is_said_as_one():
     network = faults(Fault.DROP, Fault.DELAY, Fault.DUPLICATE, Fault.PARTITION)
     menu = network | CRASH
-    assert (
-        phrase(Budget(1, CRASH, network), menu) == f"1 crash of {NODES}, whatever the network does"
-    )
+    safe = f"1 crash of {NODES}; safe whatever the network does"
+    assert phrase(Budget(1, CRASH, network), menu) == safe
+    assert phrase(Budget(free=network), menu) == "any network fault"
     assert "reordered" not in phrase(Budget(1, CRASH, network)), "where that is a fault of its own"
 
 

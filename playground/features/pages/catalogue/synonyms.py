@@ -148,6 +148,12 @@ def _tolerates(fault: str) -> Condition:
     return lambda about: about["budget"].get(fault, 0) != 0
 
 
+def _tolerates_in_network(fault: str) -> Condition:
+    """As on the cards: a protocol that needs a bound on delays does not tolerate every network."""
+    any_delay, synchronous = _tolerates("delay"), _is("timing", "synchronous")
+    return lambda about: _tolerates(fault)(about) and not (synchronous(about) and any_delay(about))
+
+
 def _is(key: str, value: str) -> Condition:
     return lambda about: bool(about[key] == value)
 
@@ -167,9 +173,11 @@ REQUIREMENTS: Final = (
     Requirement(
         "tolerates lost messages",
         "loss, message loss, packet loss, lossy, drop, dropped messages",
-        _tolerates("drop"),
+        _tolerates_in_network("drop"),
     ),
-    Requirement("tolerates partitions", "network partition, netsplit", _tolerates("partition")),
+    Requirement(
+        "tolerates partitions", "network partition, netsplit", _tolerates_in_network("partition")
+    ),
     Requirement(
         "tolerates traitors",
         "byzantine, byzantine fault, byzantine failure, bft, liar, lie, malicious",

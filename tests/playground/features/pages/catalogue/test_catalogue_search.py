@@ -34,6 +34,10 @@ def scenarios(query: str) -> list[str]:
     [
         ("tolerates traitors", "byzantine-generals", "bully"),
         ("needs synchrony", "two-generals", "payments"),
+        ("needs synchrony", "nakamoto", "raft"),
+        ("needs synchrony", "bully", "ring-election"),
+        ("tolerates any delay", "abd-register", "nakamoto"),
+        ("tolerates partitions", "pbft", "nakamoto"),
         ("elects a leader", "bully", "gossip"),
         ("tolerates lost messages", "durable-execution", "two-generals"),
         ("Mutual EXCLUSION!", "token-ring", "bully"),
