@@ -12,6 +12,7 @@ from functools import partial
 from hashlib import sha256
 from typing import Any, Final, Self
 
+from protocols.kernel.causes.finder import CauseFinder
 from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.common.limits import snapshots_max, ticks_max
 from protocols.kernel.execution.state_machine import StateMachine
@@ -54,9 +55,14 @@ class Run:
         scenario = self.scenario
         replay = partial(simulate, scenario.extended(ticks_max)) if scenario.live else None
         live = simulation.live
-        self._annotations = Annotations(
-            live.machine, live.events, replay, breaks_fifo=live.breaks_fifo
+        annotations = self._annotations = Annotations(
+            live.machine,
+            live.events,
+            replay,
+            delay_max=scenario.network.hi,
+            effective=live.world.effective,
         )
+        self._causes = CauseFinder(live, lambda: annotations.questions)
 
     @property
     def events(self) -> list[Event]:
@@ -134,7 +140,7 @@ class Run:
 
     def beside(self, number: int) -> dict[str, Any]:
         """What the page shows beside an event: `status`, what its node is, `waits`, what it waits
-        for, `situation` and `tries`, if they have changed, `instance`, the name of one that begins,
+        for, `situation`, `survived` and `tries`, if they have changed, `instance`, one that begins,
         `arrow`, the look and the phase of its message, `note` and `marks`, what stands at the
         lifelines, `views`, what it changes in the state views, `recalls`, the event that its reason
         refers to, and `between`, the events that contradict each other in a violation. None of it
@@ -147,6 +153,18 @@ class Run:
             return self._annotations.beside(number)
         except (Exception, SystemExit) as error:
             self._simulation.live.raise_bug("in a label, or in what a node is or waits for", error)
+
+    def situation_at(self, number: int) -> dict[str, Any] | None:
+        """The situation after the event with that number, as `beside` last gave it; or None.
+
+        A problem also has its `causes`, which takes replays, and their `way_out` if it has none.
+        """
+        besides = map(self.beside, range(range(len(self.events))[number], -1, -1))
+        found = next((one["situation"] for one in besides if "situation" in one), None)
+        if found is None or "asked" not in found:
+            return found
+        causes = self._causes.answer(found["asked"])
+        return {**found, "causes": causes, "way_out": found["way_out"] or causes["way_out"]}
 
     def views_at(self, number: int) -> dict[str, ViewState]:
         """The state views that are shown after the event with that number, by their ids."""
@@ -188,6 +206,7 @@ class Run:
         made._snapshot_due = count + self._spacing
         made._narrator = self._narrator
         made._adopt(self, count)
+        made._causes.adopt(self._causes, count)
         return made
 
     def _adopt(self, other: Run, count: int) -> None:
@@ -259,6 +278,11 @@ class Run:
             if event.kind in kinds and (event.message == name or _subject(event) == name):
                 return event.at
         return None if self.done else self.world.now + 1
+
+
+def causes_of(run: Run) -> CauseFinder:
+    """For those who send the causes to a page, a few replays at a time."""
+    return run._causes
 
 
 def changed_interventions(old: Scenario, new: Scenario) -> list[do.Intervention]:

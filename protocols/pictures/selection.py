@@ -18,11 +18,12 @@ class Headline(NamedTuple):
 
     sentence: str
     word: str = ""
+    causes: str = ""
 
     @property
     def text(self) -> str:
-        """As the page says it: “Waiting: S2 is down.”"""
-        return f"{self.word}: {self.sentence}" if self.word else self.sentence
+        """As the page says it: “Waiting: No leader can be elected. Cause: S2 is down.”"""
+        return f"{self.word}: {self.sentence} {self.causes}".strip() if self.word else self.sentence
 
     def colour(self, theme: Theme) -> str:
         """Red for Broken, and amber for the other problems."""
@@ -44,11 +45,11 @@ def selected_events(run: Run, options: PictureOptions) -> range:
 
 def headline(run: Run, options: PictureOptions) -> Headline:
     """The situation after the last selected event. Before the first event, the protocol's title."""
-    besides = map(run.beside, reversed(range(selected_events(run, options).stop)))
-    found = next((one["situation"] for one in besides if "situation" in one), None)
+    count = selected_events(run, options).stop
+    found = run.situation_at(count - 1) if count else None
     if found is None:
         return Headline(run.scenario.protocol.title)
-    return Headline(found["text"], found["word"])
+    return Headline(found["text"], found["word"], found.get("causes", {}).get("text", ""))
 
 
 def is_violation(run: Run, event: Event) -> bool:

@@ -18,6 +18,8 @@
  * @property {string} digest
  * @property {boolean} done
  * @property {Report|null} report
+ * @property {import("./wire.js").Causes[]} causes of the problems, as far as they have come
+ * @property {boolean} explaining more causes are still to come
  *
  * @typedef {import("./wire.js").FrameTrace} FrameTrace
  *

@@ -269,25 +269,44 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * The button beside a situation. It adds `do`, which have no tick, at the playhead, and sets
- * `parameters`, which are written as in a link. With `undo_since` it removes the faults and
- * repairs from that tick up to the playhead, and is left out if there are none.
+ * The button beside a situation. It adds `do`, which have no tick, at the playhead, removes the
+ * interventions in `remove`, and sets `parameters`, which are written as in a link.
  *
  * @typedef {object} WayOut
  * @property {string} label
  * @property {string[]} do
+ * @property {string[]} remove
  * @property {string} parameters
- * @property {number|null} undo_since
  */
 
 /**
  * How things stand from this event on. `stopped`: a mistake in the protocol's own method.
  *
+ * A problem has its `kind`, the `broken` properties, and in `asked` the key of its Causes.
+ *
  * @typedef {object} Situation
  * @property {""|"Waiting"|"Stuck"|"Lost"|"Inconsistent"|"Broken"} word
  * @property {string} text
  * @property {WayOut|null} way_out
+ * @property {string} [kind]
+ * @property {string[]} [broken]
+ * @property {number} [asked]
  * @property {ViewStop} [stopped]
+ */
+
+/**
+ * The causes of the problem after the event with the seq `asked`.
+ *
+ * Each of the `faults` is a list of interventions, or has only a key of the link such as `loss`.
+ * `tried` says which faults the replays have left out in turn; with "none", `faults` has all and
+ * claims nothing. `way_out` is for a situation without one.
+ *
+ * @typedef {object} Causes
+ * @property {number} asked
+ * @property {"all"|"latest"|"none"} tried
+ * @property {string[][]} faults
+ * @property {string} text
+ * @property {WayOut|null} way_out
  */
 
 /**
@@ -295,7 +314,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * It `replays` something, such as “transaction 2”, from the tick `at`: `do` then replaces the
  * other faults of the list, and all faults and repairs from the tick `undo_since` on. Otherwise
- * `do` has no ticks, and happens at the playhead.
+ * `do` has no ticks, and happens at the playhead. `occurred`: it was made, and had its outcome.
  *
  * @typedef {object} TryThis
  * @property {string} label
@@ -304,6 +323,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} replays
  * @property {number|null} at
  * @property {number|null} undo_since
+ * @property {boolean} occurred
  * @property {ViewStop} [stopped]
  */
 
@@ -473,6 +493,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {RequestButton[]} [further_buttons]
  * @property {Record<string, IgnoredRequest>} [ignored]
  * @property {Situation} [situation]
+ * @property {string} [survived]
  * @property {TryThis[]} [tries]
  * @property {string} [instance]
  * @property {Countdown} [countdown]
@@ -1066,7 +1087,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * A pair [from, count] among them stands for events of your list as the revision before left it.
  * `digest` is that of the whole list so far. The first frame of a revision has a header. The last
  * one is `done` and has a report. Each frame of a live run has its `until`; after `extend`, more
- * frames of the same revision follow.
+ * frames of the same revision follow. `causes` come in further frames without events, after those
+ * of their problems. `explaining`: some are still to come.
  *
  * @typedef {object} FrameTrace
  * @property {number} revision
@@ -1077,6 +1099,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Header} [header]
  * @property {Report} [report]
  * @property {number} [until]
+ * @property {Causes[]} [causes]
+ * @property {boolean} [explaining]
  */
 
 /**

@@ -78,8 +78,14 @@ def test_a_fault_has_its_declared_outcome_and_its_way_out_helps(slug, number, re
         assert player.latest("tries")[number]["why_not"]
         return
     assert unmet_outcomes(player, declared.leads_to), "the outcome also holds without the fault"
+    assert not any(one["occurred"] for one in player.latest("tries"))
     player.try_this(number).wait(ticks)
     assert unmet_outcomes(player, declared.leads_to) == [], player
     assert player.run.report()["ineffective"] == []
+    assert player.latest("tries")[number]["occurred"], player
+    if not player.word:
+        assert declared.saved, "a tolerated fault says what saved the run"
+        assert player.survived == declared.saved
+        assert len(declared.saved) <= SENTENCE_MAX_CHARS
     if player.word:
         assert player.way_out().wait(ticks).word == "", player

@@ -67,8 +67,9 @@ def disturbed(slug, seed):
 
 
 def check_waiting(player, progress):
-    """It does not end by itself, and its buttons end it."""
-    assert player.fork().wait(progress.settles_in).word, f"Waiting ends by itself.\n{player}"
+    """Only the end of a pause ends it by itself, and its buttons end it."""
+    is_over = not player.fork().wait(progress.settles_in).word
+    assert player.run.world.paused or not is_over, f"Waiting ends by itself.\n{player}"
     start = repr(player)
     for _ in range(PRESSES_MAX):
         if player.way_out().wait(progress.settles_in).word != "Waiting":

@@ -12,7 +12,7 @@ from protocols import Run, parse
 
 BESIDE = {"text", "status", "waits", "recalls", "between", "why", "rule", "reason"}
 BESIDE |= {"arrow", "views", "marks", "button", "further_buttons", "ignored", "countdown"}
-BESIDE |= {"situation", "tries", "instance", "note"}
+BESIDE |= {"situation", "survived", "tries", "instance", "note"}
 CANONICAL = json.JSONEncoder(sort_keys=True, separators=(",", ":"), ensure_ascii=False)
 
 
@@ -47,6 +47,7 @@ class TraceClient:
         self.report: dict[str, Any] | None = None
         self.digest = sha256(b"").hexdigest()
         self.done = False
+        self.causes: dict[int, dict[str, Any]] = {}  # by the seq of the question
         self._lines: dict[int, tuple[dict[str, Any], str]] = {}  # by the event's id
 
     def fold(self, trace: dict[str, Any]) -> None:
@@ -56,6 +57,8 @@ class TraceClient:
         if trace["revision"] > self.revision:
             assert "header" in trace, "the first frame of a revision has a header"
             self.former, self.header, self.report = self.events, trace["header"], None
+            self.causes = {}
+        self.causes |= {one["asked"]: one for one in trace.get("causes", ())}
         assert trace["keep"] <= len(self.events), "a gap"
         self.events = self.events[: trace["keep"]]
         for entry in trace["events"]:

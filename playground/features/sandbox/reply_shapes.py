@@ -200,7 +200,7 @@ BOUNDS: Final[dict[tuple[str, str], dict[str, Any]]] = {
     ("TryThis", "undo_since"): OPTIONAL_TICK,
     ("WayOut", "do"): INTERVENTIONS,
     ("WayOut", "parameters"): {"pattern": r"^[^\s?#]*$"},
-    ("WayOut", "undo_since"): OPTIONAL_TICK,
+    ("WayOut", "remove"): INTERVENTIONS,
     ("Report", "storyboard"): {"maxItems": 6},
     # One event may remove all groups of a view and add as many.
     ("ViewChange", "groups"): {"maxItems": 2 * limits.view_groups_max},

@@ -102,5 +102,5 @@ async def _without_unused_choices(scenario: Scenario) -> Scenario:
         _, seconds = await perform(simulate, run, pace.count)
         pace.took(seconds)
         spent += seconds
-        unused -= run.world.effective
+        unused -= run.world.effective.keys()
     return scenario.doing(one for one in scenario.do if str(one) not in unused)

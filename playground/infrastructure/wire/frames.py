@@ -15,6 +15,7 @@ from msgspec import UNSET, Meta, Raw, Struct, UnsetType
 from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.wire import socket_limits
 from playground.infrastructure.wire.run_shapes import WIRE_VERSION, Header, WireEvent
+from playground.infrastructure.wire.view_shapes import Causes
 from protocols import errors, limits, report_shapes
 from protocols.frontends.stage import LIVE_EVENTS_MAX, Frame
 
@@ -82,7 +83,8 @@ class FrameTrace(Struct, frozen=True):
     A pair [from, count] among them stands for events of your list as the revision before left it.
     `digest` is that of the whole list so far. The first frame of a revision has a header. The last
     one is `done` and has a report. Each frame of a live run has its `until`; after `extend`, more
-    frames of the same revision follow.
+    frames of the same revision follow. `causes` come in further frames without events, after those
+    of their problems. `explaining`: some are still to come.
     """
 
     revision: int
@@ -93,6 +95,8 @@ class FrameTrace(Struct, frozen=True):
     header: Header | UnsetType = UNSET
     report: report_shapes.Report | UnsetType = UNSET
     until: int | UnsetType = UNSET
+    causes: list[Causes] | UnsetType = UNSET
+    explaining: bool | UnsetType = UNSET
 
 
 def trace_frame(frame: Frame) -> FrameTrace:
@@ -106,6 +110,8 @@ def trace_frame(frame: Frame) -> FrameTrace:
         header=UNSET if frame.header is None else cast(Header, frame.header),
         report=UNSET if frame.report is None else cast(report_shapes.Report, frame.report),
         until=frame.until or UNSET,
+        causes=cast(Any, frame.causes or UNSET),
+        explaining=frame.explaining or UNSET,
     )
 
 

@@ -99,6 +99,7 @@ WireEvent = TypedDict(
         "further_buttons": NotRequired[list[RequestButton]],
         "ignored": NotRequired[dict[str, IgnoredRequest]],
         "situation": NotRequired[Situation],
+        "survived": NotRequired[str],
         "tries": NotRequired[list[TryThis]],
         "instance": NotRequired[str],
         "countdown": NotRequired[Countdown],

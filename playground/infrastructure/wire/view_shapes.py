@@ -133,24 +133,44 @@ class IgnoredRequest(TypedDict):
 
 
 class WayOut(TypedDict):
-    """The button beside a situation. It adds `do`, which have no tick, at the playhead, and sets
-    `parameters`, which are written as in a link. With `undo_since` it removes the faults and
-    repairs from that tick up to the playhead, and is left out if there are none.
+    """The button beside a situation. It adds `do`, which have no tick, at the playhead, removes the
+    interventions in `remove`, and sets `parameters`, which are written as in a link.
     """
 
     label: str
     do: list[str]
+    remove: list[str]
     parameters: str
-    undo_since: int | None
 
 
 class Situation(TypedDict):
-    """How things stand from this event on. `stopped`: a mistake in the protocol's own method."""
+    """How things stand from this event on. `stopped`: a mistake in the protocol's own method.
+
+    A problem has its `kind`, the `broken` properties, and in `asked` the key of its Causes.
+    """
 
     word: Literal["", "Waiting", "Stuck", "Lost", "Inconsistent", "Broken"]
     text: str
     way_out: WayOut | None
+    kind: NotRequired[str]
+    broken: NotRequired[list[str]]
+    asked: NotRequired[int]
     stopped: NotRequired[ViewStop]
+
+
+class Causes(TypedDict):
+    """The causes of the problem after the event with the seq `asked`.
+
+    Each of the `faults` is a list of interventions, or has only a key of the link such as `loss`.
+    `tried` says which faults the replays have left out in turn; with "none", `faults` has all and
+    claims nothing. `way_out` is for a situation without one.
+    """
+
+    asked: int
+    tried: Literal["all", "latest", "none"]
+    faults: list[list[str]]
+    text: str
+    way_out: WayOut | None
 
 
 class TryThis(TypedDict):
@@ -158,7 +178,7 @@ class TryThis(TypedDict):
 
     It `replays` something, such as “transaction 2”, from the tick `at`: `do` then replaces the
     other faults of the list, and all faults and repairs from the tick `undo_since` on. Otherwise
-    `do` has no ticks, and happens at the playhead.
+    `do` has no ticks, and happens at the playhead. `occurred`: it was made, and had its outcome.
     """
 
     label: str
@@ -167,6 +187,7 @@ class TryThis(TypedDict):
     replays: str
     at: int | None
     undo_since: int | None
+    occurred: bool
     stopped: NotRequired[ViewStop]
 
 

@@ -10,7 +10,7 @@ from protocols.frontends.stage import Revisions
 from protocols.search.bug_parameters import offer_for_bug
 
 DELAYED: Final = "delayed"
-"""in place of a frame, until enough is simulated to know which events the page can keep"""
+"""in place of a frame, while Parley looks for the events that the page can keep, or for causes"""
 _connections: dict[int, Revisions] = {}
 
 
@@ -79,6 +79,8 @@ def turn(connection: int, count: int) -> dict[str, Any] | str | None:
     if frame is None:
         return DELAYED
     fields = {name: value for name, value in frame._asdict().items() if value is not None}
+    if not frame.explaining:
+        del fields["explaining"]
     events = [json.loads(one) if isinstance(one, bytes) else one for one in frame.events]
     return fields | {"events": events}
 

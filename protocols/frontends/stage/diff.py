@@ -101,10 +101,10 @@ class RunDiff:
 
 
 def _alike(one: Scenario, other: Scenario) -> bool:
-    """Whether both have the same protocol, parameters, `live` and `fifo`: only then do equal bytes
-    mean equal events and situations.
+    """Whether both have the same protocol, parameters, `live` and longest delay: only then do
+    equal bytes mean equal events and annotations.
     """
-    first, second = ((s.slug, s.values, s.live, s.network.fifo) for s in (one, other))
+    first, second = ((s.slug, s.values, s.live, s.network.hi) for s in (one, other))
     return first == second
 
 

@@ -23,10 +23,11 @@ class End(TypedDict):
 
 
 class Recording(TypedDict):
-    """Header and events as /ws/ sends them. Only a live run has several `ends`, in rising order."""
+    """Header, events and causes as /ws/ sends them. Only a live run has several `ends`, rising."""
 
     header: dict[str, Any]
     events: list[dict[str, Any]]
+    causes: list[dict[str, Any]]
     ends: list[End]
 
 
@@ -37,11 +38,13 @@ def record(scenario: Scenario, until: int = 0) -> Recording:
     """
     revisions = Revisions()
     revisions.open(scenario)
-    recording = Recording(header={}, events=[], ends=[])
+    recording = Recording(header={}, events=[], causes=[], ends=[])
     while stream := revisions.stream:
         frame = stream.turn(FRAME_EVENTS)
-        assert frame, "only a claim delays a frame"
         revisions.advanced(stream)
+        if frame is None or frame.causes:
+            recording["causes"] += (frame and frame.causes) or []
+            continue
         recording["header"] = frame.header or recording["header"]
         recording["events"] += [json.loads(one) for one in frame.events if isinstance(one, bytes)]
         if frame.report is None:

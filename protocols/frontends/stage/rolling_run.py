@@ -14,10 +14,9 @@ from typing import Any, Final
 from protocols.frontends.stage.digests import Hash, continued_digest
 from protocols.kernel.reporting.run_report import counts, end, report_basis
 from protocols.kernel.run import Run, changed_interventions
-from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.simulation.common_past import is_ahead
 from protocols.kernel.simulation.event import Event
-from protocols.kernel.simulation.live_run import name_parts
 from protocols.kernel.simulation.property_check import is_idle
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.kernel.simulation.world_state import World
@@ -94,7 +93,7 @@ class RollingRun(Run):
         changed = changed_interventions(mine, other)
         stop = len(self.events)
         for count, world in reversed(self._snapshots):
-            if world.now <= other.until and all(_is_ahead(one, world) for one in changed):
+            if world.now <= other.until and all(is_ahead(one, world) for one in changed):
                 break
             stop = count
         made = self._resumed(other, [one for one in self._snapshots if one[0] <= count])
@@ -148,27 +147,3 @@ def _thin_out(events: list[Event], start: int, stop: int) -> None:
 @lru_cache(1_024)
 def _placeholder(node: str | None) -> Event:
     return Event(-1, "forgotten", node)
-
-
-def _is_ahead(one: do.Intervention, world: World) -> bool:
-    """Whether the run up to this state is the same with and without the intervention."""
-    match one:
-        case do.Drop(name):
-            return name in world.flights or _is_unsent(name, world)
-        case do.Delay(name, _) | do.Deliver(name, _) | do.Copy(name, _) | do.Say(name, _):
-            return _is_unsent(name, world)
-        case do.Crash(_, _, after) | do.PowerLoss(_, _, after) if after:
-            return _is_unsent(after, world)
-        case do.Lag(groups, oneway):
-            return do.channels(groups, oneway).isdisjoint(world.places)
-        case do.Fire(name, _) | do.Choose(name, _):
-            node, kind, number = name_parts(name)
-            counts = world.settings if isinstance(one, do.Fire) else world.coins
-            return counts.get((node, kind), 0) < number
-        case _:
-            return world.now < one.at
-
-
-def _is_unsent(message: str, world: World) -> bool:
-    channel, kind, number = name_parts(message)
-    return world.numbers.get(f"{channel}.{kind}", 0) < number

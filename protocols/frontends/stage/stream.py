@@ -16,7 +16,7 @@ from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.drawn import Drawn
 from protocols.kernel.reporting.protocol_json import header
 from protocols.kernel.reporting.storyboard_ticks import default_ticks
-from protocols.kernel.run import Run
+from protocols.kernel.run import Run, causes_of
 
 FIRST_EVENTS: Final = 64
 """events in the first frame of a run, few so that it is shown soon"""
@@ -36,7 +36,8 @@ class Frame(NamedTuple):
 
     `digest` is that of the whole list so far. The first frame of a revision has a header, the last
     one is done and has a report. Each frame of a live run has its `until`, and more frames follow
-    when that is raised.
+    when that is raised. The causes of problems take replays, so they come in frames of their own
+    after all events; `explaining` says that some are still to come.
     """
 
     revision: int
@@ -47,6 +48,8 @@ class Frame(NamedTuple):
     header: dict[str, Any] | None
     report: dict[str, Any] | None
     until: int | None = None
+    causes: list[dict[str, Any]] | None = None
+    explaining: bool = False
 
 
 def final_report(run: Run) -> dict[str, Any]:
@@ -85,7 +88,9 @@ class RunStream:
         self.sent = 0
         self.diff: RunDiff | None = None
         self.opened = False
-        self.done = False
+        self.done = False  # whether all events and all causes have been sent
+        self.explained = 0  # events whose causes have been sent
+        self._last: Frame | None = None  # if it ended with the last event
         self.until = 0  # the tick to which the next turn extends a live run
         self.effect_at: int | None = None  # the tick at which the user waits to see a change
         self.volume = 0  # bytes of the events of `held` that its run keeps
@@ -117,6 +122,8 @@ class RunStream:
             self._forget_received(self.run)
         if self.extending:
             self.run.raise_until(self.until)
+        elif self._last:
+            return self._causes(self.run, self._last, count)
         if not self.opened and not self.claim:
             count = min(count, self.first)
         self._simulate(self.run, count)
@@ -177,19 +184,34 @@ class RunStream:
         entries, upto = self.diff.entries(keep, min(len(run.events), keep + count))
         self._hash(run, upto)
         self.opened, self.sent = True, upto
-        self.done = run.done and upto == len(run.events)
-        if self.done:
+        is_last = run.done and upto == len(run.events)
+        if is_last:
             self.base, self.diff = None, RunDiff(None, run)  # the old run may be freed
-        return Frame(
+        if upto:  # questions are found with the annotations, also of events that the client has
+            run.beside(upto - 1)
+        frame = Frame(
             revision=self.number,
             keep=keep,
             events=entries,
             digest=self._digest.hexdigest(),
-            done=self.done,
+            done=is_last,
             header=header(run.scenario) if first else None,
-            report=final_report(run) if self.done else None,
+            report=final_report(run) if is_last else None,
             until=run.scenario.until if run.scenario.live else None,
+            explaining=bool(causes_of(run).asked(self.explained, upto)),
         )
+        self._last = frame._replace(keep=upto, events=[], header=None) if is_last else None
+        self.done = is_last and not frame.explaining
+        return frame
+
+    def _causes(self, run: Run, last: Frame, count: int) -> Frame | None:
+        asked = causes_of(run).asked(self.explained, self.sent)
+        found = causes_of(run).answers(asked, count)
+        self.done = len(found) == len(asked)
+        if not found:
+            return None
+        self.explained = found[-1]["asked"] + 1
+        return last._replace(causes=found, explaining=not self.done)
 
     def _hash(self, run: Run, upto: int) -> None:
         """Continue the digest, frame by frame: `run.digest` would begin anew each time."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import typing
 from collections.abc import Iterable, Sequence
 from typing import Any, Generic, NamedTuple, Self, TypeVar
@@ -10,6 +11,7 @@ from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.property import View
+from protocols.kernel.authoring.seat import name_in_sentence
 from protocols.kernel.authoring.situation import Problem, WayOut
 from protocols.kernel.common.wording import capitalised, names_or_count
 
@@ -68,9 +70,12 @@ class NetworkView(View):
         return bool(self._traffic.blocked)
 
     def reaches(self, sender: Named, receiver: Named) -> bool:
-        """Whether both nodes run, and no partition stops a message from the first to the second."""
+        """Whether neither node is down or paused, and no partition stops a message from the first
+        to the second.
+        """
         channel = (_id(sender), _id(receiver))
-        return self.down.isdisjoint(channel) and channel not in self._traffic.blocked
+        both_run = self.down.isdisjoint(channel) and self.paused.isdisjoint(channel)
+        return both_run and channel not in self._traffic.blocked
 
     def connected(self, one: Named, other: Named) -> bool:
         """Whether each of the two nodes reaches the other."""
@@ -91,8 +96,7 @@ class NetworkView(View):
     def name_of(self, node: Named) -> str:
         """The node's title in a sentence: “S1”, but “the Coordinator” if its role has that name."""
         found = self.nodes[_id(node)]
-        is_a_role = found.title.replace(" ", "") == type(found).__name__
-        return f"the {found.title}" if is_a_role else found.title
+        return name_in_sentence(found.title, type(found))
 
     def repair(self, nodes: Iterable[Named] = (), *, heal: bool = False) -> WayOut | None:
         """Restarts those of the nodes that are down, and with `heal` ends the partitions.
@@ -104,60 +108,76 @@ class NetworkView(View):
         can_restart = Fault.RECOVER in next(iter(self.nodes.values())).protocol.faults
         if not (down or heal) or (down and not can_restart):
             return None
-        restart = f"Restart {self._names(down)}" if down else ""
-        label = f"{restart} and heal" if down and heal else restart or "Heal the network"
-        return WayOut(label, (*(f"recover:{one}" for one in down), *(["heal"] if heal else [])))
+        names = names_or_count([self.name_of(one) for one in down]) if down else ""
+        return repair_of(down, names, heal=heal)
 
     def blocked(
-        self, consequence: str, node: Named | None, others: Iterable[Named], needed: int = 0
+        self,
+        consequence: str,
+        node: Named | None,
+        others: Iterable[Named],
+        needed: int = 0,
+        *,
+        kind: str = "",
     ) -> Problem | None:
-        """The problem if a node is down, or is connected to too few of `others`; otherwise None.
+        """The problem if a node does not run, or is connected to too few of `others`; else None.
 
-        “S2 and S3 are down, so CONSEQUENCE.” The node needs `needed` of `others`, by default all,
-        and counts itself if it is among them. With `node=None`, any of `others` will do. The way
-        out repairs as little as possible; if there is none, the word is Stuck.
+        “CONSEQUENCE: 3 of 5 servers are needed.” The node needs `needed` of `others`, by default
+        all, and counts itself if it is among them. With `node=None`, any of `others` will do. The
+        way out repairs as little as possible. The word is Stuck if no repair would help.
         """
-        ids = [*map(_id, others)]
+        ids, away = [*map(_id, others)], self.down | self.paused
         needed = needed or len(ids)
-        if not (self.down or self.partitioned) and needed <= len(ids):
+        if not (away or self.partitioned) and needed <= len(ids):
             return None
-        running = [one for one in ids if one not in self.down]
+        running = [one for one in ids if one not in away]
         me = max(running or ids, key=lambda one: len(self._near(one, running))) if ids else ""
         me = me if node is None else _id(node)
-        restarts = [me] if me in self.down else []
-        near = self._near(me, [one for one in ids if one not in self.down or one == me])
-        if not restarts and len(near) >= needed:
+        returns = [me] if me in away else []
+        near = self._near(me, [one for one in ids if one not in away or one == me])
+        if not returns and len(near) >= needed:
             return None
-        down = [one for one in ids if one in self.down and one != me]
-        apart, missing = [one for one in running if one not in near], needed - len(near)
-        if missing <= 0:
-            down, apart = [], []
-        elif len(apart) >= missing:
-            down = []
-        elif len(self._near(me, down)) >= missing:
-            restarts, apart = restarts + self._near(me, down)[:missing], []
-        else:
-            restarts += down[: missing - len(apart)]
-            apart = [one for one in ids if one not in self._near(me, ids)]
-        way_out = self.repair(restarts, heal=bool(apart)) if needed <= len(ids) else None
-        crashed = [one for one in self.nodes if one in down or (one == me and me in self.down)]
-        cause = self._cause(crashed, me, apart) or f"only {len(ids)} nodes can take part"
-        sentence = f"{capitalised(cause)}, so {consequence}."
-        return Problem("Waiting" if way_out else "Stuck", sentence, way_out)
+        absent = sorted((one for one in ids if one in away - {me}), key=self.paused.__contains__)
+        missing, heal = needed - len(near), False
+        if missing > 0:
+            apart = [one for one in running if one not in near]
+            heal = len(apart) >= missing or len(self._near(me, absent)) < missing
+            returns += absent[: max(missing - len(apart), 0)] if heal else []
+            returns += [] if heal else self._near(me, absent)[:missing]
+            heal = heal and len(self._near(me, ids)) < len(ids)
+        way_out = self.repair(returns, heal=heal) if needed <= len(ids) else None
+        can_go_on = way_out or (needed <= len(ids) and self.down.isdisjoint(returns))
+        quorum = self._quorum(ids, needed) if missing > 0 else ""
+        sentence = f"{capitalised(consequence)}{quorum}."
+        return Problem("Waiting" if can_go_on else "Stuck", sentence, way_out, kind)
 
     def _near(self, node: str, others: Sequence[str]) -> list[str]:
         """Those that no partition separates from the node, whether they run or not."""
         blocked = self._traffic.blocked
         return [one for one in others if (node, one) not in blocked and (one, node) not in blocked]
 
-    def _cause(self, down: Sequence[str], node: str, apart: Sequence[str]) -> str:
-        causes = [f"{self._names(down)} {'is' if len(down) == 1 else 'are'} down"] if down else []
-        if apart:
-            causes.append(f"a partition separates {self.name_of(node)} from {self._names(apart)}")
-        return " and ".join(causes)
+    def _quorum(self, ids: Sequence[str], needed: int) -> str:
+        if needed > len(ids):
+            return f": {needed} nodes are needed, but only {len(ids)} can take part"
+        if not 1 < needed < len(ids):
+            return ""
+        return f": {needed} of {len(ids)} {_plural([self.nodes[one] for one in ids])} are needed"
 
-    def _names(self, ids: Sequence[str]) -> str:
-        return names_or_count([self.name_of(one) for one in ids])
+
+def repair_of(down: Sequence[str], names: str, *, heal: bool) -> WayOut:
+    """Restarts these nodes, which a sentence calls `names`, and with `heal` ends the partitions."""
+    restart = f"Restart {names}" if down else ""
+    label = f"{restart} and heal" if down and heal else restart or "Heal the network"
+    return WayOut(label, (*(f"recover:{one}" for one in down), *(["heal"] if heal else [])))
+
+
+def _plural(nodes: Sequence[Node[Any]]) -> str:
+    """“replicas” for Replica 0 and Replica 1, and “servers” for S1 and S2 of the role Server."""
+    nouns = {
+        one.title.partition(" ")[0] if " " in one.title else type(one).__name__ for one in nodes
+    }
+    noun = nouns.pop()
+    return f"{noun.lower()}s" if not nouns and re.fullmatch("[A-Z][a-z]*[^sy]", noun) else "nodes"
 
 
 def _id(node: Named) -> str:

@@ -74,3 +74,8 @@ class Place(NamedTuple):
             frozen=state,
         )
         return node
+
+
+def name_in_sentence(title: str, role: type) -> str:
+    """“S1”, but “the Coordinator” if the node's role has that name."""
+    return f"the {title}" if title.replace(" ", "") == role.__name__ else title

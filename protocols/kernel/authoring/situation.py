@@ -22,20 +22,22 @@ class WayOut(NamedTuple):
 
 
 class Problem(NamedTuple):
-    """A situation in which not all is well. `sentence` names the cause, and `word` comes before it:
+    """A situation in which not all is well. `sentence` says what is wrong, after the `word`:
 
-    - Waiting: the system cannot go on until the user repairs something.
+    - Waiting: the system cannot go on until something is repaired, or a pause ends.
     - Stuck: no restart and no healed network would help.
     - Lost, Inconsistent: harm that the design allows.
     - Broken: a property in `view.broken` is violated. Without a sentence, the property's is shown.
 
-    Without `way_out`, the button for Waiting restarts all nodes and heals the network. The others
-    fix the deliberate bug, or undo the latest faults.
+    Parley finds the faults that cause it by replay, and names them. Without `way_out`, the button
+    repairs or removes these. `kind` is any name that tells problems with the same word apart, so
+    that a fault which would lead to another one is not blamed.
     """
 
     word: Word
     sentence: str = ""
     way_out: WayOut | None = None
+    kind: str = ""
 
 
 Describe = Callable[[Any, Any], str | Problem | None]

@@ -20,10 +20,11 @@ class TryThis(NamedTuple):
     leads_to: tuple[str, ...]
     when: When
     interventions: Interventions
+    saved: str = ""
 
 
 def try_this(
-    label: str, *leads_to: str, when: When = "request"
+    label: str, *leads_to: str, when: When = "request", saved: str = ""
 ) -> Callable[[Interventions], TryThis]:
     """`def f(self, view)` gets a NetworkView. It returns a list of interventions as a link writes
     them, or a sentence that says why the fault is not possible now.
@@ -36,13 +37,14 @@ def try_this(
 
     `leads_to` lists the outcome in free play, as that of an Action does. It may also have
     `situation=Stuck`, the word of the last situation or `plain`, and `situation~is lost`, a part of
-    any situation's sentence.
+    any situation's sentence. The fault gets its tick once that outcome has occurred. If the
+    protocol tolerates the fault, `saved` then says what happened and what saved the run.
     """
-    if not all(isinstance(text, str) for text in (label, *leads_to)):
+    if not all(isinstance(text, str) for text in (label, saved, *leads_to)):
         raise Misdeclared('@try_this needs a label. Write `@try_this("A vote is lost")`.')
     if when not in get_args(When):
         raise Misdeclared(f"`when` of @try_this is {', '.join(get_args(When))}, not {when!r}.")
-    return lambda interventions: TryThis(label, leads_to, when, interventions)
+    return lambda interventions: TryThis(label, leads_to, when, interventions, saved)
 
 
 def tries_of(protocol: type) -> list[TryThis]:

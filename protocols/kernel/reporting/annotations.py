@@ -1,16 +1,16 @@
 """What the page shows beside an event, and what can be derived from the events before it.
 
 That is the node's status and what it waits for, if they have changed, the look of an arrow, the
-words at the lifeline, the situation, “Try this”, the buttons, the requests that a node would
-ignore, the changes of the state views, the earlier event that a reason refers to, and for a
-violation the events and the cells that contradict each other.
+words at the lifeline, the situation, what a fault did, “Try this”, the buttons, the requests that a
+node would ignore, the changes of the state views, the earlier event that a reason refers to, and
+for a violation the events and the cells that contradict each other.
 It is computed on demand and is no part of the event.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from copy import copy
 from functools import partial
 from typing import Any, Final, Self
@@ -25,15 +25,17 @@ from protocols.kernel.authoring.property import Violation
 from protocols.kernel.authoring.state_view import MISSING
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.execution.state_machine import StateMachine
+from protocols.kernel.reporting.fault_effects import FaultEffects
 from protocols.kernel.reporting.moments import HEARTBEAT, Moments
 from protocols.kernel.reporting.request_button import FurtherButtons, request_button
 from protocols.kernel.reporting.request_trials import RequestTrials
-from protocols.kernel.reporting.situation import SituationReader
+from protocols.kernel.reporting.situation import Question, SituationReader
 from protocols.kernel.reporting.step_labels import StepLabels, in_plural
 from protocols.kernel.reporting.tries import Tries
 from protocols.kernel.reporting.view_changes import ViewChanges
 from protocols.kernel.reporting.violations import is_only_pending
 from protocols.kernel.simulation.event import Event
+from protocols.kernel.simulation.world_state import Onset
 from protocols.kernel.views.default_view import views_of
 from protocols.kernel.views.palette import Palette
 from protocols.kernel.views.past import ROUTINE, Past, Replay
@@ -57,12 +59,16 @@ class Annotations:
         events: Sequence[Event],
         replay: Replay | None = None,
         *,
-        breaks_fifo: bool = False,
+        delay_max: int = 0,
+        effective: Mapping[str, Onset] | None = None,
     ) -> None:
-        """`events` may still grow. For `replay`, which a live run has, see Past."""
-        self._first_reader = partial(
-            _Reader, machine, is_live=bool(replay), breaks_fifo=breaks_fifo
-        )
+        """`events` and `effective`, as in World, may still grow. For `replay`, which a live run
+        has, see Past. `delay_max` is the network's longest delay, by default the protocol's.
+        """
+        delay_max = delay_max or machine.protocol.network.hi
+        self._first_reader = partial(_Reader, machine, is_live=bool(replay), delay_max=delay_max)
+        self._effective = {} if effective is None else effective
+        self.questions: list[Question] = []  # of the events that have been read
         self._replay = replay
         self._events = events
         self._news: list[Shown] = []
@@ -81,6 +87,8 @@ class Annotations:
                 self._checkpoints[count] = reader.copy()
             self._news.append(reader.read(self._events, count))
             self._reader = reader
+            if (question := reader.situation.question) and question.asked == count:
+                self.questions.append(question)
         return self._news[number]
 
     def views_at(self, number: int) -> dict[str, ViewState]:
@@ -93,6 +101,7 @@ class Annotations:
     def adopt(self, other: Annotations, count: int) -> None:
         """Takes over what another run knows about the first `count` events, which both share."""
         self._news = other._news[:count]
+        self.questions = [one for one in other.questions if one.asked < count]
         self._checkpoints = {at: one for at, one in other._checkpoints.items() if at <= count}
 
     def checkpoint(self) -> None:
@@ -108,7 +117,7 @@ class Annotations:
     def _reader_after(self, count: int) -> _Reader:
         start = max((at for at in self._checkpoints if at <= count), default=0)
         reader = self._checkpoints[start].copy() if start else self._first_reader()
-        reader.replay_with(self._replay)
+        reader.follow(self._replay, self._effective)
         for number in range(start, count):
             reader.read(self._events, number)
         return reader
@@ -117,12 +126,14 @@ class Annotations:
 class _Reader:
     """Annotates one event after the other."""
 
-    def __init__(self, machine: StateMachine, *, is_live: bool, breaks_fifo: bool) -> None:
+    def __init__(self, machine: StateMachine, *, is_live: bool, delay_max: int) -> None:
         protocol = machine.protocol
         self._past = Past(machine)
         self._is_live = is_live
         self._moments = Moments(self._past)
-        self._situation = SituationReader(self._moments, is_live=is_live, breaks_fifo=breaks_fifo)
+        self.situation = SituationReader(self._moments, is_live=is_live)
+        self._effects, self._survived = FaultEffects(protocol, delay_max), ""
+        self._effective: Mapping[str, Onset] = {}
         self._tries = Tries(self._moments) if is_live else None
         self._noun = (free_play_of(type(protocol)) or FreePlay()).instance
         self._instance = 1  # the latest of which a message was sent
@@ -150,7 +161,8 @@ class _Reader:
         made = copy(self)
         made._past, made._now, made._arrows = self._past.copy(), dict(self._now), {}
         made._moments = self._moments.copy(made._past)
-        made._situation = self._situation.copy(made._moments)
+        made.situation = self.situation.copy(made._moments)
+        made._effects = self._effects.copy()
         made._tries = self._tries and self._tries.copy(made._moments)
         made._button = self._button.copy() if self._button else None
         made._further = self._further and self._further.copy()
@@ -158,8 +170,9 @@ class _Reader:
         made.views = [view.copy(made._past) for view in self.views]
         return made
 
-    def replay_with(self, replay: Replay | None) -> None:
-        self._past.replay = replay
+    def follow(self, replay: Replay | None, effective: Mapping[str, Onset]) -> None:
+        """A checkpoint may come from another run with the same beginning."""
+        self._past.replay, self._effective = replay, effective
 
     def read(self, events: Sequence[Event], number: int) -> Shown:
         event = events[number]
@@ -186,7 +199,10 @@ class _Reader:
         protocol = self._past.machine.protocol
         if not (skipped or is_only_pending(protocol, event, is_live=self._is_live)):
             self._add_views(news, events, number)
+        self._effects.read(events, number, self._moments)
         self._add_situation(news, events, number)
+        if self._effects.line != self._survived:
+            news["survived"] = self._survived = self._effects.line
         return news
 
     def _add_situation(self, news: Shown, events: Sequence[Event], number: int) -> None:
@@ -196,7 +212,7 @@ class _Reader:
             moments.traffic.read(event)  # nearly every event of a long run
             return
         if event.by or kind not in ROUTINE:
-            self._situation.note(event)
+            self.situation.note(event)
         if kind == "request-made" and self._tries:
             self._tries.note(event)
         if self._noun and event.body is not None and instance_of(event.body) > self._instance:
@@ -205,11 +221,14 @@ class _Reader:
             moments.outdate()
         if not moments.read(events, number) and number:
             return
-        if situation := self._situation.read(events, number):
+        if situation := self.situation.read(events, number):
             news["situation"] = situation
-        instance = self._noun and f"{self._noun} {self._instance}"
-        if tries := self._tries and self._tries.read(instance):
-            news["tries"] = tries
+        if self._tries:
+            instance = self._noun and f"{self._noun} {self._instance}"
+            if saved := self._tries.follow(self._effective, number, self.situation.shown):
+                self._effects.replace(saved)
+            if tries := self._tries.read(instance):
+                news["tries"] = tries
 
     def _add_views(self, news: Shown, events: Sequence[Event], number: int) -> None:
         for view in self.views:

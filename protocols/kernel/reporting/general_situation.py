@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.situation import Problem, WayOut
@@ -47,8 +46,7 @@ def general_situation(
     verdict = known if known.question == question else Verdict(question, *_tried(moments, view))
     if not verdict.is_blocked:
         return what, verdict
-    sentence = f"{what} {_cause(view, verdict.way_out)}".strip()
-    return Problem("Waiting" if verdict.way_out else "Stuck", sentence, verdict.way_out), verdict
+    return Problem("Waiting" if verdict.way_out else "Stuck", what, verdict.way_out), verdict
 
 
 def _all_is_well(moments: Moments, view: NetworkView, waits: str) -> str:
@@ -92,16 +90,3 @@ def _tried(moments: Moments, view: NetworkView) -> tuple[bool, WayOut | None]:
         if one and one != everything and outcome_of(moments, one.do) == "reached":
             return True, one
     return True, everything
-
-
-def _cause(view: NetworkView, way_out: WayOut | None) -> str:
-    """What the way out repairs; without one, the last message that was lost."""
-    if way_out is None and (lost := view.lost(Message)):
-        sender, _, message, cause = lost[-1]
-        return f"The message {message.kind} from {view.name_of(sender)} {cause}."
-    restarted = [one.partition(":")[2] for one in way_out.do] if way_out else view.down
-    down = [view.name_of(one) for one in view.nodes if one in restarted]
-    causes = [f"{names_or_count(down)} {'is' if len(down) == 1 else 'are'} down"] if down else []
-    if way_out and "heal" in way_out.do:
-        causes.append("the network is partitioned")
-    return f"{capitalised(' and '.join(causes))}." if causes else ""

@@ -5,13 +5,12 @@ playground/infrastructure/wire/view_shapes.py describes the JSON.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from copy import copy
 from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.fault import Fault
-from protocols.kernel.authoring.mutation import MUTATION, NONE
 from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.property import Nature, Property
 from protocols.kernel.authoring.protocol import Protocol
@@ -22,7 +21,6 @@ from protocols.kernel.common.errors import Interrupted, ProtocolMistake, Refused
 from protocols.kernel.common.wording import quantity, quoted
 from protocols.kernel.reporting.display_mistakes import raised_in, stop_json
 from protocols.kernel.reporting.general_situation import Verdict, general_situation
-from protocols.kernel.reporting.latest_faults import ACTIONS, LatestFaults, disturbs
 from protocols.kernel.reporting.moments import Moments
 from protocols.kernel.reporting.periods import periods
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
@@ -31,12 +29,50 @@ from protocols.kernel.simulation.event import Event
 
 Json = dict[str, Any]
 STARTING: Final = "The nodes start."
-FIX_THE_BUG: Final = WayOut("Fix the bug", parameters=f"{MUTATION}={NONE}")
-NO_LOSS: Final = WayOut("Turn off random loss", parameters="loss=0")
-IN_ORDER: Final = WayOut("Keep messages in order", parameters="fifo=1")
-UNDO: Final = WayOut("Undo the fault")
-USUAL_STATE: Final = "Start from the usual state"
 NETWORK_KEYS: Final = ("net", "loss", "fifo")
+FAULTS: Final = frozenset(
+    [
+        "node-crashed",
+        "node-paused",
+        "node-turned",
+        "clock-changed",
+        "network-cut",
+        "network-held",
+        "message-duplicated",
+    ]
+)
+ACTIONS: Final = frozenset({"request-made", "node-recovered", "network-healed"})
+"""what a user does to make a system work again"""
+TOLERANCE_TICKS: Final = 40
+"""by which a problem may come earlier or later, and is still the same one"""
+
+
+class ProblemKey(NamedTuple):
+    """What makes a problem the same in another run. Its sentence does not count.
+
+    `broken` has the violated properties; the first is the one that the sentence is about.
+    """
+
+    word: str
+    kind: str
+    broken: tuple[str, ...]
+
+    def is_among(self, others: Iterable[ProblemKey | None]) -> bool:
+        """Whether one of them is this problem, perhaps with further violations."""
+        alike = (one for one in others if one and one[:2] == self[:2])
+        return any(set(self.broken[:1]) <= set(one.broken) for one in alike)
+
+
+class Question(NamedTuple):
+    """Asks for the causes of the problem after the event with the number `asked`, at that tick.
+
+    `is_at_end`: the problem is a liveness property that a run has not reached by its end.
+    """
+
+    asked: int
+    at: int
+    problem: ProblemKey
+    is_at_end: bool
 
 
 class Violated(NamedTuple):
@@ -52,24 +88,31 @@ class Violated(NamedTuple):
 
 
 class SituationReader:
-    """After a mistake in the protocol's method it says so, and shows the general situation."""
+    """After a mistake in the protocol's method it says so, and shows the general situation.
 
-    def __init__(self, moments: Moments, *, is_live: bool, breaks_fifo: bool) -> None:
-        """`breaks_fifo`: the protocol relies on an order that the run's network does not keep."""
-        self._breaks_fifo = breaks_fifo
+    `problem` is what is shown now. `question` asks for its causes: anew after each fault or repair,
+    and when the nodes come to rest.
+    """
+
+    def __init__(self, moments: Moments, *, is_live: bool) -> None:
+        """Reads nothing yet."""
+        self.problem: ProblemKey | None = None
+        self.question: Question | None = None
+        self._questions: dict[ProblemKey, Question] = {}  # since the last fault or repair
         self._moments, self._is_live = moments, is_live
         self._protocol = moments.past.machine.protocol
         self._declared = declared_in(type(self._protocol), DeclaredSituation)
         self._budget = self._protocol.budget()
         self._state_warning = state_warning(self._protocol)
-        self._began_broken = False  # whether a safety property was violated at tick 0
         self._violated: dict[str, Violated] = {}
         self._was_repaired = False  # whether the user's last change was a repair
-        self._never_reached = ""  # the reason of a liveness property, at the end of a run
-        self._faults, self._verdict = LatestFaults(), Verdict()
-        self._well_since: int | None = -1  # the tick at which all was well again after a fault
+        self._never_reached: dict[str, str] = {}  # the first liveness property, with its reason
+        self._disturbances = (
+            0  # faults and actions from the first fault on; random loss counts once
+        )
+        self._verdict = Verdict()
         self._stated: str | Problem = STARTING
-        self._shown: Json = {}
+        self.shown: Json = {}
 
     def copy(self, moments: Moments) -> Self:
         """A copy that follows a copy of the moments."""
@@ -79,22 +122,23 @@ class SituationReader:
 
     def note(self, event: Event) -> None:
         """Reads an event that may be a fault, an action or a violation."""
-        if disturbs(event):
-            all_was_well = self._well_since is not None and self._well_since < event.at
-            self._faults = self._faults.after(event, all_was_well=all_was_well)
-            self._was_repaired = event.kind in ACTIONS - {"request-made"}
-            if event.kind in ACTIONS:
-                answered = self._violated.items()
-                self._violated = {name: one._replace(is_answered=True) for name, one in answered}
-            else:
-                self._well_since = None
+        is_action, is_fault = event.kind in ACTIONS, event.kind in FAULTS or event.by == "you"
+        if is_fault or event.kind in ("node-recovered", "network-healed", "node-resumed"):
+            self._questions = {}
+        if is_action:
+            self._disturbances += bool(self._disturbances)
+            self._was_repaired = event.kind != "request-made"
+            answered = self._violated.items()
+            self._violated = {name: one._replace(is_answered=True) for name, one in answered}
+        elif is_fault or event.by in ("loss", "late"):
+            self._disturbances += event.by != "loss" or not self._disturbances
+            self._was_repaired = False
         elif event.kind == "property-violated":
             name, reason = (dict(event.more).get(key, "") for key in ("property", "reason"))
             if any(p.name == name and p.nature is Nature.SAFETY for p in self._protocol.properties):
                 self._violated[name] = Violated(event.at, reason)
-                self._began_broken |= event.at == 0
             elif not self._is_live:
-                self._never_reached = self._never_reached or reason
+                self._never_reached = self._never_reached or {name: reason}
 
     def read(self, events: Sequence[Event], number: int) -> Json | None:
         """The situation after this event, if it has changed."""
@@ -111,9 +155,9 @@ class SituationReader:
         if isinstance(stated, str):
             ends = events[number].kind == "run-ended" and not self._is_live
             stated = self._at_end(stated, view, events) if ends else self._warned(stated, view)
-        self._note_if_well(stated, view)
-        shown = self._json(self._with_state_warning(stated), view) | stopped
-        changed, self._shown = shown != self._shown, shown
+        self._ask(stated, broken, number, is_idle=view.idle)
+        shown = self._json(self._with_state_warning(stated)) | stopped
+        changed, self.shown = shown != self.shown, shown
         return shown if changed else None
 
     def _own(self, view: NetworkView) -> str | Problem | None:
@@ -124,7 +168,7 @@ class SituationReader:
 
     def _general(self, view: NetworkView) -> str | Problem:
         try:
-            disturbances, known = self._faults.disturbances, self._verdict
+            disturbances, known = self._disturbances, self._verdict
             stated, self._verdict = general_situation(self._moments, view, disturbances, known)
         except Interrupted:
             raise
@@ -169,7 +213,8 @@ class SituationReader:
             own = own if own.word == "Broken" else Problem("Broken")
             return own._replace(sentence=own.sentence or next(iter(broken.values())))
         explains = own.word in ("Waiting", "Stuck")
-        return own._replace(word="Broken") if explains else Problem("Broken", self._never_reached)
+        reason = next(iter(self._never_reached.values()))
+        return own._replace(word="Broken") if explains else Problem("Broken", reason)
 
     def _warned(self, sentence: str, view: NetworkView) -> str:
         count, most = len(view.traitors), self._budget.nodes
@@ -197,35 +242,34 @@ class SituationReader:
         pending = [one.title for one in protocol.properties if one.name in self._moments.pending]
         return f"{pending[0]} is not reached. {sentence}" if pending else sentence
 
-    def _note_if_well(self, stated: str | Problem, view: NetworkView) -> None:
-        in_force = view.down or view.paused or view.traitors or view.partitioned
-        if in_force or isinstance(stated, Problem):
-            self._well_since = None if self._faults.disturbances else -1
-        elif self._well_since is None and not self._moments.pending:
-            self._well_since = self._moments.now
+    def _ask(
+        self, stated: str | Problem, broken: dict[str, str], number: int, *, is_idle: bool
+    ) -> None:
+        if isinstance(stated, str):
+            self.problem = self.question = None
+            return
+        names, now = tuple(broken or self._never_reached), self._moments.now
+        problem = ProblemKey(stated.word, "" if names else str(stated.kind), names)
+        known = self._questions.get(problem)
+        if known and now > known.at:
+            has_returned = problem != self.problem and now - known.at > TOLERANCE_TICKS
+            known = None if is_idle or has_returned else known
+        self.problem = problem
+        self.question = known or Question(number, now, problem, bool(names and not broken))
+        self._questions = self._questions | {problem: self.question}
 
-    def _json(self, stated: str | Problem, view: NetworkView) -> Json:
+    def _json(self, stated: str | Problem) -> Json:
         if isinstance(stated, str):
             return {"word": "", "text": str(stated), "way_out": None}
-        way_out = stated.way_out or self._usual_way_out(stated, view)
-        button = way_out._asdict() | {"do": list(way_out.do)}
-        button["undo_since"] = self._faults.since if way_out is UNDO else None
-        return {"word": stated.word, "text": str(stated.sentence), "way_out": button}
-
-    def _usual_way_out(self, problem: Problem, view: NetworkView) -> WayOut:
-        if problem.word == "Waiting" and (repair := view.repair(view.nodes, heal=True)):
-            return repair
-        bug = self._protocol.mutations.get(self._protocol.mutation)
-        has_no_other_cause = self._began_broken or not (bug or self._faults.disturbances)
-        warning = self._state_warning
-        if warning and warning.usual and view.broken and has_no_other_cause:
-            return WayOut(USUAL_STATE, parameters=warning.usual)
-        unmet = view.broken | (self._moments.pending if self._never_reached else frozenset())
-        if bug and (not unmet.isdisjoint(bug.breaks) or not self._faults.disturbances):
-            return FIX_THE_BUG
-        if self._breaks_fifo:
-            return IN_ORDER
-        return NO_LOSS if self._faults.by_random_loss else UNDO
+        assert self.question
+        return {
+            "word": stated.word,
+            "text": str(stated.sentence),
+            "way_out": stated.way_out and way_out_json(stated.way_out),
+            "kind": self.question.problem.kind,
+            "broken": list(self.question.problem.broken),
+            "asked": self.question.asked,
+        }
 
     def _mistake(self, error: BaseException) -> ProtocolMistake:
         """Also stops using the method."""
@@ -236,6 +280,11 @@ class SituationReader:
             method, error, f"in {what} at tick {self._moments.now}", self._moments.past
         )
         return found or ProtocolMistake(f"Parley cannot show {what}: {error}.", *first_line(method))
+
+
+def way_out_json(way_out: WayOut) -> Json:
+    """The button as the page gets it."""
+    return way_out._asdict() | {"do": list(way_out.do), "remove": []}
 
 
 def _word(stated: object) -> str:

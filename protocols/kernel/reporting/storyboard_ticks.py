@@ -9,7 +9,7 @@ from itertools import islice
 from typing import Any, Final
 
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.reporting.latest_faults import FAULTS
+from protocols.kernel.reporting.situation import FAULTS
 from protocols.kernel.reporting.violations import is_only_pending
 from protocols.kernel.scenario.intervention import Choose, Delay, Deliver, Fire, Say
 from protocols.kernel.scenario.scenario import Scenario

@@ -16,11 +16,13 @@ from protocols.kernel.common.wording import quoted
 from protocols.kernel.reporting.display_mistakes import is_too_early, raised_in, stop_json
 from protocols.kernel.reporting.moments import Moments
 from protocols.kernel.reporting.request_button import STARTING, STOPPED
+from protocols.kernel.reporting.try_outcome import Outcome
 from protocols.kernel.scenario.intervention import Intervention, Request
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.validation import legal
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.live_run import name_parts, numbered
+from protocols.kernel.simulation.world_state import Onset
 
 Json = dict[str, Any]
 NAMES: Final = ("copy", "message", "after", "timer", "coin")
@@ -48,13 +50,15 @@ class Tries:
         self._origin = START
         self._faults: list[Json] = [{} for _ in self._declared]
         self._due = frozenset(range(len(self._declared)))  # the replays to compute again
-        self._instance = ""
+        self._outcomes = [Outcome() for _ in self._declared]
+        self._shown: tuple[object, ...] = ()
         self._canonical: dict[str, str] = {}  # of faults that act now; copies share this cache
 
     def copy(self, moments: Moments) -> Self:
         """A copy that follows a copy of the moments."""
         made = copy(self)
         made._moments, made._faults = moments, list(self._faults)
+        made._outcomes = list(self._outcomes)
         return made
 
     def note(self, request: Event) -> None:
@@ -66,23 +70,50 @@ class Tries:
         if details["request"] == self._moments.usual_request and not is_of_a_fault:
             self._origin = Origin(request.at, self._moments.traffic.counts(), is_request=True)
             self._due |= {at for at, one in enumerate(self._declared) if one.when == "request"}
+            for at, one in enumerate(self._declared):
+                if one.when == "request" or (one.when == "now" and self._outcomes[at].has_occurred):
+                    self._outcomes[at] = Outcome()
+
+    def follow(self, effective: Mapping[str, Onset], number: int, situation: Json) -> str:
+        """Reads the step that ends with this event, before `read`. If a tolerated fault has just
+        had its outcome, returns what saved the run.
+        """
+
+        def is_made(text: str) -> bool:
+            return text in effective and effective[text].event <= number
+
+        saved = ""
+        for at, one in enumerate(self._declared):
+            outcome, offered = self._outcomes[at], tuple(self._faults[at].get("do", ()))
+            if one.when == "now":
+                offered = tuple(f"{text}@{self._moments.now}" for text in offered)
+            is_new = one.when != "now" or not outcome.do or outcome.has_occurred
+            if is_new and offered != outcome.do and any(map(is_made, offered)):
+                outcome = Outcome(offered)
+            if outcome.do and not outcome.has_occurred:
+                is_whole = all(map(is_made, outcome.do))
+                outcome = outcome.after_step(one.leads_to, self._moments, situation, is_whole)
+                saved = saved or (one.saved if outcome.has_occurred else "")
+            self._outcomes[at] = outcome
+        return saved
 
     def read(self, instance: str) -> list[Json] | None:
         """The list, if it has changed. `instance` names the latest one: “Transaction 2”."""
-        before = (list(self._faults), self._instance)
         for at, one in enumerate(self._declared):
             if (at in self._due or one.when == "now") and "stopped" not in self._faults[at]:
                 self._faults[at] = self._fault(one)
         if self._due and not self._moments.is_starting:
             self._due = frozenset()
-        self._instance = instance
-        if before == (self._faults, instance):
+        occurred = [one.has_occurred for one in self._outcomes]
+        before, self._shown = self._shown, (list(self._faults), instance, occurred)
+        if before == self._shown:
             return None
         request = instance.lower() or ("the latest request" if self._origin.is_request else "")
         return [
             fault
             | {"replays": {"now": "", "request": request or "the run"}.get(one.when, "the run")}
-            for one, fault in zip(self._declared, self._faults, strict=True)
+            | {"occurred": has_occurred}
+            for one, fault, has_occurred in zip(self._declared, self._faults, occurred, strict=True)
         ]
 
     def _fault(self, one: TryThis) -> Json:

@@ -28,6 +28,7 @@ from protocols.kernel.simulation.timers import clock_of, set_clock
 
 def apply_intervention(live: LiveRun, one: Environment) -> None:  # noqa: C901 (one case each)
     """Applies one intervention; one that changes nothing counts as without effect."""
+    first_event = len(live.events)
     match one:
         case Crash(node) if node not in live.world.down:
             crash(live, node)
@@ -60,7 +61,7 @@ def apply_intervention(live: LiveRun, one: Environment) -> None:  # noqa: C901 (
             _note(live, "network-healed", None)
         case _:
             return
-    live.world.effective.add(str(one))
+    live.took_effect(str(one), first_event)
 
 
 def _wipe(live: LiveRun, node: str) -> None:

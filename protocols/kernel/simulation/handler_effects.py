@@ -87,7 +87,7 @@ def make_request(live: LiveRun, wanted: Request) -> None:
     world = live.world
     if wanted.node in world.down or wanted.node in world.paused:
         return
-    world.effective.add(str(wanted))
+    live.took_effect(str(wanted))
     step = live.step(wanted.node, Requested(wanted.name, wanted.args))
     more = (("request", wanted.name), ("args", dict(wanted.args)))
     _act(live, wanted.node, "request-made", step, None, more)
@@ -153,7 +153,7 @@ def perform(live: LiveRun, node: str, step: Step | None, cause: str) -> None:
             name = send_message(live, node, effect, cause)
             if name in live.schedule.crashes_after:
                 wanted = live.schedule.crashes_after[name]
-                live.world.effective.add(str(wanted))
+                live.took_effect(str(wanted))
                 crash(live, node, MENU[kind_of(wanted)])
                 return
         elif isinstance(effect, SetTimer):

@@ -12,12 +12,12 @@ from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.kernel.common.limits import events_max, in_flight_max, ticks_max
 from protocols.kernel.common.long_runs import LIVE_EVENTS_PER_TICK, LIVE_TICKS
 from protocols.kernel.common.randomness import KeyedRandom, keyed, threshold
-from protocols.kernel.common.values import text
+from protocols.kernel.common.values import new_tuple, text
 from protocols.kernel.execution.state_machine import StateMachine, Step
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.schedule import Schedule, schedule
-from protocols.kernel.simulation.world_state import Pair, World
+from protocols.kernel.simulation.world_state import Onset, Pair, World
 
 # The order of what happens within one tick.
 ENVIRONMENT: Final = 0
@@ -63,6 +63,12 @@ class LiveRun:
         if node is not None:
             self.world.hits.add((node, fault))
 
+    def took_effect(self, intervention: str, first_event: int | None = None) -> None:
+        """`first_event` is the number of the first event that may show it, by default the next."""
+        if intervention not in self.world.effective:
+            number = len(self.events) if first_event is None else first_event
+            self.world.effective[intervention] = new_tuple(Onset, (number, self.world.now))
+
     def full(self) -> str:
         """The limit that this run has reached, or an empty string."""
         if len(self.events) >= events_max and not self._has_live_events_left():
@@ -106,7 +112,7 @@ class LiveRun:
         for option in options:
             if wanted is not None and text(option) == wanted:
                 outcome = option
-                world.effective.add(f"choose:{coin}:{wanted}")
+                self.took_effect(f"choose:{coin}:{wanted}")
         more = (("coin", coin), ("options", list(map(text, options))), ("outcome", text(outcome)))
         self.events.append(Event(world.now, "coin-tossed", node, more=more))
         return outcome

@@ -43,7 +43,7 @@ def last_reaction(live: LiveRun, copy: LiveRun, advance: Callable[[], bool]) -> 
     try:
         for events in _ticks(copy, advance):
             if world.now <= copy.until:
-                for intervention in world.effective - effective:
+                for intervention in world.effective.keys() - effective:
                     took_effect.setdefault(intervention, world.now)
             # A partition can change a verdict again and again, which must not count as routine.
             if (world.cut or world.held) and any(map(_is_verdict, events)):

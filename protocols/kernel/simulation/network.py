@@ -58,7 +58,7 @@ def _withhold(live: LiveRun, node: str, name: str, send: Send, cause: str) -> No
 
 def _duplicate(live: LiveRun, name: str, pair: Pair, message: Message, place: int) -> None:
     count = live.schedule.copies[name]
-    live.world.effective.add(f"copy:{name}" + (f":{count}" if count != 1 else ""))
+    live.took_effect(f"copy:{name}" + (f":{count}" if count != 1 else ""))
     live.count_fault(Fault.DUPLICATE)
     for number in range(2, count + 2):
         copy = f"{name}*{number}"
@@ -79,10 +79,10 @@ def _fly(
     due = now + live.delays.between(network.lo, network.hi, name)
     if schedule.lags and (lag := schedule.lags.get(pair)):
         due = now + lag.ticks
-        world.effective.add(str(lag))
+        live.took_effect(str(lag))
     if name in schedule.delays:
         due += schedule.delays[name]
-        world.effective.add(f"delay:{name}:{schedule.delays[name]}")
+        live.took_effect(f"delay:{name}:{schedule.delays[name]}")
     if network.fifo:
         due = _queued(live, pair, due, is_copy=is_copy)
     if name in schedule.delivers:
@@ -115,7 +115,7 @@ def _queued(live: LiveRun, pair: Pair, due: int, *, is_copy: bool) -> int:
 def _delivered_by_hand(live: LiveRun, name: str, pair: Pair, due: int, *, is_copy: bool) -> int:
     """On a FIFO channel the messages after it wait for it, as for any slow message."""
     wanted = live.schedule.delivers[name]
-    live.world.effective.add(f"deliver:{name}@{wanted}")
+    live.took_effect(f"deliver:{name}@{wanted}")
     moved = max(wanted, live.world.now + 1)
     if live.network.fifo and moved > due and not is_copy:
         live.world.floors[pair] = moved
@@ -133,7 +133,7 @@ def _overtakes(live: LiveRun, pair: Pair, moved: int) -> bool:
 def dropped_by(live: LiveRun, flight: Flight) -> str | None:
     """Why the message is dropped at its arrival, or None where it is delivered."""
     if flight.name in live.schedule.drops:
-        live.world.effective.add(f"drop:{flight.name}")
+        live.took_effect(f"drop:{flight.name}")
         return "you"
     if flight.doomed:
         return "partition"

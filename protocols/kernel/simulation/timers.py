@@ -40,7 +40,7 @@ def set_timer(live: LiveRun, node: str, timer: SetTimer, cause: str) -> None:
     shown = live.places[node].seat.role.handlers.countdowns[timer.name] and not timer.odds
     countdown = (due, longest) if shown else None
     if name in live.schedule.fires:
-        live.world.effective.add(f"fire:{name}@{live.schedule.fires[name]}")
+        live.took_effect(f"fire:{name}@{live.schedule.fires[name]}")
         live.count_fault(Fault.TIMER)
         world.moved[key] = due
         due = max(live.schedule.fires[name], world.now + 1)
@@ -72,7 +72,7 @@ def run_out(live: LiveRun, wanted: FireRunning) -> None:
     if (node, name) not in world.timers:
         return
     k, due = world.timers[node, name]
-    world.effective.add(str(wanted))
+    live.took_effect(str(wanted))
     if due > now:
         live.count_fault(Fault.TIMER)
         world.timers[node, name] = (k, now)
@@ -119,7 +119,7 @@ def undo_move(live: LiveRun, key: Pair) -> None:
     natural = world.moved.pop(key, None)
     if natural is not None and world.now <= natural:
         name = timer_name(*key, world.timers[key][0])
-        world.effective.discard(f"fire:{name}@{live.schedule.fires[name]}")
+        world.effective.pop(f"fire:{name}@{live.schedule.fires[name]}", None)
         world.used[Fault.TIMER] -= 1
 
 

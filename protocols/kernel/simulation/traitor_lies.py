@@ -36,7 +36,7 @@ def sent_by_traitor(live: LiveRun, node: str, name: str, send: Send) -> Message 
 def _by_hand(live: LiveRun, name: str, message: Message) -> Message | None:
     fields = live.schedule.says[name]
     written = NOTHING if fields is None else print_args(fields)
-    live.world.effective.add(f"say:{name}:{written}")
+    live.took_effect(f"say:{name}:{written}")
     kind = type(message)
     lie = {key: lie_value(kind, key, value) for key, value in fields or ()}
     return None if fields is None else message.but(**lie)

@@ -79,6 +79,13 @@ class NodeClock(NamedTuple):
         return self.since - (self.reading - reading) // self.speed
 
 
+class Onset(NamedTuple):
+    """When an intervention first took effect: before the event with this number, in this tick."""
+
+    event: int
+    tick: int
+
+
 @dataclass(slots=True)
 class World:
     """The state of a run between two ticks."""
@@ -115,7 +122,7 @@ class World:
     withheld: dict[str, int] = field(default_factory=dict)  # by kind of message
     used: dict[AnyFault, int] = field(default_factory=dict)
     hits: set[tuple[str, AnyFault]] = field(default_factory=set)  # a node and a fault that it had
-    effective: set[str] = field(default_factory=set)
+    effective: dict[str, Onset] = field(default_factory=dict)  # by the intervention's text
     verdicts: tuple[str | None, ...] = ()
     broken: dict[int, tuple[int, int, str]] = field(default_factory=dict)
     reached: dict[int, tuple[int, int]] = field(default_factory=dict)  # liveness: tick and event

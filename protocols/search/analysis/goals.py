@@ -7,20 +7,20 @@ from collections.abc import Mapping
 from types import NoneType, UnionType
 from typing import Any, Final, Union, get_args, get_origin, get_type_hints
 
+from protocols.kernel.authoring.conditions import (
+    HOLDS,
+    VIOLATED,
+    FieldIs,
+    PropertyIs,
+    parse_condition,
+)
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.property import Nature, Property, View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import Malformed
 from protocols.kernel.common.limits import goal_max_chars
 from protocols.kernel.scenario.scenario import Scenario
-from protocols.search.analysis.conditions import (
-    HOLDS,
-    VIOLATED,
-    FieldIs,
-    PropertyIs,
-    is_met,
-    parse_condition,
-)
+from protocols.search.analysis.conditions import is_met
 from protocols.search.counterexample.counterexample import property_numbers
 from protocols.search.find import PartialJudge
 

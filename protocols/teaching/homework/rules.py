@@ -8,9 +8,9 @@ from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 from protocols import Scenario
+from protocols.kernel.authoring.conditions import FieldIs
 from protocols.kernel.common.author_lines import source
 from protocols.kernel.common.errors import Malformed
-from protocols.search.analysis.conditions import FieldIs
 from protocols.search.analysis.goals import read_goal
 from protocols.teaching.lessons.tasks import allowed_faults
 

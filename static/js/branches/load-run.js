@@ -31,7 +31,7 @@ export function loadRun(origin, scenario, options = {}) {
       const next = applyTrace(trace, frame);
       if (next.gap) return void socket.reopen();
       trace = next.trace;
-      if (trace.done) end(() => resolve({ trace, story: readStory(trace) }));
+      if (trace.done && !trace.explaining) end(() => resolve({ trace, story: readStory(trace) }));
     }
 
     const socket = createStageSocket({

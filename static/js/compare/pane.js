@@ -7,7 +7,7 @@ import { sentenceOf } from "../panels/narration.js";
 import { createSituationLine, writeSentence } from "../panels/situation.js";
 import { takeFrame } from "../player/frame-buffer.js";
 import { addressOf } from "../player/undo-history.js";
-import { situationAt } from "../run/latest-annotation.js";
+import { explainedAt } from "../run/latest-annotation.js";
 import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 import { emptyTrace } from "../run/trace.js";
@@ -133,7 +133,7 @@ export function createPane(side, scenario, hands) {
     pane.count = count;
     if (redraw) views.draw();
     pane.now = stateAt(pane.trace, count);
-    drawSituation(situationAt(pane.trace.events, count) ?? sentenceOf(undefined));
+    drawSituation(explainedAt(pane.trace, count) ?? sentenceOf(undefined));
     told(pane, spot.tick);
   }
 

@@ -1,4 +1,4 @@
-// Finds the faults and repairs of a run from a tick on, which a way out or a replay removes.
+// Finds the faults and repairs of a run from a tick on, which a replay removes.
 import { interventionsOf } from "../text/run-names.js";
 
 /** @typedef {Pick<import("../store.js").State, "scenario" | "story" | "count" | "tick">} Playhead */
@@ -19,35 +19,6 @@ function tickOfEffect(intervention, { story, count, tick }) {
   return story.events.findLast(({ coin }) => coin === name)?.at ?? tick;
 }
 
-/** @param {Playhead} playhead @param {number} first tick @param {number} [last] tick */
-export const faultsBetween = (playhead, first, last = Infinity) =>
-  interventionsOf(playhead.scenario).filter((one) => {
-    const tick = tickOfEffect(one, playhead);
-    return !one.startsWith("request:") && first <= tick && tick <= last;
-  });
-
-/** @type {{[kind: string]: string}} */
-const NOUNS = {
-  crash: "crash",
-  powerloss: "power loss",
-  wipe: "disk loss",
-  pause: "pause",
-  clock: "clock change",
-  drop: "drop",
-  delay: "delay",
-  deliver: "delay",
-  lag: "link delay",
-  copy: "duplicate",
-  cut: "partition",
-  hold: "partition",
-  say: "lie",
-  traitor: "lies",
-  fire: "timeout",
-  choose: "coin toss",
-};
-
-/** Restarts and healing are removed with their faults, but not counted. @param {string[]} interventions */
-export function undoLabel(interventions) {
-  const nouns = interventions.flatMap((one) => NOUNS[one.split(/[:@]/)[0]] ?? []);
-  return nouns.length > 1 ? `Undo ${nouns.length} faults` : `Undo the ${nouns[0] ?? "repair"}`;
-}
+/** @param {Playhead} playhead @param {number} first tick */
+export const faultsSince = (playhead, first) =>
+  interventionsOf(playhead.scenario).filter((one) => !one.startsWith("request:") && first <= tickOfEffect(one, playhead));

@@ -3,7 +3,7 @@
 import { plainText } from "./situation.js";
 import { sameSettings } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
-import { situationAt } from "../run/latest-annotation.js";
+import { explainedAt } from "../run/latest-annotation.js";
 import { el } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").State} State */
@@ -45,7 +45,7 @@ function changeSentences(before, after) {
 
 /** @param {State} state */
 const shownSituation = ({ trace, count, hidesSituation }) =>
-  hidesSituation ? undefined : situationAt(trace.events, count);
+  hidesSituation ? undefined : explainedAt(trace, count);
 
 /** The situation, if its word has changed between two states or the playhead has reached the end.
  * @param {State} before @param {State} after @returns {string[]} */

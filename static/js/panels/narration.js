@@ -1,7 +1,7 @@
-// The narration: the situation at the playhead in large type, and below it the sentence about the event there.
+// The narration: the situation at the playhead in large type, and below it the event there, or what a fault did.
 import { createAnnouncements } from "./announcements.js";
 import { createSituationLine, writeSentence } from "./situation.js";
-import { situationAt } from "../run/latest-annotation.js";
+import { explainedAt, latestAnnotation, situationAt } from "../run/latest-annotation.js";
 import { exactKind } from "../run/hardware-faults.js";
 import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
@@ -115,12 +115,13 @@ export function sentencesAt(state, hint = "") {
   const { trace, count, playing, hidesSituation } = state;
   const { events } = trace;
   if (count === 0) return events.length === 0 || playing ? [plain(""), plain("")] : [plain(START), plain(hint)];
-  const situation = hidesSituation ? undefined : situationAt(events, count);
+  const situation = hidesSituation ? undefined : explainedAt(trace, count);
   const eventAfter = (/** @type {number} */ seen) =>
     playing && isLive(trace) ? events[latestNews({ ...state, count: seen })] : narratedEvent(events, seen);
   if (!situation) return [sentenceOf(eventAfter(count)), plain("")];
   const original = originalOutcome(state, situation.text);
-  if (original) return [situation, plain(original)];
+  const survived = situation.word ? "" : latestAnnotation(events, "survived", count);
+  if (original && !survived) return [situation, plain(original)];
   // The situation already tells of a violation, and of a live run at rest. What led to it says more.
   let seen = count;
   const isRepeated = (/** @type {WireEvent | undefined} */ event) =>
@@ -128,10 +129,25 @@ export function sentencesAt(state, hint = "") {
     || (event?.kind === "property-satisfied" && (situation.word !== "" || isAtEnd(state)))
     || (isLive(trace) && (isAtEnd(state) ? /^(run-ended|property-pending)$/ : /^property-(pending|satisfied)$/).test(event?.kind ?? ""));
   while (isRepeated(eventAfter(seen))) seen -= 1;
+  if (survived && isTrivial(state, eventAfter(seen))) return [situation, plain(survived)];
   const event = sentenceOf(eventAfter(seen));
   // “Crash: S1 crashes.” would say it twice.
   const isSaid = event.word === situation.word || event.text.toLowerCase().includes(` ${event.word.toLowerCase()}`);
   return [situation, isSaid ? plain(event.text) : event];
+}
+
+/** Ticks for which an event stays in the second line of a run that plays, before a fault's effect returns. */
+const NEWS_TICKS = 2;
+
+/** Whether the event says less than what a fault did. A user who steps through a run still reads each event but heartbeats.
+ * @param {State} state @param {WireEvent | undefined} event */
+function isTrivial(state, event) {
+  const { trace, story, count, playing } = state;
+  if (!event || isAtEnd(state) || trace.events[count]?.kind === "run-ended") return true;
+  if (playing) return trace.events[count - 1].at - event.at >= NEWS_TICKS;
+  const seq = trace.events.lastIndexOf(event, count);
+  const sent = event.kind === "timer-fired" ? seq + 1 : story.byName.get(event.message ?? "")?.sent;
+  return trace.events[sent ?? seq]?.arrow?.weight === "quiet";
 }
 
 /** At the end of a changed run, how the original ended, if that differs.

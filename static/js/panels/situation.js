@@ -2,7 +2,7 @@
 import { el, fill, set } from "../ui/dom.js";
 import { fitText } from "../ui/fit-text.js";
 
-/** @typedef {{word: string, text: string, tone?: string}} Sentence `tone` colours the word, but not the box */
+/** @typedef {{word: string, text: string, causes?: string, tone?: string}} Sentence `tone` colours the word, but not the box */
 
 /** @type {{[word: string]: [tone: string, icon: string]}} */
 const LOOKS = {
@@ -13,17 +13,18 @@ const LOOKS = {
   Broken: ["bad", "broken"],
 };
 
-/** @param {Pick<Sentence, "word" | "text">} sentence */
-export const plainText = ({ word, text }) => (word ? `${word}: ${text}` : text);
+/** @param {Omit<Sentence, "tone">} sentence */
+export const plainText = ({ word, text, causes }) => `${word && `${word}: `}${text}${causes ? ` ${causes}` : ""}`;
 
 /** @param {Element} line @param {Sentence} sentence @returns {boolean} whether it has changed */
 export function writeSentence(line, sentence) {
   if (line.textContent === plainText(sentence)) return false;
-  const { word, text, tone = LOOKS[word]?.[0] } = sentence;
+  const { word, text, causes, tone = LOOKS[word]?.[0] } = sentence;
   fill(
     line,
     word ? el("strong", { class: `tone tone-${tone}` }, `${word}:`) : null,
     ...withNumbersKept(word ? ` ${text}` : text),
+    causes ? el("span", { class: "causes" }, ...withNumbersKept(` ${causes}`)) : null,
   );
   return true;
 }

@@ -1,11 +1,10 @@
 // “Try this” in the side panel of free play: the protocol's classic faults. See TryThis in wire.js.
-import { faultsBetween } from "../interventions/latest-faults.js";
+import { faultsSince } from "../interventions/latest-faults.js";
 import { isPastLimit } from "../interventions/intervention.js";
 import { viewOf } from "../player/session.js";
 import { withChanges } from "../player/undo-history.js";
 import { latestAnnotation } from "../run/latest-annotation.js";
 import { joinUntil } from "../text/live-text.js";
-import { interventionsOf } from "../text/run-names.js";
 import { button, byId, el, fill, icon, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("../wire.js").TryThis} TryThis */
@@ -26,7 +25,7 @@ export function captionOf(tries) {
   const each = tries.length > 1 ? "Each" : "It";
   if (replayed.every((one) => !one)) return `${each} happens now.`;
   const what = replayed.filter(Boolean).join(" or ");
-  return replayed.includes("") ? `Each acts now or replays ${what}.` : `${each} replays ${what} with one fault.`;
+  return replayed.includes("") ? `Each acts now or replays ${what}.` : `${each} replays ${what}.`;
 }
 
 /** @param {import("../store.js").Store} store @param {Hands} hands */
@@ -48,12 +47,12 @@ export function createTryThis(store, { act, replay, chosen }) {
       act({ add: null, also: one.do.map((text) => `${text}@${viewOf(store).next}`), remove: [], plays: true });
       return;
     }
-    const replaced = [...tries.flatMap((other) => other.do), ...faultsBetween(state, one.undo_since ?? one.at)];
+    const replaced = [...tries.flatMap((other) => other.do), ...faultsSince(state, one.undo_since ?? one.at)];
     replay(withChanges(joinUntil(state), replaced, one.do), one.at);
   }
 
-  /** @param {{label: string, reason: string, inForce: boolean}} row @param {number} number */
-  const item = ({ label, reason, inForce }, number) =>
+  /** @param {{label: string, reason: string, occurred: boolean}} row @param {number} number */
+  const item = ({ label, reason, occurred }, number) =>
     el(
       "li",
       {},
@@ -63,22 +62,17 @@ export function createTryThis(store, { act, replay, chosen }) {
           class: "button",
           "data-key": number,
           "aria-disabled": reason ? "true" : null,
-          "aria-current": inForce && "true",
+          "aria-current": occurred && "true",
         },
         () => choose(number),
-        icon(inForce ? "holds" : "fault"),
+        icon(occurred ? "holds" : "fault"),
         el("span", {}, label, reason ? el("small", {}, reason) : null),
       ),
     );
 
   store.watch(["trace", "count", "offersActions", "hidesSituation", "aim"], (state) => {
     const tries = triesAt(state);
-    const inLink = tries.length > 0 ? interventionsOf(state.scenario) : [];
-    const rows = tries.map((one) => ({
-      label: one.label,
-      reason: whyNot(one),
-      inForce: one.do.length > 0 && one.do.every((text) => inLink.includes(text)),
-    }));
+    const rows = tries.map((one) => ({ label: one.label, reason: whyNot(one), occurred: one.occurred }));
     setText(byId("try-this-caption"), captionOf(tries));
     if (JSON.stringify(rows) === drawn) return;
     drawn = JSON.stringify(rows);

@@ -1,10 +1,9 @@
 // The button beside an amber or red situation. Python says what it does; see WayOut in wire.js.
-import { faultsBetween, undoLabel } from "../interventions/latest-faults.js";
 import { isPastLimit } from "../interventions/intervention.js";
 import { isLive } from "../player/live.js";
 import { viewOf } from "../player/session.js";
 import { withChanges, withParameters } from "../player/undo-history.js";
-import { situationAt, troubleSince } from "../run/latest-annotation.js";
+import { explainedAt, troubleSince } from "../run/latest-annotation.js";
 import { joinUntil } from "../text/live-text.js";
 import { byId, focused, setText, show } from "../ui/dom.js";
 import { suggestionOf } from "./suggested-change.js";
@@ -19,14 +18,11 @@ import { suggestionOf } from "./suggested-change.js";
 /** What the button does at the playhead; null if there is none. @param {import("../store.js").Store} store */
 function offerOf(store) {
   const state = store.get();
-  const wayOut = situationAt(state.trace.events, state.count)?.way_out;
+  const wayOut = explainedAt(state.trace, state.count)?.way_out;
   if (!wayOut || !state.offersActions || state.hidesSituation || state.aim) return null;
   const view = viewOf(store);
   if (wayOut.do.length > 0 && isPastLimit(view)) return null;
-  const offer = { ...wayOut, add: wayOut.do.map((one) => `${one}@${view.next}`), remove: [] };
-  if (wayOut.undo_since === null) return offer;
-  const remove = faultsBetween(state, wayOut.undo_since, state.tick);
-  return remove.length > 0 ? { ...offer, remove, label: undoLabel(remove) } : null;
+  return { ...wayOut, add: wayOut.do.map((one) => `${one}@${view.next}`) };
 }
 
 /** @param {import("../store.js").Store} store @param {Hands} hands

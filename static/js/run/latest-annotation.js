@@ -2,7 +2,7 @@
 import { originOf } from "./trace.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
-/** @typedef {"situation" | "tries"} Key */
+/** @typedef {"situation" | "survived" | "tries"} Key */
 /** @typedef {{read: number} & Record<Key, number[]>} Index the events that have each annotation */
 
 /** @type {WeakMap<WireEvent[], Index>} */
@@ -11,9 +11,10 @@ const indexes = new WeakMap();
 /** After a change, the events before it are not read again. @param {WireEvent[]} events @returns {Index} */
 function inherited(events) {
   const origin = originOf(events);
-  const { read = 0, situation = [], tries = [] } = (origin && indexes.get(origin.events)) ?? {};
-  const kept = Math.min(read, origin?.keep ?? 0);
-  return { read: kept, situation: situation.filter((seq) => seq < kept), tries: tries.filter((seq) => seq < kept) };
+  const old = origin && indexes.get(origin.events);
+  const read = Math.min(old?.read ?? 0, origin?.keep ?? 0);
+  const kept = (/** @type {Key} */ key) => old?.[key].filter((seq) => seq < read) ?? [];
+  return { read, situation: kept("situation"), survived: kept("survived"), tries: kept("tries") };
 }
 
 /** @param {WireEvent[]} events */
@@ -21,8 +22,10 @@ function indexOf(events) {
   const index = indexes.get(events) ?? inherited(events);
   indexes.set(events, index);
   for (; index.read < events.length; index.read += 1) {
-    if (events[index.read].situation) index.situation.push(index.read);
-    if (events[index.read].tries) index.tries.push(index.read);
+    const { situation, survived, tries } = events[index.read];
+    if (situation) index.situation.push(index.read);
+    if (survived !== undefined) index.survived.push(index.read);
+    if (tries) index.tries.push(index.read);
   }
   return index;
 }
@@ -49,6 +52,14 @@ export function latestAnnotation(events, key, count) {
  * @param {WireEvent[]} events @param {number} count */
 export const situationAt = (events, count) =>
   latestAnnotation(events, "situation", count + Number(events[count]?.kind === "run-ended"));
+
+/** The situation with the sentence about its causes and their way out, once these have come.
+ * @param {Pick<import("../types.js").Trace, "events" | "causes">} trace @param {number} count */
+export function explainedAt({ events, causes }, count) {
+  const situation = situationAt(events, count);
+  const found = situation?.word ? causes.find(({ asked }) => asked === situation.asked) : undefined;
+  return situation && { ...situation, causes: found?.text ?? "", way_out: situation.way_out ?? found?.way_out };
+}
 
 /** The tick since which the situation after `count` events has been amber or red without a break.
  * @param {WireEvent[]} events @param {number} count */

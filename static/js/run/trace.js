@@ -14,6 +14,7 @@ import { splitUntil } from "../text/live-text.js";
 export function emptyTrace() {
   return {
     revision: -1, header: null, events: [], former: [], digest: "", done: false, report: null,
+    causes: [], explaining: false,
   };
 }
 
@@ -94,5 +95,14 @@ function next(trace, frame, events, former) {
     digest: frame.digest,
     done: frame.done,
     report: frame.report ?? (frame.revision > trace.revision ? null : trace.report),
+    causes: nextCauses(trace, frame),
+    explaining: Boolean(frame.explaining),
   };
+}
+
+/** Those of the kept events stay until they come again, so that the sentence does not flicker.
+ * @param {Trace} trace @param {FrameTrace} frame */
+function nextCauses({ causes }, { keep, causes: added = [] }) {
+  const kept = causes.filter(({ asked }) => asked < keep && !added.some((one) => one.asked === asked));
+  return kept.length === causes.length && added.length === 0 ? causes : [...kept, ...added];
 }

@@ -40,7 +40,7 @@ export function continuedTrace(before, frame, revision) {
   const first = before.revision !== revision;
   const counts = frame.events.map((entry) => (Array.isArray(entry) ? entry[1] : 1));
   const inOrder = frame.revision === revision && first === "header" in frame && frame.done === "report" in frame
-    && (first ? frame.keep >= 0 : frame.keep === before.events.length && (!before.done || Boolean(before.header?.live)))
+    && (first ? frame.keep >= 0 : frame.keep === before.events.length && (!before.done || before.explaining || Boolean(before.header?.live)))
     && frame.events.every((entry) => !Array.isArray(entry) || Math.min(...entry) >= 0);
   if (!inOrder) throw invalid("its frames are out of order");
   const most = (frame.header ?? before.header)?.live ? LIVE_EVENTS_MAX : EVENTS_MAX;

@@ -26,19 +26,20 @@ function lastTick({ header, ends }) {
  * @returns {Promise<Recording>}
  */
 export function recordRun(wire, scenario, { signal, extend }) {
-  const recording = /** @type {Recording} */ (/** @type {unknown} */ ({ header: null, events: [], ends: [] }));
+  const recording = /** @type {Recording} */ (/** @type {unknown} */ ({ header: null, events: [], causes: [], ends: [] }));
   /** @type {object} */
   let command = { open: { scenario, have: 0, digest: "" } };
   let sent = 0;
   const send = () => wire.send(JSON.stringify({ id: `record-${++sent}`, ...command }));
 
   /** @param {FrameTrace} frame @returns {boolean} whether the recording is complete */
-  function add({ header, keep, events, report, digest, until = 0 }) {
+  function add({ header, keep, events, report, digest, until = 0, causes = [], explaining }) {
     recording.header = header ?? recording.header;
     recording.events.length = keep;
     // The first run on a connection has no earlier one to refer to.
     for (const event of /** @type {Recording["events"]} */ (events)) recording.events.push(event);
-    if (!report) return false;
+    recording.causes.push(...causes);
+    if (!report || explaining) return false;
     recording.ends.push({ until, count: recording.events.length, digest, report });
     if (!(extend && until > 0 && report.end?.reason === "horizon" && until < lastTick(recording))) return true;
     command = { extend: until + EXTENSION_TICKS };

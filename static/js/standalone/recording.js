@@ -7,6 +7,7 @@ import { joinUntil, splitUntil } from "../text/live-text.js";
  * @typedef {object} Recording
  * @property {NonNullable<FrameTrace["header"]>} header
  * @property {import("../types.js").WireEvent[]} events
+ * @property {import("../wire.js").Causes[]} causes
  * @property {End[]} ends
  */
 /** @typedef {{recording: Recording, end: End}} Shown a recording, as far as the page has it */
@@ -46,7 +47,8 @@ function commonStart(before, next) {
 
 /** The frame that brings a page with `keep` events to the end. @param {Shown} shown @param {number} keep */
 export function frameFrom({ recording, end: { until, count, digest, report } }, keep) {
-  return { keep, events: recording.events.slice(keep, count), digest, done: true, report, ...(until && { until }) };
+  const [events, causes] = [recording.events.slice(keep, count), recording.causes.filter(({ asked }) => asked < count)];
+  return { keep, events, causes, digest, done: true, report, ...(until && { until }) };
 }
 
 /** The first and only frame of a revision.

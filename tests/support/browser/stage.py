@@ -32,12 +32,12 @@ def promised(text: str) -> Run:
 def situation_of(text: str, count: int | None = None) -> dict[str, Any]:
     """The situation after so many events of the run, or at its end."""
     run = promised(text)
-    besides = map(run.beside, reversed(range(len(run.events))[:count]))
-    return next(one["situation"] for one in besides if "situation" in one)
+    return run.situation_at(len(run.events[:count]) - 1)
 
 
 def large_sentence(situation: dict[str, Any]) -> str:
-    return f"{situation['word']}: {situation['text']}".removeprefix(": ")
+    causes = situation.get("causes", {}).get("text", "")
+    return f"{situation['word']}: {situation['text']} {causes}".removeprefix(": ").strip()
 
 
 def frame_of(text: str) -> dict[str, Any]:

@@ -18,7 +18,9 @@ class Player:
         self.run = Run(scenario._replace(until=1) if is_slug else scenario).finish()
 
     def __repr__(self) -> str:
-        return f"{self.scenario.text}\n{self.word or 'plain'}: {self.situation['text']}"
+        return (
+            f"{self.scenario.text}\n{self.word or 'plain'}: {self.situation['text']} {self.causes}"
+        )
 
     @property
     def scenario(self) -> Scenario:
@@ -30,12 +32,22 @@ class Player:
 
     @property
     def situation(self) -> dict:
-        return self.latest("situation")
+        return annotated(self.run).situation_at(-1)
+
+    @property
+    def causes(self) -> str:
+        """The sentence about the causes of the problem; empty if all is well."""
+        return self.situation.get("causes", {}).get("text", "")
+
+    @property
+    def survived(self) -> str:
+        """The second line: what the latest fault did."""
+        return self.latest("survived") or ""
 
     @property
     def word(self) -> str:
         """Empty for a plain situation."""
-        return self.situation["word"]
+        return self.latest("situation")["word"]
 
     def latest(self, key: str):
         """The last annotation of that kind, or None."""
@@ -84,10 +96,8 @@ class Player:
 
     def way_out(self) -> "Player":
         button = self.situation["way_out"]
-        if button["undo_since"] is not None:
-            faults = self._faults_since(button["undo_since"])
-            assert faults, f"There is no fault to undo.\n{self}"
-            self.remove(faults)
+        assert button, f"There is no way out.\n{self}"
+        self.remove(button["remove"])
         if button["parameters"]:
             changed = dict(pair.split("=") for pair in button["parameters"].split("&"))
             pairs = self.scenario.query.split("&")

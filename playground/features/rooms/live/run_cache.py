@@ -151,7 +151,7 @@ class SharedRun:
             run.raise_until(live_until(text))
         before = len(run.lines)
         paused = self._extend(run, [*(at.limit for _, at in frames), *digests], count)
-        written = {key: self._writer(run, key[0]).write(key[1], paused) for key in frames}
+        written = {key: self._writer(run, key[0]).write(key[1], count, paused) for key in frames}
         lines = sum(map(len, run.lines[before if self.length else 0 :]))
         return Turn(
             length=len(run.events),

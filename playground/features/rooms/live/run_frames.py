@@ -11,24 +11,31 @@ from typing import NamedTuple, cast
 from playground.features.rooms.model.frames import write
 from playground.infrastructure.wire.frames import trace_frame
 from protocols import Run, header
-from protocols.frontends.stage import Frame, Held, PrefixDigests, RunDiff
+from protocols.frontends.stage import Frame, Held, PrefixDigests, RunDiff, causes_of
 
 
 class Progress(NamedTuple):
     """How many events of the run a client has been sent (None: not even the first frame, so it has
-    its old list), and how many it may be sent (None: all, and the report at the end).
+    its old list), and how many it may be sent (None: all, and the report at the end). `explained`:
+    of how many events it has been sent the causes.
     """
 
     sent: int | None
     limit: int | None
+    explained: int = 0
 
 
 class RunFrame(NamedTuple):
-    """A frame, how many events of the run a client has with it, and whether that is all."""
+    """A frame, how many events of the run a client has with it, and whether that is all.
+
+    `explained` as in Progress. `explaining`: the causes of a problem among the events are to come.
+    """
 
     text: str
     upto: int
     done: bool
+    explained: int
+    explaining: bool
 
 
 class FrameWriter:
@@ -39,9 +46,9 @@ class FrameWriter:
         self.diff = RunDiff(base, run)
         self.digests = digests
 
-    def write(self, progress: Progress, paused: bool = False) -> RunFrame | None:
-        """The next frame; None if there is nothing new yet. `paused`: the run has no next event
-        until somebody has acted.
+    def write(self, progress: Progress, count: int, paused: bool = False) -> RunFrame | None:
+        """The next frame; None if there is nothing new yet. It replays about `count` events for
+        causes. `paused`: the run has no next event until somebody has acted.
         """
         known = len(self.run.events)
         most = known if progress.limit is None else min(known, progress.limit)
@@ -49,9 +56,16 @@ class FrameWriter:
         keep = min(self.diff.common_start(), most) if first else cast(int, progress.sent)
         whole = progress.limit is None and self.run.done
         waiting = not known and progress.limit != 0 and not (self.run.done or paused)
-        if not whole and (waiting if first else keep >= most):
+        finder, explained, causes = causes_of(self.run), progress.explained, []
+        if not first and keep >= most and (asked := finder.asked(explained, keep)):
+            if not (causes := finder.answers(asked, count)):
+                return None
+            explained = causes[-1]["asked"] + 1
+        elif not whole and (waiting if first else keep >= most):
             return None
         entries, upto = self.diff.entries(keep, most)
+        if upto:  # questions are found with the annotations, also of events that the client has
+            self.run.beside(upto - 1)
         done = whole and upto == known
         frame = Frame(
             revision=0,
@@ -62,5 +76,7 @@ class FrameWriter:
             header=header(self.run.scenario) if first else None,
             report=self.run.report() if done else None,
             until=self.run.scenario.until if self.run.scenario.live else None,
+            causes=causes,
+            explaining=bool(finder.asked(explained, upto)),
         )
-        return RunFrame(write(trace=trace_frame(frame)), upto, done)
+        return RunFrame(write(trace=trace_frame(frame)), upto, done, explained, frame.explaining)

@@ -34,6 +34,7 @@ class RunSubscription:
         self.has = 0  # how many of them
         self.start: Start | None = None  # what it had before this run; None: nothing was sent yet
         self.done = False
+        self.explained, self.explaining = 0, False  # as in RunFrame
         self.told_broken = ""  # the broken run that it was told of
         self.frames = 0
         self.unacknowledged: deque[tuple[int, int, float]] = deque()  # frame, bytes, when
@@ -59,7 +60,7 @@ class RunSubscription:
 
     def is_complete(self, text: str, limit: int | None) -> bool:
         """Whether the client has all that it may see."""
-        if self.run is None or self.run.text != text or self.start is None:
+        if self.run is None or self.run.text != text or self.start is None or self.explaining:
             return False
         at_end = (self.run.done or self.run.paused) and self.has == self.run.length
         if limit is None:
@@ -78,12 +79,13 @@ class RunSubscription:
         """
         beyond = limit is not None and (self.done or self.has > limit)
         if self.start and self.run is run and not beyond:
-            return self.start, Progress(self.has, limit)
+            return self.start, Progress(self.has, limit, self.explained)
         start = Start(self.run, self.has) if self.run else NOTHING
         return start, Progress(None, limit)
 
     def _sent(self, run: SharedRun, start: Start, frame: RunFrame, now: float) -> str:
         self.run, self.text, self.has, self.done = run, run.text, frame.upto, frame.done
+        self.explained, self.explaining = frame.explained, frame.explaining
         # A client drops its old events at `done`, so any later frames cannot refer to them.
         self.start = NOTHING if frame.done else start
         self.frames += 1

@@ -1,0 +1,102 @@
+"""Free play with one to three random faults around a press of the main button."""
+
+from random import Random
+from typing import NamedTuple
+
+import protocols
+from protocols.kernel.scenario.validation import MENU
+from tests.support.library.player import Player
+
+KINDS = ("crash", "crash", "late crash", "cut", "one-way cut", "hold", "pause")
+KINDS += ("drop", "drop", "delay", "copy", "traitor", "net", "bug")
+HARSH = ("crash", "pause", "cut", "one-way cut")
+"""Every third run has three of these, because a protocol such as Raft survives most others."""
+SETTLING_TICKS = 45
+
+
+class Disturbed(NamedTuple):
+    """`faults`: the interventions of each, its repair last; or only a key of the link."""
+
+    player: Player
+    faults: list[list[str]]
+
+
+def disturbed(slug: str, seed: int) -> Disturbed:
+    rng, about = Random(f"causes {slug} {seed}"), protocols.describe(slug)
+    scenario = protocols.parse(about["free_play"])
+    possible = [kind for kind in KINDS if _is_possible(scenario, kind)]
+    kinds = rng.sample(possible, min(rng.randint(1, 3), len(possible)))
+    if seed % 3 == 2 and (harsh := [kind for kind in possible if kind in HARSH]):
+        kinds = rng.choices(harsh, k=3)
+    settings = {}
+    if "net" in kinds:
+        settings["net"] = f"1-{max(scenario.network.hi, 3)}"
+    if "bug" in kinds:
+        settings["mutation"] = rng.choice(_bugs(scenario))
+    player = Player(with_keys(scenario._replace(until=1).text, settings))
+    faults = [[key] for key in settings]
+    if player.latest("button"):
+        player.wait(rng.choice((5, 12, 20))).request()
+    # A heal ends all partitions, so only the one partition of a run may be healed.
+    heals = sum(kind in ("cut", "one-way cut", "hold") for kind in kinds) == 1
+    nodes = rng.sample(list(scenario.protocol.places), len(scenario.protocol.places))
+    for kind in sorted(set(kinds) - {"net", "bug"}, key=lambda one: (one == "late crash", one)):
+        player.wait(25 if kind == "late crash" else rng.choice((0, 1, 1, 3)))
+        for _ in range(kinds.count(kind)):
+            if nodes and (parts := _fault(player, kind, nodes, heals, rng)):
+                faults.append(parts)
+                player.add(*parts)
+        player.wait(1)
+    return Disturbed(player.wait(SETTLING_TICKS), faults)
+
+
+def with_keys(link: str, values: dict[str, str]) -> str:
+    address, _, query = link.partition("?")
+    kept = [pair for pair in query.split("&") if pair.partition("=")[0] not in values]
+    return f"{address}?{'&'.join([*kept, *map('='.join, values.items())])}"
+
+
+def _bugs(scenario) -> list[str]:
+    """Those that the parameters of free play allow."""
+    links = {
+        one: with_keys(scenario.text, {"mutation": one}) for one in scenario.protocol.mutations
+    }
+    return [bug for bug, link in links.items() if not protocols.salvage(link)[1]]
+
+
+def _is_possible(scenario, kind: str) -> bool:
+    if kind == "net":
+        return scenario.network.lo == scenario.network.hi and scenario.protocol.network[:2] != (
+            1,
+            3,
+        )
+    if kind == "bug":
+        return bool(_bugs(scenario))
+    return MENU[kind.rsplit(maxsplit=1)[-1]] in scenario.protocol.faults
+
+
+def _fault(player: Player, kind: str, nodes: list[str], heals: bool, rng: Random) -> list[str]:
+    """Takes its node from `nodes`, so that no node has two faults."""
+    tick, protocol = player.now + 1, player.scenario.protocol
+    end = tick + rng.choice((3, 12, 30)) if rng.random() < 0.4 else None
+    if kind in ("drop", "delay", "copy"):
+        ahead = player.fork().wait(8).run.events
+        names = [e.message for e in ahead if e.kind == "message-sent" and e.at >= player.now]
+        names = [one for one in names if f":{one}" not in player.scenario.text]
+        ticks = f":{rng.randint(4, 20)}" if kind == "delay" else ""
+        return [f"{kind}:{rng.choice(names)}{ticks}"] if names else []
+    if kind in ("cut", "one-way cut", "hold"):
+        everyone = rng.sample(list(protocol.places), len(protocol.places))
+        everyone = everyone[: rng.choice((2, len(everyone), len(everyone)))]
+        at, sign = rng.randint(1, len(everyone) - 1), "~" if kind == "one-way cut" else "/"
+        made = f"{kind.rsplit(maxsplit=1)[-1]}:{','.join(everyone[:at])}{sign}{','.join(everyone[at:])}@{tick}"
+        canonical = str(player.scenario.doing([]).add(made).do[0])
+        return [canonical, *([f"heal@{end}"] if end and heals else [])]
+    node = nodes.pop()
+    if kind == "pause":
+        return [f"pause:{node}@{tick}-{end or tick + 200}"]
+    if kind == "traitor":
+        strategy = protocols.describe(player.scenario.slug)["default_strategy"]
+        return [f"traitor:{node}:{strategy}@{tick}"]
+    restarts = end and MENU["recover"] in protocol.faults
+    return [f"crash:{node}@{tick}", *([f"recover:{node}@{end}"] if restarts else [])]
