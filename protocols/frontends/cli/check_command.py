@@ -49,7 +49,7 @@ def check_answers(
     marked = marked_table(table.rows, Marker(assignment, own_code, seconds), column)
     separator = SEPARATOR_OF_FORMAT.get(table_format or "", table.form.separator)
     _write(marked.rows, table.form._replace(separator=separator), output)
-    summary = f"{_summary(marked.marks)} {caution(assignment)}".strip()
+    summary = " ".join(filter(None, [_summary(marked.marks), marked.source, caution(assignment)]))
     return summary, all(one.solved is not Solved.UNKNOWN for one in marked.marks)
 
 

@@ -12,6 +12,7 @@ from typing import Final, NamedTuple
 from urllib.parse import unquote
 
 from protocols.kernel.scenario.link_text import ENCODINGS_MAX, as_slug
+from protocols.teaching.homework.proofpoint import without_proofpoint
 from protocols.teaching.link_fragment import FRAGMENT_START, fragment_fields
 
 ENTITY: Final = re.compile(r"&(?:\w{2,8}|#\d{1,6}|#x[0-9a-f]{1,5});", re.IGNORECASE)
@@ -29,15 +30,21 @@ QUERY_OR_FRAGMENT: Final = re.compile(r"[?#]|%3F|%23", re.IGNORECASE)
 PAGE_END: Final = re.compile(r"(?:/edit)?(?:/index\.html|/(?:run|slide)\.\w+)?/?$", re.IGNORECASE)
 SHORT: Final = re.compile(r"//[^/]+(?:\S*/s/|/(?=\w*[A-Z0-9]))[A-Za-z0-9]{4,32}\W*$")
 """Parley's own, or that of a service such as bit.ly, whose id is no word"""
+PROFILE: Final = re.compile(r"//(?:www\.)?(?:github|gitlab|codeberg|bitbucket)\.", re.IGNORECASE)
+"""A user's page there has the form of a short link."""
 
 
 class Link(NamedTuple):
-    """`slug` is the last name in the path. `fields` are the keys and values behind the #."""
+    """`slug` is the last name in the path. `fields` are the keys and values behind the #.
+
+    `may_be_page`: it has only the form of a short link, as many other pages have.
+    """
 
     slug: str
     query: str
     fields: dict[str, str]
     is_short: bool
+    may_be_page: bool
 
 
 def links_in(text: str) -> list[Link]:
@@ -50,8 +57,9 @@ def read_link(address: str) -> Link:
     located = FRAGMENT_START.split(address, maxsplit=1)[0]
     place, *query = QUERY_OR_FRAGMENT.split(located, maxsplit=1)
     slug = as_slug(PAGE_END.sub("", place.rstrip(".,;:!)]'")).rpartition("/")[2])
-    is_short = bool(SHORT.search(place)) and (not query or "/s/" in place)
-    return Link(slug, "".join(query), fragment_fields(address), is_short)
+    is_ours = "/s/" in place
+    is_short = bool(SHORT.search(place)) and (is_ours or not (query or PROFILE.search(place)))
+    return Link(slug, "".join(query), fragment_fields(address), is_short, is_short and not is_ours)
 
 
 def _plain(text: str) -> str:
@@ -62,8 +70,9 @@ def _plain(text: str) -> str:
     for _ in range(ENCODINGS_MAX):
         text = ENTITY.sub(lambda one: html.unescape(one[0]), text)
     text = WRAPPED.sub("", text)
-    text = GOOGLE_REDIRECT.sub(lambda one: f"/? {unquote(one[1])} ", text)
     for _ in range(ENCODINGS_MAX):
+        text = GOOGLE_REDIRECT.sub(lambda one: f"/? {unquote(one[1])} ", text)
+        text = without_proofpoint(text)
         text = ENCODED_LINK.sub(lambda one: f" {unquote(one[0])} ", text)
     return text
 

@@ -3,19 +3,28 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
 from collections.abc import Sequence
-from itertools import chain, count
+from itertools import count
 from typing import Final, NamedTuple
 
-from protocols import Refused
+from protocols.teaching.homework.answer_columns import (
+    Column,
+    answer_columns,
+    has_name,
+    named_column,
+    source_sentence,
+)
 from protocols.teaching.homework.link_search import Link, links_in
-from protocols.teaching.homework.marking import Mark, Marker, Solved
+from protocols.teaching.homework.marking import Mark, Marker
 
 PERSONAL: Final = re.compile(r"\d{4,}|[^\s@]+@[^\s@]+\.\w+")
 """a student's number or mail address, which no header has"""
+USUAL_HEADING: Final = re.compile(
+    r"(?:(?:first|last|full|user|student) ?)?(?:name|id)|surname|timestamp"
+    r"|e-?mail(?: address)?",
+    re.IGNORECASE,
+)
 LIST_HEADER_MAX_WORDS: Final = 3
-NAMES_SHOWN_MAX: Final = 30
 PLAIN_QUOTES: Final = str.maketrans({"“": '"', "”": '"', "…": "..."})
 
 Row = Sequence[str]
@@ -24,10 +33,14 @@ Links = list[list[Link]]
 
 
 class MarkedTable(NamedTuple):
-    """All rows have the same length. There are no marks for titles, the header and blank rows."""
+    """All rows have the same length. There are no marks for titles, the header and blank rows.
+
+    `source` is a sentence that names the columns of the answers, or empty.
+    """
 
     rows: list[list[str]]
     marks: list[Mark]
+    source: str
 
 
 def marked_table(rows: Sequence[Row], marker: Marker, column: str | None) -> MarkedTable:
@@ -35,24 +48,28 @@ def marked_table(rows: Sequence[Row], marker: Marker, column: str | None) -> Mar
 
     Raises Refused if there is no such column, or if one is needed to tell which links are answers.
     """
-    links = [[[*filter(marker.is_meant, links_in(cell))] for cell in row] for row in rows]
     width = max(map(len, rows))
-    first = _first_answer_row(rows, links, marker)
-    above = [[*row, *[""] * (width - len(row))] for row in rows[:first]]
+    padded = [[*row, *[""] * (width - len(row))] for row in rows]
+    links = [[[*filter(marker.is_meant, links_in(cell))] for cell in row] for row in padded]
+    first = _first_answer_row(padded, links, marker, column)
+    above = padded[:first]
     names = above.pop() if above else [f"column {number + 1}" for number in range(width)]
-    chosen = slice(None) if column is None else _column(column, names)
-    if column is None and first:
-        _check_one_meaning(names, links[first:], marker)
+    students = [at for at in range(first, len(rows)) if "".join(rows[at]).strip()]
+    columns = [
+        Column(at + 1, name, [links[one][at] for one in students]) for at, name in enumerate(names)
+    ]
+    chosen = answer_columns(columns, marker) if column is None else [named_column(column, columns)]
+    marks = {
+        row: marker.best([link for one in chosen for link in one.cells[at]])
+        for at, row in enumerate(students)
+    }
     added = [_unused(name, names) for name in Mark._fields]
-    table = [*([*row, *[""] * len(added)] for row in above), [*names, *added]]
-    marks = []
-    for row, found in zip(rows[first:], links[first:], strict=True):
-        cells = [""] * len(added)
-        if "".join(row).strip():
-            marks.append(marker.best([link for cell in found[chosen] for link in cell]))
-            cells = [*map(_in_ascii, marks[-1])]
-        table.append([*row, *[""] * (width - len(row)), *cells])
-    return MarkedTable(table, marks)
+    blank = [""] * len(added)
+    table = [*([*row, *blank] for row in above), [*names, *added]]
+    table += [
+        [*padded[at], *map(_in_ascii, marks.get(at, blank))] for at in range(first, len(rows))
+    ]
+    return MarkedTable(table, [*marks.values()], source_sentence(chosen, columns))
 
 
 def _in_ascii(text: str) -> str:
@@ -60,7 +77,9 @@ def _in_ascii(text: str) -> str:
     return text.translate(PLAIN_QUOTES).encode("ascii", "replace").decode()
 
 
-def _first_answer_row(rows: Sequence[Row], links: Sequence[Links], marker: Marker) -> int:
+def _first_answer_row(
+    rows: Sequence[Row], links: Sequence[Links], marker: Marker, column: str | None
+) -> int:
     """The number of rows up to and including the header; 0 if there is none."""
 
     def is_answer(cell: str, found: list[Link]) -> bool:
@@ -69,6 +88,15 @@ def _first_answer_row(rows: Sequence[Row], links: Sequence[Links], marker: Marke
 
     answered = (at for at, row in enumerate(rows) if any(map(is_answer, row, links[at])))
     linked = next(answered, len(rows))
+    if first := _end_of_plain_header(rows, linked):
+        return first
+    if linked < len(rows) and _is_header_with_link(rows[linked:], links[linked], column):
+        return linked + 1
+    return 0
+
+
+def _end_of_plain_header(rows: Sequence[Row], linked: int) -> int:
+    """As `_first_answer_row`, for a header above the row `linked`, the first with a link."""
     filled = [sum(bool(cell.strip()) for cell in row) for row in rows[: linked + 1]]
     # A title above the header has fewer cells than the header, and than the first answer's row.
     needed = min([max(filled[:linked], default=0), *filled[linked:]])
@@ -81,49 +109,22 @@ def _first_answer_row(rows: Sequence[Row], links: Sequence[Links], marker: Marke
     return header + 1 if is_list and len(rows[header][0].split()) <= LIST_HEADER_MAX_WORDS else 0
 
 
-def _column(asked: str, names: Row) -> slice:
-    """Of columns with the same name, only a number can choose one."""
-    found = [at for at, name in enumerate(names) if _words(name) == _words(asked)]
-    if not found and re.fullmatch("[0-9]{1,5}", asked) and 0 < int(asked) <= len(names):
-        found = [int(asked) - 1]
-    if len(found) == 1:
-        return slice(found[0], found[0] + 1)
-    said = f"There {'are several columns' if found else 'is no column'} “{asked[:40]}”."
-    raise Refused(said, f"Give a name or a number: {_listed(found or range(len(names)), names)}.")
-
-
-def _check_one_meaning(names: Row, links: Sequence[Links], marker: Marker) -> None:
-    """A quiz's export may have the teacher's solution in every row, beside the student's answer."""
-    rows = [row for row in links if any(row)]
-    queries = Counter(
-        (at, query) for row in rows for at, cell in enumerate(row) for query in _queries(cell)
+def _is_header_with_link(rows: Sequence[Row], links: Links, column: str | None) -> bool:
+    """Whether the first row is a header whose question quotes a link, and not a student's row."""
+    row, *below = (one for one in rows if "".join(one).strip())
+    if any(found and " " not in cell.strip() for cell, found in zip(row, links, strict=True)):
+        return False
+    if any(PERSONAL.fullmatch(cell.strip()) for cell in row):
+        return False
+    if column and not column.isdigit() and any(has_name(cell, column) for cell in row):
+        return True
+    return any(
+        USUAL_HEADING.fullmatch(cell.strip())
+        or (cell.strip() and below and all(PERSONAL.fullmatch(one[at].strip()) for one in below))
+        for at, cell in enumerate(row)
     )
-    columns = sorted({at for at, _ in queries})
-    for at, cell in enumerate(rows[0] if rows and len(columns) > 1 else ()):
-        everywhere = [one for one in cell if queries[at, one.query] == len(rows)]
-        others = [[*chain(*row[:at], *row[at + 1 :])] for row in rows]
-        if (
-            marker.best(everywhere).solved is Solved.YES
-            and not all(map(marker.is_start, chain(*others)))
-            and any(marker.best(found).solved is not Solved.YES for found in others)
-        ):
-            said = f"Column {_listed([at], names)} has the same solution in every row."
-            hint = f"Say which column has the answers, with --column: {_listed(columns, names)}."
-            raise Refused(said, hint)
-
-
-def _queries(links: Sequence[Link]) -> set[str]:
-    return {one.query for one in links}
-
-
-def _listed(columns: Sequence[int], names: Row) -> str:
-    return ", ".join(f"{at + 1} “{names[at][:40]}”" for at in columns[:NAMES_SHOWN_MAX])
-
-
-def _words(name: str) -> list[str]:
-    return name.casefold().split()
 
 
 def _unused(name: str, names: Row) -> str:
     numbered = (f"{name} {number}" if number > 1 else name for number in count(1))
-    return next(one for one in numbered if _words(one) not in map(_words, names))
+    return next(one for one in numbered if not any(has_name(other, one) for other in names))

@@ -88,6 +88,11 @@ class Marker:
         except Refused:
             return False
 
+    def is_attempt(self, link: Link) -> bool:
+        """Whether it may be an answer to this challenge, right or wrong."""
+        is_ours = slug_of(link) == self._assignment.start.slug
+        return not self.is_start(link) if is_ours else link.is_short and not link.may_be_page
+
     def best(self, links: Sequence[Link]) -> Mark:
         """The mark of a row: that of its best link, and of equally good ones the last."""
         attempts = [one for one in links if not self.is_start(one)] or links[:1]

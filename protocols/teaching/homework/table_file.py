@@ -22,6 +22,11 @@ OTHER_FORMATS: Final = {
     b"%PDF": "a PDF file. Export the answers as CSV.",
     b"{\\rtf": "an RTF file. Save it as plain text.",
 }
+OTHER_TEXTS: Final = {
+    re.compile(r'\s*(?:\[\s*)*(?:\{\s*"|\[\s*")'): "a JSON file",
+    re.compile(r"\s*<(?:!doctype|\?xml|html|table)\b", re.IGNORECASE): "an HTML or XML file",
+}
+"""Their lines are not rows: one line may have the answers of a whole class."""
 MARKED_ENCODINGS: Final = {
     codecs.BOM_UTF8: "utf-8",
     codecs.BOM_UTF16_LE: "utf-16-le",
@@ -59,8 +64,11 @@ class Table(NamedTuple):
 
 
 def read_table(content: bytes, name: str) -> Table:
-    """Raises Refused if the file of that name is empty or no text."""
+    """Raises Refused if the file of that name is empty, or neither a table nor a list."""
     text, encoding, has_mark = _decoded(content, name)
+    for start, what in OTHER_TEXTS.items():
+        if start.match(text):
+            raise Refused(f"{name} is {what}, not CSV or a list.", "Export the answers as CSV.")
     named = SEPARATOR_LINE.match(text)
     text = text[named.end() :] if named else text
     csv.field_size_limit(max(csv.field_size_limit(), len(text)))

@@ -16,6 +16,10 @@ CHALLENGE = START + RULES
 RIGHT = f"{START}&do=drop:a%7Eb.Ack{RULES}&e=9"
 WRONG = f"{START}&do=drop:b%7Ea.Ack{RULES}&e=9"
 OTHER = "https://a.example/raft/?n=3&seed=1#goal=split_vote"
+SHORT = "https://a.example/s/ab12cd34"
+PROOFPOINT_2 = "https://urldefense.proofpoint.com/v2/url?u={}&d=DwM&c=x".format(
+    quote(RIGHT, safe="/").replace("-", "%2D").translate(str.maketrans("%/", "-_"))
+)
 ADDED = ["solved", "why", "faults", "run"]
 TABLE = [
     ["Name", "Notes", "Notes", "Answer"],
@@ -33,6 +37,12 @@ IN_CELLS = {
     "Outlook": f"https://safelinks.example/?url={quote(RIGHT, safe='')}&data=05%7C&reserved=0",
     "Google": f"https://www.google.example/url?q={quote(RIGHT)}&sa=D&ust=1",
     "Google Docs": f"https://google.example/url?q={quote(RIGHT, safe=':/')}&sa=D",
+    "Proofpoint 1": f"https://urldefense.proofpoint.com/v1/url?u={quote(RIGHT, safe=':/?')}&k=x",
+    "Proofpoint 2": PROOFPOINT_2,
+    "Proofpoint 2, wrapped": wrapped(PROOFPOINT_2, 72),
+    "Proofpoint 2 in Outlook": f"https://safelinks.example/?url={quote(PROOFPOINT_2, safe='')}&a=1",
+    "Proofpoint 3": f"https://urldefense.com/v3/__{START}&do=drop:a*7Eb.Ack*e=9__;JSM!!Ab!c-d$",
+    "Proofpoint 3, a run": f"https://urldefense.us/v3/__{START}&do=drop:a**Bb.Ack__;JTdF!!Ab!c$",
     "encoded": quote(RIGHT, safe=""),
     "wrapped": wrapped(RIGHT, 72),
     "text below": f"{START}&do=drop:a~b.Ack\nThanks",
@@ -72,7 +82,10 @@ def test_the_result_has_the_form_of_the_input(check, separator, end, encoding, w
     assert [row[:4] for row in rows] == TABLE and rows[0][4:] == ADDED
     assert [row[4] for row in rows[1:]] == ["yes", "no", "no"]
     assert outcome.content.startswith((b"\xef\xbb", b"\xff", b"\xfe")) == ("utf" in written)
-    assert outcome.said == "protocols: 1 of 3 solved, 1 not solved, 1 without a link.\n"
+    assert outcome.said == (
+        "protocols: 1 of 3 solved, 1 not solved, 1 without a link. "
+        "The answers are from column 4 “Answer”.\n"
+    )
 
 
 def test_the_line_that_names_the_separator_stays(check):
@@ -103,6 +116,10 @@ def test_a_link_is_found_in_any_answer(check):
         (f'Name,"Solve {CHALLENGE}"\nAda,{RIGHT}', ["Name", f"Solve {CHALLENGE}"], ["yes"]),
         (f"Q,Do {OTHER},100\n{RIGHT},,0", ["Q", f"Do {OTHER}", "100"], ["yes"]),
         (f"Q,A\nDo {CHALLENGE},{RIGHT}\nDo {CHALLENGE},-", ["Q", "A"], ["yes", "no"]),
+        (f"Email,Solve {SHORT} now\na@b.example,{RIGHT}", ["Email", f"Solve {SHORT} now"], ["yes"]),
+        (f"Wer,Wie {WRONG}\n12345,{RIGHT}", ["Wer", f"Wie {WRONG}"], ["yes"]),
+        (f"name,Such as {WRONG}\nAda,{RIGHT}", ["name", f"Such as {WRONG}"], ["yes"]),
+        (f"Ada,Here: {WRONG}\nBo,{RIGHT}", ["column 1", "column 2"], ["no", "yes"]),
     ],
 )
 def test_lists_and_tables_with_and_without_a_header(check, text, names, marks):
@@ -141,8 +158,60 @@ def test_a_column_with_the_teachers_solution_needs_a_choice(check):
 
 
 @pytest.mark.parametrize(
+    "rows",
+    [
+        [["Name", "A", "B"], ["Ann", "-", RIGHT], ["Bo", "no idea", RIGHT]],
+        [["Name", "A", "B"], ["Ann", WRONG, RIGHT], ["Bo", "-", RIGHT], ["Cy", WRONG, "-"]],
+        [["Name", "A", "B"], ["Ann", SHORT, RIGHT], ["Bo", "-", "-"]],
+        [["Name", "Response 1", "Right answer 1"], ["Ann", "-", RIGHT], ["Bo", "-", "-"]],
+        [["Ann", WRONG, RIGHT], ["Bo", RIGHT, WRONG]],
+    ],
+)
+def test_no_student_passes_for_a_link_that_may_be_the_teachers(check, rows):
+    refused = check(CHALLENGE, saved(rows))
+    assert (refused.status, refused.content) == (2, b"") and "--column: " in refused.said
+    assert solved(check(CHALLENGE, saved(rows), "--column", "2"))[0] != "yes"
+
+
+@pytest.mark.parametrize(
+    ("rows", "marks", "source"),
+    [
+        ([["Ann", RIGHT, RIGHT], ["Bo", WRONG, "-"]], ["yes", "no"], "columns 2 “A”, 3 “B”"),
+        ([["Ann", RIGHT, ""], ["Bo", "", WRONG]], ["yes", "no"], "columns 2 “A”, 3 “B”"),
+        ([["Ann", OTHER, RIGHT], ["Bo", OTHER, WRONG]], ["yes", "no"], "column 3 “B”"),
+        ([["Ann", SHORT, WRONG], ["Bo", SHORT, "-"]], ["no", "no"], "column 3 “B”"),
+        ([["Ann", "-", SHORT], ["Bo", "-", SHORT]], ["unknown", "unknown"], "column 3 “B”"),
+        ([["Ann", "https://code.example/ann99", WRONG]], ["no"], "column 3 “B”"),
+        ([["Ann", "", f"{WRONG} https://github.com/ann99"]], ["no"], "column 3 “B”"),
+        (
+            [["Ann", "", "https://bit.example/3xYz"], ["Bo", "", WRONG]],
+            ["unknown", "no"],
+            "column 3 “B”",
+        ),
+    ],
+)
+def test_the_summary_names_the_columns_of_the_answers(check, rows, marks, source):
+    outcome = check(CHALLENGE, saved([["Name", "A", "B"], *rows]))
+    assert solved(outcome) == marks and f"The answers are from {source}." in outcome.said
+
+
+@pytest.mark.parametrize("link", [SHORT, CHALLENGE])
+def test_the_link_in_a_question_is_no_answer(check, link):
+    rows = [["Name", "Question 1", "Response 1"], ["Ann", f"Solve {link}", "-"]]
+    assert check(CHALLENGE, saved(rows)).marks()[0]["why"] == "There is no link to a run."
+
+
+def test_the_name_of_a_column_shows_which_row_is_the_header(check):
+    header = ["Wer", f"Wie {WRONG}"]
+    outcome = check(CHALLENGE, saved([header, ["Ada", RIGHT]]), "--column", header[1])
+    assert outcome.rows()[0][:2] == header and solved(outcome) == ["yes"]
+
+
+@pytest.mark.parametrize(
     ("content", "words"),
     [
+        (f'[[{{"name":"Ann","a":"{RIGHT}"}},{{"name":"Bo","a":"{WRONG}"}}]]', "a JSON file"),
+        (f"<!DOCTYPE html><table><tr><td>{RIGHT}<tr><td>{WRONG}</table>", "an HTML or XML file"),
         (b"PK\x03\x04\x14\x00", "save it as CSV"),
         (b"\xd0\xcf\x11\xe0\xa1", "save it as CSV"),
         (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "not a text file"),
