@@ -8,8 +8,6 @@ from __future__ import annotations
 import os
 import sys
 import webbrowser
-from hashlib import sha256
-from importlib.metadata import distribution
 from pathlib import Path
 from threading import Thread
 from typing import Final
@@ -17,17 +15,15 @@ from typing import Final
 import django
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
-from django.core.management import call_command
 from django.db import DatabaseError
 
 from playground.infrastructure.config.environment import EVERYWHERE, Environment
 from playground.infrastructure.config.host_names import browser_host
 from playground.infrastructure.database.single_process import lock_database, lock_free_database
 from playground.infrastructure.database.tables import create_tables
+from playground.infrastructure.static_files.collecting import collect_static_files
 from playground.infrastructure.transport.listening import HOST, listen
 
-STAMP: Final = ".collected-from"
-"""the file that says which release the collected static files belong to"""
 SCREENS: Final = ("DISPLAY", "WAYLAND_DISPLAY", "BROWSER")
 """variables of which one is set where a browser can open a window"""
 
@@ -85,31 +81,15 @@ def _watch(file: Path) -> str:
 
 
 def prepare() -> None:
-    """Collect the static files, unless that was done for this release, and update the database.
+    """Collect the static files, unless they are current, and update the database.
 
     An installed Parley does this when it first starts, not when its wheel is built. The build then
     needs neither Django nor the other packages, and nothing is written into the installed package,
     which may belong to an administrator.
     """
-    stamp, release = Path(settings.STATIC_ROOT) / STAMP, installed_release()
-    known = release and stamp.exists() and stamp.read_text("ascii") == release
-    if not settings.DEBUG and not known:
-        if release:
-            print(
-                "Parley prepares its pages. Only the first start of a release takes so long.",
-                flush=True,
-            )
-        call_command("collectstatic", interactive=False, verbosity=0)
-        stamp.write_text(release, "ascii")
+    if not settings.DEBUG:
+        collect_static_files()
     create_tables()
-
-
-def installed_release() -> str:
-    """A digest of all installed files of Parley. Empty in a checkout, where files may change at any
-    time.
-    """
-    hashes = distribution("parley").read_text("RECORD") if settings.FOLDERS.installed else None
-    return sha256(hashes.encode()).hexdigest() if hashes else ""
 
 
 def address(environment: Environment, port: int) -> str:

@@ -30,7 +30,7 @@ from tests.support.serving import ROOT, environment
 # As `parley`, but with the static files that the tests have collected already.
 PARLEY = """
 from playground import __main__, serve_command
-serve_command.prepare = lambda: serve_command.call_command("migrate", verbosity=0)
+serve_command.prepare = serve_command.create_tables
 __main__.main()
 """
 PLACE = f"Raft.py, line {STEP_LINE}: "

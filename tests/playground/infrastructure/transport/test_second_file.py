@@ -19,7 +19,7 @@ from playground.infrastructure.config import folders
 usual = folders.folders()
 folders.folders = lambda: usual._replace(data=pathlib.Path(os.environ["DATA"]))
 from playground import __main__, serve_command
-serve_command.prepare = lambda: serve_command.call_command("migrate", verbosity=0)
+serve_command.prepare = serve_command.create_tables
 __main__.main()
 """
 

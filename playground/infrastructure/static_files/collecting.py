@@ -1,0 +1,59 @@
+"""Collects the static files once for all servers that start from the same files.
+
+`collectstatic` rewrites files in place, and a server measures each file only when it starts. A
+server that starts during another's `collectstatic` would send some file as empty for ever.
+"""
+
+from __future__ import annotations
+
+import fcntl
+from hashlib import sha256
+from importlib.metadata import distribution
+from pathlib import Path
+from typing import Final
+
+from django.conf import settings
+from django.core.management import call_command
+
+STAMP: Final = ".collected-from"
+"""the file that says from which sources the files were collected; missing while they are written"""
+LOCK: Final = ".collecting"
+
+
+def collect_static_files() -> None:
+    """Return when the collected files are complete and current. Raises OSError."""
+    root, sources = Path(settings.STATIC_ROOT), _digest_of_sources()
+    if _stamp(root) == sources:
+        return
+    root.mkdir(parents=True, exist_ok=True)
+    with (root / LOCK).open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if _stamp(root) == sources:  # another server has collected them meanwhile
+            return
+        if settings.FOLDERS.installed:
+            said = "Parley prepares its pages. Only the first start of a release takes so long."
+            print(said, flush=True)  # noqa: T201 - for the person who waits at the terminal
+        (root / STAMP).unlink(missing_ok=True)
+        call_command("collectstatic", interactive=False, verbosity=0)
+        (root / STAMP).write_text(sources, "ascii")
+
+
+def _stamp(root: Path) -> str:
+    try:
+        return (root / STAMP).read_text("ascii")
+    except FileNotFoundError:
+        return ""
+
+
+def _digest_of_sources() -> str:
+    """Of an installed release, or of the sizes and times of a checkout's files."""
+    hashes = distribution("parley").read_text("RECORD") if settings.FOLDERS.installed else None
+    return sha256((hashes or _list_of_files()).encode()).hexdigest()
+
+
+def _list_of_files() -> str:
+    """The code that names and compresses the files counts too."""
+    files = [one for folder in settings.STATICFILES_DIRS for one in Path(folder).rglob("*")]
+    files += Path(__file__).parent.glob("*.py")
+    states = ((str(one), one.stat()) for one in sorted(files) if one.is_file())
+    return repr([(name, state.st_size, state.st_mtime_ns) for name, state in states])
