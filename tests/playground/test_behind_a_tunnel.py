@@ -88,6 +88,15 @@ def test_public_works_with_every_kind_of_tunnel(kind, public: Site, tunnel: Tunn
 
 
 @pytest.mark.journey
+def test_a_tunnel_may_rewrite_the_origin_to_the_servers_own(public: Site, tunnel, tmp_path: Path):
+    with tunnel.to(public.port, tmp_path / "nginx", USUAL):
+        for name in ("localhost", "127.0.0.1"):
+            opened = tunnel.request(POLL, "", Origin=f"http://{name}:{public.port}")
+            assert opened.status == 200 and json.loads(opened.text)["closed"] is None
+        assert tunnel.request(POLL, "", Origin=f"http://localhost:{public.port + 1}").status == 403
+
+
+@pytest.mark.journey
 def test_the_local_address_keeps_working(public: Site, tunnel: Tunnel):
     assert f'name="parley-origin" content="{tunnel.origin}"' in request(public, RUN).text
     assert request(public, POLL, "").status == 200

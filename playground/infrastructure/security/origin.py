@@ -3,7 +3,8 @@
 A browser lets any page open a socket to any address and only sends the page's Origin, so the server
 has to check it. Channels' `AllowedHostsOriginValidator` compares only host names: it lets `http://`
 pages into an `https://` site, and pages of any other port. Here scheme, host and port must all be
-ours; only behind the tunnel of `--public` may the scheme differ.
+ours; only behind the tunnel of `--public` may the scheme differ, or the Origin be the server's own
+loopback address.
 """
 
 from __future__ import annotations
@@ -23,6 +24,7 @@ Scope = dict[str, Any]
 Application = Callable[..., Awaitable[Any]]
 DEFAULT_PORTS = {"http": 80, "https": 443, "ws": 80, "wss": 443}
 SECURE = {"ws": "http", "wss": "https"}
+LOOPBACK_HOSTS = ("localhost", "127.0.0.1", "[::1]")
 FOREIGN_PAGE = "A page could not connect, because its address is not this server's."
 
 
@@ -65,7 +67,10 @@ def allowed(scope: Scope) -> bool:
 def _our_origins(scope: Scope, host: str) -> list[str]:
     if settings.ENVIRONMENT.tunnel:
         # A tunnel may rewrite Host, serve its name with both schemes, and not tell which was used.
-        places = (host, urlsplit(settings.BASE_URL).netloc)
+        places = [host, urlsplit(settings.BASE_URL).netloc]
+        # It may also keep Host, and rewrite Origin to the address to which it forwards.
+        if server := scope.get("server"):
+            places += [f"{name}:{server[1]}" for name in LOOPBACK_HOSTS]
         return [f"{scheme}://{place}" for scheme in ("http", "https") for place in places]
     scheme = scope.get("scheme", "ws")
     return [settings.BASE_URL or f"{SECURE.get(scheme, scheme)}://{host}"]
