@@ -24,6 +24,7 @@ OTHER_PAGES: Final = {
     "a link to a comparison": re.compile(r"/compare/[\w-]+/[\w-]+/?(?:[?#]|$)"),
 }
 """Their last word may be a slug, but they open another run than that protocol's page."""
+HISTORY: Final = "history"
 
 
 SaveWebPage = Callable[[Scenario, str, argparse.Namespace], int]
@@ -66,6 +67,9 @@ def _outside_editor(word: str) -> str:
 
 
 def _refuse_other_pages(word: str) -> None:
+    if split_link(word)[0] == HISTORY and HISTORY not in protocols.own_slugs():
+        hint = "Share the link itself, which contains the whole history."
+        raise Refused("This is a link to a history, which cannot be exported.", hint)
     for kind, pattern in OTHER_PAGES.items():
         if pattern.search(word):
             hint = "Open it in the browser, and copy the link of a single run from there."

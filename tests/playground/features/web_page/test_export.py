@@ -179,6 +179,7 @@ def test_the_author_is_warned_of_a_state_view_that_fails(capsys):
         ("export http://x.example/raft/edit/?n=3#src=1a --output run.html", "Download the code"),
         ("export http://x.example/s/abc123 --output run.html", "a short link"),
         ("export http://x.example/learn/raft/ --output run.html", "a link to a tour"),
+        ("export http://x.example/history/#text=abc --output run.html", "a link to a history"),
         ("export http://x.example/compare/raft/paxos/ --output run.html", "a comparison"),
         ("run raft --output run.html", "Use `parley export`"),
         ("run raft --output run.pdf", "`parley export` also writes .html"),
