@@ -190,3 +190,8 @@ def test_a_refused_state_stays_in_its_field_with_the_reason(query: str, reason: 
 def test_a_link_with_only_a_given_state_opens_free_play(more: str, is_live: bool) -> None:
     answer = Client(headers={"host": "localhost"}).get(f"/raft/?logs=12-1{more}")
     assert ("live=1" in shown(answer)) == is_live
+
+
+def test_the_form_of_a_protocol_that_the_server_does_not_know_names_no_host():
+    page = Client(headers={"host": "localhost"}).get("/new/").content.decode()
+    assert 'id="parameters"' in page and '="//' not in page

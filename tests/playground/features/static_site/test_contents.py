@@ -52,6 +52,7 @@ def test_every_address_in_every_page_and_script_is_a_file_of_the_folder(files: d
     missing, used = {}, set()
     for path, content in files.items():
         if path.endswith(".html"):
+            assert b'="//' not in content, f"{path} has an address that names a host"
             addresses = Addresses(content.decode()).found
             addresses |= {BASE + one[1:] for one in data_of(content).get("recordings", {}).values()}
         elif "/bundles/" in path:
