@@ -144,3 +144,12 @@ def test_a_challenge_stays_locked_in_a_link_that_a_mail_program_changed(page: Pa
     lose(stage, "b~a.Ack")
     expect(page).to_have_title(re.compile("drop Ack b→a · "))
     expect(page).to_have_url(re.compile("do=drop:b%7Ea.Ack#goal=agreement&with=drop.1&locked"))
+
+
+def test_a_solution_that_was_only_opened_can_be_handed_in(page: Page):
+    page.goto("/two-generals/?r=3&seed=1&do=drop:a~b.Ack#goal=agreement&with=drop.1")
+    challenge, said = banner(page)
+    expect(said).to_contain_text("This run does it already")
+    expect(challenge.get_by_role("button", name=HAND_IN)).to_be_visible()
+    challenge.get_by_role("button", name="Start again").click()
+    expect(challenge.get_by_role("button", name=HAND_IN)).to_be_hidden()

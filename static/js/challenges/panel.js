@@ -82,11 +82,12 @@ export function createChallengePanel(acts) {
       show(hands.again, on);
       set(hands.solution, { disabled: shown });
     },
-    /** @param {boolean} on whether the run on the stage is a solution */
-    offerHandIn: (on) => {
-      const isNew = on && handIn.hidden;
+    /** @param {boolean} on whether the run on the stage is a solution
+     * @param {boolean} [keepsTask] it was only opened, so the reader may not know the task */
+    offerHandIn: (on, keepsTask = false) => {
+      const isNew = on && !keepsTask && handIn.hidden;
       show(handIn, on);
-      show(parts.text, !on); // in a low window, the task would push the result out of sight
+      show(parts.text, !on || keepsTask); // in a low window, the task would push the result out of sight
       if (isNew) queueMicrotask(() => handIn.scrollIntoView({ block: "nearest" })); // once the result is written
     },
     /** @param {{title: string, link: string} | null} next */

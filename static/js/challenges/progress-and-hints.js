@@ -114,7 +114,8 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
     panel.changed(!sameRun(header.text, start), isShown);
     if (!isShown) held.shown = ""; // what is done from here on is one's own
     const rather = whyUnsolved(now, { shown: isShown, fresh });
-    panel.offerHandIn(rather === null);
+    const isSolution = now.reached && now.wrong.length === 0 && !isShown;
+    panel.offerHandIn(rather === null || (isSolution && !sameRun(header.text, start)), rather !== null);
     if (now.wrong.length > 0) openTab("tab-why");
     if (rather !== null) return panel.say(rather, now.wrong.length > 0);
     win();
