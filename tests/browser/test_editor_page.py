@@ -303,6 +303,15 @@ def test_free_play_goes_on_in_the_editor_and_after_an_edit(python_page):
     expect(page.locator("#source-status")).to_contain_text("The edit does not change this run")
 
 
+def test_an_edit_of_a_property_alone_is_a_change(python_page):
+    page = opened(python_page, "/new/")
+    status = page.locator("#source-status")
+    write(page, TEMPLATE.replace("counts each client at most once", "counts no client twice"))
+    expect(status).to_contain_text("The edit changes the wording of “At most once”.")
+    write(page, TEMPLATE.replace("if not client.done]", "if client.done]"))
+    expect(status).to_contain_text("The edit changes the verdict on “Termination”")
+
+
 @pytest.mark.soak
 def test_a_new_protocol_has_free_play(python_page):
     page = opened(python_page, "/new/")

@@ -45,10 +45,30 @@ export function createStatusRow(goTo) {
 /** @param {import("../store.js").State} state */
 function effectOfEdit({ whatif: { other, past, result }, trace }) {
   if (other !== null || !result) return "The code runs and stays in your browser.";
-  if (!result.divergence) return "The edit does not change this run.";
+  if (!result.divergence) return effectOnProperties(trace, past?.trace ?? trace, result.changes.properties);
   const [known, unused] = [past?.trace, trace].map((run) =>
     new Set(run?.report?.ineffective.map((/** @type {{text: string}} */ one) => one.text)));
   const sentences = trace.header?.do.filter(({ text }) => unused.has(text) && !known.has(text)).map(({ sentence }) => sentence) ?? [];
   const note = sentences.length > 0 ? ` It leaves ${plural(sentences.length, "change")} without effect: ${sentences.join(" ")}` : "";
   return `The edit changes this run from tick ${result.divergence.at}.${note}`;
+}
+
+/** For two runs with the same steps.
+ * @param {import("../types.js").Trace} now @param {import("../types.js").Trace} before
+ * @param {import("../branches/diff/diff.js").PropertyChange[]} verdicts those that differ at the end */
+function effectOnProperties(now, before, verdicts) {
+  if (verdicts.length > 0) {
+    const [{ title, value, was }] = verdicts;
+    return `The edit changes the verdict on “${title}” from “${was}” to “${value}”.`;
+  }
+  const old = new Map(before.report?.properties.map((one) => [one.name, one]));
+  for (const { name, title, sentence, reason, at } of now.report?.properties ?? []) {
+    const was = old.get(name);
+    if (!was) return `The edit adds the property “${title}”.`;
+    if (was.at !== at) return `The edit changes the tick of the verdict on “${title}”.`;
+    if (was.title !== title || was.sentence !== sentence || was.reason !== reason) return `The edit changes the wording of “${title}”.`;
+    old.delete(name);
+  }
+  const [removed] = old.values();
+  return removed ? `The edit removes the property “${removed.title}”.` : "The edit does not change this run’s steps or verdicts.";
 }
