@@ -179,6 +179,49 @@ def test_opened_as_a_file_it_says_how_to_start_a_file_server(folder_page: Page, 
         expect(folder_page.locator("main")).to_contain_text("python3 -m http.server")
 
 
+class PlainTextHost(Handler):
+    def guess_type(self, path: str) -> str:
+        return "text/plain" if path.endswith(".js") else super().guess_type(path)
+
+
+class NoRedirectHost(Handler):
+    """Answers `raft` with `raft/index.html`."""
+
+    def translate_path(self, path: str) -> str:
+        file = super().translate_path(path)
+        return f"{file}/index.html" if Path(file or "none").is_dir() else file
+
+
+class NoSlashHost(NoRedirectHost):
+    """Also redirects `raft/` to `raft`."""
+
+    def do_GET(self) -> None:
+        if "/?" not in self.path:
+            return super().do_GET()
+        self.send_response(302)
+        self.send_header("Location", self.path.replace("/?", "?"))
+        return self.end_headers()
+
+
+@pytest.mark.parametrize("kind", [PlainTextHost, NoRedirectHost, NoSlashHost])
+def test_a_page_whose_scripts_do_not_load_adds_its_slash_or_says_why(
+    kind, folder_page: Page, published: Path, watch, request: pytest.FixtureRequest
+):
+    page, host = folder_page, FileServer(published, handler=kind)
+    request.addfinalizer(host.stop)
+    watch.origins.add(f"127.0.0.1:{host.server_port}")
+    watch.allow("404|MIME type|ERR_ABORTED")
+    text = describe("raft")["presets"][0]["query"]
+    page.goto(host.url + text.replace("/?", "?") + "#e=3", wait_until="commit")
+    if kind is NoRedirectHost:
+        expect(page.locator("#scrubber")).to_have_value("3")
+        assert page.url.startswith(f"{host.url}raft/?")
+    else:
+        expect(
+            page.get_by_role("heading", name="scripts of this page did not load")
+        ).to_be_visible()
+
+
 class PagesHost(Handler):
     """As GitHub Pages: browsers may keep every file for ten minutes, and 404.html is used."""
 

@@ -101,8 +101,8 @@ class Site:
         self._assets |= assets
         attributes = f'data-root="{way_to_root(file)}" data-lacks="server"'
         html = html.replace("<html", f"{_VERSION_MARK} {attributes}", 1)
-        html = html.replace(_CHARSET, _CHARSET + _policy(), 1)
-        html = html.replace("</head>", f"{inline_parts()}</head>", 1)
+        html = html.replace(_CHARSET, _CHARSET + _policy() + _check_script(), 1)
+        html = html.replace("</head>", f"{_inline_style()}</head>", 1)
         self._pages[file] = _compact(html.replace("</body>", f"{end}</body>", 1))
 
     def files(self) -> dict[str, bytes]:
@@ -151,11 +151,20 @@ class _Compact(json.JSONEncoder):
     item_separator, key_separator = ",", ":"
 
 
-@cache
 def inline_parts() -> SafeString:
-    """For every page. Inline, because a browser loads no module for a page that is a local file."""
-    style, script = inline_text(_STYLE), inline_text(_CHECK)
-    return SafeString(f'<style>{style}</style><script type="module">{script}</script>')
+    """The style and the script of every page, for a page that has no others."""
+    return SafeString(_inline_style() + _check_script())
+
+
+@cache
+def _inline_style() -> str:
+    return f"<style>{inline_text(_STYLE)}</style>"
+
+
+@cache
+def _check_script() -> str:
+    """Inline, because it is for the cases in which a browser loads no module."""
+    return f'<script type="module">{inline_text(_CHECK)}</script>'
 
 
 @cache
