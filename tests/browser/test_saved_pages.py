@@ -201,6 +201,13 @@ def test_the_picture_stands_in_for_blocked_scripts_and_for_a_damaged_run(reader,
     expect(page.get_by_role("button")).to_have_count(0)
 
 
+def test_a_file_that_is_cut_off_says_so(reader, watch):
+    watch.allow("Content Security Policy")  # of half a script
+    html = page_of(COMMIT)
+    for length in (html.index("</style>") - 100, html.index("</template>"), len(html) * 2 // 3):
+        expect(reader(html[:length]).get_by_text("This file is incomplete")).to_be_visible()
+
+
 def test_with_python_the_reader_goes_on_breaking_the_run(reader):
     start = "two-generals/?r=1&seed=1"
     page = reader(page_of(f"{start}#goal=agreement&with=drop.1", changes=True))

@@ -22,6 +22,15 @@ from playground.infrastructure.static_files.bundles import bundle_text
 TAGS: Final = "playground.features.web_page.shell_tags"
 HIDE_PICTURE: Final = 'document.documentElement.dataset.scripted="";'
 """runs before the browser draws anything; see css/saved-page.css"""
+REPORT_MISSING_END: Final = """document.addEventListener("DOMContentLoaded", () => {
+  if (document.getElementById("saved-end")) return;
+  delete document.documentElement.dataset.scripted;
+  const note = document.getElementById("saved-problem")
+    ?? document.body.appendChild(document.createElement("p"));
+  if (!note.id) note.className = "saved-picture";
+  note.textContent = "This file is incomplete, so it cannot play the run. Download it again.";
+});"""
+"""stands before the styles, because a download may break off anywhere"""
 NO_PROTOCOL: Final[dict[str, Any]] = {"slug": "", "title": "Parley", "parameters": ()}
 """The page's script fills in the protocol from the saved description."""
 
@@ -35,7 +44,7 @@ def shell(embed: bool) -> str:
     """
     name = "embed" if embed else "stage"
     script = _inline_code(f"js/pages/saved-{name}.js")
-    early = HIDE_PICTURE if embed else HIDE_PICTURE + _inline_code("js/pages/theme.js")
+    early = HIDE_PICTURE + REPORT_MISSING_END + ("" if embed else _inline_code("js/pages/theme.js"))
     context = {
         "head": _head(bundle_text(f"css/saved-{name}.css"), early, script),
         "script": SafeString(f"<script>{script}</script>"),
@@ -56,7 +65,7 @@ def _head(styles: str, early_script: str, later_script: str) -> SafeString:
     return SafeString(
         f'<meta http-equiv="Content-Security-Policy" content="{policy}">\n'
         '<link rel="icon" href="data:,">\n'  # or a browser would ask the host for one
-        f"<style>{styles}</style>\n<script>{early_script}</script>"
+        f"<script>{early_script}</script>\n<style>{styles}</style>"
     )
 
 
