@@ -8,6 +8,8 @@ from playwright.sync_api import Locator, Page, expect
 
 ROW_PX = 44
 FIRST_ROW_PX = 34
+STRIP_BOX = "at => document.querySelectorAll('.od-strip')[at]?.getBoundingClientRect().toJSON()"
+"""Finds and measures in one step: the page replaces the strips when it has learnt its size."""
 Place = tuple[str, float]
 
 
@@ -30,8 +32,7 @@ class Drawing:
     def point(self, place: Place) -> tuple[float, float]:
         """Where a row meets the lifeline of a process."""
         title, row = place
-        box = self.page.locator(".od-strip").nth(ord(title) - ord("A")).bounding_box()
-        assert box
+        box = self.page.wait_for_function(STRIP_BOX, arg=ord(title) - ord("A")).json_value()
         return box["x"] + box["width"] / 2, box["y"] + FIRST_ROW_PX + (row - 1) * ROW_PX
 
     def after(self, act: Callable[[], Any]) -> None:
