@@ -1,9 +1,9 @@
-"""Labels do not collide in a font that is wider than the machine's and has higher lines."""
+"""Texts fit in a font that is wider than the machine's and has higher lines."""
 
 import base64
 
 import pytest
-from playwright.sync_api import Page
+from playwright.sync_api import Page, expect
 
 from protocols import describe
 from tests.support.browser.labels import can_judge
@@ -31,11 +31,25 @@ CROWDED = [
 ]
 
 
+def use_other_font(page: Page) -> None:
+    page.add_init_script(f"({USE_FONT})('{base64.b64encode(FONT_FILE.read_bytes()).decode()}')")
+
+
 @pytest.mark.parametrize(("slug", "name"), CROWDED)
 def test_labels_do_not_collide_in_another_font(page: Page, slug: str, name: str):
     query = next(one["query"] for one in describe(slug)["presets"] if one["name"] == name)
     page.set_viewport_size({"width": 390, "height": 844})
-    page.add_init_script(f"({USE_FONT})('{base64.b64encode(FONT_FILE.read_bytes()).decode()}')")
+    use_other_font(page)
     Stage(can_judge(page)).open(f"/{query}")
     assert page.evaluate("[...document.fonts].map((font) => font.status)") == ["loaded"]
     assert page.evaluate(JUDGE_DRAWN) == []
+
+
+def test_a_short_situation_keeps_its_size_in_another_font(page: Page):
+    use_other_font(page)
+    page.goto("/raft/?n=5&seed=8&live=1&until=40#e=60")
+    expect(page.locator("#situation")).to_contain_text("leads")
+    page.get_by_role("button", name="Present").click()
+    expect(page.locator("#present-leave")).to_be_visible()
+    page.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
+    expect(page.locator("#situation")).to_have_css("--fit", "1")

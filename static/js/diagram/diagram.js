@@ -148,11 +148,12 @@ export function createDiagram(root, callbacks = {}) {
 
   /** The controls can make the heads taller, so this comes before any scrolling. */
   function makeRoomInHeads() {
+    const hasControls = Boolean(callbacks.onChange) && hasNodeControls(view);
     const { rings, controls } = roomInHeads(marks, {
       low: lowWindow.matches, always: callbacks.alwaysShowControls || !lowWithAnyPointer.matches,
-      ringAndSwitch: hasRingAndSwitch(view),
+      ringAndSwitch: hasRingAndSwitch(view), hasControls,
     });
-    setAttributes(root, { "data-rings": rings, "data-controls": callbacks.onChange && hasNodeControls(view) && controls });
+    setAttributes(root, { "data-rings": rings, "data-controls": hasControls && controls });
   }
 
   /** Paper shows the finished run, unless the future is hidden. @param {number} at */

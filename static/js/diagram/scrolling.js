@@ -69,10 +69,11 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   /** To ask in the middle of drawing would make the browser lay out the page at once. */
   const top = () => (scrolled ??= scroller.scrollTop);
 
-  /** Says whether the paper goes on beyond the right edge of what is in sight. */
+  /** Says whether the paper goes on beyond the right edge and the top of what is in sight. */
   function edge() {
-    const { scrollWidth, clientWidth, scrollLeft } = scroller;
+    const { scrollWidth, clientWidth, scrollLeft, scrollTop } = scroller;
     root.toggleAttribute("data-more", scrollWidth - clientWidth - scrollLeft > SLIGHT);
+    heads.toggleAttribute("data-covers", scrollTop > SLIGHT);
   }
 
   /** What is to be drawn, as places on the paper. */

@@ -31,6 +31,8 @@ const GAP_WIDTH = 24;
 const CONTROL_PX = 96;
 /** A ring and a traitor switch both reach into the status line, which then needs a head of this width. */
 const RING_AND_SWITCH_PX = 230;
+/** A head of this width has room for a ring with its number to the left of the button below the status. */
+const RING_AND_BUTTON_PX = 110;
 /** Where lifelines are closer, a low window shows the control of the selected head only. */
 const CROWDED_PX = 96;
 
@@ -43,15 +45,17 @@ export const placeOnHead = (element, id, lanes) =>
 
 /** Where the heads have room for their controls, and for which rings.
  * @param {import("../layout/layout-types.js").Marks} marks
- * @param {{low: boolean, always: boolean, ringAndSwitch: boolean}} needs `low`: the window is low;
+ * @param {{low: boolean, always: boolean, ringAndSwitch: boolean, hasControls: boolean}} needs `low`: the window is low;
  *   `always`: even narrow heads show their controls */
-export function roomInHeads({ lanes, nodes, settings }, { low, always, ringAndSwitch }) {
+export function roomInHeads({ lanes, nodes, settings }, { low, always, ringAndSwitch, hasControls }) {
   const rings = low || lanes.gap < STACKED_PX ? "small" : "large";
   const crowded = low || settings.width < PHONE_PX || lanes.gap < CROWDED_PX;
   if (crowded && !always) return { rings, controls: "selected" };
   const fits = nodes.every(({ title }) => settings.measure(title) + CONTROL_PX <= headWidth(lanes))
     && (!ringAndSwitch || headWidth(lanes) >= RING_AND_SWITCH_PX);
-  return { rings, controls: fits && lanes.heads === "wide" ? "beside" : "below" };
+  if (fits && lanes.heads === "wide") return { rings, controls: "beside" };
+  const besideButton = hasControls && !low && !ringAndSwitch && headWidth(lanes) >= RING_AND_BUTTON_PX;
+  return { rings: besideButton ? "large" : rings, controls: "below" };
 }
 
 /** The status of a node in words, never by colour alone.
