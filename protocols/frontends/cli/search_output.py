@@ -8,6 +8,7 @@ from typing import Any
 
 import protocols
 from protocols.frontends.cli.text_pages import paragraph
+from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.reporting.run_report import at_will
 from protocols.pictures.text_canvas import Row
 from protocols.search.analysis.search import Attack, Line
@@ -24,11 +25,7 @@ def page(asked: dict[str, Any], finding: dict[str, Any], width: int, run: str) -
     """The result of a search as text: what was searched, the verdict, and the violation with its
     link.
     """
-    bounds = [f"{kind} {count}" for kind, count in asked["faults"].items()] or ["none"]
-    if at_will(protocols.parse(asked["scenario"])):
-        bounds.append("besides changes of timing")
-    if asked["widen"]:
-        bounds.append("widened")
+    bounds = [*_faults(asked), *(["widened"] if asked["widen"] else [])]
     yield Row(f"Searched: {asked['scenario']}", "faint")
     yield Row(
         f"Properties: {', '.join(asked['properties'])}. Faults: {', '.join(bounds)}.", "faint"
@@ -44,6 +41,15 @@ def page(asked: dict[str, Any], finding: dict[str, Any], width: int, run: str) -
         yield Row("With --widen, the search also adds requests and varies parameters.", "faint")
     counts = f"{finding['walks']} random walks, {finding['states']:,} states"
     yield Row(f"{counts}, {finding['moves']:,} steps in {finding['seconds']} s", "faint")
+
+
+def _faults(asked: dict[str, Any]) -> list[str]:
+    scenario = protocols.parse(asked["scenario"])
+    if not asked["bounded"]:
+        others = [] if scenario.protocol.mutation == NONE else ["and a few others"]
+        return ["any number that the protocol tolerates", *others]
+    bounds = [f"{kind} {count}" for kind, count in asked["faults"].items()] or ["none"]
+    return [*bounds, *(["besides changes of timing"] if at_will(scenario) else [])]
 
 
 def short_page(found: Attack, width: int, run: str) -> Iterator[Row]:

@@ -4,7 +4,8 @@
 
 - `asked`, once and first: `scenario` (where the search starts), `faults` (how many of each kind
   may happen), `properties` (the search tries to violate any of them), `fewer_than` (faults of all
-  kinds, or null), `seconds` (the limit), `widen`;
+  kinds, or null), `seconds` (the limit), `widen`, `bounded` (false if a widened search chooses its
+  faults itself: `faults` then bounds only the nearest runs, which it tries first);
 - `progress`, about four times a second: `method` (walks, macro-steps, exhaustive), `seconds` since
   the beginning, `walks`, `moves` (steps tried), `rate` (moves a second, lately), `states`
   (different configurations), `depth` (steps of the longest run so far), `clean` (proven: no
@@ -156,6 +157,7 @@ def _asked(search: Search) -> dict[str, Any]:
         "fewer_than": search.fewer_than,
         "seconds": search.seconds,
         "widen": search.widen,
+        "bounded": search.is_bounded or not search.widen,
     }
 
 

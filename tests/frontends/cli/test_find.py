@@ -63,6 +63,18 @@ def test_an_early_timer_is_not_called_0_faults(say: Say) -> None:
     assert "Faults: none, besides changes of timing." in out
 
 
+@pytest.mark.parametrize(
+    ("words", "faults"),
+    [
+        (("paxos",), "any number that the protocol tolerates, widened"),
+        (BROKEN, "any number that the protocol tolerates, and a few others, widened"),
+        (("paxos", "--faults", "drop=2"), "drop 2, besides changes of timing, widened"),
+    ],
+)
+def test_a_widened_search_names_bounds_only_if_it_has_them(say: Say, words, faults: str) -> None:
+    assert f"Faults: {faults}." in say(*words, "--widen", "--within", "1ms")[1]
+
+
 def test_a_search_says_when_it_checked_only_safety(say: Say) -> None:
     assert "checked only safety, not Termination (everybody_learns)." in say(*SMALL)[1]
     assert "checked only safety, not Progress (settled)." in say("raft", "--within", "1ms")[1]
