@@ -81,6 +81,7 @@ def test_a_history_is_drawn_typed_and_shared(person, accessible):
     checked(page)
     timed = "# from the slides\nA: CAS(x,0,1)→true [1,3]\nB: R(x)1 [1,3]"
     expect(text).to_have_value(timed)
+    expect(sentence).to_contain_text("Linearizable with these invented times: ")
 
     phone = person(**PHONE)
     phone.goto(page.url)
@@ -91,3 +92,51 @@ def test_a_history_is_drawn_typed_and_shared(person, accessible):
         touch.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": at})
     expect(phone.locator("#history-text")).to_have_value(f"{timed}  W(x)2 [4,8]")
     assert phone.evaluate("document.documentElement.scrollWidth") == PHONE["viewport"]["width"]
+
+
+def test_the_page_judges_what_the_text_means(person):
+    page = person(**DESK)
+    text, sentence = page.locator("#history-text"), page.locator("#situation")
+    page.goto("/history/")
+    checked(page)
+    text.fill("P1:    W(x)a\nP2:             R(x)NIL     R(x)a")
+    expect(sentence).to_contain_text("Sequentially consistent: ")
+    page.get_by_role("button", name="Add times").click()
+    expect(text).to_have_value("P1: W(x)a [1,2]\nP2: R(x)nil [3,4]  R(x)a [5,6]")
+    expect(sentence).to_contain_text("Not linearizable with these invented times: ")
+
+    text.fill("P1: W(x)1 [0,2)\nP2: R(x)0 [2,4)")
+    expect(sentence).to_contain_text("Not linearizable: ")
+    page.get_by_role("button", name="Add a client").click()
+    expect(text).to_have_value("P1: W(x)1 [0,2)\nP2: R(x)0 [2,4)\nP3:")
+    checked(page)
+
+    text.fill("P1: W(x)1 [0,2]\nP2: R(X)1 [3,4]")
+    expect(sentence).to_contain_text("Check line 2: x and X count as two keys.")
+    expect(page.locator("#narrated")).to_have_text("As it is written: Not causally consistent.")
+    page.get_by_role("button", name="Go to line 2").click()
+    assert text.evaluate("field => field.selectionStart") == len("P1: W(x)1 [0,2]\n")
+    page.get_by_role("button", name="Is it linearizable?").click()
+    expect(sentence).to_contain_text("Not linearizable: ")
+    expect(page.locator("#doubts")).to_contain_text("Line 2: x and X")
+
+
+def test_a_second_finger_cancels_a_drag(person):
+    phone = person(**PHONE)
+    phone.goto("/history/")
+    checked(phone)
+    touch = phone.context.new_cdp_session(phone)
+
+    def fingers(kind: str, *places: tuple[str, float]) -> None:
+        points = (point(phone, *one) for one in places)
+        at = [{"x": x, "y": y, "id": number} for number, (x, y) in enumerate(points)]
+        touch.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": at})
+
+    fingers("touchStart", ("P1", 1))
+    fingers("touchMove", ("P1", 4))
+    fingers("touchStart", ("P1", 4), ("P2", 8))
+    fingers("touchEnd")
+    fingers("touchStart", ("P3", 2))
+    fingers("touchMove", ("P3", 6))
+    fingers("touchEnd")
+    expect(phone.locator("#history-text")).to_have_value("P1:\nP2:\nP3: W(x)1 [2,6]")

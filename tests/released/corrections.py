@@ -1,6 +1,15 @@
-"""The entries of runs.json whose events were corrected on purpose, by release and reason."""
+"""The entries of runs.json and histories.json that were corrected on purpose, with the reasons."""
 
 UNRELEASED = "unreleased"
+
+# The histories whose linearizability 27d0431c left open for want of times. They are not
+# sequentially consistent, so no times can make them linearizable.
+NEVER_LINEARIZABLE = (
+    "every write",
+    "example: An answer before its question",
+    "example: Each misses the other’s write",
+    "example: Two orders of the same writes",
+)
 
 # The oldest release comes first.
 CORRECTED: dict[str, dict[str, list[str]]] = {

@@ -38,6 +38,8 @@ def answer(text: str) -> dict[str, Any]:
             "otherLines": lines_beside_operations(text),
         },
         "initial": history.initial,
+        "columnTimes": history.column_times,
+        "doubts": [one._asdict() for one in history.doubts],
         "verdicts": [_in_words(history, model, verdict) for model, verdict in verdicts.items()],
     }
 
@@ -88,6 +90,8 @@ def _notes(history: History, model: Model, verdict: Verdict) -> list[str]:
             for first, second in combinations(order, 2)
             if operations[second].end == operations[first].start
         ][:1]
+    if model == "linearizable" and verdict.outcome == "no" and not history.has_times:
+        notes.append("The answer is no, whatever the missing times are.")
     if model == "causal" and any(one.kind == "cas" for one in operations):
         notes.append(
             "In causal memory a compare-and-set is not atomic: other clients see only its write."

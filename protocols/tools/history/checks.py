@@ -42,14 +42,23 @@ def check(history: History) -> dict[Model, Verdict]:
             orders = _for_each_client(history, order) if model == "causal" else {ALL_CLIENTS: order}
             verdicts[model] = Verdict("yes", orders)
     for weaker, stronger in pairwise(reversed(MODELS)):
-        if verdicts[stronger].outcome == "undecided" and verdicts[weaker].outcome == "no":
+        is_open = verdicts[stronger].outcome in ("undecided", "no times")
+        if is_open and verdicts[weaker].outcome == "no":
             verdicts[stronger] = verdicts[weaker]
     return verdicts
 
 
 def _verdict(history: History, model: Model) -> Verdict:
-    if model == "linearizable" and not history.has_times:
-        return Verdict("no times")
+    if model != "linearizable" or history.has_times:
+        return _searched(history, model)
+    # Further times only add constraints, so a contradiction among the given ones stays.
+    has_some = any(one.start is not None for one in history.operations)
+    if has_some and (verdict := _searched(history, model)).outcome == "no":
+        return verdict
+    return Verdict("no times")
+
+
+def _searched(history: History, model: Model) -> Verdict:
     relevant = {
         index: one
         for index, one in enumerate(history.operations)

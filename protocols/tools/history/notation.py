@@ -10,10 +10,12 @@ from dataclasses import replace
 from itertools import pairwise
 from typing import Final, NamedTuple
 
+from protocols.tools.history import layout
 from protocols.tools.history import operation_syntax as syntax
+from protocols.tools.history.doubts import similar_spellings, value_then_client
 from protocols.tools.history.limits import CLIENTS_MAX, OPERATIONS_MAX, TEXT_MAX_CHARACTERS
 from protocols.tools.history.operation_syntax import EXAMPLES, VALUE, Times, Unreadable, quoted
-from protocols.tools.history.operations import NIL, History, Operation
+from protocols.tools.history.operations import NIL, Doubt, History, Operation
 
 DEFAULT_KEY: Final = "x"
 _EVERY_KEY: Final = ""
@@ -25,8 +27,6 @@ _PLAIN: Final = str.maketrans(
         **dict.fromkeys("‘’", "'"),
         **dict.fromkeys("⟂┴", "⊥"),
         **dict.fromkeys("│├┤", "|"),
-        **dict.fromkeys("✘✕×", "✗"),
-        "✔": "✓",
     }
 )
 _COMMENT: Final = re.compile(r"(?:#|//).*")
@@ -43,7 +43,14 @@ _CLIENT: Final = re.compile(
 _CLIENT_WITHOUT_COLON: Final = re.compile(
     r"(?P<name>(?i:client|process|thread|node) *\w+|[A-Za-z]_?[0-9]*|[A-Z][a-z]+)(?= |\||$)"
 )
+_CLIENT_BEHIND: Final = re.compile(r" *+\[(?P<name>[A-Z]|[PCpc]_?[0-9]+)\]")
 _BAR: Final = re.compile(r"\|-+ *+(?P<inside>[^|]*[^-| ])[- ]*-\|")
+# A bar has its end, so words after it are a remark, unless they may say that the operation failed.
+_REMARK: Final = re.compile(
+    r" *+\((?!.*(?:fail|abort|crash|error|lost|never|pending|time[d ]*out|\bnot?\b))"
+    r"[^\W\d]++(?:[-', ]++[^\W\d]++)++\)$",
+    re.IGNORECASE,
+)
 
 
 class Mistake(Exception):
@@ -56,8 +63,17 @@ class Mistake(Exception):
 
 
 class _Written(NamedTuple):
-    line: int
+    place: layout.Place
     operation: Operation
+
+
+class _Item(NamedTuple):
+    """A client's name or an operation, with its columns and the client in `W(x)1 [P2]`."""
+
+    what: str | Operation
+    start: int
+    end: int
+    client_behind: str = ""
 
 
 def read_history(text: str) -> History:
@@ -72,12 +88,16 @@ def read_history(text: str) -> History:
         with _on_line(number):
             reader.read_line(number, _plain(line))
     clients = tuple(reader.clients.values())
-    written = _with_keys(reader.written)
-    operations = [one for client in clients for one in _program(client, written)]
+    written = _with_keys([_with_time_of_cell(one, reader.cell_times) for one in reader.written])
+    programs = [_program(client, written) for client in clients]
+    operations = [one for program in programs for _, one in program]
     keys = dict.fromkeys(one.key for one in operations)
     initial = {key: _initial_value(key, operations, reader.initial) for key in keys}
     respelled = (_with_initial_spelling(one, operations, initial) for one in operations)
-    return History(clients, tuple(respelled), initial)
+    column_times = layout.times_by_columns([[place for place, _ in one] for one in programs])
+    spellings = similar_spellings([(place.line, one) for place, one in written], reader.initial)
+    doubts = sorted([*reader.doubts, *spellings], key=lambda one: one.line)
+    return History(clients, tuple(respelled), initial, column_times, tuple(doubts))
 
 
 def lines_beside_operations(text: str) -> list[str]:
@@ -121,6 +141,8 @@ class _Reader:
         self.clients: dict[str, str] = {}  # by their names in lower case, without spaces
         self.written: list[_Written] = []
         self.initial: dict[str, str] = {}
+        self.cell_times: dict[int, float] = {}  # from a table's row of times
+        self.doubts: list[Doubt] = []
         self._named = ""  # the client that the text has named last
 
     def read_line(self, number: int, line: str) -> None:
@@ -132,19 +154,50 @@ class _Reader:
         if found := _initial_line(line):
             self._read_initial_values(found["named"] or found["bare"] or "")
             return
+        if times := layout.times_of_cells(line, is_heading=not self.clients):
+            if self.cell_times:
+                raise Unreadable("A history can have one row of times; this is a second one.")
+            self.cell_times = times
+        elif not layout.is_decoration(line):
+            self._read_operations(number, line)
+
+    def _read_operations(self, number: int, line: str) -> None:
+        items = list(_items(line))
+        is_row = line.lstrip().startswith("|") and not _BAR.search(line)
+        has_clients_behind = any(one.client_behind for one in items)
         client = unnamed = ""
-        for item in _items(line):
+        origin = 0  # several clients on one line count as lines of their own
+        ends: dict[str, int] = {}  # of each client's latest item
+        for item, start, end, behind in items:
             if isinstance(item, str):
+                origin = start - items[0].start
                 client = self._named = self._client(item)
+                ends[client] = end
                 continue
-            owner = client or item.client or self._named or unnamed
+            if has_clients_behind:
+                self._check_client_behind(item, client, behind)
+            owner = client or behind or item.client or self._named
             if not owner:  # in a text without names, each line is a client
-                owner = unnamed = f"P{len(self.clients) + 1}"
-            self.written.append(_Written(number, replace(item, client=self._client(owner))))
+                owner = unnamed = unnamed or f"P{len(self.clients) + 1}"
+                self.doubts += filter(None, [value_then_client(number, item)])
+            owner = self._client(owner)
+            cell = line.count("|", 0, start) if is_row else None
+            indent = start - ends.get(owner, 0)
+            ends[owner] = end
+            place = layout.Place(number, start - origin, end - origin, indent, cell)
+            self.written.append(_Written(place, replace(item, client=owner)))
             if len(self.written) > OPERATIONS_MAX:
                 raise Unreadable(
                     f"A history can have at most {OPERATIONS_MAX} operations; this one has more."
                 )
+
+    def _check_client_behind(self, one: Operation, before: str, behind: str) -> None:
+        if not (before or behind):
+            raise Unreadable(
+                f"{one} needs its client, as in W(x)1 [P2], because others on its line have one."
+            )
+        if before and behind and self._client(behind) != before:
+            raise Unreadable(f"{one} can have one client, but has both {before} and {behind}.")
 
     def _client(self, name: str) -> str:
         name = syntax.name(" ".join(name.split()))
@@ -174,13 +227,13 @@ class _Reader:
             at = found.end()
 
 
-def _items(line: str) -> Iterator[str | Operation]:
+def _items(line: str) -> Iterator[_Item]:
     """The names of clients and the operations on a line."""
     at, early_times, is_first = 0, None, True
     while (at := _next_item(line, at)) < len(line):
         if bar := _BAR.match(line, at):
-            yield _in_bar(bar)
-            at = bar.end()
+            yield _Item(_in_bar(bar), at, bar.end())
+            at = (_REMARK.match(line, bar.end()) or bar).end()
         elif (
             not early_times
             and not _CLIENT.match(line, at)
@@ -188,12 +241,14 @@ def _items(line: str) -> Iterator[str | Operation]:
         ):
             early_times, at = times
         elif client := _client_at(line, at, is_first=is_first):
-            yield client["name"]
+            yield _Item(client["name"], at, client.end())
             at = client.end()
         else:
-            one, at = _whole_operation(line, at, early_times)
-            yield one
-            early_times = None
+            one, end = _whole_operation(line, at, early_times)
+            behind = _CLIENT_BEHIND.match(line, end)
+            end = behind.end() if behind else end
+            yield _Item(one, at, end, behind["name"] if behind else "")
+            at, early_times = end, None
         is_first = False
     if early_times:
         raise Unreadable("Times belong to one operation on the same line, as in W(x)1 [3,10].")
@@ -232,7 +287,7 @@ def _whole_operation(line: str, at: int, times: Times | None) -> tuple[Operation
     if not found:
         raise Unreadable(
             f"{quoted(line[at:])} is not an operation. Write {EXAMPLES}, "
-            "with times such as [3,10] after it if you have them."
+            "with times such as [3,10] after it if you have them. Begin a remark with #."
         )
     one, end = found
     written = quoted(line[at:end])
@@ -240,12 +295,16 @@ def _whole_operation(line: str, at: int, times: Times | None) -> tuple[Operation
     end = marked or end
     if not times and (later := syntax.read_times(line, len(line) - len(line[end:].lstrip(" ,")))):
         times, end = later
+        lacks_result = one.kind == "read" and not one.value and not marked and times.end is not None
+        if lacks_result and (result := syntax.read_late_result(line, end)):
+            one, end = replace(one, value=result[0]), result[1]
         marked = marked or syntax.read_pending(line, end)
         end = max(end, marked or 0)
     pending = bool(marked) or (times is not None and times.end is None)
     _check_result(one, written, pending=pending)
-    start, finish = times or (None, None)
-    return replace(one, pending=pending, start=start, end=None if pending else finish), end
+    start, finish, brackets = times or (None, None, one.brackets)
+    finish = None if pending else finish
+    return replace(one, pending=pending, start=start, end=finish, brackets=brackets), end
 
 
 def _check_result(one: Operation, written: str, *, pending: bool) -> None:
@@ -261,42 +320,51 @@ def _check_result(one: Operation, written: str, *, pending: bool) -> None:
         raise Unreadable(f"{written} needs its result, as in {example}, or ? if it never returns.")
 
 
+def _with_time_of_cell(written: _Written, cell_times: Mapping[int, float]) -> _Written:
+    """In a table with a row of times, an operation takes place at the time of its column."""
+    place, one = written
+    if one.start is not None or place.cell not in cell_times:
+        return written
+    time = cell_times[place.cell]
+    return _Written(place, replace(one, start=time, end=None if one.pending else time))
+
+
 def _with_keys(written: Sequence[_Written]) -> list[_Written]:
     """An operation without a key is about the only key of the history."""
     keys = list(dict.fromkeys(one.key for _, one in written if one.key))
-    for line, one in written:
+    for place, one in written:
         if not one.key and one.value in keys:
-            raise Mistake(line, f"The {one.kind} of {one.value} needs a value, as in W(x)1.")
+            raise Mistake(place.line, f"The {one.kind} of {one.value} needs a value, as in W(x)1.")
         if not one.key and len(keys) > 1:
             sentence = (
                 f"This history has several keys, so each operation needs one, as in {EXAMPLES}."
             )
-            raise Mistake(line, sentence)
+            raise Mistake(place.line, sentence)
     only = keys[0] if keys else DEFAULT_KEY
-    return [_Written(line, replace(one, key=one.key or only)) for line, one in written]
+    return [_Written(place, replace(one, key=one.key or only)) for place, one in written]
 
 
-def _program(client: str, written: Sequence[_Written]) -> list[Operation]:
+def _program(client: str, written: Sequence[_Written]) -> list[_Written]:
     """The operations of a client: by their times if all have some, and otherwise as written."""
     own = [one for one in written if one.operation.client == client]
     if all(one.start is not None for _, one in own):
         own.sort(key=lambda one: (one.operation.start, one.operation.pending, one.operation.end))
-    for (_, first), (line, second) in pairwise(own):
+    for (_, first), (place, second) in pairwise(own):
         if first.pending:
             raise Mistake(
-                line,
+                place.line,
                 f"{client}’s {first} never returns, so {client} cannot do {second} after it. "
                 "Give the later operation to another client.",
             )
     timed = [one for one in own if one.operation.start is not None]
-    for (_, first), (line, second) in pairwise(timed):
+    for (_, first), (place, second) in pairwise(timed):
         if (second.start or 0) < (first.end or 0):
             raise Mistake(
-                line,
+                place.line,
                 f"{client} starts {second} before its {first} has ended. A client does one "
                 "operation at a time, so give one of them to another client.",
             )
-    return [one for _, one in own]
+    return own
 
 
 def _initial_value(key: str, operations: Sequence[Operation], given: Mapping[str, str]) -> str:

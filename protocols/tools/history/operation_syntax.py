@@ -16,15 +16,18 @@ KINDS: Final[dict[str, Kind]] = {
     **dict.fromkeys(("cas", "compareandset", "compareandswap"), "cas"),
 }
 _NILS: Final = frozenset({"nil", "null", "none", "undefined", "bot", "⊥", "∅", '""', "''"})
-_SUCCESSES: Final = frozenset({"true", "t", "ok", "success", "succeeded", "succeeds", "yes", "✓"})
-_FAILURES: Final = frozenset({"false", "f", "fail", "failed", "fails", "failure", "no", "✗"})
+_TICKS: Final = "✓✔"
+_CROSSES: Final = "✗✘✕×"
+_MARKS: Final = frozenset(_TICKS + _CROSSES)
+_SUCCESSES: Final = {"true", "t", "ok", "success", "succeeded", "succeeds", "yes", *_TICKS}
+_FAILURES: Final = {"false", "f", "fail", "failed", "fails", "failure", "no", *_CROSSES}
 
 _NUMBER: Final = r"[0-9]+(?:\.[0-9]+)?"
 VALUE: Final = rf"""(?:-?{_NUMBER}(?!\w)|\w+|"\w*"|'\w*'|[⊥∅])"""
 _PENDING: Final = r"(?:\?|(?:pending|never(?: returns)?|no (?:reply|answer|response)|timeout)\b)"
 _VERBS: Final = ("compare[-_ ]?and[-_ ]?(?:set|swap)", *sorted(KINDS, key=len, reverse=True))
 _VERB: Final = f"(?a:{'|'.join(_VERBS)})"  # without (?a), a dotless ı would match i
-_ARROW: Final = r"(?:[-=]*>|→|==?|:|/|return(?:s|ed)?\b)"
+_ARROW: Final = r"(?:[-=]*>|→|==?|:|/|ret(?:urns?)? *=(?!>|=)|return(?:s|ed)?\b)"
 
 
 def _pattern(text: str) -> re.Pattern[str]:
@@ -42,21 +45,25 @@ _WORDS: Final = _pattern(
 _COMPACT: Final = _pattern(
     r"(?P<verb>[wr])(?:(?P<arguments>[a-z])(?=[0-9=:→⊥?-]|[a-z]\b|nil\b)|(?=[0-9]))"
 )
+_COMPACT_CALL: Final = _pattern(rf"(?P<verb>[wr])_?(?P<arguments>[a-z])\((?P<value>{VALUE})\)")
 _ASSIGNMENT: Final = _pattern(rf"(?P<key>\w+) *(?::=|←|<-) *(?P<value>{VALUE})")
 _ARGUMENT_SEPARATOR: Final = _pattern(r"[,;→←]|->|<-|:?=|:| (?=\S)")
 # A PDF may lose the space between two operations, as in W(x)1R(x)2.
 _RESULT: Final = _pattern(
     rf"(?P<gap> *+(?:{_ARROW} *+)?)"
-    rf"(?P<value>\w+?(?=[wr][0-9]?\()|(?>{VALUE})(?!\(|\.\w+\()|[✓✗])"
+    rf"(?P<value>\w+?(?=[wr][0-9]?\()|(?>{VALUE})(?!\(|\.\w+\()|[{_TICKS}{_CROSSES}])"
 )
-_CONFIRMATION: Final = _pattern(rf" *+(?:{_ARROW} *+)?(?:ok|ack|done|void|success|✓)(?!\w)")
+_CONFIRMATION: Final = _pattern(
+    rf" *+(?:{_ARROW} *+)?(?:ok|ack|done|void|success|[{_TICKS}])(?!\w)"
+)
 _NO_RESULT: Final = _pattern(rf"(?: *+(?:{_ARROW} *+)?\(?{_PENDING}\)?)+")
 _OPEN_END: Final = r"∞|inf(?:inity)?\b|never\b|\?|…|\.\.\.|-(?![0-9])"
 _FROM_TO: Final = (
-    rf"(?P<start>{_NUMBER}) *+(?P<to>[,;…→]|->?|\.\.\.?|to\b) *+(?:(?P<end>{_NUMBER})|{_OPEN_END})?"
+    rf"(?P<start>{_NUMBER}) *+(?P<to>[,;…→]|-+>?|\.\.\.?|to\b) *+"
+    rf"(?:(?P<end>{_NUMBER})|{_OPEN_END})?"
 )
 _TIMES: Final = (
-    _pattern(rf"@? *+[\[(] *+{_FROM_TO} *+[\])]"),
+    _pattern(rf"@? *+(?P<opening>[\[(]) *+{_FROM_TO} *+(?P<closing>[\])])"),
     _pattern(rf"(?:@|from\b|t *=) *+(?P<start>{_NUMBER}) *+(?:-|\.\.|to\b) *+(?P<end>{_NUMBER})"),
     _pattern(rf"@ *+(?P<start>{_NUMBER})(?:-|\.\.)(?:{_OPEN_END})?(?P<end>)"),
     _pattern(rf"(?P<start>{_NUMBER})(?:-|\.\.)(?P<end>{_NUMBER})"),
@@ -69,10 +76,11 @@ class Unreadable(Exception):
 
 
 class Times(NamedTuple):
-    """`end` is None if the operation never returns."""
+    """`end` is None if the operation never returns. For `brackets`, see Operation."""
 
     start: float
     end: float | None
+    brackets: str = "[]"
 
 
 def read_times(line: str, at: int) -> tuple[Times, int] | None:
@@ -85,7 +93,11 @@ def read_times(line: str, at: int) -> tuple[Times, int] | None:
         raise Unreadable(f"A time can be at most {TIME_MAX:,}, unlike in {quoted(found[0])}.")
     if end is not None and end < start:
         raise Unreadable(f"{quoted(found[0])} ends before it starts. Write [start,end].")
-    return Times(start, end), found.end()
+    parts = found.groupdict()
+    brackets = parts.get("opening", "[") + parts.get("closing", "]")
+    # (3,10) is a pair of times, and [3,3) would be no time at all.
+    is_half_open = (brackets == "(]" or (brackets == "[)" and end is not None)) and start != end
+    return Times(start, end, brackets if is_half_open else "[]"), found.end()
 
 
 def read_operation(line: str, at: int) -> tuple[Operation, int] | None:
@@ -103,6 +115,8 @@ def read_operation(line: str, at: int) -> tuple[Operation, int] | None:
     arguments = _arguments(parts["arguments"] or parts.get("square") or "", found[0])
     if parts.get("key"):
         arguments.insert(0, parts["key"])
+    if parts.get("value"):
+        arguments.append(parts["value"])
     end, result = found.end(), ""
     needs_result = kind == "cas" or len(arguments) < 2
     if needs_result and (following := _result(line, end, kind)):
@@ -111,6 +125,14 @@ def read_operation(line: str, at: int) -> tuple[Operation, int] | None:
     if kind == "write" and (confirmed := _CONFIRMATION.match(line, end)):
         end = confirmed.end()
     return replace(one, client=name(f"P{parts['client']}") if parts.get("client") else ""), end
+
+
+def read_late_result(line: str, at: int) -> tuple[str, int] | None:
+    """A read's value after its times, as in `R(x) [5,7] ret=0`, and the place after it."""
+    found = _result(line, at, "read")
+    if not found or not found["gap"].strip() or found["value"] in _MARKS:
+        return None
+    return value(found["value"]), found.end()
 
 
 def read_pending(line: str, at: int) -> int | None:
@@ -142,7 +164,8 @@ def quoted(text: str) -> str:
 
 
 def _head(line: str, at: int) -> re.Match[str] | None:
-    return _CALL.match(line, at) or _WORDS.match(line, at) or _COMPACT.match(line, at)
+    patterns = (_CALL, _WORDS, _COMPACT, _COMPACT_CALL)
+    return next(filter(None, (pattern.match(line, at) for pattern in patterns)), None)
 
 
 def _arguments(text: str, written: str) -> list[str]:
@@ -178,9 +201,9 @@ def _operation(kind: Kind, arguments: list[str], result: str, written: str) -> O
     if kind == "cas":
         return _compare_and_set(arguments, result, written)
     match [*arguments, result] if result else arguments:
-        case [key, given] if given not in ("✓", "✗"):
+        case [key, given] if given not in _MARKS:
             return Operation("", kind, _key(key, written), value(given))
-        case [given] if given not in ("✓", "✗"):
+        case [given] if given not in _MARKS:
             # One word alone is a key whose value is missing, except in write(a).
             is_word = re.fullmatch(r"[^\W\d]\w*", given) and value(given) != NIL
             if result or not is_word or (kind == "write" and written[1].isalpha()):

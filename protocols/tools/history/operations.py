@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Final, Literal
+from typing import Final, Literal, NamedTuple
 
 Kind = Literal["read", "write", "cas"]
 NIL: Final = "nil"
@@ -17,6 +17,7 @@ class Operation:
 
     A `pending` operation never returns, so it has no end, and as a read no value. It may take
     effect or not, and is the last of its client. Without times, `start` and `end` are None.
+    `brackets` says which of the two belong to the interval: "[]", "[)" or "(]".
     """
 
     client: str
@@ -28,6 +29,7 @@ class Operation:
     pending: bool = False
     start: float | None = None
     end: float | None = None
+    brackets: str = "[]"
 
     @property
     def writes(self) -> bool:
@@ -51,8 +53,11 @@ class Operation:
         return same_key and self.reads and other.writes and self.accepts(other.value)
 
     def ends_before(self, other: Operation) -> bool:
-        """Equal times count as an overlap, as in `services/linearizability.py`."""
-        return self.end is not None and other.start is not None and self.end < other.start
+        """Closed intervals that touch overlap, as in `services/linearizability.py`."""
+        if self.end is None or other.start is None:
+            return False
+        is_open = self.brackets == "[)" or other.brackets == "(]"
+        return self.end <= other.start if is_open else self.end < other.start
 
     def __str__(self) -> str:
         if self.kind == "cas":
@@ -61,13 +66,25 @@ class Operation:
         return f"{self.kind[0].upper()}({self.key}){self.value or '?'}"
 
 
+class Doubt(NamedTuple):
+    """How a line was read that may mean something else. `line` counts from 1."""
+
+    line: int
+    sentence: str
+
+
 @dataclass(frozen=True)
 class History:
-    """The operations of each client are in program order. `initial` has a value for every key."""
+    """The operations of each client are in program order. `initial` has a value for every key.
+
+    If the text places the operations in columns, `column_times` has a start and an end for each.
+    """
 
     clients: tuple[str, ...]
     operations: tuple[Operation, ...]
     initial: Mapping[str, str]
+    column_times: tuple[tuple[int, int], ...] = ()
+    doubts: tuple[Doubt, ...] = ()
 
     @property
     def has_times(self) -> bool:

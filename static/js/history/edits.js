@@ -54,9 +54,10 @@ export function removed(history, index) {
   return { history: { ...history, operations: history.operations.filter((_, at) => at !== index) }, selected: null };
 }
 
-/** Each operation gets the times at which it is drawn. @param {History} history @returns {Edit} */
-export function withTimes(history) {
-  const spans = spansOf(history);
+/** Each operation gets the times of its columns in the text, or else those at which it is drawn.
+ * @param {import("./types.js").Checked} checked @returns {Edit} */
+export function withTimes({ history, columnTimes }) {
+  const spans = columnTimes.length ? columnTimes.map(([start, end]) => ({ start, end })) : spansOf(history);
   const operations = history.operations.map((one, at) => ({ ...one, ...spans[at], ...(one.pending && { end: null }) }));
   return { history: { ...history, operations }, selected: null };
 }
@@ -74,7 +75,7 @@ export function likelyValues(others, key, kind) {
  * @param {History} history @param {string} client @param {Span} span @param {Operation | null} like */
 export function added(history, client, span, like) {
   const { key = history.operations[0]?.key ?? "x", kind = "write" } = like ?? {};
-  const rest = { failed: false, pending: false, start: null, end: null };
+  const rest = { failed: false, pending: false, start: null, end: null, brackets: "[]" };
   const operation = { client, kind, key, ...likelyValues(history.operations, key, kind), ...rest };
   return placedAt(history, history.operations.length, operation, span);
 }

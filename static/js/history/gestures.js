@@ -51,6 +51,8 @@ export function listenToPointer({ sheet, pointAt, drawPreview, boxAt }, actions)
     drawPreview(null);
   };
 
+  // A second finger cancels the drag, wherever it lands.
+  sheet.ownerDocument.addEventListener("pointerdown", (event) => drag && !event.isPrimary && stop());
   sheet.addEventListener("pointerdown", (event) => {
     if (event.button !== 0 || !event.isPrimary) return;
     const box = dataAt(event, "index");

@@ -10,8 +10,8 @@ export function labelOf({ kind, key, value, expected, failed, pending }) {
 
 /** @param {Operation} operation */
 function withTimes(operation) {
-  const { kind, pending, start, end } = operation;
-  if (start !== null) return `${labelOf(operation)} [${start},${end ?? ""}]`;
+  const { kind, pending, start, end, brackets } = operation;
+  if (start !== null) return `${labelOf(operation)} ${brackets[0]}${start},${end ?? ""}${brackets[1]}`;
   return pending && kind === "write" ? `${labelOf(operation)} pending` : labelOf(operation);
 }
 

@@ -3,12 +3,15 @@
 /**
  * @typedef {"read" | "write" | "cas"} Kind
  * @typedef {{client: string, kind: Kind, key: string, value: string, expected: string, failed: boolean,
- *   pending: boolean, start: number | null, end: number | null}} Operation
+ *   pending: boolean, start: number | null, end: number | null, brackets: string}} Operation
+ *   `brackets` says which of the two times belong to the interval: "[]", "[)" or "(]"
  * @typedef {{clients: string[], operations: Operation[], otherLines: string[]}} History
  * @typedef {{model: string, outcome: "yes" | "no" | "undecided" | "no times", title: string, sentence: string,
  *   steps: string[], edges: [number, number][], conflict: number[], notes: string[],
  *   orders: {client: string, order: number[]}[]}} Verdict each edge belongs to the step with its index
- * @typedef {{history: History, initial: Record<string, string>, verdicts: Verdict[]}} Checked
+ * @typedef {{history: History, initial: Record<string, string>, verdicts: Verdict[], doubts: Mistake[],
+ *   columnTimes: [number, number][]}} Checked `doubts` are lines that may mean something else than was read;
+ *   `columnTimes` has a start and an end for each operation, or is empty if the text only lists the operations
  * @typedef {{line: number, sentence: string}} Mistake
  * @typedef {Checked | {mistake: Mistake} | {failure: string}} Answer a failure is the connection's or the server's
  */

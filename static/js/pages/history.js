@@ -35,6 +35,8 @@ let choice = { model: "", client: "" };
 let lastSelected = null;
 /** Typing is one step of Undo until it is checked. */
 let checks = 0;
+/** The text that “Add times” wrote last. @type {string | null} */
+let withInventedTimes = null;
 
 function draw() {
   const { text, history, drawable, answer, waiting, selected } = session.state();
@@ -58,8 +60,10 @@ function draw() {
   setText(byId("legend"), legendOf(verdict, choice));
   drawVerdicts(checked, choice);
   const initial = Object.entries(checked?.initial ?? {}).map(([key, value]) => `${key} starts as ${value}`);
+  const doubts = (checked?.doubts ?? []).map(({ line, sentence }) => el("p", {}, `Line ${line}: ${sentence}`));
+  fill(byId("doubts"), ...doubts);
   setText(byId("initial-values"), initial.length ? `${initial.join(", ")}.` : "");
-  if (answer) drawSituation(situationOf(answer, choice));
+  if (answer) drawSituation(situationOf(answer, choice, text === withInventedTimes));
   if (text !== textInFragment(location.hash)) writeAddress(text);
 }
 
@@ -138,12 +142,17 @@ byId("examples").addEventListener("change", () => {
   inputById("examples").value = "";
 });
 byId("way-out").addEventListener("click", () => {
-  const { text, history, answer, drawable } = session.state();
-  if (answer && "mistake" in answer) {
+  const { text, answer, waiting } = session.state();
+  if (!answer) return;
+  const { line } = situationOf(answer, choice, false);
+  if (line) {
     textField.focus();
-    textField.setSelectionRange(...rangeOfLine(text, answer.mistake.line));
-  } else if (answer && "failure" in answer) session.write(text);
-  else if (drawable) edit(withTimes(history));
+    textField.setSelectionRange(...rangeOfLine(text, line));
+  } else if ("failure" in answer) session.write(text);
+  else if ("history" in answer && !waiting) {
+    edit(withTimes(answer));
+    withInventedTimes = session.state().text;
+  }
 });
 byId("share").addEventListener("click", async () => {
   const link = publicLink(siteOrigin() + currentPath() + fragmentOf(session.state().text));

@@ -23,6 +23,8 @@ ROOT = Path(__file__).parents[3]
 SAMPLES = [
     *EXAMPLES.values(),
     "initial x=1, y=2\nClient 1: write(x, 1) -> ok @3-10; get(y) → v1 from 11 to 12 # note",
+    "| Time | t1 | t2 |\n|:-|--|--|\n| P1 | W(x)1.0 | |\n| P2 | | R(X)1 |\nTime --->",
+    "W(0) A\nW(x)b [P2], R(x) [5--7) ret=0 [P3]\n|--Wx(0)--| (a remark)",
     "C1: |-Wx1-| |--Wx2--|\nC2:   |--Rx2--|",
     "w₁(x)1 r_2(x)⊥, x.read() returns 1; x := 2\r\nB cas(1,2) failed put('x', \"a\") pending",
 ]

@@ -113,5 +113,8 @@ def test_times_matter_only_for_linearizability():
         history = random_history(Random(seed), 6)
         first, *others = history.operations
         partly = check(replace(history, operations=(replace(first, start=None, end=None), *others)))
-        _, *weaker = (verdict.outcome for verdict in check(history).values())
-        assert [verdict.outcome for verdict in partly.values()] == ["no times", *weaker]
+        linearizable, *weaker = (verdict.outcome for verdict in check(history).values())
+        with_fewer_times, *others = (verdict.outcome for verdict in partly.values())
+        assert others == weaker
+        assert with_fewer_times == "no times" or with_fewer_times == linearizable == "no"
+        assert with_fewer_times == "no" or weaker[0] == "yes"

@@ -33,6 +33,7 @@ def summary(text):
             "W (x) 1 R (x) 2",
         ),
         *("| W(x)1 | | R(x)2 |", "W(x, 1) R(x) ⟶ 2", "W(x←1) R(x→2)", "W(x)1 R(2)"),
+        *("Wx(1) Rx(2)", "W(x)1 R(x) ret=2", "W(x)1 [P1] R(x)2", "W(x)1 ✔ R(x)2"),
     ],
 )
 def test_reads_and_writes(operations):
@@ -56,6 +57,7 @@ def test_reads_and_writes(operations):
             "| P1 | W(x)1 | |\n|--|--|\n| P2 | | R(x)1 |",
         ),
         *("• P1: W(x)1\n• P2: R(x)1", "P1:Wx1\n------\nP2:Rx1", "P1: W(x)1\nP2:\np2: R(x)1"),
+        *("W(x)1 [P1], R(x)1 [P2]", "--- time --->\nW(x)1\nR(x)1\nTime →"),
     ],
 )
 def test_clients(text):
@@ -78,6 +80,9 @@ def test_clients(text):
         ("A: W(x)1 pending\nB: R(x)?\nC: cas(x,1,2) → ?", "A:W(x)1… B:R(x)?… C:CAS(x,1,2)→?…"),
         ("A: read(x) [3,]\nB: cas(x,1,2) @4-", "A:R(x)?@3-… B:CAS(x,1,2)→?@4-…"),
         ("A: R(x)1 [5,6]\nA: W(x)1 [1,5]", "A:W(x)1@1-5 A:R(x)1@5-6"),
+        ("A: cas(x,1,2) × cas(x,2,3) ✔", "A:CAS(x,1,2)→false A:CAS(x,2,3)→true"),
+        ("| A | W(x)1 | R(x)1 |\n| t | 3 | 5 |", "A:W(x)1@3-3 A:R(x)1@5-5"),
+        ("| 时间 | 3 | 5 |\n| A | | R(x)1 |", "A:R(x)1@5-5"),
         ("A: [1,2] W(x)1 [3,4] R(x)1", "A:W(x)1@1-2 A:R(x)1@3-4"),
         ("A: W(x)1 @2 R(x)1 [2.5,3]", "A:W(x)1@2-2 A:R(x)1@2.5-3"),
         ("A: |-Wx1-| |--Wx2--|\nB:   |--Rx2--|", "A:W(x)1@3-9 A:W(x)2@11-19 B:R(x)2@5-13"),
@@ -149,6 +154,16 @@ def test_comments_and_initial_values_can_be_kept():
     ("line", "words"),
     [
         ("B: X(x)1", "“X(x)1” is not an operation. Write W(x)1, R(x)1 or CAS"),
+        ("B: W(×)b", "letters and digits, unlike “×” in “W(×)”"),
+        ("B: W(x)1 <-- stale", "Begin a remark with #"),
+        ("B: |--Wx1--| (timed out)", "Begin a remark with #"),
+        ("B: |--Wx1--| (did not return)", "Begin a remark with #"),
+        ("B: |--Wx1--| (Rx1 follows)", "Begin a remark with #"),
+        ("B: W(x)1 [P2]", "has both B and P2"),
+        ("W(x)1 [P2], R(x)1", "R(x)1 needs its client"),
+        ("B: R(x) [1,2] W(x)1", "needs its result"),
+        ("| Time | 2 | 1 |", "is not an operation"),
+        ("| B | 1 | 2 |", "is not an operation"),
         ("B: W(x", "is not an operation"),
         ("B: W(x) R(x)1", "needs a value"),
         ("B: write(x)", "needs a value"),
@@ -182,6 +197,11 @@ def test_a_mistake_has_its_line_and_says_what_is_allowed(line, words):
         read_history(f"A: W(x)1\r\n\r\n{line}\nA: R(x)1")
     assert caught.value.line == 3
     assert words in caught.value.sentence
+
+
+def test_a_second_row_of_times_is_refused():
+    with pytest.raises(Mistake, match="Line 3: A history can have one row of times"):
+        read_history("| t | 1 | 2 |\n| A | W(x)1 | |\n| t | 3 | 4 |")
 
 
 def test_a_line_that_tabs_make_too_wide_is_refused():

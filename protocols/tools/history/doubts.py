@@ -1,0 +1,66 @@
+"""Finds where a readable text probably means something else than it says.
+
+Such a text is judged as it is written, because both meanings are possible.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from decimal import Decimal
+
+from protocols.tools.history.operations import NIL, Doubt, Operation
+
+
+def similar_spellings(
+    written: Sequence[tuple[int, Operation]], initial: Mapping[str, str]
+) -> Iterator[Doubt]:
+    """For operations with their lines: keys such as x and X, and values such as 1 and 1.0.
+
+    `initial` has the values that the text states, by key; the empty key stands for every key.
+    """
+    keys = [(line, one.key) for line, one in written]
+    for line, first, second in _similar(initial, keys):
+        yield Doubt(
+            line,
+            f"{first} and {second} count as two keys. If they are one key, spell them alike.",
+        )
+    for key in dict.fromkeys(one.key for _, one in written):
+        own = [(line, one) for line, one in written if one.key == key]
+        values = [(line, value) for line, one in own for value in (one.expected, one.value)]
+        for line, first, second in _similar([initial.get(key) or initial.get("", "")], values):
+            yield Doubt(
+                line,
+                f"{first} and {second} count as two values of {key}. "
+                "If they are one value, spell them alike.",
+            )
+
+
+def value_then_client(line: int, one: Operation) -> Doubt | None:
+    """For an operation without a client: `W(0) A` can also mean that client A writes 0."""
+    is_name = one.value[:1].isalpha() and one.value != NIL
+    if one.kind == "cas" or not one.key.isdecimal() or not is_name:
+        return None
+    return Doubt(
+        line,
+        f"In {one}, {one.key} counts as the key and {one.value} as the value. If {one.key} is the "
+        f"value and {one.value} the client, write “{one.value}: {one.kind[0].upper()}({one.key})”.",
+    )
+
+
+def _similar(
+    stated: Iterable[str], words: Iterable[tuple[int, str]]
+) -> Iterator[tuple[int, str, str]]:
+    """Each further spelling of a word once: its line, the first spelling, and itself."""
+    first = {_without_spelling(word): word for word in stated if word}
+    seen = set(first.values())
+    for line, word in words:
+        if word and word not in seen:
+            seen.add(word)
+            if (earlier := first.setdefault(_without_spelling(word), word)) != word:
+                yield line, earlier, word
+
+
+def _without_spelling(word: str) -> str | Decimal:
+    is_number = re.fullmatch(r"-?[0-9]+(?:\.[0-9]+)?", word)
+    return Decimal(word) if is_number else word.casefold().replace("_", "")
