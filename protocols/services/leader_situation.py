@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Sequence
 from typing import Any
 
 from protocols.kernel import NetworkView, Node, Problem, listed
-from protocols.services.verb_agreement import with_verb
 
 _NAMED_MAX = 2  # more servers are counted
 _SITUATION_MAX_CHARS = 120
@@ -28,14 +28,11 @@ def without_majority(
     needed: int,
     plural: str = "servers",
 ) -> Problem | None:
-    """As `view.blocked`, but it counts the crashed voters: “3 of 5 servers are down, so …”."""
+    """As `view.blocked`, but it calls the voters `plural`: “…: 2 of 3 voters are needed.”"""
     problem = view.blocked(consequence, leader, voters, needed)
-    down = sum(one in view.down for one in voters)
-    if problem and len(voters) - down < needed <= len(voters):
-        count = f"{down} of {len(voters)}" if down < len(voters) else "All"
-        verb = "is" if down == 1 < len(voters) else "are"
-        return problem._replace(sentence=f"{count} {plural} {verb} down, so {consequence}.")
-    return problem
+    if problem is None:
+        return None
+    return problem._replace(sentence=re.sub(r"\w+(?= are needed)", plural, problem.sentence))
 
 
 def successors(
@@ -61,28 +58,35 @@ def endless_disruption(
     for rival in rivals:
         is_heard = any(view.reaches(rival, one) for one in able)
         if is_heard and not any(view.reaches(one, rival) for one in able):
-            cause = (
-                f"A partition in one direction keeps {view.name_of(rival)} from hearing a leader"
-            )
-            sentence = f"{cause}, so its attempts to lead depose every leader."
-            return Problem("Waiting", sentence, view.repair(heal=True))
+            attempts = "so its attempts to lead depose every leader"
+            sentence = f"{view.name_of(rival)} hears no leader, {attempts}."
+            return Problem("Waiting", sentence, kind="disruption")
     return None
 
 
 def absent_from(
     view: NetworkView, leader: Node[Any], servers: Sequence[Node[Any]], plural: str = "servers"
 ) -> str:
-    """“S1 is down.”, “A partition separates S4 from S2.”, or nothing if the leader reaches all."""
-    absent = [one for one in servers if not view.connected(leader, one)]
-    if not absent:
-        return ""
-    titles = [one.title for one in absent]
-    many = f"{len(absent)} {plural}" if len(absent) > _NAMED_MAX else ""
-    if all(one.id in view.down for one in absent):
-        return f"{many} are down." if many else f"{with_verb(titles, 'is', 'are')} down."
-    if any(one.id in view.down for one in absent):
-        return f"{leader.title} cannot reach {many or listed(titles)}."
-    return f"A partition separates {leader.title} from {many or listed(titles)}."
+    """“S1 is down. S4 cannot reach S2.”, or nothing if the leader is connected to all."""
+    if leader.id in view.paused:
+        return f"{leader.title} is paused."
+
+    def named(titles: list[str]) -> str:
+        return f"{len(titles)} {plural}" if len(titles) > _NAMED_MAX else listed(titles)
+
+    away = view.down | view.paused
+    running = [one for one in servers if one.id not in away]
+    said = [
+        f"{named(titles)} {'are' if titles[1:] else 'is'} {state}."
+        for ids, state in ((view.down, "down"), (view.paused, "paused"))
+        if (titles := [one.title for one in servers if one.id in ids])
+    ]
+    if unreached := [one.title for one in running if not view.reaches(leader, one)]:
+        said.append(f"{leader.title} cannot reach {named(unreached)}.")
+    reached = (one for one in running if view.reaches(leader, one))
+    if unheard := [one.title for one in reached if not view.reaches(one, leader)]:
+        said.append(f"{named(unheard)} cannot reach {leader.title}.")
+    return " ".join(said)
 
 
 def partition_around(view: NetworkView, *nodes: str) -> str:

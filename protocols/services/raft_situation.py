@@ -21,6 +21,7 @@ from protocols.services.leader_situation import (
 from protocols.services.raft_core import CANDIDATE, LEADER, entries_in_words, term_of
 from protocols.services.raft_properties import newest_leader
 from protocols.services.shortened_lists import all_or_named
+from protocols.services.verb_agreement import with_verb
 
 S = TypeVar("S", bound=Any)
 """a node with the fields `role`, `term`, `commit` and `log`"""
@@ -93,6 +94,8 @@ class RaftCluster(Generic[S]):
         if leader.commit < index and term == leader.term:
             return f"{leads} and replicates {self._open(leader)}."
         if leader.commit < index:
+            if any(index in getattr(one, "applied", ()) for one in self.servers):
+                return f"{leads}. Only a new command will show it that its whole log is committed."
             return f"{leads}. It can commit {self._open(leader)} only together with a new command."
         if not index:
             return f"{leads}. Its log is empty."
@@ -111,7 +114,7 @@ class RaftCluster(Generic[S]):
         for old in self._running:
             if old.role == LEADER and old.term < leader.term:
                 return f"{old.title} still acts as the leader of term {old.term}."
-        is_whole = not (self.view.down or self.view.partitioned)
+        is_whole = not (self.view.down or self.view.paused or self.view.partitioned)
         return "" if is_whole else absent_from(self.view, leader, self._voters(leader))
 
     def _disruption(self) -> Problem | None:
@@ -124,6 +127,8 @@ class RaftCluster(Generic[S]):
     def _election(self, hopeful: Sequence[S]) -> str:
         leader, term = self.leader, max(one.term for one in hopeful)
         if leader and term <= leader.term:
+            if leader.id in self.view.paused:
+                return f"{leader.title}, the leader, is paused. {self._timeouts('The others')}"
             lost = f"{leader.title} leads term {leader.term}, but has lost its majority."
             return f"{lost} The others will elect a new leader."
         if any(one.role == CANDIDATE and one.term == term for one in hopeful):
@@ -131,15 +136,21 @@ class RaftCluster(Generic[S]):
         last = max(self.servers, key=lambda one: one.led[-1:])
         has_crashed = last.id in self.view.down and last.led[-1:] >= [term]
         cause = f"{last.title}, the last leader, is down." if has_crashed else _NO_LEADER
-        return f"{cause} The servers wait for an election timeout."
+        return f"{cause} {self._timeouts('The servers')}"
+
+    def _timeouts(self, waiting: str) -> str:
+        """A candidate that cannot win is still a candidate."""
+        if titles := [one.title for one in self._running if one.role == CANDIDATE]:
+            stand = with_verb(titles, "is a candidate", "are candidates")
+            return f"{stand}, so far without a majority."
+        return f"{waiting} wait for an election timeout."
 
     def _blocked(self, server: S, consequence: str) -> Problem:
         view = self.view
         for voters, needed in self.majorities(server):
             if problem := without_majority(view, consequence, server, voters, needed, self.plural):
                 return problem
-        cause = "The network is partitioned" if view.partitioned else "Servers are down"
-        return Problem("Waiting", f"{cause}, so {consequence}.")
+        return Problem("Waiting", f"{consequence[0].upper()}{consequence[1:]}.")
 
     def _open(self, leader: S) -> str:
         """The entries that the leader has not committed."""
@@ -152,7 +163,7 @@ class RaftCluster(Generic[S]):
 
     def _near(self, server: S) -> list[S]:
         """The running servers that are connected to this one, which is among them."""
-        if self.view.partitioned or server.id in self.view.down:
+        if self.view.partitioned or self.view.paused or server.id in self.view.down:
             return [one for one in self._running if self.view.connected(server, one)]
         return self._running
 

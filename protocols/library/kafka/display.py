@@ -257,7 +257,8 @@ def _membership(controller: Controller, broker: str) -> str:
 def result_of(protocol: Kafka, view: View) -> str:
     """Who leads, and what was confirmed."""
     controller = view.get(CONTROLLER, Controller)
-    values = [record[-1] for _, record in view.get(PRODUCER, Producer).confirmed]
+    confirmed = dict.fromkeys(view.get(PRODUCER, Producer).confirmed)  # a reply may arrive twice
+    values = [record[-1] for _, record in confirmed]
     kept = "No record is confirmed."
     if values:
         kept = f"Kafka has confirmed and kept {records_in_words(values)}."
@@ -287,5 +288,5 @@ def logs(protocol: Kafka, view: Scene) -> Grid:
         result=PRODUCER,
         titles={PRODUCER: "Confirmed"},
         notes={**notes, PRODUCER: f"acks={protocol.acks}"},
-        caption=f"{caption} ELR: eligible leaders." if controller.elr else caption,
+        caption=f"{caption} ELR: eligible leaders." if "in ELR" in notes.values() else caption,
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
+from protocols.services.leader_situation import absent_from, as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
 from .controller import Controller
@@ -28,8 +28,8 @@ def how_things_stand(protocol: Kafka, view: NetworkView) -> str | Problem | None
     controller = view.get(CONTROLLER, Controller)
     running = protocol.running_brokers(view)
     leader = next((one for one in running if one.id == controller.leader), None)
-    if CONTROLLER in view.down:
-        if leader is None or leader.role != LEADER:
+    if CONTROLLER in view.down | view.paused:
+        if leader is None or leader.role != LEADER or leader.id in view.paused:
             return view.blocked("no broker can become the leader", CONTROLLER, [])
     elif leader is None or not view.reaches(leader, controller):
         return _without_leader(protocol, view, controller)
@@ -59,25 +59,42 @@ def _in_service(protocol: Kafka, view: NetworkView, leader: Broker) -> str:
     if waiting := view.get(PRODUCER, Producer).waiting:
         leads = f"{leader.title} leads epoch {leader.leader_epoch}."
         said = f"{leads} The Producer waits for the confirmation of {records_in_words(waiting)}."
-    if CONTROLLER in view.down:
-        return f"{said} The Controller is down."
+    if CONTROLLER in view.down | view.paused:
+        return f"{said} The Controller is {'down' if CONTROLLER in view.down else 'paused'}."
     if outside := [one.upper() for one in protocol.brokers if one not in leader.isr]:
         return as_far_as_fits(said, f"{with_verb(outside, 'is', 'are')} not in the ISR.")
-    if silent := [one.upper() for one in leader.isr if not view.connected(leader, one)]:
-        return as_far_as_fits(said, f"{listed(silent)} will leave the ISR.")
-    return said
+    return as_far_as_fits(said, absent_from(view, leader, list(view.each(Broker)), "brokers"))
 
 
 def _without_leader(protocol: Kafka, view: NetworkView, controller: Controller) -> str | Problem:
     heard = [one.id for one in protocol.running_brokers(view) if view.reaches(one, controller)]
     eligible = protocol.brokers if protocol.unclean else controller.eligible()
     if set(heard).isdisjoint(eligible):
-        cause = f"the Controller hears from no broker that may lead: {names(eligible)}"
-        return Problem("Waiting", f"There is no leader, because {cause}.", _repair(view, eligible))
+        if unaware := _unaware_leader(protocol, view, controller):
+            unheard = f"The Controller does not hear {unaware.title}, but can elect no other."
+            return _isolated_producer(protocol, view, unaware) or as_far_as_fits(
+                unheard, f"{unaware.title} still commits records."
+            )
+        sentence = f"The Controller can elect no leader: only {names(eligible)} may lead."
+        return _short_of(view, eligible, sentence)
     if controller.leader is None:
         return "There is no leader. The Controller waits for a heartbeat of a broker that may lead."
+    if controller.leader in view.paused:
+        paused = f"{controller.leader.upper()}, the leader, is paused."
+        return f"{paused} The Controller elects another if its session times out."
     state = "is down" if controller.leader in view.down else "does not reach the Controller"
     return f"{controller.leader.upper()}, the leader, {state}. The Controller will elect another."
+
+
+def _unaware_leader(protocol: Kafka, view: NetworkView, controller: Controller) -> Broker | None:
+    """The leader of the latest epoch, if its whole ISR still fetches from it."""
+    running, epoch = protocol.running_brokers(view), controller.leader_epoch
+    current = [one for one in running if one.leader_epoch == epoch]
+    for leader in (one for one in current if one.role == LEADER and one.has_min_isr()):
+        fetching = {s.id for s in current if s.leader == leader.id and view.connected(leader, s)}
+        if {*leader.isr, *leader.proposed_isr} <= fetching:
+            return leader
+    return None
 
 
 def _cannot_commit(protocol: Kafka, view: NetworkView, leader: Broker) -> Problem | None:
@@ -95,12 +112,9 @@ def _cannot_commit(protocol: Kafka, view: NetworkView, leader: Broker) -> Proble
     in_sync = [one for one in fetching if view.reaches(one, CONTROLLER)]
     if len(in_sync) >= protocol.min_isr:
         return None
-    missing = [one for one in protocol.brokers if one not in in_sync]
-    state = "down" if view.down.issuperset(missing) else "out of reach"
-    cause = f"{with_verb(map(str.upper, missing), 'is', 'are')} {state}"
+    missing = tuple(one for one in protocol.brokers if one not in in_sync)
     needs = f"it needs {protocol.min_isr} in-sync replicas"
-    sentence = f"{cause}, so {leader.title} cannot commit records: {needs}."
-    return Problem("Waiting", sentence, _repair(view, tuple(missing)))
+    return _short_of(view, missing, f"{leader.title} cannot commit records: {needs}.")
 
 
 def _knows_leader(view: NetworkView, broker: Broker, leader: Broker) -> bool:
@@ -113,19 +127,21 @@ def _isolated_producer(protocol: Kafka, view: NetworkView, leader: Broker) -> Pr
     """Without retries, the producer gives up by itself."""
     producer = view.get(PRODUCER, Producer)
     if PRODUCER in view.down:
-        return view.blocked("no record can be sent", producer, [])
+        return view.blocked("no record can be sent", producer, [], kind="producer")
     if not (protocol.retries and producer.waiting):
         return None
     needed = [leader.id] if producer.leader == leader.id else [leader.id, CONTROLLER]
-    return view.blocked("no record is confirmed", producer, needed)
+    return view.blocked("the Producer gets no confirmation", producer, needed, kind="producer")
 
 
-def _repair(view: NetworkView, brokers: tuple[str, ...]) -> WayOut | None:
-    """A broker that was shut down cleanly needs a request instead of a restart."""
-    if stopped := [one for one in view.up(Broker) if one.id in brokers and one.role == STOPPED]:
-        label = f"Start {listed(one.title for one in stopped)}"
-        return WayOut(label, tuple(f"request:{one.id}:start" for one in stopped))
-    return view.repair(brokers, heal=True)
+def _short_of(view: NetworkView, brokers: tuple[str, ...], sentence: str) -> Problem:
+    """A clean shutdown is a request and no fault, so Parley neither names nor repairs it."""
+    stopped = [one for one in view.up(Broker) if one.id in brokers and one.role == STOPPED]
+    if not stopped:
+        return Problem("Waiting", sentence)
+    titles = [one.title for one in stopped]
+    start = WayOut(f"Start {listed(titles)}", tuple(f"request:{one.id}:start" for one in stopped))
+    return Problem("Waiting", f"{sentence} {with_verb(titles)} shut down.", start)
 
 
 def _running_leader(view: NetworkView) -> str | None:
@@ -133,7 +149,12 @@ def _running_leader(view: NetworkView) -> str | None:
     return None if leader in view.down else leader
 
 
-@try_this("The leader crashes", "situation~will elect another", "situation=plain", when="now")
+@try_this(
+    "The leader crashes", "situation~will elect another", "situation~leads epoch",
+    "situation=plain", when="now",
+    saved="The leader crashed. The Controller elected a new one, and prefers an in-sync replica, "
+    "which has all committed records.",
+)  # fmt: skip
 def leader_crashes(protocol: Kafka, view: NetworkView) -> list[str] | str:
     leader = _running_leader(view)
     return [f"crash:{leader}"] if leader else "There is no leader."

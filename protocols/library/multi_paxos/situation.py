@@ -12,12 +12,11 @@ from protocols.services.leader_situation import (
     endless_disruption,
     partition_around,
     successors,
-    without_majority,
 )
 from protocols.services.shortened_lists import listed_or_counted
 
 from .display import result_of
-from .rules import ASKING, LEADING, Replica
+from .rules import ASKING, LEADING, NO_OP, Replica
 
 if TYPE_CHECKING:
     from . import MultiPaxos
@@ -38,11 +37,12 @@ def how_things_stand(protocol: MultiPaxos, view: NetworkView) -> str | Problem |
         if problem := endless_disruption(view, rivals, successors(view, ids, protocol.majority)):
             return problem
     if leader and sum(view.reaches(one, leader) for one in loyal) >= protocol.majority:
-        return as_far_as_fits(_progress(protocol, view, leader), _absent(view, leader))
+        progress = _progress(protocol, view, leader)
+        return as_far_as_fits(progress, _not_chosen(view, leader), _absent(view, leader))
     if able := successors(view, ids, protocol.majority, loyal):
         return _change_of_leader(protocol, view, [view.get(one, Replica) for one in able])
     consequence = "no command can be chosen" if leader else "no replica can become the leader"
-    return without_majority(view, consequence, leader, ids, protocol.majority, "replicas")
+    return view.blocked(consequence, leader, ids, protocol.majority)
 
 
 def _progress(protocol: MultiPaxos, view: NetworkView, leader: Replica) -> str:
@@ -50,6 +50,18 @@ def _progress(protocol: MultiPaxos, view: NetworkView, leader: Replica) -> str:
         commands = listed_or_counted([leader.asking_for[slot] for slot in slots], "command")
         return f"{leader.title} leads with ballot {leader.ballot} and proposes {commands}."
     return result_of(protocol, view)
+
+
+def _not_chosen(view: NetworkView, leader: Replica) -> str:
+    """The commands of ended ballots that this leader has not taken over."""
+    ended = (one for one in view.each(Replica) if one is leader or one.phase != LEADING)
+    votes = (vote for one in ended for slot in one.asked.values() for vote in slot)
+    earlier = {command for ballot, command in votes if ballot < leader.ballot}
+    left = sorted(earlier - {NO_OP, *leader.chosen.values(), *leader.asking_for.values()})
+    if not left:
+        return ""
+    commands = listed_or_counted(left, "command").capitalize()
+    return f"{commands} {'were' if left[1:] else 'was'} not chosen."
 
 
 def _absent(view: NetworkView, leader: Replica) -> str:
@@ -70,14 +82,16 @@ def _change_of_leader(
         return "There is no leader yet. A replica that receives a command starts a ballot."
     cause = "There is no leader"
     if leader := protocol.newest_leader(view):
-        cause = f"{leader.title}, the leader, has lost its majority"
+        state = "is paused" if leader.id in view.paused else "has lost its majority"
+        cause = f"{leader.title}, the leader, {state}"
     elif last.id in view.down:
         cause = f"{last.title}, which started the last ballot, is down"
     if protocol.t:
         return f"{cause}. The replicas wait for a leader timeout."
     heir = max(able, key=lambda one: (one.phase != LEADING, one.promised))
     take_over = WayOut(f"Let {heir.title} take over", (f"request:{heir.id}:take_over",))
-    return Problem("Waiting", f"{cause}, and no replica takes over by itself.", take_over)
+    sentence = "No leader has a majority, and without a leader timeout no replica takes over."
+    return Problem("Waiting", sentence, take_over, "no takeover")
 
 
 def _after_accept(view: NetworkView) -> int:
@@ -85,7 +99,12 @@ def _after_accept(view: NetworkView) -> int:
     return 1 if view.get(view.requested, Replica).phase == LEADING else 3
 
 
-@try_this("The leader crashes during a command", "situation~leader timeout", "situation=plain")
+@try_this(
+    "The leader crashes during a command", "situation~wait for a leader timeout", "done",
+    "situation=plain",
+    saved="The leader crashed. Another ballot collected promises from a majority, and finished "
+    "the slots that they reported.",
+)  # fmt: skip
 def leader_crashes(protocol: MultiPaxos, view: NetworkView) -> list[str] | str:
     """The next leader finds the command in the promises, and proposes it again."""
     if not view.requested:
@@ -93,13 +112,18 @@ def leader_crashes(protocol: MultiPaxos, view: NetworkView) -> list[str] | str:
     return [f"crash:{view.requested}@{_after_accept(view)}"]
 
 
-@try_this("A partition isolates the leader", "situation~still acts as the leader", when="now")
+@try_this(
+    "A partition isolates the leader", "situation~still acts as the leader", "situation=plain",
+    when="now",
+    saved="The leader was cut off. A majority promised a higher ballot to a new leader, so it "
+    "refuses the old leader's proposals.",
+)  # fmt: skip
 def leader_is_isolated(protocol: MultiPaxos, view: NetworkView) -> list[str] | str:
     leader = protocol.newest_leader(view)
     return [partition_around(view, leader.id)] if leader else "There is no leader."
 
 
-@try_this("A majority crashes during a command", "situation=Waiting")
+@try_this("A majority crashes during a command", "situation=Waiting", "situation~can be chosen")
 def majority_crashes(protocol: MultiPaxos, view: NetworkView) -> list[str] | str:
     if not view.requested:
         return "Send a command first."

@@ -100,14 +100,15 @@ def _values_in(ballot: int, votes: list[Vote]) -> str:
 
 
 def result_of(protocol: Paxos, view: View) -> str:
-    """The first ballot that has chosen a value, and which live nodes know the value."""
+    """The first ballot that has chosen a value, and which nodes have learned the value."""
     chosen = protocol.chosen(view)
     if not chosen:
         latest = max(one.ballot for one in view.each(Proposer))
         return f"No value is chosen up to ballot {latest}." if latest else "No value is chosen."
     ballot, value = chosen[0]
-    knowing = [one.title for one in (*view.up(Proposer), *view.up(Learner)) if one.decision]
-    who = with_verb(knowing or ["No live node"])
+    knowing = [one.title for one in view.each(Proposer) if one.learnt]
+    knowing += [one.title for one in view.each(Learner) if one.learnt]
+    who = with_verb(knowing or ["No node"])
     return f"Value {value} is chosen in ballot {ballot}. {who} learned it."
 
 

@@ -53,15 +53,15 @@ def _in_a_ballot(protocol: Paxos, view: NetworkView, me: Proposer) -> str:
 
 def _without_majority(protocol: Paxos, view: NetworkView, me: Proposer) -> Problem | None:
     """Votes that it has, or that are on their way, may still complete its ballot."""
-    if not (view.down or view.partitioned):
+    if not (view.down or view.paused or view.partitioned):
         return None
-    if me.phase == PROPOSING:
+    if me.phase == PROPOSING and me.id not in view.paused:
         coming = [one for one in view.in_flight(Accepted) if one.receiver == me.id]
         voters = {one.sender for one in coming if one.message.ballot == me.ballot}
         voters |= {one for one in protocol.acceptor_ids if view.reaches(one, me)}
         if len(voters | {*me.accepts}) >= protocol.quorum:
             return None
-    consequence = f"{me.title} cannot reach a majority of the acceptors"
+    consequence = f"{me.title} cannot complete a ballot"
     return view.blocked(consequence, me, protocol.acceptor_ids, protocol.quorum)
 
 
@@ -72,7 +72,7 @@ def _learners_without_votes(protocol: Paxos, view: NetworkView) -> Problem | Non
         return None
     lack = f"{with_verb(learners)} too few votes to learn a value"
     if view.in_flight(Message):
-        return Problem("Waiting", f"{lack}, and the partition holds messages back.")
+        return Problem("Waiting", f"{lack}.", kind="learners")
     return Problem("Stuck", f"{lack}, and no proposer starts another ballot by itself.")
 
 
@@ -81,12 +81,21 @@ def majority_crashes(protocol: Paxos, view: NetworkView) -> list[str]:
     return [f"crash:{one}@1" for one in protocol.acceptor_ids[-protocol.majority :]]
 
 
-@try_this("One acceptor crashes", "decided", "situation=plain", "a3.promised=0", when="start")
-def one_acceptor_crashes(protocol: Paxos, view: NetworkView) -> list[str]:
-    return [f"crash:{protocol.acceptor_ids[-1]}@1"]
+@try_this(
+    "One acceptor crashes", "decided", "situation~is chosen in ballot", "situation=plain",
+    "a3.promised=0", when="start",
+    saved="A3 crashed before it answered. The other acceptors were still a quorum, so a value was "
+    "chosen.",
+)  # fmt: skip
+def one_acceptor_crashes(protocol: Paxos, view: NetworkView) -> list[str] | str:
+    return ["crash:a3@1"] if "a3" in view.nodes else "This needs at least 3 acceptors."
 
 
-@try_this("P1 crashes after its first Accept", "situation~but A1 has accepted one", when="start")
+@try_this(
+    "P1 crashes after its first Accept", "situation~but A1 has accepted one", when="start",
+    saved="P1 crashed after one Accept. A1 keeps that vote, and reports it to the next proposer "
+    "that asks.",
+)  # fmt: skip
 def proposer_crashes(protocol: Paxos, view: NetworkView) -> list[str]:
     """The next proposer may have to adopt the value of P1."""
     return ["crash:p1@p1~a1.Accept"]

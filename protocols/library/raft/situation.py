@@ -29,12 +29,21 @@ def how_things_stand(protocol: Raft, view: NetworkView) -> str | Problem:
     return stated
 
 
-@try_this("The leader crashes", "situation~the last leader, is down", "situation=plain", when="now")
+@try_this(
+    "The leader crashes", "situation~the last leader, is down", "situation~leads term",
+    "situation=plain", when="now",
+    saved="The leader crashed. Without its heartbeats a server timed out, and a majority elected "
+    "that server.",
+)  # fmt: skip
 def leader_crashes(protocol: Raft, view: NetworkView) -> list[str] | str:
     return _Cluster(view, Server).crash_of_leader()
 
 
-@try_this("A partition isolates the leader", "two_leaders", "situation=plain")
+@try_this(
+    "A partition isolates the leader", "two_leaders", "situation=plain",
+    saved="The leader was cut off, and commits nothing without a majority. The others elected a "
+    "leader with a higher term.",
+)  # fmt: skip
 def leader_is_isolated(protocol: Raft, view: NetworkView) -> list[str] | str:
     """Only the old leader has the entry, and deletes it after the partition heals."""
     cuts = _Cluster(view, Server).isolation_of_leader()

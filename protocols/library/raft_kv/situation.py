@@ -26,7 +26,8 @@ class _Store(RaftCluster[Server]):
         self.protocol = protocol
 
     def in_service(self, leader: Server) -> str | Problem:
-        no_client = self.view.blocked("no client can write", None, self.view.each(Client), 1)
+        clients = self.view.each(Client)
+        no_client = self.view.blocked("no client can write", None, clients, 1, kind="client")
         problem = self.lost_logs(leader) or self.isolated_client(leader) or no_client
         return problem or super().in_service(leader)
 
@@ -59,7 +60,7 @@ class _Store(RaftCluster[Server]):
         have_lost = f"{with_verb(one.title for one in lost)} lost log entries"
         rest = [one for one in self.servers if one not in lost]
         needed = quorums.majority(len(self.servers))
-        if blocked := view.blocked("", leader, rest, needed):
+        if blocked := view.blocked("", leader, rest, needed, kind="lost log"):
             sentence = f"{have_lost} and cannot catch up, so {leader.title} has no majority."
             # A pause can end the term, and the next leader repairs the logs.
             return None if view.paused else blocked._replace(sentence=sentence)
@@ -74,14 +75,14 @@ class _Store(RaftCluster[Server]):
 
     def isolated_client(self, leader: Server) -> Problem | None:
         view = self.view
-        for client in view.up(Client) if view.partitioned else ():
+        for client in view.up(Client) if view.partitioned or view.paused else ():
             if not client.operations:
                 continue
             able = self.answering(leader, is_read=client.operations[0] is None)
             if not any(view.connected(client, one) for one in able):
-                cause = f"A partition separates {client.title} from {leader.title}, the leader"
-                sentence = f"{cause}, so {client.title} gets no answer."
-                return Problem("Waiting", sentence, view.repair(heal=True))
+                leads = f"{leader.title} leads term {leader.term}"
+                sentence = f"{leads}, but {client.title} gets no answer."
+                return Problem("Waiting", sentence, kind="client")
         return None
 
     def answering(self, leader: Server, *, is_read: bool) -> list[Server]:
@@ -112,7 +113,11 @@ def how_things_stand(protocol: RaftKv, view: NetworkView) -> str | Problem:
     return _Store(protocol, view).situation()
 
 
-@try_this("The leader crashes before it answers", "situation~is down", "situation=plain", "settled")
+@try_this(
+    "The leader crashes before it answers", "situation~was a retry", "situation=plain", "settled",
+    saved="The leader crashed before it answered. The client repeated the write, and the next "
+    "leader applied it only once.",
+)  # fmt: skip
 def leader_crashes(protocol: RaftKv, view: NetworkView) -> list[str] | str:
     """The client repeats its write at the next leader, which applies the write only once."""
     leader = _Store(protocol, view).leader
@@ -122,7 +127,11 @@ def leader_crashes(protocol: RaftKv, view: NetworkView) -> list[str] | str:
     return [f"crash:{leader.id}@{3 if is_direct else 5}"]
 
 
-@try_this("A partition isolates the leader", "situation~A partition separates", when="now")
+@try_this(
+    "A partition isolates the leader", "situation~cannot reach", "situation=plain", when="now",
+    saved="The leader was cut off, and commits nothing without a majority. The others elected a "
+    "leader with a higher term.",
+)  # fmt: skip
 def leader_is_isolated(protocol: RaftKv, view: NetworkView) -> list[str] | str:
     """C1 stays with the leader."""
     return _Store(protocol, view).isolation_of_leader("c1")

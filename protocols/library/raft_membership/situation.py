@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services import quorums
 from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.raft_core import CANDIDATE
+from protocols.services.raft_core import CANDIDATE, AppendEntries
 from protocols.services.raft_situation import RaftCluster
 
 from .configuration import configuration_from
 from .display import result_of, voters_and_majority
 from .narration import names
-from .rules import Server
+from .rules import InstallSnapshot, Server
 
 if TYPE_CHECKING:
     from . import RaftMembership
@@ -45,6 +45,14 @@ class _Cluster(RaftCluster[Server]):
         agreed = opinions.pop() if len(opinions) == 1 else "They disagree about the voters."
         return as_far_as_fits(said, agreed)
 
+    def in_service(self, leader: Server) -> str | Problem:
+        for learner in leader.learners():
+            name = self.view.name_of(learner)
+            consequence = f"{name} cannot catch up, so {leader.title} cannot add it"
+            if problem := self.view.blocked(consequence, leader, [learner], kind="catch-up"):
+                return problem
+        return super().in_service(leader)
+
     def progress(self, leader: Server) -> str:
         leads = f"{leader.title} leads term {leader.term}"
         if learners := leader.learners():
@@ -55,7 +63,21 @@ class _Cluster(RaftCluster[Server]):
             return f"{leads} and changes the voters to {names(leader, leader.voters())}."
         if leader.commit < leader.last_index():
             return super().progress(leader)
-        return result_of(self.protocol, self.view)
+        result, failed = result_of(self.protocol, self.view), self.not_added(leader)
+        return as_far_as_fits(failed, result) if failed else result
+
+    def not_added(self, leader: Server) -> str:
+        """A leader forgets a change that it gives up, but it writes to no other spare."""
+        view, members = self.view, leader.recipients()
+        spares = [one for one in self.servers if one.id not in members and not one.last_index()]
+        for spare in spares:
+            if spare.id not in view.faulty and view.connected(leader, spare):
+                continue
+            from_start = [one for one in view.lost(AppendEntries) if not one.message.prev_index]
+            lost = (*from_start, *view.lost(InstallSnapshot))
+            if any(one.receiver == spare.id for one in lost):
+                return f"{spare.title} did not catch up, so it was not added."
+        return ""
 
     def absent(self, leader: Server) -> str:
         """A leader does not tell a server that it has removed the server."""
@@ -72,7 +94,9 @@ def how_things_stand(protocol: RaftMembership, view: NetworkView) -> str | Probl
 
 @try_this(
     "The leader crashes during a change", "situation~the last leader, is down",
-    "situation~Voters: S1, S2, S3 and S4", "situation=plain",
+    "settled", "situation=plain",
+    saved="The leader crashed during the change. Old and new majorities overlap, so only one "
+    "server could win the next term.",
 )  # fmt: skip
 def leader_crashes(protocol: RaftMembership, view: NetworkView) -> list[str] | str:
     """It adds a spare, or else removes itself, and crashes after sending the new configuration."""
@@ -84,7 +108,12 @@ def leader_crashes(protocol: RaftMembership, view: NetworkView) -> list[str] | s
     return [f"request:{leader.id}:{change}@3", f"crash:{leader.id}@{6 if spares else 4}"]
 
 
-@try_this("A partition isolates the leader", "situation~still acts as the leader", when="now")
+@try_this(
+    "A partition isolates the leader", "situation~still acts as the leader", "situation=plain",
+    when="now",
+    saved="The leader was cut off, and commits nothing without a majority. The other voters "
+    "elected a leader with a higher term.",
+)  # fmt: skip
 def leader_is_isolated(protocol: RaftMembership, view: NetworkView) -> list[str] | str:
     return _Cluster(protocol, view).isolation_of_leader()
 

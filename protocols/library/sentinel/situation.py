@@ -29,7 +29,7 @@ FAILOVER_TICKS: Final = 25  # from the first suspicion until two masters have be
 def how_things_stand(protocol: RedisSentinel, view: NetworkView) -> str | Problem | None:
     """What blocks the writes comes first, then two masters, then the writes that are lost."""
     master = current_master(view)
-    is_running = master in running_masters(view)
+    is_running = master in running_masters(view) and master.id not in view.paused
     if failover := _failover(protocol, view, master):
         return _lost(protocol, view, master) or failover
     if not is_running:
@@ -71,7 +71,7 @@ def _resent(protocol: RedisSentinel, view: NetworkView, master: Server) -> str:
 
 def _failover(protocol: RedisSentinel, view: NetworkView, master: Server) -> str:
     """Empty unless the Sentinels can replace the master, and have a reason to."""
-    running = view.up(Sentinel)
+    running = [one for one in view.up(Sentinel) if one.id not in view.paused]
     doubting = [one for one in running if not (master.is_master and view.connected(one, master))]
     able = [
         one
@@ -82,9 +82,11 @@ def _failover(protocol: RedisSentinel, view: NetworkView, master: Server) -> str
     ]
     if not able:
         return ""
-    cause = f"{named_or_counted(doubting)} cannot reach {master.title}, the master."
+    cause = f"{named_or_counted(doubting)} cannot hear {master.title}, the master."
     if master.id in view.down:
         cause = f"{master.title}, the master, is down."
+    elif master.id in view.paused:
+        cause = f"{master.title}, the master, is paused."
     elif not master.is_master:
         cause = f"{master.title} no longer acts as the master."
     if elected := [one for one in able if one.phase in (SELECTING, PROMOTING)]:
@@ -99,21 +101,23 @@ def _promotable(protocol: RedisSentinel, master: Server) -> list[str]:
 
 
 def _no_failover(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
-    consequence = f"the failed master {master.title} is not replaced"
+    consequence = f"no failover can replace {master.title}, the master"
     if problem := view.blocked(consequence, None, protocol.sentinels, protocol.votes_needed):
-        return problem
-    if not (view.down or view.partitioned):
+        # The kernel's button also repairs the master, which needs no failover.
+        return problem._replace(way_out=None)
+    if not (view.down or view.paused or view.partitioned):
         return None
-    return Problem(
-        "Waiting", f"{master.title} has failed, and the Sentinels reach no replica to promote."
-    )
+    if protocol.quorum > protocol.n or not _promotable(protocol, master):
+        return Problem("Waiting", f"With these settings, {consequence}.")
+    return Problem("Waiting", f"The Sentinels can promote no replica to replace {master.title}.")
 
 
 def _too_few_replicas(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
     if len(master.replicas) >= protocol.min_replicas:
         return None
     replicas = [one for one in protocol.servers if one != master.id]
-    return view.blocked(f"{master.title} refuses writes", master, replicas, protocol.min_replicas)
+    consequence = f"{master.title} has too few replicas and refuses writes"
+    return view.blocked(consequence, master, replicas, protocol.min_replicas, kind="refusal")
 
 
 def _two_masters(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
@@ -144,14 +148,17 @@ def _isolated_client(protocol: RedisSentinel, view: NetworkView, master: Server)
     for client in view.up(Client):
         repeats = protocol.retries and (client.unsent or client.unanswered)
         consequence = f"{client.title} cannot write"
-        if repeats and (problem := view.blocked(consequence, client, [master])):
+        if repeats and (problem := view.blocked(consequence, client, [master], kind="client")):
             old = (one for one in running_masters(view) if view.connected(client, one))
             refusing = (one for one in old if len(one.replicas) < protocol.min_replicas)
             remarks = (f"{one.title} lacks replicas and refuses writes." for one in refusing)
             return problem._replace(sentence=as_far_as_fits(problem.sentence, *remarks))
-        if client.unsent and (problem := view.blocked(consequence, client, protocol.sentinels, 1)):
+        sentinels = protocol.sentinels
+        if client.unsent and (
+            problem := view.blocked(consequence, client, sentinels, 1, kind="client")
+        ):
             return problem
-    return view.blocked("no client can write", None, view.each(Client), 1)
+    return view.blocked("no client can write", None, view.each(Client), 1, kind="client")
 
 
 def _lost(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
@@ -160,7 +167,7 @@ def _lost(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem
         return None
     gone = f"{quantity_with_verb(len(lost), 'confirmed write', 'is', 'are')} gone"
     if not protocol.persistence and master_of(lost[-1]) == master.id:
-        sentence = f"{gone}, because {master.title} crashed without persistence."
+        sentence = f"{gone}: without persistence, {master.title} keeps its data only in memory."
         return Problem("Lost", sentence, WayOut("Turn on persistence", parameters="persistence=1"))
     them = "it" if len(lost) == 1 else "them"
     cause = f"{master.title} became master without {them}"
@@ -204,7 +211,12 @@ def master_is_isolated(protocol: RedisSentinel, view: NetworkView) -> list[str] 
     ]
 
 
-@try_this("The master crashes", "situation~leads the failover", "situation=plain", when="now")
+@try_this(
+    "The master crashes", "situation~leads the failover", "situation~is master",
+    "situation=plain", when="now",
+    saved="The master crashed. Enough Sentinels agreed that it was down, and the one that they "
+    "elected promoted a replica.",
+)  # fmt: skip
 def master_crashes(protocol: RedisSentinel, view: NetworkView) -> list[str] | str:
     master = current_master(view).id
     return "The master is already down." if master in view.down else [f"crash:{master}"]

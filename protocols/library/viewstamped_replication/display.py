@@ -177,10 +177,13 @@ def phases(protocol: ViewstampedReplication, message: Message, sending: Sending)
     """A client's request has none, because the client also repeats it during a view change."""
     if isinstance(message, Prepare | PrepareOk | Reply):
         return Phase("Normal operation")
-    if isinstance(message, StartViewChange | DoViewChange | StartView):
-        return Phase("View change", "replaces the primary")
+    sender = sending.name_of(sending.sender)
+    if isinstance(message, StartViewChange | DoViewChange):
+        return Phase("View change", f"{sender} asks for one")
+    if isinstance(message, StartView):
+        return Phase("View change", f"{sender} announces its view")
     if isinstance(message, Recovery | RecoveryResponse):
-        return Phase("Recovery", "restores a lost log")
+        return Phase("Recovery", "asks for a lost log")
     return Phase("State transfer") if isinstance(message, GetState | NewState) else None
 
 

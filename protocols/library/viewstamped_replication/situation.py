@@ -58,8 +58,11 @@ def _in_service(protocol: ViewstampedReplication, view: NetworkView, primary: Re
 
 def _isolated_client(view: NetworkView, primary: Replica) -> Problem | None:
     waiting = (one for one in view.up(Client) if one.pending)
-    found = (view.blocked(f"{one.title} gets no reply", one, [primary]) for one in waiting)
-    no_client = view.blocked("no client can send a request", None, view.each(Client), 1)
+    found = (
+        view.blocked(f"{one.title} gets no reply", one, [primary], kind="client") for one in waiting
+    )
+    clients = view.each(Client)
+    no_client = view.blocked("no client can send a request", None, clients, 1, kind="client")
     return next(filter(None, found), no_client)
 
 
@@ -68,8 +71,10 @@ def _view_change(protocol: ViewstampedReplication, view: NetworkView, able: list
     primary = view.get(latest.primary(), Replica)
     if latest.status == VIEW_CHANGE:
         return f"The replicas change to view {latest.view}, whose primary is {primary.title}."
-    state = "has crashed" if primary.id in view.down or primary.status == RECOVERING else ""
-    cause = f"{primary.title}, the primary, {state or 'has lost its majority'}."
+    state = "is paused" if primary.id in view.paused else "has lost its majority"
+    if primary.id in view.down or primary.status == RECOVERING:
+        state = "has crashed"
+    cause = f"{primary.title}, the primary, {state}."
     return f"{cause} The backups wait for their view timeout."
 
 
@@ -82,7 +87,7 @@ def _too_many_crashes(
             unheard = [other for other in others if other.id not in one.responses]
             blocked = view.blocked(f"{one.title} cannot recover", one, unheard)
             return blocked or f"{one.title} is recovering. Until then, there is no majority."
-    lost = f"{protocol.n - len(intact)} of {protocol.n} replicas have lost their logs in crashes"
+    lost = f"{protocol.n - len(intact)} of {protocol.n} replicas have lost their logs"
     return Problem("Stuck", f"{lost}, and a replica can recover its log only from a majority.")
 
 
@@ -101,7 +106,12 @@ def _may_recover(
     return len(views) >= protocol.majority and views.get(protocol.primary_of(latest)) == latest
 
 
-@try_this("The primary crashes before it replies", "situation~change to view 1", "situation=plain")
+@try_this(
+    "The primary crashes before it replies", "situation~replicas change to view", "settled",
+    "situation=plain",
+    saved="The primary crashed. In a view change, the next primary took the newest log of a "
+    "majority, and the client got its reply.",
+)  # fmt: skip
 def primary_crashes(protocol: ViewstampedReplication, view: NetworkView) -> list[str] | str:
     """The backups receive the Prepare, so the operation survives the view change."""
     primary = protocol.latest_primary(view.up(Replica))
@@ -110,7 +120,11 @@ def primary_crashes(protocol: ViewstampedReplication, view: NetworkView) -> list
     return [f"crash:{primary.id}@2"] if primary else "That request found no primary."
 
 
-@try_this("A partition isolates the primary", "two_primaries", "situation=plain", when="now")
+@try_this(
+    "A partition isolates the primary", "two_primaries", "situation=plain", when="now",
+    saved="The primary was cut off, and commits nothing without a majority. The other replicas "
+    "started a new view.",
+)  # fmt: skip
 def primary_is_isolated(protocol: ViewstampedReplication, view: NetworkView) -> list[str] | str:
     primary = protocol.latest_primary(view.up(Replica))
     return [partition_around(view, primary.id)] if primary else "There is no primary."

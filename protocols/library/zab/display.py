@@ -136,7 +136,7 @@ def value_drawn_as(message: Value, sending: Sending) -> Arrow:
 @message_phase
 def phases(protocol: Zab, message: Message, sending: Sending) -> Phase | None:
     if isinstance(message, Vote | Leading):
-        return Phase("Election", "finds a leader")
+        return Phase("Election", "looks for a leader")
     if isinstance(message, CEpoch | NewEpoch | AckEpoch):
         return Phase("Discovery", "agrees on the epoch")
     if isinstance(message, NewLeader | AckLeader | CommitLeader):

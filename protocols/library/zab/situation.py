@@ -11,7 +11,6 @@ from protocols.services.leader_situation import (
     crashes_of_majority,
     partition_around,
     successors,
-    without_majority,
 )
 from protocols.services.shortened_lists import listed_or_counted
 
@@ -37,7 +36,7 @@ def how_things_stand(protocol: Zab, view: NetworkView) -> str | Problem | None:
     able = [view.get(one, Server) for one in successors(view, protocol.servers, majority)]
     if not able:
         consequence = f"{leader.title} cannot commit" if leader else "no leader can be elected"
-        return without_majority(view, consequence, leader, protocol.servers, majority)
+        return view.blocked(consequence, leader, protocol.servers, majority)
     for one in able:
         if one.role == LEADER:
             doing = (
@@ -73,22 +72,29 @@ def _leader_of_write(protocol: Zab, view: NetworkView) -> Server | None:
     return protocol.newest_leader(view.up(Server)) if view.requested else None
 
 
-@try_this("The leader crashes", "situation~the leader, is down", "situation=plain", when="now")
+@try_this(
+    "The leader crashes", "situation~the leader, is down", "situation~leads epoch",
+    "situation=plain", when="now",
+    saved="The leader crashed. A majority elected its server with the newest history, which "
+    "started a new epoch.",
+)  # fmt: skip
 def leader_crashes(protocol: Zab, view: NetworkView) -> list[str] | str:
     leader = protocol.newest_leader(view.up(Server))
     return [f"crash:{leader.id}"] if leader else "No leader is ready."
 
 
 @try_this(
-    "The leader is isolated during a write", "situation~A partition separates", "situation=plain"
-)
+    "The leader is isolated during a write", "situation~cannot reach", "situation=plain",
+    saved="The leader was cut off, and commits nothing without a majority. The others elected a "
+    "leader for a new epoch.",
+)  # fmt: skip
 def leader_is_isolated(protocol: Zab, view: NetworkView) -> list[str] | str:
     """Only the old leader has the transaction, and deletes it after the partition heals."""
     leader = _leader_of_write(protocol, view)
     return [f"{partition_around(view, leader.id)}@1"] if leader else "Write a value first."
 
 
-@try_this("A majority crashes during a write", "situation=Waiting")
+@try_this("A majority crashes during a write", "situation=Waiting", "situation~cannot commit")
 def majority_crashes(protocol: Zab, view: NetworkView) -> list[str] | str:
     leader = _leader_of_write(protocol, view)
     if leader is None:
