@@ -113,6 +113,8 @@ class RaftCluster(Generic[S]):
         """An old leader that does not know of this one, or else the voters out of its reach."""
         for old in self._running:
             if old.role == LEADER and old.term < leader.term:
+                if old.id in self.view.paused:
+                    return f"{old.title}, the leader of term {old.term}, is paused."
                 return f"{old.title} still acts as the leader of term {old.term}."
         is_whole = not (self.view.down or self.view.paused or self.view.partitioned)
         return "" if is_whole else absent_from(self.view, leader, self._voters(leader))

@@ -39,7 +39,7 @@ def test_raft_says_what_is_committed_and_what_a_lost_majority_blocks():
     player = after_requests("raft", 3)
     assert said(player) == "S5 leads term 1. All 5 servers have committed 3 entries."
     player.do("crash:s1", "crash:s2", "crash:s3").request()
-    assert said(player) == "Waiting: 3 of 5 servers are down, so S5 cannot commit entry 1d."
+    assert said(player) == "Waiting: S5 cannot commit entry 1d: 3 of 5 servers are needed."
     assert player.situation["way_out"]["label"] == "Restart S1"
     assert said(player.way_out().wait(10)) == (
         "S5 leads term 1. All 3 running servers have committed 4 entries. S2 and S3 are down."
@@ -63,7 +63,7 @@ def test_heartbeats_keep_a_leader_in_place_that_gets_no_replies(slug, deaf, hear
 @pytest.mark.parametrize(("slug", "cut"), [("raft", "s2,s3,s4,s5~s1"), ("multi-paxos", "r1,r2~r3")])
 def test_a_server_that_sends_but_cannot_receive_deposes_every_leader(slug, cut):
     player = after_requests(slug, 0).do(f"cut:{cut}").wait(60)
-    assert said(player).startswith("Waiting: A partition in one direction keeps")
+    assert said(player).endswith("hears no leader, so its attempts to lead depose every leader.")
     assert player.way_out().wait(40).word == ""
 
 
@@ -168,7 +168,7 @@ def test_min_replicas_is_the_way_out_where_it_saves_all_writes():
 def test_sentinel_says_who_misses_the_master_and_why_it_is_demoted_late():
     player = after_requests("sentinel", 0).try_this(0).wait(80)
     texts = [text for *_, text in player.situations()]
-    assert any(one.startswith("Sentinels 2 and 3 cannot reach Redis 1") for one in texts)
+    assert any(one.startswith("Sentinels 2 and 3 cannot hear Redis 1") for one in texts)
     assert any("both masters until a Sentinel demotes Redis 1" in one for one in texts)
     assert "sees two masters and waits" in marks(player)
 

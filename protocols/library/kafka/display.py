@@ -169,7 +169,7 @@ def labels(protocol: Kafka, step: Step) -> str | Cell | None:
         and reply.records
         and was.log[reply.fetch[1] :] == [*reply.records]
     ):
-        return "ignores a repeated reply"
+        return f"already has {records_in_words([record[-1] for record in reply.records])}"
     timer, _, broker = step.timer.partition("_")
     if broker:
         name = me.name_of(broker)

@@ -70,12 +70,14 @@ def _without_leader(protocol: Kafka, view: NetworkView, controller: Controller) 
     heard = [one.id for one in protocol.running_brokers(view) if view.reaches(one, controller)]
     eligible = protocol.brokers if protocol.unclean else controller.eligible()
     if set(heard).isdisjoint(eligible):
-        if unaware := _unaware_leader(protocol, view, controller):
-            unheard = f"The Controller does not hear {unaware.title}, but can elect no other."
+        if unaware := _unaware_leader(protocol, view):
+            unheard = f"The Controller does not hear {unaware.title}, and hears no successor."
             return _isolated_producer(protocol, view, unaware) or as_far_as_fits(
                 unheard, f"{unaware.title} still commits records."
             )
-        sentence = f"The Controller can elect no leader: only {names(eligible)} may lead."
+        sentence = (
+            f"The Controller can elect no leader: only {names(tuple(sorted(eligible)))} may lead."
+        )
         return _short_of(view, eligible, sentence)
     if controller.leader is None:
         return "There is no leader. The Controller waits for a heartbeat of a broker that may lead."
@@ -86,9 +88,9 @@ def _without_leader(protocol: Kafka, view: NetworkView, controller: Controller) 
     return f"{controller.leader.upper()}, the leader, {state}. The Controller will elect another."
 
 
-def _unaware_leader(protocol: Kafka, view: NetworkView, controller: Controller) -> Broker | None:
-    """The leader of the latest epoch, if its whole ISR still fetches from it."""
-    running, epoch = protocol.running_brokers(view), controller.leader_epoch
+def _unaware_leader(protocol: Kafka, view: NetworkView) -> Broker | None:
+    """The Producer's leader, if its whole ISR still fetches from it."""
+    running, epoch = protocol.running_brokers(view), view.get(PRODUCER, Producer).leader_epoch
     current = [one for one in running if one.leader_epoch == epoch]
     for leader in (one for one in current if one.role == LEADER and one.has_min_isr()):
         fetching = {s.id for s in current if s.leader == leader.id and view.connected(leader, s)}

@@ -67,6 +67,8 @@ def _not_chosen(view: NetworkView, leader: Replica) -> str:
 def _absent(view: NetworkView, leader: Replica) -> str:
     for old in view.up(Replica):
         if old.phase == LEADING and old is not leader:
+            if old.id in view.paused:
+                return f"{old.title}, the leader of ballot {old.ballot}, is paused."
             return f"{old.title} still acts as the leader of ballot {old.ballot}."
     return absent_from(view, leader, list(view.each(Replica)), "replicas")
 

@@ -62,6 +62,8 @@ def _without_majority(protocol: Paxos, view: NetworkView, me: Proposer) -> Probl
         if len(voters | {*me.accepts}) >= protocol.quorum:
             return None
     consequence = f"{me.title} cannot complete a ballot"
+    if chosen := protocol.chosen(view):
+        consequence = f"value {chosen[0][1]} is chosen, but {consequence}"
     return view.blocked(consequence, me, protocol.acceptor_ids, protocol.quorum)
 
 

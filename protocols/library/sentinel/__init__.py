@@ -58,6 +58,8 @@ lost.
 - After a refusal or a timeout, a client asks a Sentinel for the master again. With “Repeat failed
   writes”, as in free play, it then repeats the write, which may thus be stored twice. Otherwise it
   gives up that write. The command WAIT is missing.
+- A master sends again whatever an offset report lacks. If a report crosses a Copy, the replica thus
+  gets the write twice even without a fault, and ignores the second Copy.
 - Times are ticks: Pings and offset reports go out every 5 ticks, and Hellos every 10 ticks.
 
 ## What to look for

@@ -103,7 +103,8 @@ def copy_in_words(message: Copy, name_of: Callable[[str], str]) -> str:
 @display_of(Copy).drawn_as
 def copy_drawn_as(message: Copy, sending: Sending) -> Arrow:
     colour = master_label(master_of(message.writes[-1]))
-    return Arrow(f"Copy of {writes_in_words(message.writes)}", colour)
+    reason = ", not yet reported" if isinstance(sending.cause, Offset) else ""
+    return Arrow(f"Copy of {writes_in_words(message.writes)}{reason}", colour)
 
 
 @display_of(FullCopy).in_words
@@ -226,13 +227,15 @@ def labels(protocol: RedisSentinel, step: Step) -> str | Cell | None:
 
 
 def _message_label(step: Step) -> str | None:
-    """Why a write is refused, that it is repeated, and why an old master stays one for a while."""
+    """Why a write is refused or a Copy ignored, a repeated write, and why an old master stays."""
     was, me, message = step.before, step.after, step.message
     if isinstance(message, Write) and me.accepted == was.accepted:
         lack = "too few replicas" if me.replicas else "no replica"
         return f"refuses {message.value}: {lack if me.is_master else 'not master'}"
     if isinstance(message, MasterIs) and (again := [v for v in was.unsent if v in was.refused]):
         return f"resends {listed_or_counted(again, 'write')}"
+    if isinstance(message, Copy) and {*message.writes} <= {*was.data}:
+        return f"already has {writes_in_words(message.writes)}"
     is_from_master = isinstance(message, Pong) and message.master == step.sender
     if is_from_master and step.sender in me.disagreeing - was.disagreeing:
         return "sees two masters and waits"
