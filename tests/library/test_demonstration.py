@@ -85,7 +85,11 @@ def test_a_fault_has_its_declared_outcome_and_its_way_out_helps(slug, number, re
     assert player.latest("tries")[number]["occurred"], player
     if not player.word:
         assert declared.saved, "a tolerated fault says what saved the run"
-        assert player.survived == declared.saved
+        if requests and declared.when == "start":  # the later requests replace the second line
+            lines = map(player.run.beside, range(len(player.run.events)))
+            assert declared.saved in (one.get("survived") for one in lines)
+        else:
+            assert player.survived == declared.saved
         assert len(declared.saved) <= SENTENCE_MAX_CHARS
     if player.word:
         assert player.way_out().wait(ticks).word == "", player
