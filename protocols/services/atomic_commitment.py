@@ -208,16 +208,29 @@ class Commitment(Protocol):
         return [Seat(COORDINATOR, first, "Coordinator"), *participants]
 
     def result_of(self, view: View) -> str:
-        """What the live nodes have decided, and which nodes are undecided or down."""
-        decided = [one for one in view.up(Site) if one.decided]
+        """What the nodes have decided, also before a crash, and which are undecided or down."""
+        sites = list(view.each(Site))
+        decided = [one for one in sites if _outcome(one)]
         if not decided:
             return "No live node has decided."
-        verb = VERB[decided[0].state]
-        said = f"{all_or_named(decided, self.n + 1, 'node', f'{verb}s', verb)}."
-        if undecided := [one for one in view.up(Site) if not one.decided]:
-            return f"{said} {nodes_with_verb(undecided, 'is', 'are')} still undecided."
-        down = [one for one in view.each(Site) if one.id in view.down]
-        return f"{said} {nodes_with_verb(down, 'is', 'are')} down." if down else said
+        crashed = [one for one in decided if one.id in view.down]
+        said = []
+        for outcome, verb in VERB.items():
+            if nodes := [one for one in decided if _outcome(one) == outcome]:
+                verbs = (f"has {outcome}", f"have {outcome}") if crashed else (f"{verb}s", verb)
+                said.append(f"{all_or_named(nodes, self.n + 1, 'node', *verbs)}.")
+        if undecided := [one for one in view.up(Site) if not _outcome(one)]:
+            said.append(f"{nodes_with_verb(undecided, 'is', 'are')} still undecided.")
+        elif down := [one for one in sites if not _outcome(one)]:
+            said.append(f"{nodes_with_verb(down, 'is', 'are')} down.")
+        elif crashed and len(decided) > self.n:
+            said.append(f"{nodes_with_verb(crashed, 'crashed', 'crashed')} afterwards.")
+        return " ".join(said)
+
+
+def _outcome(site: Site[Any]) -> str:
+    """Empty if undecided. Reads the log first, because a crash resets `state`."""
+    return next((record for record in (*site.log, site.state) if record in DONE), "")
 
 
 def cost(text: str, source: str, each: Callable[[Any], int]) -> Formula:

@@ -35,11 +35,11 @@ def payment_status(charged: int, refunded: int) -> Status:
 def payment_in_words(charged: int, refunded: int) -> str:
     """The charges for one order and their refunds, as a sentence."""
     if not charged:
-        return "The customer has paid nothing."
+        return "The customer has paid nothing for this order."
     if refunded == charged:
         return "The customer has received a refund."
     refunds = f" and received {quantity(refunded, 'refund')}" if refunded else ""
-    return f"The customer has paid {how_often(charged)}{refunds}."
+    return f"The customer has paid {how_often(charged)} for this order{refunds}."
 
 
 def repeated_effect(charged: int, made: int, noun: str) -> str:

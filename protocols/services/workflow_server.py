@@ -198,7 +198,7 @@ class Server(Node[Any]):
         if not self.history:
             return "The order has not reached the server."
         if self.result:
-            return f"The order is {self.result}."
+            return f"The order {'has' if self.result == 'expired' else 'is'} {self.result}."
         return f"The order is {'blocked by changed code' if self.problem else 'unfinished'}."
 
     def _perform(self, command: HistoryEvent) -> None:

@@ -70,11 +70,11 @@ def order_situation(view: NetworkView, during_timer: str) -> str | Problem:
     """`during_timer` is the sentence while a timer of the workflow runs; it may name `{order}`."""
     current = current_order(view)
     server = current.get("server", Server)
-    protocol, order = server.protocol, server.instance
+    order = server.instance
     if view.broken:
         return Problem("Broken", way_out=None if protocol.keys else _USE_KEYS)
     if server.result:
-        return _result_unknown(view, order) or _refusal(server) + protocol.result_of(view)
+        return _result_unknown(view, order) or _ended(view, server)
     if not server.history:
         stopped = _stopped(view, f"order {order} cannot start", "customer", "server", StartWorkflow)
         return stopped or f"The Customer places order {order}."
@@ -85,6 +85,18 @@ def order_situation(view: NetworkView, during_timer: str) -> str | Problem:
 
 def _quoted(activity: str) -> str:
     return f"“{plain_name(activity)}”"
+
+
+def _ended(view: NetworkView, server: Server) -> str:
+    """The result, with a refusal or else with what had to be repeated."""
+    result: str = server.protocol.result_of(view)
+    if refusal := _refusal(server):
+        return refusal + result
+    if retried := next((one for one in server.history if one.attempt > 1), None):
+        return f"{result} {_quoted(retried.name)} took {retried.attempt} attempts."
+    if any(one.kind is Kind.TASK_TIMED_OUT for one in server.history):
+        return f"{result} After a timeout, a replay continued the workflow."
+    return result
 
 
 def _refusal(server: Server) -> str:
@@ -107,7 +119,7 @@ def _result_unknown(view: NetworkView, order: int) -> str | Problem | None:
         if _arrives(view, WorkflowClosed, "server", "customer"):
             return None
         asks = f"Order {order} has ended. The Customer has missed the result, and will ask for it."
-        return view.blocked(consequence, "server", ["customer"]) or asks
+        return view.blocked(consequence, "server", ["customer"], kind="customer") or asks
     if view.in_flight(WorkflowClosed):
         return _stopped(view, consequence, "server", "customer", WorkflowClosed)
     if not view.idle:
@@ -117,9 +129,9 @@ def _result_unknown(view: NetworkView, order: int) -> str | Problem | None:
 
 
 def _workflow_stopped(view: NetworkView, server: Server) -> Problem | None:
-    """Whether the server is down, or would repeat a task for ever."""
+    """Whether the server does not run, or would repeat a task for ever."""
     order = f"order {server.instance}"
-    if server.id in view.down:
+    if server.id in view.down | view.paused:
         return view.blocked(f"{order} cannot continue", server, [])
     if workflow_history.task_open(server.history):
         gets_task = _arrives(view, WorkflowTask, "server", "worker")
@@ -145,12 +157,13 @@ def _stopped(
     """Whether no message of this kind can get through."""
     if view.reaches(sender, receiver) or _arrives(view, kind, sender, receiver):
         return None
-    return view.blocked(consequence, sender, [receiver])
+    return view.blocked(consequence, sender, [receiver], kind="customer")
 
 
 def _arrives(view: NetworkView, kind: type[Message], sender: str, receiver: str) -> bool:
     """Whether such a message is on its way, also from a node that has crashed since."""
-    is_open = view.reaches(sender, receiver) or not (view.partitioned or receiver in view.down)
+    is_away = receiver in view.down | view.paused
+    is_open = view.reaches(sender, receiver) or not (view.partitioned or is_away)
     channels = (one[:2] for one in view.in_flight(kind))
     return is_open and (sender, receiver) in channels
 
@@ -160,10 +173,9 @@ def _progress(view: NetworkView, server: Server) -> str:
     if workflow_history.task_repeated(server.history):
         return f"The Server sends the history of order {order} to the Worker again, for a replay."
     if server.pending and server.attempt > 1:
-        failed = "failed" if server.failure == "broken" else "not answered in time"
         service = view.name_of(protocol.service_of(server.pending))
-        retried = _quoted(server.pending)
-        return f"The Server retries {retried} of order {order}: {service} has {failed}."
+        why = f"{service} has failed" if server.failure == "broken" else "no result arrived in time"
+        return f"The Server retries {_quoted(server.pending)} of order {order}: {why}."
     scheduled = [one.name for one in server.history if one.kind is Kind.ACTIVITY_SCHEDULED]
     activity = scheduled[-1] if scheduled else ""
     if activity in protocol.undoes:

@@ -104,7 +104,9 @@ def _with_replay(
     if not ended:
         return ledger
     names = f"“{ended[0]}”" if len(ended) == 1 else f"{len(ended)} activities"
-    taken = "taken from the history, not run again"
+    caption = f"{names}: taken from the history, not run again by the replay."
+    if retried := next((event.name for event in task.history if event.attempt > 1), ""):
+        caption = f"The replay repeats nothing, but the Server retried “{plain_name(retried)}”."
     moment = Cell("", ended[-1], FINAL, "replays and repeats no step")
     moments = {task.length: moment} if task_repeated(task.history) else {}
-    return replace(ledger, caption=f"{names}: {taken}.", moments=moments)
+    return replace(ledger, caption=caption, moments=moments)

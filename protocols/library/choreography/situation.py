@@ -106,16 +106,18 @@ def _stopped(
     def is_new(hop: Hop) -> bool:
         return hop[2].instance == order and _is_awaited(protocol, view, records, hop)
 
-    if any(one.instance == order for service in view.each(Service) for _, one in service.to_tell):
-        return None
+    for service in view.each(Service):
+        if any(one.instance == order for _, one in service.to_tell):
+            return view.blocked(f"order {order} cannot go on", service, [])
     flying = [*filter(is_new, (one[:3] for one in view.in_flight(Message)))]
     stored = [*filter(is_new, _outboxes(view))]
     if any(view.reaches(sender, receiver) for sender, receiver, _ in (*flying, *stored)):
         return None
     # Without redelivery, a message to a node that is down is about to be lost.
-    if flying and not view.partitioned and not (stored and flying[0][1] in view.down):
+    is_held = bool(flying) and flying[0][1] in view.paused
+    if flying and not (is_held or view.partitioned or (stored and flying[0][1] in view.down)):
         return None
-    if stored or (flying and view.idle):
+    if stored or is_held or (flying and view.idle):
         sender, receiver, message = (stored or flying)[0]
         is_kept = stored and sender in view.down
         fate = "stays in the outbox until the restart" if is_kept else "cannot arrive"
@@ -143,12 +145,12 @@ def _dead_end(protocol: Choreography, view: NetworkView, records: View, order: i
     lost = [one for one in view.lost(Message) if one.message.instance == order]
     lost = [one for one in lost if _is_awaited(protocol, view, records, one[:3])]
     if lost and not protocol.redelivery:
-        said = f"“{message_name(lost[-1].message)}” {lost[-1].cause}, so {effect}."
+        said = f"“{message_name(lost[-1].message)}” is lost and never repeated, so {effect}."
         return Problem("Stuck", said, REDELIVER)
     if not protocol.compensation and (protocol.redelivery or _has_failed(records)):
         said = f"A step has failed and no service has subscribed to failures, so {effect}."
-        return Problem("Stuck", said, COMPENSATE)
-    said = f"A node has crashed before it sent its message, so {effect}."
+        return Problem("Stuck", said, COMPENSATE, "no compensation")
+    said = f"No node will send the next message, so {effect}."
     return Problem("Stuck", said, REDELIVER if not protocol.redelivery else None)
 
 
@@ -160,7 +162,7 @@ def _has_failed(records: View) -> bool:
 
 
 @try_this(
-    "Payment crashes before it publishes", "situation=Waiting", "situation~Payment Service is down"
+    "Payment crashes before it publishes", "situation=Waiting", "situation~stays in the outbox"
 )
 def payment_crashes(protocol: Choreography, view: NetworkView) -> list[str]:
     """The customer is charged at tick 4. The restarted service finds the event in its outbox."""
@@ -170,14 +172,22 @@ def payment_crashes(protocol: Choreography, view: NetworkView) -> list[str]:
 @try_this(
     "A dropped Ack repeats an event",
     "situation~The Ack for “Order created”",
+    "broker.outbox=[]",
     "payment.charged=1",
+    saved="The Ack was dropped, so the Broker repeated the event. Payment Service ignored the "
+    "copy and charged only once.",
 )
 def ack_is_dropped(protocol: Choreography, view: NetworkView) -> list[str] | str:
     """Deduplication prevents a second charge."""
     return ["drop:payment~broker.Ack"] if protocol.redelivery else "Only redelivery uses Acks."
 
 
-@try_this("Shipping Service refuses all orders", "customer.news=cancelled", "payment.refunded=1")
+@try_this(
+    "Shipping Service refuses all orders",
+    "situation~cannot be shipped", "customer.news=cancelled", "payment.refunded=1",
+    saved="Shipping Service refused the order. The other services compensated: they released the "
+    "goods and refunded the payment.",
+)  # fmt: skip
 def shipping_refuses(protocol: Choreography, view: NetworkView) -> list[str]:
     """The services compensate their steps."""
     return ["request:shipping:refuse@1"]

@@ -27,22 +27,31 @@ def how_things_stand(protocol: DurableExecution, view: NetworkView) -> str | Pro
     other = ORIGINAL if code == SWAPPED else SWAPPED
     deploy = WayOut(f"Deploy the {other} code", (f"request:worker:deploy:code={other}",))
     said = f"The Worker's code does not match the history, so order {server.instance} cannot go on."
-    return Problem("Waiting", said, deploy)
+    return Problem("Waiting", said, deploy, "changed code")
 
 
-@try_this("Worker crashes after the payment", "situation=Waiting", "situation~Worker is down")
+@try_this("Worker crashes after the payment", "situation=Waiting", "situation~cannot continue")
 def worker_crashes(protocol: DurableExecution, view: NetworkView) -> list[str]:
     """The result of the payment arrives at tick 6. The restarted worker replays the history."""
     return ["crash:worker@6"]
 
 
-@try_this("The result of the payment is dropped", "situation~retries “Process payment”")
+@try_this(
+    "The result of the payment is dropped",
+    "situation~retries “Process payment”", "situation~“Process payment” took", "payment.charged=1",
+    saved="The result was dropped. The retry had the same key, so the card was charged once.",
+)  # fmt: skip
 def result_is_dropped(protocol: DurableExecution, view: NetworkView) -> list[str]:
     """The idempotency key prevents a second charge."""
     return ["drop:payment~server.ActivityCompleted"]
 
 
-@try_this("Shipping Service refuses all orders", "server.result=cancelled", "payment.refunded=1")
+@try_this(
+    "Shipping Service refuses all orders",
+    "situation~has refused “Ship order”", "server.result=cancelled", "payment.refunded=1",
+    saved="Shipping Service refused the order. The workflow compensated: it released the goods and "
+    "refunded the payment.",
+)  # fmt: skip
 def shipping_refuses(protocol: DurableExecution, view: NetworkView) -> list[str] | str:
     """The workflow compensates the reservation and the payment."""
     if SHIP not in STEPS[: protocol.steps]:

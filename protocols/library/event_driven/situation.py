@@ -35,13 +35,16 @@ def how_things_stand(protocol: EventDriven, view: NetworkView) -> str | Problem:
         return _dead_letter(view, *repairable[0])
     if problem := _last_delivery_failed(protocol, view):
         return problem
-    if problem := _event_waits(protocol, view) or _no_sign_up(protocol, view) or _no_ack(view):
-        # Every repair at once: the broker gives up on a subscriber that stays out of reach.
-        return problem._replace(way_out=None)
+    # The kernel repairs all causes at once: the broker gives up on a subscriber that stays away.
+    if problem := _event_waits(protocol, view):
+        return problem._replace(way_out=None, kind="event waits")
+    if problem := _no_sign_up(protocol, view) or _no_ack(view):
+        past = "" if _under_way(view) else f"{protocol.result_of(view)} "
+        return problem._replace(sentence=past + problem.sentence, way_out=None)
     if poisoned := [event for name, event in dead if _is_poison(name, event)]:
         said = f"Notes Service cannot process {_quoted(poisoned[0])}"
         said += ", which is now in the dead-letter queue."
-        return Problem("Stuck", said, NO_POISON) if protocol.story == POISON else said
+        return Problem("Stuck", said, NO_POISON, "poison") if protocol.story == POISON else said
     return _under_way(view) or protocol.result_of(view)
 
 
@@ -131,14 +134,19 @@ def _delivers(view: NetworkView, consumer: str, subscriber: str) -> bool:
 def _no_sign_up(protocol: EventDriven, view: NetworkView) -> Problem | None:
     """With direct calls, User Service needs every subscriber."""
     called = protocol.subscribers_of("UserCreated") if protocol.mode == SYNC else []
-    return view.blocked("no user can sign up", "users", ["client", *called])
+    client = view.get("client", Client)
+    callers = [client] if client.todo or client.id not in view.down | view.paused else []
+    unanswered = "the Client gets no answer" if client.todo else "a new sign-up would get no answer"
+    return view.blocked(unanswered, "users", callers, kind="no sign-up") or view.blocked(
+        "no new user can sign up", "users", called, kind="no sign-up"
+    )
 
 
 def _no_ack(view: NetworkView) -> Problem | None:
     """Without Acks, each event holds up its queue until the broker gives up on it."""
     for name in view.get("broker", Broker).queue if view.partitioned else ():
         if view.down.isdisjoint((name, "broker")) and not view.reaches(name, "broker"):
-            return view.blocked("no Ack arrives", "broker", [name])
+            return view.blocked(f"no Ack from {view.name_of(name)} can arrive", "broker", [name])
     return None
 
 
@@ -148,9 +156,8 @@ def _under_way(view: NetworkView) -> str:
         for _, event, made in line:
             if made > 1:
                 subscriber = view.nodes[name].title
-                return (
-                    f"{subscriber} has sent no Ack for {_quoted(event)}, so the Broker repeats it."
-                )
+                missing = f"The Broker has no Ack from {subscriber} for {_quoted(event)}"
+                return f"{missing} and repeats the event."
     if queued := [event for line in broker.queue.values() for _, event, _ in line]:
         return f"The Broker delivers {_quoted(queued[0])} to its subscribers."
     for owner in view.each(Owner):
@@ -173,7 +180,12 @@ def publisher_crashes(protocol: EventDriven, view: NetworkView) -> list[str]:
     return ["crash:users@2"]
 
 
-@try_this("A dropped Ack repeats an event", "situation~ignored 1 duplicate")
+@try_this(
+    "A dropped Ack repeats an event",
+    "situation~and repeats the event", "situation~Subscribers have ignored",
+    saved="The Ack was dropped, so the Broker repeated the event. The subscriber knew its id and "
+    "ignored the copy.",
+)  # fmt: skip
 def ack_is_dropped(protocol: EventDriven, view: NetworkView) -> list[str] | str:
     """Deduplication prevents a second email."""
     if protocol.mode != QUEUE:

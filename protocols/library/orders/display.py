@@ -256,10 +256,7 @@ def is_in_doubt(view: View, order: str) -> bool:
 
 def result_of(protocol: Orders, view: View) -> str:
     """How the orders have ended, and the stock of the ordered items."""
-    ends, shelf = (
-        Counter(view.get("order", Order).status.values()),
-        view.get("product", Product).shelf,
-    )
+    ends = Counter(view.get("order", Order).status.values())
     if not ends:
         said = "No order has reached Order Service."
     elif ends.total() == 1:
@@ -267,7 +264,12 @@ def result_of(protocol: Orders, view: View) -> str:
     else:
         counted = (f"{quantity(count, 'order')} {end}" for end, count in sorted(ends.items()))
         said = f"{', '.join(counted)}."
-    return f"{said} In stock: {listed(f'{shelf[sku]} of item {sku}' for sku in protocol.items)}."
+    return f"{said} {stock_in_words(protocol, view)}"
+
+
+def stock_in_words(protocol: Orders, view: View) -> str:
+    shelf = view.get("product", Product).shelf
+    return f"In stock: {listed(f'{shelf[sku]} of item {sku}' for sku in protocol.items)}."
 
 
 @state_view("Do stock and money add up?", gone="returned or refunded")

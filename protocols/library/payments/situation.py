@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
+from protocols.services.service_calls import GIVEN_UP
 from protocols.services.side_effect_texts import how_often
 
 from .._shared.breaker_texts import open_breaker
 from .constants import CALL
 from .display import payment_of, result_of
-from .messages import FAILED, REFUND, REVIEW
+from .messages import CAPTURED, FAILED, REFUND, REVIEW, SUCCEEDED, Answer, Result
 from .payer import Payer
 from .provider import Provider
 from .rules import Gateway
@@ -28,7 +29,11 @@ RECORD_FIRST = WayOut("Turn on “Record first”", parameters="record=1")
 def how_things_stand(protocol: Payments, view: NetworkView) -> str | Problem:
     if view.broken:
         return _missing_precaution(protocol, view)
-    return _blocked(protocol, view) or _running(view) or _settled(protocol, view)
+    running = _running(view)
+    problem = _no_result(view) or _no_provider(protocol, view)
+    if problem and not running:
+        return problem._replace(sentence=f"{result_of(protocol, view)} {problem.sentence}")
+    return problem or running or _settled(protocol, view)
 
 
 def _missing_precaution(protocol: Payments, view: NetworkView) -> Problem:
@@ -36,9 +41,9 @@ def _missing_precaution(protocol: Payments, view: NetworkView) -> Problem:
     key, times = next(iter(Counter(protocol.made(view)).most_common(1)), ("", 0))
     did = "the refund was paid" if key.startswith(REFUND) else "the card was charged"
     harm = f"{did} {how_often(times)} for {payment_of(key)}" if times > 1 else ""
-    if not protocol.keys:
+    if harm and not protocol.keys:
         cause = "Without idempotency keys, a repeated request counts as a new one"
-        return Problem("Broken", harm and f"{cause}: {harm}.", USE_KEYS)
+        return Problem("Broken", f"{cause}: {harm}.", USE_KEYS)
     if protocol.failover in ("naive", "unfenced") and view.get("p2", Provider).taken:
         cause = "The Gateway turned to P2 without voiding the charge at P1"
         return Problem("Broken", harm and f"{cause}, so {harm}.", ASK_FIRST)
@@ -47,19 +52,45 @@ def _missing_precaution(protocol: Payments, view: NetworkView) -> Problem:
     return Problem("Broken")
 
 
-def _blocked(protocol: Payments, view: NetworkView) -> Problem | None:
-    payers = list(view.each(Payer))
-    busy = [one for one in payers if one.is_busy and one.id not in view.down]
-    if problem := view.blocked("no payment gets a result", "gateway", busy or payers, 1):
+def _no_result(view: NetworkView) -> Problem | None:
+    """A payer that is down and has nothing to pay needs no Gateway."""
+    payers = sorted(view.each(Payer), key=lambda one: bool(one.told))
+    payers = [one for one in payers if one.is_busy] or payers
+    running = [one for one in payers if one.id not in view.down | view.paused]
+    payer = (running or payers)[0]
+    if not (running or payer.is_busy):
+        return None
+    new = "a new payment would get no result"
+    problem = view.blocked(new, "gateway", running or payers, 1, kind="no result")
+    if not problem or payer.told or _will_be_answered(view, payer):
         return problem
-    gateway = view.get("gateway", Gateway)
-    if protocol.failover == "naive":
-        return view.blocked("the Gateway cannot charge the card", gateway, ("p1", "p2"), 1)
+    return problem._replace(sentence=f"{payer.title} gets no result for {payment_of(payer.key)}.")
+
+
+def _will_be_answered(view: NetworkView, payer: Payer) -> bool:
+    return view.reaches("gateway", payer) and (
+        payer.id in view.get("gateway", Gateway).askers.values()
+        or any(one.receiver == payer.id for one in view.in_flight(Answer))
+    )
+
+
+def _no_provider(protocol: Payments, view: NetworkView) -> Problem | None:
+    gateway, new = view.get("gateway", Gateway), "no new payment can succeed"
     skips_p1 = protocol.failover != "none" and not gateway.may_call("p1")
     provider = gateway.provider or ("p2" if skips_p1 else "p1")
-    unknown = f"the Gateway cannot learn whether {view.name_of(provider)} has charged the card"
-    consequence = unknown if gateway.current else "the Gateway cannot charge the card"
-    return view.blocked(consequence, gateway, [provider])
+    providers = ("p1", "p2") if protocol.failover == "naive" else (provider,)
+    problem = view.blocked(new, gateway, providers, 1, kind="no provider")
+    if not problem or not gateway.current or gateway.result or _will_report(view, provider):
+        return problem
+    unknown = f"The Gateway cannot learn whether {view.name_of(provider)} has charged the card."
+    return problem._replace(sentence=unknown)
+
+
+def _will_report(view: NetworkView, provider: str) -> bool:
+    return view.reaches(provider, "gateway") and (
+        bool(view.get(provider, Provider).pending)
+        or any(one.sender == provider for one in view.in_flight(Result))
+    )
 
 
 def _running(view: NetworkView) -> str:
@@ -87,7 +118,22 @@ def _settled(protocol: Payments, view: NetworkView) -> str:
         return f"{said} A person must check {payment_of(last.key)}."
     if protocol.payments(view) > 1 and last.told == FAILED:
         return f"{said} The payment for {payment_of(last.key)} has failed."
-    return said + open_breaker(view.get("gateway", Gateway))
+    if last.told == GIVEN_UP:
+        return f"{said} {last.title} has given up on {payment_of(last.key)}."
+    gateway = view.get("gateway", Gateway)
+    return said + (open_breaker(gateway) or _use_of_keys(protocol, view, last.key))
+
+
+def _use_of_keys(protocol: Payments, view: NetworkView, key: str) -> str:
+    """A sentence with a leading space, if a key has prevented a second charge."""
+    gateway = view.get("gateway", Gateway)
+    if not protocol.keys or protocol.mutated("short-lived-keys"):
+        return ""
+    was_retried = not protocol.webhooks and gateway.book.get(key) == SUCCEEDED
+    if was_retried and any(one.message == Result(key, CAPTURED) for one in view.lost(Result)):
+        return " The Gateway's retry had the same key, so it charged nothing."
+    repeats = gateway.arrivals - len(gateway.amounts)
+    return f" The Gateway knew the key of {quantity(repeats, 'repeated request')}." * (repeats > 0)
 
 
 def _payer(view: NetworkView) -> str:

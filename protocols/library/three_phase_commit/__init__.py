@@ -37,7 +37,9 @@ nodes may have decided in the meantime.
 
 If all nodes crash before any of them has decided, no node can answer. With “Restarted nodes keep
 asking”, a restarted node aborts once every other node has asked it for the outcome, because no node
-can have committed then. This rule is a simplification: it waits until all nodes have restarted.
+can have committed then. This rule is a simplification in two ways. It waits until all nodes have
+restarted, and it ignores their logs: the nodes abort even if every log contains PreCommit, although
+the rules above would commit. Both outcomes are safe, because no node has decided yet.
 
 ## Why the decision is safe
 

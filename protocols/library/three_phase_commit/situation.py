@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.atomic_commitment import ABORTED, COORDINATOR, PREPARED, WORKING
-from protocols.services.shortened_lists import nodes_with_verb
+from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
+from protocols.services.transactions import agreement
 
 from .rules import Abort, Coordinator, DoCommit, Inquiry, Leader, Participant
 from .states import LOST, PRE
@@ -19,29 +20,29 @@ KEEP_ASKING = WayOut("Let restarted nodes keep asking", parameters="keep_asking=
 
 @situation
 def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Problem:
-    if (
-        "agreement" in view.broken
-        and view.partitioned
-        and not any(map(protocol.mutated, protocol.mutations))
-    ):
-        cause = "Three-phase commit cannot tell a partition from a crash."
-        return Problem("Broken", f"One node has committed and another has aborted. {cause}")
+    if "agreement" in view.broken and not any(map(protocol.mutated, protocol.mutations)):
+        design = "Three-phase commit treats a silent node as crashed."
+        differ = agreement.judge(protocol, view)
+        return Problem("Broken", f"{differ} {design}" if differ else "")
     undecided = [one for one in view.up(Leader) if not one.decided]
     if not undecided:
         return f"{protocol.result_of(view)} {_why_aborted(view)}".strip()
-    if any(one.state != LOST for one in undecided):
-        return _progress(view, undecided)
-    restarted = nodes_with_verb(undecided)
-    if any(_will_learn(protocol, view, one) for one in undecided):
+    running = [one for one in undecided if one.id not in view.paused]
+    if not running:
+        return Problem("Waiting", f"{named_or_counted(undecided)} cannot decide.", kind="paused")
+    if any(one.state != LOST for one in running):
+        return _progress(view, running)
+    restarted = nodes_with_verb(running)
+    if any(_will_learn(protocol, view, one) for one in running):
         return f"{restarted} restarted and must ask the other nodes for the outcome."
-    return _why_blocked(protocol, view, f"{restarted} restarted and cannot learn the outcome")
+    return _blocking(protocol, view, f"{restarted} restarted and cannot learn the outcome")
 
 
 def _progress(view: NetworkView, undecided: list[Leader]) -> str:
     """While a node has a timeout that will lead to a decision."""
     coordinator = view.get(COORDINATOR, Coordinator)
     transaction = f"transaction {coordinator.instance}"
-    leading = (one for one in view.up(Participant) if one.awaited)
+    leading = (one for one in undecided if isinstance(one, Participant) and one.awaited)
     if leader := next(leading, None):
         does = "sends PreCommit before it commits" if leader.followers else "collects the states"
         return f"{leader.title} has taken over as the new coordinator and {does}."
@@ -50,16 +51,16 @@ def _progress(view: NetworkView, undecided: list[Leader]) -> str:
     if coordinator in undecided and coordinator.state == PRE:
         return f"All sites voted yes in {transaction}. The Coordinator waits for their Acks."
     told = [one for one in undecided if _is_being_told(view, one)]
-    if told and coordinator.decided:
+    if told and coordinator.decided and told[0].instance == coordinator.instance:
         return f"The Coordinator has {coordinator.state} {transaction} and tells the sites."
     if told:
-        return _why_aborted(view) or "The sites have reached a decision without the Coordinator."
+        return _why_aborted(view) or f"The outcome is on its way to {named_or_counted(told)}."
     if COORDINATOR in view.down:
         return (
             "The Coordinator is down, but the sites are not blocked: they decide after a timeout."
         )
     waiting = [one for one in undecided if one.state != LOST]
-    return f"{nodes_with_verb(waiting)} not heard from the Coordinator and will time out."
+    return f"{nodes_with_verb(waiting)} not received the outcome and will time out."
 
 
 def _why_aborted(view: NetworkView) -> str:
@@ -80,7 +81,7 @@ def _is_being_told(view: NetworkView, node: Leader) -> bool:
         one for one in view.in_flight(Message) if isinstance(one.message, (DoCommit, Abort))
     )
     senders = (one.sender for one in outcomes if one.receiver == node.id)
-    return any(one in view.down or view.reaches(one, node) for one in senders)
+    return any(one in view.down | view.paused or view.reaches(one, node) for one in senders)
 
 
 def _will_learn(protocol: ThreePhaseCommit, view: NetworkView, node: Leader) -> bool:
@@ -104,22 +105,23 @@ def _will_learn(protocol: ThreePhaseCommit, view: NetworkView, node: Leader) -> 
     )
 
 
-def _why_blocked(protocol: ThreePhaseCommit, view: NetworkView, what: str) -> Problem:
-    down = [one for one in view.each(Leader) if one.id in view.down]
-    way_out = view.repair(down, heal=True)
+def _blocking(protocol: ThreePhaseCommit, view: NetworkView, what: str) -> Problem:
+    way_out = view.repair(view.nodes, heal=True)
+    if protocol.keep_asking or (view.paused and not way_out):
+        return Problem("Waiting", f"{what}.", way_out)
     if way_out is None:
-        return Problem("Waiting", f"{what}: a restarted node asks only once.", KEEP_ASKING)
-    if not protocol.keep_asking:
-        label = f"{way_out.label} and keep asking"
-        way_out = way_out._replace(label=label, parameters=KEEP_ASKING.parameters)
-    cause = f"{nodes_with_verb(down, 'is', 'are')} down" if down else "the network is partitioned"
-    return Problem("Waiting", f"{what} while {cause}.", way_out)
+        said = f"{what}: a restarted node asks only once."
+        return Problem("Waiting", said, KEEP_ASKING, "stopped asking")
+    label = f"{way_out.label} and keep asking"
+    return Problem("Waiting", f"{what}.", WayOut(label, way_out.do, KEEP_ASKING.parameters))
 
 
 @try_this(
     "Coordinator crashes before PreCommit",
-    "situation=plain", "situation~are not blocked", "situation~No site had received PreCommit",
-    "p1.state=aborted", "p3.state=aborted",
+    "situation=plain", "situation~are not blocked", "situation~is down. No site had received",
+    "p1.state=aborted",
+    saved="The Coordinator crashed. Site 1 took over, found no PreCommit and aborted, so no site "
+    "stayed blocked.",
 )  # fmt: skip
 def crashes_before_precommit(protocol: ThreePhaseCommit, view: NetworkView) -> list[str]:
     """All sites have voted yes, so two-phase commit would block."""
@@ -128,7 +130,9 @@ def crashes_before_precommit(protocol: ThreePhaseCommit, view: NetworkView) -> l
 
 @try_this(
     "Coordinator crashes after 1 PreCommit",
-    "situation=plain", "situation~Site 1 has taken over", "p3.state=committed",
+    "situation=plain", "situation~Site 1 has taken over", "situation~commit. Coordinator is down",
+    saved="The Coordinator crashed. Site 1 had PreCommit, took over and sent PreCommit to the "
+    "other sites, so all sites committed.",
 )  # fmt: skip
 def crashes_after_precommit(protocol: ThreePhaseCommit, view: NetworkView) -> list[str]:
     return ["crash:c@c~p1.PreCommit"]

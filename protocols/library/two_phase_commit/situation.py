@@ -21,7 +21,7 @@ def how_things_stand(protocol: TwoPhaseCommit, view: NetworkView) -> str | Probl
     coordinator = view.get(COORDINATOR, Coordinator)
     in_doubt = [one for one in view.up(Participant) if one.state == PREPARED]
     if blocked := _blocked(protocol, view, in_doubt):
-        return _why_blocked(protocol, view, blocked)
+        return _blocking(protocol, view, blocked)
     transaction = f"transaction {coordinator.instance}"
     if COORDINATOR not in view.down and not coordinator.decided:
         return f"The Coordinator collects the votes for {transaction}."
@@ -51,9 +51,11 @@ def _will_be_told(view: NetworkView, site: Participant) -> bool:
     """Whether the decision is on its way to the site, or the Coordinator has yet to send it."""
     coordinator = view.get(COORDINATOR, Coordinator)
     will_send = coordinator.instance == site.instance and bool(view.timers(coordinator))
-    return (will_send and view.reaches(coordinator, site)) or any(
-        one.receiver == site.id and (one.sender in view.down or view.reaches(one.sender, site))
-        for one in view.in_flight(Decision)
+    senders = (one.sender for one in view.in_flight(Decision) if one.receiver == site.id)
+    away = view.down | view.paused
+    return site.id not in view.paused and (
+        (will_send and view.reaches(coordinator, site))
+        or any(one in away or view.reaches(one, site) for one in senders)
     )
 
 
@@ -73,27 +75,18 @@ def _finds_out(
     )
 
 
-def _why_blocked(
-    protocol: TwoPhaseCommit, view: NetworkView, blocked: list[Participant]
-) -> Problem:
-    voted = f"{_sites(protocol, blocked, 'voted', 'voted')} yes and cannot decide"
-    is_apart = any(not view.connected(one, COORDINATOR) for one in blocked)
-    way_out = view.repair([COORDINATOR], heal=is_apart)
-    if way_out is None:
-        stopped = _sites(protocol, blocked, "has", "have")
-        return Problem(
-            "Waiting", f"{stopped} voted yes and stopped asking for the decision.", KEEP_ASKING
-        )
-    if COORDINATOR in view.down:
-        sentence = f"{voted} while the Coordinator is down."
-        repeats_decision = not protocol.presume
-    else:
-        sentence = f"{voted} while a partition keeps the Coordinator out of reach."
-        repeats_decision = False
-    if protocol.tries != UNLIMITED and not repeats_decision:
-        label = f"{way_out.label} and keep asking"
-        way_out = way_out._replace(label=label, parameters=KEEP_ASKING.parameters)
-    return Problem("Waiting", sentence, way_out)
+def _blocking(protocol: TwoPhaseCommit, view: NetworkView, blocked: list[Participant]) -> Problem:
+    voted = f"{_sites(protocol, blocked, 'voted', 'voted')} yes and cannot learn the decision"
+    problems = [found for one in blocked if (found := view.blocked(voted, one, [COORDINATOR]))]
+    if not problems:
+        stopped = f"{_sites(protocol, blocked, 'has', 'have')} voted yes and stopped asking"
+        return Problem("Waiting", f"{stopped} for the decision.", KEEP_ASKING, "stopped asking")
+    problem = max(problems, key=lambda one: len(one.way_out.do) if one.way_out else 0)
+    repeats_decision = COORDINATOR in view.down and not protocol.presume
+    if problem.way_out and protocol.tries != UNLIMITED and not repeats_decision:
+        label = f"{problem.way_out.label} and keep asking"
+        return problem._replace(way_out=WayOut(label, problem.way_out.do, KEEP_ASKING.parameters))
+    return problem
 
 
 def _sites(protocol: TwoPhaseCommit, sites: list[Participant], singular: str, plural: str) -> str:
@@ -110,12 +103,19 @@ def tells_no_site(protocol: TwoPhaseCommit, view: NetworkView) -> list[str] | st
 
 @try_this(
     "Coordinator crashes after telling Site 1",
-    "situation=plain", "situation~can ask the other sites", "p3.state=committed",
+    "situation=plain", "situation~can ask the other sites", "situation~nodes have committed",
+    saved="The Coordinator crashed after telling Site 1. The other sites asked Site 1 for the "
+    "decision and committed too.",
 )  # fmt: skip
-def tells_one_site(protocol: TwoPhaseCommit, view: NetworkView) -> list[str]:
-    return ["crash:c@c~p1.Decision"]
+def tells_one_site(protocol: TwoPhaseCommit, view: NetworkView) -> list[str] | str:
+    return ["crash:c@c~p1.Decision"] if protocol.n > 1 else "Needs 2 participants or more."
 
 
-@try_this("The vote of Site 3 is lost", "situation=plain", "c.state=aborted", "p3.state=aborted")
+@try_this(
+    "The vote of Site 3 is lost",
+    "situation=plain", "situation~nodes abort", "c.state=aborted", "p3.state=aborted",
+    saved="The vote was dropped. Without a yes from every site, the Coordinator aborted, so all "
+    "sites agree.",
+)  # fmt: skip
 def vote_is_lost(protocol: TwoPhaseCommit, view: NetworkView) -> list[str] | str:
     return ["drop:p3~c.Vote"] if "p3" in view.nodes else "Needs 3 participants or more."
