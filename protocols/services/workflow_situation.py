@@ -72,7 +72,7 @@ def order_situation(view: NetworkView, during_timer: str) -> str | Problem:
     server = current.get("server", Server)
     order = server.instance
     if view.broken:
-        return Problem("Broken", way_out=None if protocol.keys else _USE_KEYS)
+        return Problem("Broken", way_out=None if server.protocol.keys else _USE_KEYS)
     if server.result:
         return _result_unknown(view, order) or _ended(view, server)
     if not server.history:

@@ -326,7 +326,7 @@ def test_status_and_result_show_the_discarded_coffee():
     one = preset("cancel-late")
     assert status_names(one, "barista") == ["not brewed", "working", "brewed", "discarded"]
     assert headline(one) == (
-        "The order is cancelled. The coffee is discarded. The customer has paid once."
+        "The order is cancelled. The coffee is discarded. The customer has paid once for this order."
     )
 
 
@@ -336,5 +336,5 @@ def test_the_crash_scenario_opens_at_the_replay_that_finds_the_payment():
     number = max(n for n, event in enumerate(one.events) if event.at <= at)
     ledger = one.views_at(number)["history"].content
     assert ledger.cursor == (10, "Worker replayed events 1 to 11")
-    assert ledger.caption == "“Take payment”: taken from the history, not run again."
+    assert ledger.caption == "“Take payment”: taken from the history, not run again by the replay."
     assert cells_at(one, at)["Payment"] == ["charged final"]

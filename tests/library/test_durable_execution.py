@@ -414,7 +414,7 @@ def test_every_send_says_why_and_by_which_rule():
 def test_the_server_is_stalled_while_the_worker_does_not_answer():
     one = preset("worker-dies")
     assert status_names(one, "server") == ["idle", "running", "[stalled]", "running", "shipped"]
-    assert headline(one) == ("The order is shipped. The customer has paid once.")
+    assert headline(one) == ("The order is shipped. The customer has paid once for this order.")
 
 
 def test_the_view_shows_one_payment_in_the_history_but_two_charges():

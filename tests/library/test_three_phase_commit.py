@@ -254,7 +254,7 @@ def test_the_crash_that_blocks_two_phase_commit_does_not_block_in_a_later_transa
 
 def test_a_partition_breaks_agreement_and_a_later_transaction_does_not_hide_it():
     player = playing("request:c:begin@7", until=14).try_this(2).wait(40)
-    assert "cannot tell a partition from a crash" in player.situation["text"]
+    assert "treats a silent node as crashed" in player.situation["text"]
     player.do("heal").request()
     assert player.wait(10).word == "Broken"
     assert player.situation["text"].startswith("Transaction 2: Coordinator has committed, but")
@@ -263,7 +263,8 @@ def test_a_partition_breaks_agreement_and_a_later_transaction_does_not_hide_it()
 def test_after_a_crash_of_all_nodes_they_decide_once_all_have_restarted():
     crashes = [f"crash:{node}@4" for node in ("c", "p1", "p2", "p3")]
     player = playing(*crashes, "recover:c@6", "recover:p1@8", "recover:p2@10")
-    assert player.situation["text"].endswith("cannot learn the outcome while Site 3 is down.")
+    assert player.situation["text"].endswith("cannot learn the outcome.")
+    assert "Site 3 is down" in player.causes
     assert player.way_out().wait(35).situation["text"] == "All 4 nodes abort."
 
 

@@ -273,9 +273,7 @@ def test_a_site_keeps_asking_until_the_partition_heals():
 
 def test_the_sites_are_blocked_in_the_second_transaction_until_the_coordinator_restarts():
     player = playing("request:c:begin@6", until=12).try_this(0).wait(50)
-    assert player.situation["text"] == (
-        "All 3 sites voted yes and cannot decide while the Coordinator is down."
-    )
+    assert player.situation["text"] == ("All 3 sites voted yes and cannot learn the decision.")
     assert player.situation["way_out"]["label"] == "Restart the Coordinator"
     assert player.latest("button")["why_not"] == "Needs a running Coordinator."
     assert status(player.run)["blocked"] == "witnessed"
