@@ -138,7 +138,9 @@ def _workflow_stopped(view: NetworkView, server: Server) -> Problem | None:
         will_answer = gets_task and view.reaches("worker", server)
         if will_answer or _arrives(view, TaskCompleted, "worker", "server"):
             return None
-        return view.blocked(f"the workflow of {order} cannot continue", server, ["worker"])
+        return view.blocked(
+            f"the workflow of {order} cannot continue", server, ["worker"], kind="worker"
+        )
     if not server.pending or server.protocol.retry(server.pending).attempts:
         return None
     service = view.get(server.protocol.service_of(server.pending), Service)
@@ -148,7 +150,8 @@ def _workflow_stopped(view: NetworkView, server: Server) -> Problem | None:
     will_report = (gets_task or service.doing or service.reports) and view.reaches(service, server)
     if will_report or _arrives(view, ActivityCompleted, service.id, "server"):
         return None
-    return view.blocked(f"{_quoted(server.pending)} of {order} cannot finish", server, [service])
+    unfinished = f"{_quoted(server.pending)} of {order} cannot finish"
+    return view.blocked(unfinished, server, [service], kind=service.id)
 
 
 def _stopped(

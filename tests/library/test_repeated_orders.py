@@ -108,8 +108,8 @@ def test_changed_code_waits_for_the_original_code():
 @pytest.mark.parametrize(
     ("preset", "cause"),
     [
-        ("lost-event", "“Payment processed” was dropped"),
-        ("dies-silent", "crashed before it sent"),
+        ("lost-event", "“Payment processed” is lost and never repeated"),
+        ("dies-silent", "No node will send the next message"),
         ("out-of-stock", "no service has subscribed"),
     ],
 )

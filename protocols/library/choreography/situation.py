@@ -122,7 +122,7 @@ def _stopped(
         is_kept = stored and sender in view.down
         fate = "stays in the outbox until the restart" if is_kept else "cannot arrive"
         consequence = f"“{message_name(message)}” of order {order} {fate}"
-        return view.blocked(consequence, sender, [receiver])
+        return view.blocked(consequence, sender, [receiver], kind=subject(message))
     return None if flying or view.paused else _dead_end(protocol, view, records, order)
 
 

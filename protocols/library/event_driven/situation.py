@@ -37,7 +37,7 @@ def how_things_stand(protocol: EventDriven, view: NetworkView) -> str | Problem:
         return problem
     # The kernel repairs all causes at once: the broker gives up on a subscriber that stays away.
     if problem := _event_waits(protocol, view):
-        return problem._replace(way_out=None, kind="event waits")
+        return problem._replace(way_out=None)
     if problem := _no_sign_up(protocol, view) or _no_ack(view):
         past = "" if _under_way(view) else f"{protocol.result_of(view)} "
         return problem._replace(sentence=past + problem.sentence, way_out=None)
@@ -122,7 +122,7 @@ def _event_waits(protocol: EventDriven, view: NetworkView) -> Problem | None:
             consumers = protocol.consumers_of(name)
             if not any(_delivers(view, consumer, name) for consumer in consumers):
                 stays = f"{_quoted(unprocessed[0])} stays in the queue"
-                return view.blocked(stays, broker, dict.fromkeys([*consumers, name]))
+                return view.blocked(stays, broker, dict.fromkeys([*consumers, name]), kind="queue")
     return None
 
 
@@ -146,7 +146,9 @@ def _no_ack(view: NetworkView) -> Problem | None:
     """Without Acks, each event holds up its queue until the broker gives up on it."""
     for name in view.get("broker", Broker).queue if view.partitioned else ():
         if view.down.isdisjoint((name, "broker")) and not view.reaches(name, "broker"):
-            return view.blocked(f"no Ack from {view.name_of(name)} can arrive", "broker", [name])
+            return view.blocked(
+                f"no Ack from {view.name_of(name)} can arrive", "broker", [name], kind="no Ack"
+            )
     return None
 
 

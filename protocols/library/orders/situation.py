@@ -56,7 +56,7 @@ def _no_result(protocol: Orders, view: NetworkView) -> Problem | None:
     problem = view.blocked(new, "gateway", callers, 1, kind="no result") if callers else None
     problem = problem or view.blocked(new, "order", ["gateway"], kind="no result")
     if not problem or not waiting or _will_be_answered(view, waiting[0]):
-        return problem
+        return (_no_service(protocol, view) if problem and pending else None) or problem
     name = order_name(protocol, waiting[0].key)
     return problem._replace(sentence=f"{waiting[0].title} gets no result for {name}.")
 

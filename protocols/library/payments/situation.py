@@ -30,7 +30,7 @@ def how_things_stand(protocol: Payments, view: NetworkView) -> str | Problem:
     if view.broken:
         return _missing_precaution(protocol, view)
     running = _running(view)
-    problem = _no_result(view) or _no_provider(protocol, view)
+    problem = _no_result(protocol, view) or _no_provider(protocol, view)
     if problem and not running:
         return problem._replace(sentence=f"{result_of(protocol, view)} {problem.sentence}")
     return problem or running or _settled(protocol, view)
@@ -52,7 +52,7 @@ def _missing_precaution(protocol: Payments, view: NetworkView) -> Problem:
     return Problem("Broken")
 
 
-def _no_result(view: NetworkView) -> Problem | None:
+def _no_result(protocol: Payments, view: NetworkView) -> Problem | None:
     """A payer that is down and has nothing to pay needs no Gateway."""
     payers = sorted(view.each(Payer), key=lambda one: bool(one.told))
     payers = [one for one in payers if one.is_busy] or payers
@@ -63,7 +63,8 @@ def _no_result(view: NetworkView) -> Problem | None:
     new = "a new payment would get no result"
     problem = view.blocked(new, "gateway", running or payers, 1, kind="no result")
     if not problem or payer.told or _will_be_answered(view, payer):
-        return problem
+        is_charging = problem and view.get("gateway", Gateway).current
+        return (_no_provider(protocol, view) if is_charging else None) or problem
     return problem._replace(sentence=f"{payer.title} gets no result for {payment_of(payer.key)}.")
 
 
