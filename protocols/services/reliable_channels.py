@@ -19,11 +19,9 @@ def blocked_by_network(
     lost = [one for one in view.lost(Message) if one.receiver not in view.faulty]
     cannot = f"{named_or_counted(waiting)} cannot {goal}"
     if view.in_flight(Message):
-        held = f"{cannot} while the partition delays messages."
+        held = f"{cannot} until the delayed messages arrive."
         is_certain = is_within_budget and not lost
         return Problem("Waiting", held, view.repair(heal=True)) if is_certain else None
     if not lost:
         return None
-    sender, _, message, cause = lost[-1]
-    what = f"the {message.kind} from {view.name_of(sender)} {cause}"
-    return Problem("Stuck", f"{cannot}: {what} and is never sent again.")
+    return Problem("Stuck", f"{cannot}: messages are missing, and none is ever sent again.")

@@ -224,4 +224,4 @@ def test_the_situation_counts_the_answers_that_a_client_already_has():
     faults = "do=drop:c1~s2.Write&do=crash:s3@1&do=crash:s1@3"
     player = Player(f"{SLUG}/?live=1&until=10&{A}&{faults}")
     assert player.word == ""
-    assert player.wait(20).situation["text"].startswith("S1 and S3 are down")
+    assert player.wait(20).situation["text"].startswith("No write can end")

@@ -151,11 +151,15 @@ def test_the_view_shows_a_broadcast_as_held_back_until_its_cause_arrives():
 @pytest.mark.parametrize(
     ("faults", "word", "cause"),
     [
-        ("request:0:write:text=ill@0 drop:0~2.Post", "Lost", "“ill” from Node 0 was dropped"),
+        (
+            "request:0:write:text=ill@0 drop:0~2.Post",
+            "Lost",
+            "Node 2 lacks broadcast 1 of Node 0 forever",
+        ),
         (
             "request:0:write:text=ill@0 drop:0~2.Post request:1:write:text=well@3",
             "Stuck",
-            "Node 2 holds back “well” forever, because “ill” from Node 0 was dropped",
+            "Node 2 holds back “well” forever: it lacks broadcast 1 of Node 0",
         ),
         (
             "request:0:write:text=ill@0 delay:0~2.Post:50 request:1:write:text=well@3",
@@ -165,7 +169,7 @@ def test_the_view_shows_a_broadcast_as_held_back_until_its_cause_arrives():
         (
             "request:0:write:text=ill@0 crash:2@2 recover:2@3 request:1:write:text=well@4",
             "Stuck",
-            "forgotten earlier broadcasts",
+            "it lacks broadcast 1 of Node 0",
         ),
     ],
 )
@@ -173,3 +177,12 @@ def test_the_situation_names_the_cause(faults, word, cause):
     player = Player("causal-broadcast/?live=1&until=30").add(*faults.split())
     assert player.word == word
     assert cause in player.situation["text"]
+
+
+def test_a_held_broadcast_is_still_awaited_after_its_sender_crashes():
+    faults = "do=hold:0~2@0&do=request:0:write:text=ill@1&do=crash:0@5"
+    player = Player(f"causal-broadcast/?live=1&until=20&{faults}")
+    assert (player.word, player.situation["text"]) == (
+        "Waiting",
+        "Node 2 waits for “ill” from Node 0.",
+    )

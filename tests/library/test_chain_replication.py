@@ -196,3 +196,9 @@ def test_a_fault_that_was_not_possible_at_the_request_says_so_beside_a_repaired_
     assert middle["why_not"] == (
         "Not possible at the latest request. This needs a chain of at least 3 servers."
     )
+
+
+def test_a_cut_against_the_chain_stops_only_the_acks():
+    faults = "do=cut:s2~s1@5&do=request:c1:update:value=a@10"
+    player = Player(f"{SLUG}/?rejoin=1&live=1&until=20&{faults}")
+    assert player.situation["text"] == "Updates reach the tail, but S1 gets no Ack from S2."

@@ -148,7 +148,7 @@ def test_the_view_fills_the_values_once_the_replicas_have_converged():
 @pytest.mark.parametrize(
     ("faults", "word", "cause"),
     [
-        ("cut:a/b,c@0", "Inconsistent", "stops 2 updates from reaching Replica A, which"),
+        ("cut:a/b,c@0", "Inconsistent", "Replica A cannot get 2 updates"),
         ("cut:a/b@0", "", "Every replica shows 10."),
         ("crash:a@0", "", "Replica A is down with 1 update"),
     ],
@@ -157,3 +157,8 @@ def test_the_situation_names_the_cause(faults, word, cause):
     player = Player("crdt/?live=1&until=30").add(*faults.split())
     assert player.word == word
     assert cause in player.situation["text"]
+
+
+def test_the_sides_of_the_prepared_partition_show_different_values():
+    player = Player(SLUG).wait(40).try_this(0).wait(40)
+    assert "It shows 10, and Replica B shows 60." in player.situation["text"]

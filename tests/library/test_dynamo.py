@@ -293,3 +293,19 @@ def test_a_put_keeps_waiting_while_a_partition_drops_its_retries():
     one = protocols.Run(protocols.parse(link)).finish()
     changes = (one.beside(seq).get("situation") for seq, e in enumerate(one.events) if e.at >= 2)
     assert {said["word"] for said in changes if said} == {"Waiting"}
+
+
+def test_strict_quorums_let_the_get_return_the_item_that_it_had_missed():
+    player = Player(SLUG).wait(20).try_this(1).wait(20).way_out().wait(15)
+    assert player.situation["text"].startswith("Client 1 has read milk.")
+
+
+def test_no_handoff_to_a_paused_server_is_called_possible():
+    player = Player(f"{SLUG}/?live=1&until=60&do=pause:b@0-200&do=request:c1:add:key=x,item=milk@1")
+    assert player.situation["text"].endswith("until a handoff succeeds.")
+
+
+def test_a_put_that_a_paused_coordinator_has_stored_lacks_only_its_reply():
+    faults = "do=pause:a@23-223&do=cut:a,c1,c2/b,c,d,e@24"
+    player = Player(f"{SLUG}/?live=1&until=70&do=request:c1:add:key=x,item=eggs@21&{faults}")
+    assert player.situation["text"].startswith("Client 1 gets no reply to its put")

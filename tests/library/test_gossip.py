@@ -327,3 +327,9 @@ def test_the_way_out_of_a_dropped_call_makes_the_missing_calls():
     player = Player("gossip/?n=6&live=1&until=30&do=drop:4~0.Call")
     assert player.word == "Stuck"
     assert player.way_out().wait(2).situation["text"].startswith("All 6 people know every secret")
+
+
+def test_a_peer_that_learned_news_in_this_round_says_why_it_does_not_answer():
+    player = Player("gossip/?n=5&mode=anti-entropy&endless=1&seed=1&net=1-4&live=1&until=13")
+    said = "Peer 4 sends Peer 1 no answer: when its round began"
+    assert said in str(player.run.events)

@@ -225,3 +225,9 @@ def test_the_sides_of_a_partition_rejoin_after_it_heals():
 def test_a_restart_that_others_have_not_heard_of_is_no_false_alarm(tick):
     player = Player(f"swim/?rejoin=1&live=1&until={tick}&do=crash:d@10&do=recover:d@{tick}")
     assert player.situation["text"].startswith("Member D has restarted. Member")
+
+
+def test_a_failed_link_is_not_called_a_partition_and_a_helper_relays():
+    player = Player("swim/?period=9&patience=1&rejoin=1&live=1&until=120&do=cut:a/b@39")
+    texts = " ".join(text for *_, text in player.situations())
+    assert "relays the Ack" in texts and "partition" not in texts

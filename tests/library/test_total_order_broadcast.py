@@ -148,10 +148,10 @@ def test_duplicates_of_all_messages_change_no_delivery(ordering):
 @pytest.mark.parametrize(
     ("preset", "ordering", "delivered", "cause"),
     [
-        ("member-crashes", "isis", ["", "", ""], "B to P3 arrived while P3 was down"),
+        ("member-crashes", "isis", ["", "", ""], "B to P3 is missing"),
         ("member-crashes", "sequencer", ["B", "B", ""], "P3 never delivers B"),
-        ("sender-crashes", "isis", ["A", "A", ""], "P1 crashed before it sent the agreed priority"),
-        ("sequencer-crashes", "sequencer", ["B", "B", ""], "P1 crashed before it sent the number"),
+        ("sender-crashes", "isis", ["A", "A", ""], "the agreed priority of A to P3 is missing"),
+        ("sequencer-crashes", "sequencer", ["B", "B", ""], "the number of B to P3 is missing"),
     ],
 )
 def test_a_crash_stops_deliveries_and_the_situation_says_why(preset, ordering, delivered, cause):
@@ -207,3 +207,9 @@ def test_a_late_disorder_is_found_although_early_deliveries_are_forgotten():
 def test_the_sequencer_must_be_a_member():
     with pytest.raises(errors.BadParameter, match="members 1 to 3, not 5"):
         protocols.parse(f"{SLUG}/?ordering=sequencer&sequencer=5")
+
+
+def test_a_crash_during_a_broadcast_blocks_a_running_member_despite_a_sequencer():
+    faults = f"{submit(2)}&do=crash:p2@p2~p1.Broadcast&{submit(3, tick=5)}"
+    player = Player(f"{SLUG}/?ordering=sequencer&live=1&until=40&{faults}")
+    assert player.situation["text"].startswith("P3 never delivers B or later broadcasts")

@@ -29,17 +29,18 @@ def _without_quorum(protocol: AbdRegister, view: NetworkView, busy: list[Client]
     for one in busy:
         silent = [server for server in protocol.servers if server not in one.answers]
         what = "read" if one.doing == "read" else "write"
-        consequence = f"{one.title}'s {what} cannot reach a majority"
-        if problem := view.blocked(consequence, one, silent, protocol.quorum - len(one.answers)):
-            return problem
+        if problem := view.blocked("", one, silent, protocol.quorum - len(one.answers)):
+            quorum = f"{protocol.quorum} of {quantity(protocol.n, 'server')}"
+            said = f"{one.title}'s {what} cannot end: it needs answers from {quorum}."
+            return problem._replace(sentence=said, kind="no quorum")
     if busy:
         return None
     if not protocol.many and "c1" in view.down:
-        said = f"C1, the only writer, is down. {result_of(protocol, view)}"
-        return Problem("Waiting", said, view.repair(["c1"]))
+        said = f"Only C1 may write, so no new value can be written. {result_of(protocol, view)}"
+        return Problem("Waiting", said, kind="no writer")
     writers = view.each(Client) if protocol.many else [view.get("c1", Client)]
     problems = [
-        view.blocked("no write can reach a majority", one, protocol.servers, protocol.quorum)
+        view.blocked("no write can end", one, protocol.servers, protocol.quorum, kind="no quorum")
         for one in writers
     ]
     return problems[0] if all(problems) else None
@@ -58,7 +59,14 @@ def _phase(client: Client, quorum: str) -> str:
     return f"{client.title} {_does(client)} and waits for {quorum} to store it."
 
 
-@try_this("A read finds a half-finished write", "situation~C2 writes value", "held=holds")
+@try_this(
+    "A read finds a half-finished write",
+    "situation~before its read ends",
+    "finished=holds",
+    "held=holds",
+    saved="The writer crashed when only S1 had its value. The reader wrote its result back to a "
+    "majority before it returned it.",
+)
 def writer_crashes(protocol: AbdRegister, view: NetworkView) -> list[str] | str:
     """The writer crashes when only S1 has its value. The next reader completes the write."""
     writer = view.requested or "c1"

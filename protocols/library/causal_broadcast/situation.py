@@ -15,14 +15,14 @@ if TYPE_CHECKING:
     from . import CausalBroadcast
 
 SLOW_TICKS = 12  # by which “Try this” delays a broadcast
-NO_REPAIR = "The protocol tolerates no such fault: it resends nothing."
+NO_REPAIR = "The protocol sends nothing again."
 
 
 @situation
 def how_things_stand(protocol: CausalBroadcast, view: NetworkView) -> str | Problem:
     live = view.up(Peer)
     if not live:
-        return Problem("Waiting", "All nodes are down, so none can broadcast.")
+        return Problem("Waiting", "No node can broadcast.")
     if problem := _never_delivered(view, live):
         return problem
     for one in live:
@@ -39,14 +39,17 @@ def how_things_stand(protocol: CausalBroadcast, view: NetworkView) -> str | Prob
 
 
 def _behind_partition(view: NetworkView) -> Problem | None:
-    """A node holds back a broadcast that depends on one which the partition delays."""
+    """A node waits for a broadcast that a partition delays, even if its sender is down."""
     for sender, receiver, post, _ in view.in_flight(Post):
         me, at = view.get(receiver, Peer), view.get(sender, Peer).index
         for line, stamp in me.buffer.items():
             if me.vector[at] < post.stamp[at] <= stamp[at] and not view.reaches(sender, me):
                 held = f"{me.title} holds back {quoted(line)}, which depends on “{post.text}”."
-                delayed = f"The partition delays “{post.text}” from {view.name_of(sender)}."
-                return Problem("Waiting", f"{held} {delayed}", view.repair(heal=True))
+                return Problem("Waiting", held, view.repair(heal=True))
+    for sender, receiver, post, _ in view.in_flight(Post) if view.idle else ():
+        if receiver not in view.down:
+            said = f"{view.name_of(receiver)} waits for “{post.text}” from {view.name_of(sender)}."
+            return Problem("Waiting", said, view.repair(heal=True))
     return None
 
 
@@ -72,19 +75,21 @@ def _never_delivered(view: NetworkView, live: list[Peer]) -> Problem | None:
         number = _first_gap(view, one, author)
         for line, stamp in one.buffer.items():
             if stamp[author.index] >= number:
-                cause = _cause(view, one, author, number)
-                said = f"{one.title} holds back {quoted(line)} forever, because {cause}."
+                said = (
+                    f"{one.title} holds back {quoted(line)} forever: it lacks broadcast {number} "
+                )
+                said += f"of {author.title}."
                 return Problem("Stuck", f"{said} {NO_REPAIR}")
     for author in live:
         own = [line for line in author.delivered if author_of(line) == author.id]
         for one in live if author.id in view.faulty and own else ():
             if own[-1] not in one.delivered and one.vector[author.index] >= len(own):
                 ignores = f"{one.title} ignores {quoted(own[-1])} as a copy"
-                cause = f"{author.title} counts its broadcasts from 1 again since its crash"
-                return Problem("Stuck", f"{ignores}, because {cause}.")
+                cause = f"{author.title} counts its broadcasts from 1 again"
+                return Problem("Stuck", f"{ignores}, because {cause}.", kind="reused number")
     for one, author in gaps:
-        cause = _cause(view, one, author, _first_gap(view, one, author))
-        return Problem("Lost", f"{one.title} lacks a broadcast forever, because {cause}.")
+        lacks = f"{one.title} lacks broadcast {_first_gap(view, one, author)} of {author.title}"
+        return Problem("Lost", f"{lacks} forever. {NO_REPAIR}")
     return None
 
 
@@ -97,19 +102,6 @@ def _first_gap(view: NetworkView, me: Peer, author: Peer) -> int:
     stamps = (stamp for one in view.each(Peer) for stamp in (one.vector, *one.buffer.values()))
     made = range(me.vector[at] + 1, max(stamp[at] for stamp in stamps) + 1)
     return next((number for number in made if number not in coming), 0)
-
-
-def _cause(view: NetworkView, me: Peer, author: Peer, number: int) -> str:
-    lost = [one for one in view.lost(Post) if one[:2] == (author.id, me.id)]
-    if lost and lost[0].message.stamp[author.index] == number:
-        return f"“{lost[0].message.text}” from {author.title} {lost[0].cause}"
-    if me.id in view.faulty:
-        return "it has forgotten earlier broadcasts in its crash"
-    if lost:
-        return f"broadcast {number} of {author.title} did not arrive"
-    if author.id in view.faulty:
-        return f"{author.title} crashed before it had sent broadcast {number} to all nodes"
-    return f"{author.title} never sent a broadcast with number {number}"
 
 
 def _post_and_answer(view: NetworkView) -> tuple[str, str] | str:
@@ -134,7 +126,15 @@ def broadcast_is_lost(protocol: CausalBroadcast, view: NetworkView) -> list[str]
     return found if isinstance(found, str) else [f"drop:{found[0]}.Post", found[1]]
 
 
-@try_this("A later broadcast overtakes a slow one", "situation=plain", "held_back")
+@try_this(
+    "A later broadcast overtakes a slow one",
+    "situation=plain",
+    "held_back",
+    "situation~holds back",
+    "situation~Every node has delivered",
+    saved="A broadcast arrived before one that it depends on. Its vector timestamp showed the "
+    "gap, so the node held it back.",
+)
 def broadcast_is_slow(protocol: CausalBroadcast, view: NetworkView) -> list[str] | str:
     found = _post_and_answer(view)
     return found if isinstance(found, str) else [f"delay:{found[0]}.Post:{SLOW_TICKS}", found[1]]

@@ -27,15 +27,15 @@ def how_things_stand(protocol: ChainReplication, view: NetworkView) -> str | Pro
     if not serving:
         if view.in_flight(State):
             return "The only copy of the history is on its way to a restarted server."
-        said = "Every server of the chain has crashed, and their histories were only in memory."
-        return Problem("Stuck", said)
+        said = "No server of the chain has the history any more: it was only in memory."
+        return Problem("Stuck", said, kind="no history")
     chain = _chain(protocol, view, master)
     return (
         _unnoticed(protocol, view, master, chain)
         or _stale_read(view, serving[0])
         or _blocked(protocol, view, master, chain)
         or _running(protocol, view, serving)
-        or result_of(protocol, view) + " The Master is down." * (MASTER in view.down)
+        or result_of(protocol, view)
     )
 
 
@@ -56,15 +56,20 @@ def _unnoticed(
     if not master.chain:
         if not crashed:
             return ""
-        said = f"The Master has crashed, so {listed(one.title for one in crashed)} cannot be "
-        said += "removed from the chain."
-        if protocol.rejoin:
-            return Problem("Waiting", said, view.repair([master]))
-        return Problem("Stuck", said)
-    silent = [one for one in chain if one.id in view.paused or not view.reaches(one, master)]
-    for ones, state in ((crashed, "crashed"), (silent, "stopped sending heartbeats")):
-        if names := [one.title for one in ones if not master.is_last_with_history(one.id)]:
-            return f"{with_verb(names)} {state}, and the Master has not changed the chain yet."
+        said = f"Only the Master can remove {listed(one.title for one in crashed)} from the chain, "
+        said += "so the chain is not repaired."
+        return (
+            Problem("Waiting", said, view.repair([master]))
+            if protocol.rejoin
+            else Problem("Stuck", said)
+        )
+    removable = [one for one in chain if not master.is_last_with_history(one.id)]
+    if names := [one.title for one in crashed if one in removable]:
+        return f"{with_verb(names)} crashed, and the Master has not changed the chain yet."
+    names = [one.title for one in removable if not view.reaches(one, master)]
+    if names and MASTER not in view.paused:
+        said = f"The Master gets no heartbeats from {listed(names)}"
+        return f"{said}, and has not changed the chain yet."
     return ""
 
 
@@ -93,30 +98,50 @@ def _blocked(
         needs += [(f"{one.title} cannot learn the new chain", one, master) for one in outdated]
         empty = (one for one in view.up(Server) if not one.chain)
         needs += [(f"{one.title} cannot rejoin the chain", one, master) for one in empty]
-    needs += [("updates cannot reach the tail", one, after) for one, after in pairwise(chain)]
-    for one in clients:
-        needs.append((f"{one.title} gets no reply to updates", one, chain[0]))
-        needs.append((f"{one.title} gets no answer from the tail", one, chain[-1]))
     problems = (view.blocked(consequence, one, [other]) for consequence, one, other in needs)
-    return next(filter(None, problems), None)
+    return next(filter(None, problems), None) or _interrupted(view, chain, clients)
+
+
+def _interrupted(view: NetworkView, chain: list[Server], clients: list[Client]) -> Problem | None:
+    """Requests, replies and Acks each need only one direction of a link."""
+    head, tail = chain[0], chain[-1]
+    needs: list[tuple[str, Client | Server, Client | Server]] = [
+        (f"updates cannot get from {one.title} to {after.title}", one, after)
+        for one, after in pairwise(chain)
+    ]
+    for client in clients:
+        needs.append((f"updates cannot get from {client.title} to the head", client, head))
+        needs.append((f"replies cannot get from the tail to {client.title}", tail, client))
+        needs.append((f"queries cannot get from {client.title} to the tail", client, tail))
+        if client.doing in tail.history and not view.in_flight(Reply):
+            needs.append((f"the head cannot repeat the reply to {client.title}", head, client))
+    needs += [
+        (f"updates reach the tail, but {one.title} gets no Ack from {after.title}", after, one)
+        for one, after in pairwise(chain)
+        if one.sent
+    ]
+    for consequence, sender, receiver in needs:
+        if not view.reaches(sender, receiver):
+            return view.blocked(consequence, sender, [receiver])
+    return None
 
 
 def _not_repeated(view: NetworkView, clients: list[Client]) -> Problem | None:
     """Without “Rejoin”, the links must be reliable, and no node may restart."""
     if all(not one.chain for one in clients):
-        said = "Every client has crashed, and a restarted client takes no part."
+        said = "No client is left: without “Rejoin”, a restarted client takes no part."
         return Problem("Stuck", said)
     for client in (one for one in clients if one.doing):
-        for sender, _, message, cause in view.lost(Reply):
+        for sender, _, message, _ in view.lost(Reply):
             if message.entry == client.doing and sender in client.chain[-1:]:
-                said = f"The reply to {client.title} {cause}, and no server replies again."
+                said = f"{client.title} never gets its reply: no server replies again."
                 return Problem("Stuck", said, REJOIN)
-    for sender, receiver, update, cause in view.lost(Update):
+    for sender, receiver, update, _ in view.lost(Update):
         one, after = view.nodes[sender], view.get(receiver, Server)
         is_awaited = isinstance(one, Server) and update.entry in one.sent
         is_missing = after.chain and update.entry not in after.history
         if is_awaited and is_missing and receiver in view.get(sender, Server).chain:
-            said = f"Update {value_of(update.entry)} to {after.title} {cause}, and {one.title} "
+            said = f"{after.title} never gets update {value_of(update.entry)}: {one.title} "
             return Problem("Stuck", f"{said}does not send it again.", REJOIN)
     return None
 
@@ -143,16 +168,34 @@ def _crash(
     return [f"crash:{serving[place].id}@{place % len(serving) + 1}"]
 
 
-@try_this("A middle server crashes", "situation~S2 has crashed", "done=holds")
+@try_this(
+    "A middle server crashes",
+    "situation~has crashed, and the Master",
+    "done=holds",
+    saved="A middle server crashed. The Master removed it, and its predecessor sent the update "
+    "again, to the next server.",
+)
 def middle_crashes(protocol: ChainReplication, view: NetworkView) -> list[str] | str:
     return _crash(protocol, view, 1, least=3)
 
 
-@try_this("The head crashes", "situation~The chain is S2, S3.", "done=holds")
+@try_this(
+    "The head crashes",
+    "situation~has crashed, and the Master",
+    "done=holds",
+    saved="The head crashed. The Master made its successor the head, and the client sent the "
+    "update again.",
+)
 def head_crashes(protocol: ChainReplication, view: NetworkView) -> list[str] | str:
     return _crash(protocol, view, 0, least=2)
 
 
-@try_this("The tail crashes", "situation~The chain is S1, S2.", "done=holds")
+@try_this(
+    "The tail crashes",
+    "situation~has crashed, and the Master",
+    "done=holds",
+    saved="The tail crashed. The Master made its predecessor the tail, which then replied to "
+    "the client.",
+)
 def tail_crashes(protocol: ChainReplication, view: NetworkView) -> list[str] | str:
     return _crash(protocol, view, -1, least=2)

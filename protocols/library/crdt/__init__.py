@@ -84,6 +84,7 @@ from protocols.kernel import (
     liveness,
     param,
     safety,
+    switch,
     usual_request,
 )
 from protocols.services.verb_agreement import quantity_with_verb
@@ -97,6 +98,7 @@ from .rules import ITEMS, NOTHING, Entries, GCounter, ORSet, PNCounter, Replica,
 APART, ALIKE, EMPTY = "apart", "alike", "empty"
 IDS = "abcde"
 AMOUNTS = (5, 3, 2, 4, 1)  # what A, B, C, … have counted before the run
+DISTINCT_AMOUNTS = (10, 20, 40, 80, 160)  # no two groups of replicas have the same sum
 ROLES: dict[str, type[Replica]] = {G_COUNTER: GCounter, PN_COUNTER: PNCounter, OR_SET: ORSet}
 
 
@@ -128,6 +130,9 @@ class Crdt(Protocol, parts=(display, situation)):
     every: int = param(20, lo=0, hi=90, label="Gossip interval",
         help="Each replica sends its state again after this many ticks; with 0, only on request."
     )  # fmt: skip
+    distinct: bool = switch(False, label="Distinct sums", added=True,
+        help="The counters start with 10, 20, 40 and so on, so that no two groups of replicas have "
+        "the same sum.")  # fmt: skip
 
     def seats(self) -> list[Seat]:
         """Replicas A, B, C, … with their initial states."""
@@ -144,7 +149,7 @@ class Crdt(Protocol, parts=(display, situation)):
             held: Entries = {f"{ITEMS[by]} {IDS[by]}1": IN}
             first: dict[str, Any] = {"made": [(IN, ITEMS[by], {})] * own, "number": own}
             return {"entries": held, "value": ITEMS[by], "seen": seen, **first}
-        count = AMOUNTS[by]
+        count = (DISTINCT_AMOUNTS if self.distinct else AMOUNTS)[by]
         return {"entries": {IDS[by]: count}, "value": count, "seen": seen, "made": [count] * own}
 
     def tolerates(self) -> Budget:
@@ -233,6 +238,6 @@ class Crdt(Protocol, parts=(display, situation)):
             ("right_value", "same_value")),
     }  # fmt: skip
 
-    free_play = FreePlay()
+    free_play = FreePlay("distinct=1")
 
     presets = PRESETS

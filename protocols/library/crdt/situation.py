@@ -18,18 +18,14 @@ if TYPE_CHECKING:
 def how_things_stand(protocol: Crdt, view: NetworkView) -> str | Problem:
     live = view.up(Replica)
     if not live:
-        return Problem("Waiting", "All replicas are down, so none can accept an update.")
-    for one in live if view.partitioned else ():
+        return Problem("Waiting", "No replica can accept an update.")
+    for one in live if view.partitioned and not view.paused else ():
         coming = _all_updates(_sources(view, one))
         if ahead := next((other for other in live if _lacks(coming, other.seen)), None):
-            said = (
-                f"A partition stops {_updates(coming, ahead.seen)} from reaching {one.title}, which"
-            )
-            if one.value == ahead.value:
-                said = f"{said} still shows the same value as {ahead.title}."
-            else:
-                said = f"{said} shows {one.value}. {ahead.title} shows {ahead.value}."
-            return Problem("Inconsistent", said, view.repair(heal=True))
+            said = f"{one.title} cannot get {_updates(coming, ahead.seen)} that {ahead.title} has."
+            if one.value != ahead.value:
+                said += f" It shows {one.value}, and {ahead.title} shows {ahead.value}."
+            return Problem("Inconsistent", said, view.repair(heal=True), "out of reach")
     known = _all_updates(live)
     if any(one.seen != known for one in live):
         return _not_converged(protocol, view, live)
@@ -75,6 +71,11 @@ def replica_is_cut_off(protocol: Crdt, view: NetworkView) -> list[str]:
     return [f"cut:{node}/{','.join(one for one in view.nodes if one != node)}@1"]
 
 
-@try_this("A replica crashes right after its update", "situation~that no live replica has")
+@try_this(
+    "A replica crashes right after its update",
+    "situation~that no live replica has",
+    saved="The replica crashed before it had sent its update. The update is on its disk, and "
+    "can spread after a restart.",
+)
 def replica_crashes(protocol: Crdt, view: NetworkView) -> list[str]:
     return [f"crash:{view.requested or 'a'}@1"]

@@ -33,13 +33,16 @@ Versions that do not supersede each other are siblings. The servers keep them al
 them all. The client merges them into a cart with the items of every sibling, and its next put
 supersedes them. No added item is lost in this way, but a removed item can return.
 
-## Two puts with the same context
+## A put that has missed an earlier one
 
 If Server A coordinates two puts with the context [A:1], their vectors are [A:2] and [A:3]. The
 second vector is greater, although its client has not seen the first put. The paper does not treat
 this case. Here a version keeps the coordinator's new counter, its dot, apart from the context, as
-dotted version vectors do. The second version is shown as [A:1]+A:3, and is a sibling of [A:2]. In
-all other cases the vectors are those of the paper.
+dotted version vectors do. The second version is shown as [A:1]+A:3, and is a sibling of [A:2].
+
+The dot matters whenever a context lacks the coordinator's latest counter, also if the two contexts
+differ. By the paper, [A:3 B:1] replaces [A:2]; here [A:1 B:1]+A:3 is its sibling. If the context
+has that counter, the vector is that of the paper.
 
 ## Read repair
 

@@ -32,7 +32,22 @@ def how_things_stand(protocol: Dynamo, view: NetworkView) -> str | Problem:
         return problem
     if busy:
         return _running(protocol, view, busy[0])
-    return _hints(view) or _siblings(clients) or result_of(protocol, view)
+    if said := _hints(view) or _siblings(clients):
+        return said
+    stored = result_of(protocol, view)
+    if read := _read(clients):
+        return read + stored
+    return (
+        f"{stored} A read repair or a later put can fix that."
+        if " lack" in stored and protocol.read_repair
+        else stored
+    )
+
+
+def _read(clients: list[Client]) -> str:
+    readers = (one for one in clients if one.action == GET)
+    said = (f"{one.title} has read {items_named(one.cart(one.key))}. " for one in readers)
+    return next(said, "")
 
 
 def _kind(client: Client) -> str:
@@ -41,9 +56,9 @@ def _kind(client: Client) -> str:
 
 def _blocked(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | None:
     """The running request cannot end; or without one, the next put or get could not."""
-    if client.id in view.down:
-        return view.blocked("it cannot use its cart", client, [client])
-    if not (view.down or view.partitioned):
+    if problem := view.blocked(f"{client.title} cannot use its cart", client, [client]):
+        return problem
+    if not (view.down or view.paused or view.partitioned):
         return None
     kind = _kind(client) if client.asking else PUT if protocol.w >= protocol.r else GET
     servers, needed = protocol.preference_list(client.key), protocol.quorum(kind)
@@ -53,17 +68,14 @@ def _blocked(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | N
             return None
     if client.asking and _may_still_end(protocol, view, client):
         return None
-    whom = quantity(needed, "server" if protocol.sloppy else "home replica")
-    consequence = f"{'the' if client.asking else 'a'} {kind} cannot reach {whom}"
+    said = f"{client.title} gets no reply to {'its' if client.asking else 'a'} {kind}"
     if not view.partitioned:
-        return view.blocked(consequence, client, servers, needed)
-    cause = "The network is partitioned"
-    down = [one for one in servers if one in view.down]
-    if down:
-        cause += f" and {servers_named(down, 'is', 'are')} down"
-    too_few_run = len(servers) - len(down) < needed
-    way_out = view.repair(down if too_few_run else (), heal=True)
-    return Problem("Waiting", f"{cause}, so {consequence}.", way_out)
+        return view.blocked(said, client, servers, needed, kind="no quorum")
+    whom = quantity(needed, "server" if protocol.sloppy else "home replica")
+    too_few_run = len({*servers} - view.down) < needed
+    way_out = view.repair(servers if too_few_run else (), heal=True)
+    said += f": it needs a coordinator that hears from {whom}, counting itself."
+    return Problem("Waiting", said, way_out, "no quorum")
 
 
 def _may_still_end(protocol: Dynamo, view: NetworkView, client: Client) -> bool:
@@ -98,7 +110,7 @@ def _anomaly(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | N
         again = f"request:{client.id}:remove:key={client.key},item={item}"
         is_down = client.id in view.down
         way_out = view.repair([client]) if is_down else WayOut(f"Remove {item} again", (again,))
-        return Problem("Inconsistent", said, way_out)
+        return Problem("Inconsistent", said, way_out, "item returns")
     return None
 
 
@@ -107,11 +119,15 @@ def _stale_read(protocol: Dynamo, client: Client) -> Problem:
     said = f"{client.title} has read cart {client.key} without its own confirmed put"
     if r + w <= n:
         way_out = WayOut(f"Set the read quorum to {n - w + 1}", parameters=f"r={n - w + 1}")
-        return Problem("Inconsistent", f"{said}, because R + W ≤ N ({r} + {w} ≤ {n}).", way_out)
+        said += f", because R + W ≤ N ({r} + {w} ≤ {n})."
+        return Problem("Inconsistent", said, way_out, "stale read")
     if not protocol.sloppy:
-        return Problem("Inconsistent", f"{said}.")
+        return Problem("Inconsistent", f"{said}.", kind="stale read")
     said += ": sloppy quorums need not overlap, although R + W > N."
-    return Problem("Inconsistent", said, WayOut("Use strict quorums", parameters="sloppy=0"))
+    # A strict put ends later, so the client may still be busy at the tick of the first get.
+    again = (f"request:{client.id}:get:key={client.key}",)
+    way_out = WayOut("Use strict quorums, and get again", again, "sloppy=0")
+    return Problem("Inconsistent", said, way_out, "stale read")
 
 
 def _running(protocol: Dynamo, view: NetworkView, client: Client) -> str:
@@ -119,7 +135,7 @@ def _running(protocol: Dynamo, view: NetworkView, client: Client) -> str:
     request = f"the {kind} of cart {client.key}"
     operation = coordinator.operations.get((client.id, client.number))
     if operation is None and not view.connected(client, coordinator):
-        waits = f"{client.title} cannot reach {coordinator.title}"
+        waits = f"{client.title} waits for {coordinator.title}"
         return f"{waits}. After a timeout it asks the next server of the preference list."
     stand_ins = [pair for pair in operation.asked if pair[0] != pair[1]] if operation else []
     if stand_ins:
@@ -140,10 +156,7 @@ def _hints(view: NetworkView) -> str:
     homes = sorted({home for _, home in hints})
     if all(view.connected(*pair) for pair in hints):
         return f"{keeps} for {servers_named(homes)} until the handoff, which is now possible."
-    if view.down.issuperset(homes):
-        down = servers_named(homes, "is", "are")
-        return f"{down} down. {keeps} with a hint, to hand off after the restart."
-    return f"{keeps} for {servers_named(homes)}. A crash or a partition delays the handoff."
+    return f"{keeps} with a hint for {servers_named(homes)}, until a handoff succeeds."
 
 
 def _siblings(clients: Iterable[Client]) -> str:
@@ -165,13 +178,25 @@ def _requester(view: NetworkView) -> tuple[Client, str, list[str]]:
 ONE_HOME = "With N = 1, a cart has only one home replica."
 
 
-@try_this("Home replicas crash during a put", "situation=plain", "situation~with a hint")
+@try_this(
+    "Home replicas crash during a put",
+    "situation=plain",
+    "situation~with a hint",
+    "finished=holds",
+    saved="Home replicas crashed. A substitute can store a copy in the place of each, so the "
+    "put still reached its quorum.",
+)
 def home_replicas_crash(protocol: Dynamo, view: NetworkView) -> list[str] | str:
     _, _, others = _requester(view)
     return [f"crash:{one}@1" for one in others] or ONE_HOME
 
 
-@try_this("A get misses the last put", "stale_read", "situation=Inconsistent")
+@try_this(
+    "A get misses the last put",
+    "stale_read",
+    "situation~without its own confirmed put",
+    "situation=Inconsistent",
+)
 def get_misses_put(protocol: Dynamo, view: NetworkView) -> list[str] | str:
     """Substitutes take the put. The get comes before the handoff, and the coordinator is down."""
     client, coordinator, others = _requester(view)
@@ -187,7 +212,13 @@ def get_misses_put(protocol: Dynamo, view: NetworkView) -> list[str] | str:
     ]
 
 
-@try_this("A removed item returns", "item_returns", "siblings", "situation=Inconsistent")
+@try_this(
+    "A removed item returns",
+    "item_returns",
+    "siblings",
+    "situation~has brought",
+    "situation=Inconsistent",
+)
 def removed_item_returns(protocol: Dynamo, view: NetworkView) -> list[str] | str:
     """One client removes the item while the other, with the same context, adds another one."""
     client, _, others = _requester(view)

@@ -75,7 +75,8 @@ def why_tell(me: Peer, asker: str, lacking: set[str]) -> Explanation:
 def why_nothing_to_tell(me: Peer, asker: str) -> Explanation:
     name = me.name_of(asker)
     why = f"{name} already has all the news that {me.title} had when the round began"
-    return Explanation(why, START, f"{me.title} has no news for {name}.")
+    said = f"{me.title} sends {name} no answer: when its round began, it had no news for {name}."
+    return Explanation(why, START, said)
 
 
 def why_learn_news(me: Peer, sender: str, new: frozenset[str]) -> Explanation:

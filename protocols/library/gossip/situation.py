@@ -29,7 +29,7 @@ def how_things_stand(protocol: Gossip, view: NetworkView) -> str | Problem:
     live = [one for one in members if one.id not in view.down]
     lacking = [one for one in live if one.known != everything]
     if not live:
-        return Problem("Waiting", protocol.result_of(view))
+        return Problem("Waiting", "No node can spread any news.")
     if not lacking:
         return protocol.result_of(view)
     if protocol.mode == TELEPHONE and protocol.schedule != RANDOM:
@@ -72,7 +72,11 @@ def _after_schedule(
     if not view.idle:
         return None
     if view.in_flight(Message):
-        return Problem("Waiting", "A partition holds back a call.", view.repair(heal=True))
+        return Problem(
+            "Waiting",
+            f"A call does not arrive, so {_lack(lacking)} a secret.",
+            view.repair(heal=True),
+        )
     repair = view.repair(people, heal=True)
     calls = [call for one in people for call in _missing_calls(one, people)]
     label = "Repair and make the missing calls" if repair else "Make the missing calls"
@@ -109,15 +113,7 @@ def _out_of_reach(
             apart = [one for one in apart if not can_tell(teller, one)]
         if apart and (view.partitioned or not _is_on_its_way(view, item)):
             holder = min(holders, key=lambda one: one.id in view.down)
-            problem = view.blocked(f"{named([item])} cannot spread", holder, apart)
-            if problem and view.partitioned:
-                cause = (
-                    "A crash and a partition keep"
-                    if holder.id in view.down
-                    else "A partition keeps"
-                )
-                return problem._replace(sentence=f"{cause} {named([item])} from {_names(apart)}.")
-            return problem
+            return view.blocked(f"{named([item])} cannot reach {_names(apart)}", holder, apart)
     return None
 
 
@@ -145,7 +141,14 @@ def both_sides_write(protocol: Gossip, view: NetworkView) -> list[str] | str:
     return [cut, f"request:{live[0]}:write", f"request:{live[-1]}:write"]
 
 
-@try_this("A peer crashes and misses a write", "situation~live peers hold", when="now")
+@try_this(
+    "A peer crashes and misses a write",
+    "situation~live peers hold",
+    "everybody=holds",
+    when="now",
+    saved="A peer crashed and missed a write. The others pick their partners at random, so the "
+    "version spread without it.",
+)
 def peer_misses_a_write(protocol: Gossip, view: NetworkView) -> list[str] | str:
     """The peer catches up after its restart."""
     if protocol.mode in (TELEPHONE, PULL):

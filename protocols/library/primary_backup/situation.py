@@ -28,7 +28,9 @@ def how_things_stand(protocol: PrimaryBackup, view: NetworkView) -> str | Proble
     if not with_log:
         if view.in_flight(State):
             return "The only copy of the log is on its way to the restarted server."
-        return Problem("Stuck", "Both servers have crashed, and their logs were only in memory.")
+        return Problem(
+            "Stuck", "No server has the log any more: it was only in memory.", kind="no log"
+        )
     return (
         _unanswered(protocol, view, with_log)
         or _left_behind(protocol, view, with_log)
@@ -51,7 +53,9 @@ def _split_brain(protocol: PrimaryBackup, view: NetworkView, serving: list[Serve
         lacking = next((one for one in (other, keeper) if confirmed - {*one.log}), None)
         lacks = lacking and f"{said}, and {lacking.title} lacks a confirmed update."
         return Problem("Broken", lacks or "", way_out)
-    return Problem("Inconsistent", f"{said} clients, so their logs can diverge.", way_out)
+    return Problem(
+        "Inconsistent", f"{said} clients, so their logs can diverge.", way_out, "split brain"
+    )
 
 
 def _as_backup(protocol: PrimaryBackup, view: NetworkView, server: Server) -> WayOut | None:
@@ -75,7 +79,7 @@ def _unanswered(
     problems = [view.blocked(f"{one.title} gets no reply", one, with_log, 1) for one in waiting]
     if waiting:
         return next(filter(None, problems), None)
-    problems = [view.blocked("no update can be sent", one, with_log, 1) for one in clients]
+    problems = [view.blocked("no update can be confirmed", one, with_log, 1) for one in clients]
     return problems[0] if all(problems) else None
 
 
@@ -115,19 +119,20 @@ def _running(view: NetworkView, with_log: list[Server]) -> str:
             return f"{one.title} has applied update {update} and waits for the Ack from {peer}."
     for client in view.up(Client):
         if client.doing:
-            down = "".join(f"{s.title} is down. " for s in view.each(Server) if s.id in view.down)
-            return f"{down}{client.title} waits for the reply to update {value_of(client.doing)}."
+            return f"{client.title} waits for the reply to update {value_of(client.doing)}."
     return ""
 
 
 def _settled(protocol: PrimaryBackup, view: NetworkView, serving: list[Server]) -> str:
     said = result_of(protocol, view)
     if not serving:
-        return f"{said} It takes over when a client asks it."
+        return f"{said} The backup takes over when a client asks it."
     backup = view.get(serving[0].peer, Server)
-    if backup.id in view.down:
-        return f"{said} {backup.title} is down."
-    return f"{said} {backup.title} has no log." if backup.duty == EMPTY else said
+    return (
+        f"{said} {backup.title} has no log."
+        if backup.duty == EMPTY and backup.id not in view.down
+        else said
+    )
 
 
 def _pair(view: NetworkView) -> tuple[str, str] | None:
@@ -136,13 +141,27 @@ def _pair(view: NetworkView) -> tuple[str, str] | None:
     return (duties[PRIMARY], duties[BACKUP]) if duties.keys() == {PRIMARY, BACKUP} else None
 
 
-@try_this("The primary crashes during an update", "situation~takes over unless", "kept=holds")
+@try_this(
+    "The primary crashes during an update",
+    "situation~serves alone",
+    "answered=holds",
+    "kept=holds",
+    saved="The primary crashed before it replied. The client asked the backup, which already "
+    "had the update and took over.",
+)
 def primary_crashes(protocol: PrimaryBackup, view: NetworkView) -> list[str] | str:
     pair = _pair(view)
     return [f"crash:{pair[0]}@{pair[0]}~{pair[1]}.Copy"] if pair else NO_PAIR
 
 
-@try_this("The backup crashes", "situation~serves alone", "kept=holds")
+@try_this(
+    "The backup crashes",
+    "situation~serves alone",
+    "answered=holds",
+    "kept=holds",
+    saved="The backup crashed. The primary timed out waiting for the Ack, and confirmed the "
+    "update alone.",
+)
 def backup_crashes(protocol: PrimaryBackup, view: NetworkView) -> list[str] | str:
     pair = _pair(view)
     return [f"crash:{pair[1]}@1"] if pair else NO_PAIR

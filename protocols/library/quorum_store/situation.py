@@ -49,10 +49,10 @@ def _stale_read(protocol: QuorumStore, client: Client) -> Problem:
 
 def _without_quorum(protocol: QuorumStore, view: NetworkView, client: Client) -> Problem | None:
     if client.id in view.down:
-        return view.blocked("nothing is written or read", client, [client])
+        return view.blocked("nothing can be written or read", client, [client])
     if client.phase == IDLE:
         what, needed = ("write", protocol.w) if protocol.w >= protocol.r else ("read", protocol.r)
-        consequence = f"no {what} can reach {quantity(needed, 'server')}"
+        consequence = f"no {what} can get enough answers"
         return view.blocked(consequence, client, protocol.servers, needed)
     what, needed = ("write", protocol.w) if client.phase == WRITING else ("read", protocol.r)
     silent = [one for one in protocol.servers if one not in client.answers]
@@ -60,8 +60,11 @@ def _without_quorum(protocol: QuorumStore, view: NetworkView, client: Client) ->
     if not protocol.retry and len(_may_answer(view, client).intersection(silent)) < missing:
         said = f"The {what} gets too few answers, and the client never repeats a request."
         return Problem("Stuck", said, _repeat(view, silent))
-    consequence = f"the {what} cannot reach {quantity(needed, 'server')}"
-    return view.blocked(consequence, client, silent, missing)
+    problem = view.blocked("", client, silent, missing)
+    quorum = f"{needed} of {quantity(protocol.n, 'server')}"
+    return problem and problem._replace(
+        sentence=f"The {what} cannot end: it needs answers from {quorum}."
+    )
 
 
 def _may_answer(view: NetworkView, client: Client) -> set[str]:

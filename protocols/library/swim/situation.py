@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Final
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import nodes_with_verb
 
-from .rules import Member
+from .rules import Ack, Member
 
 if TYPE_CHECKING:
     from . import Swim
@@ -25,23 +25,26 @@ def how_things_stand(protocol: Swim, view: NetworkView) -> str | Problem:
         heals = protocol.rejoin and view.broken == {"accuracy"}
         return Problem("Broken", way_out=view.repair(heal=True) if heals else None)
     if not live:
-        return Problem("Waiting", protocol.result_of(view))
+        return Problem("Waiting", "No member is left to detect a crash.")
     if wronged := [one for one in live if any(one.id in other.dead() for other in live)]:
         return _declared_dead(protocol, view, live, wronged)
     if view.down:
         return _detection(view, live)
     if suspects := [one for one in live if any(one.id in other.doubts for other in live)]:
-        said = f"{_are(suspects)} suspected, although still running."
+        said = f"{_are(suspects)} suspected, although still up."
         return _unheard_restart(view, live, suspects) or said
-    if view.partitioned:
-        return "The network is partitioned, but no member is suspected."
-    return f"All {len(live)} members are running, and no member is suspected."
+    for helper, asker, ack, _ in view.in_flight(Ack):
+        if ack.asker == asker and ack.member != helper:
+            relays = f"{view.name_of(helper)} relays the Ack of {view.name_of(ack.member)}"
+            return f"{relays} to {view.name_of(asker)}, and no member is suspected."
+    state = "up" if view.paused else "running"
+    return f"All {len(live)} members are {state}, and no member is suspected."
 
 
 def _declared_dead(
     protocol: Swim, view: NetworkView, live: list[Member], wronged: list[Member]
 ) -> str | Problem:
-    said = f"{_are(wronged)} running, but still declared dead"
+    said = f"{_are(wronged)} up, but still declared dead"
     if protocol.mutated("resurrects"):
         return f"{said}."
     if not protocol.rejoin:
@@ -86,14 +89,27 @@ def _are(members: list[Member]) -> str:
     return nodes_with_verb(members, "is", "are")
 
 
-@try_this("A member crashes", "situation~every live member has declared it dead", when="now")
+@try_this(
+    "A member crashes",
+    "situation~every live member has declared it dead",
+    when="now",
+    saved="A member crashed and answered no ping. The suspicion timed out, and the news spread "
+    "on Pings and Acks.",
+)
 def member_crashes(protocol: Swim, view: NetworkView) -> list[str] | str:
     """The others suspect the member, and then declare it dead."""
     live = view.up(Member)
     return [f"crash:{live[-1].id}"] if live[1:] else "Fewer than two members are running."
 
 
-@try_this("One link fails, and helpers step in", "situation~but no member is suspected", when="now")
+@try_this(
+    "One link fails, and helpers step in",
+    "situation~relays the Ack",
+    "situation=plain",
+    when="now",
+    saved="The link between two members failed, so a ping got no answer. A helper relayed the "
+    "ping and its Ack.",
+)
 def link_fails(protocol: Swim, view: NetworkView) -> list[str] | str:
     """Indirect pings prevent a false suspicion."""
     live = view.up(Member)

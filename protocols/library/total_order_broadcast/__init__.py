@@ -62,7 +62,8 @@ deliver in different orders, but they stop delivering.
   the agreed priority to only some members, only those members deliver the broadcast.
 - The sequencer crashes: no broadcast gets a number. Some members may know its last number while
   others do not.
-- With a sequencer, another member crashes: the remaining members go on.
+- With a sequencer, another member crashes: the remaining members go on, unless it crashes during
+  its own broadcast. A member that then gets the number without the broadcast never delivers again.
 
 Here a member persists its state, but no message is sent again. A restart therefore helps only if
 the member has missed no message. Real systems add retransmission, and a membership protocol that
@@ -80,7 +81,8 @@ member's deliveries and queue at the playhead, and the other table shows all pro
 
 - Set Ordering to “none”: a deposit and interest at the same time leave different balances.
 - Delay one proposal: its broadcast stays undeliverable, and deliverable broadcasts wait behind it.
-- Crash a member that is not the sequencer, once with each ordering: only ISIS stops the others.
+- Crash a member that is not the sequencer, once with each ordering: only ISIS stops the others,
+  unless the member crashes during its own broadcast.
 
 ## Sources
 

@@ -67,15 +67,3 @@ def in_words(view: NetworkView, one: Awaited) -> str:
         Agreed: f"the agreed priority of {one.name} to {receiver}",
         Order: f"the number of {one.name} to {receiver}",
     }[one.kind]
-
-
-def cause_of_loss(view: NetworkView, gone: Awaited) -> str:
-    """The view knows the cause only for the latest loss on each channel."""
-    what = in_words(view, gone)
-    losses = [one for one in view.lost(gone.kind) if one[:2] == (gone.sender, gone.receiver)]
-    if losses and _awaited_of(*losses[0][:3]) == gone:
-        return f"{what} {losses[0].cause}"
-    if gone.sender in view.faulty and not losses:
-        role = "the sequencer " if gone.kind is Order else ""
-        return f"{role}{view.name_of(gone.sender)} crashed before it sent {what}"
-    return f"{what} did not arrive"

@@ -5,10 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, listed, situation, try_this
-from protocols.services.shortened_lists import nodes_with_verb
 
 from .account import DEPOSIT, INTEREST
-from .awaited import Awaited, awaited, cause_of_loss, in_words, on_their_way
+from .awaited import Awaited, awaited, in_words, on_their_way
 from .deliveries import find_disorder, find_divergence, not_delivered
 from .display import result_of
 from .member import Member
@@ -51,13 +50,16 @@ def _never_delivered(
     """No member sends a message again, so one missing message is final."""
     if not (view.faulty or view.lost(Message)):
         return None
-    problems = [_loss(protocol, view, one) for one in awaited(view) if one not in coming]
+    missing = (one for one in awaited(view) if one not in coming)
+    # A running member that is blocked matters more than one that is down.
+    gone = sorted(missing, key=lambda one: one.receiver in view.down)
+    problems = (_loss(protocol, view, one) for one in gone)
     return min(problems, key=lambda one: one.word != "Stuck", default=None)
 
 
 def _loss(protocol: TotalOrderBroadcast, view: NetworkView, gone: Awaited) -> Problem:
     name, receiver = gone.name, view.name_of(gone.receiver)
-    cause = f"{cause_of_loss(view, gone)}. Nothing is resent."
+    cause = f"{in_words(view, gone)} is missing, and nothing is resent."
     if protocol.ordering == "isis" and gone.kind is not Agreed:
         return Problem("Stuck", f"{name} blocks later broadcasts forever: {cause}")
     if protocol.ordering == "sequencer" and gone.receiver == protocol.sequencer_id:
@@ -75,20 +77,19 @@ def _blocked(
     members = list(view.each(Member))
     repair = view.repair(members, heal=True)
     if delayed and view.partitioned:
-        cause = f"A partition delays {in_words(view, delayed[0])}"
-        return Problem("Waiting", f"{cause}, so {_consequence(view, delayed[0])}.", repair)
-    down = [one for one in members if one.id in view.down]
-    if down and protocol.ordering == "isis":
-        needs = "ISIS needs a proposal from every member, so no new broadcast can be delivered."
-        return Problem("Waiting", f"{nodes_with_verb(down, 'is', 'are')} down. {needs}", repair)
-    if protocol.ordering == "sequencer" and protocol.sequencer_id in view.down:
-        sequencer = f"The sequencer {view.name_of(protocol.sequencer_id)}"
-        return Problem("Waiting", f"{sequencer} is down, so no broadcast gets a number.", repair)
-    if len(down) == len(members):
-        return Problem("Waiting", "All members are down, so none can broadcast.", repair)
-    if view.partitioned:
-        return Problem("Waiting", "A partition keeps some members from reaching others.", repair)
-    return None
+        said = f"{_consequence(view, delayed[0])} until {in_words(view, delayed[0])} arrives."
+        return Problem("Waiting", said, repair, "delayed")
+    if view.down and protocol.ordering == "isis":
+        said = "ISIS needs a proposal from every member, so no new broadcast can be delivered."
+    elif protocol.ordering == "sequencer" and protocol.sequencer_id in view.down:
+        said = "No new broadcast gets a number without the sequencer."
+    elif len(view.down) == len(members):
+        said = "No member can broadcast."
+    elif view.partitioned:
+        said = "Not every member can get its broadcasts delivered by all members."
+    else:
+        return None
+    return Problem("Waiting", said, repair)
 
 
 def _consequence(view: NetworkView, delayed: Awaited) -> str:
@@ -138,7 +139,7 @@ def _bystanders(protocol: TotalOrderBroadcast, view: NetworkView) -> list[str]:
     return [one.id for one in sorted(others, key=lambda one: not isinstance(one, Sequencer))]
 
 
-@try_this("A partition delays a message", "situation=Waiting", "situation~A partition delays")
+@try_this("A partition delays a message", "situation=Waiting", "situation~ arrives.")
 def broadcast_is_held(protocol: TotalOrderBroadcast, view: NetworkView) -> list[str] | str:
     """A third member broadcasts the other operation, which must then wait or overtake."""
     others = _bystanders(protocol, view)
@@ -156,7 +157,7 @@ def _other_operation(view: NetworkView) -> str:
     return INTEREST if own and me.operations[own[-1]] == DEPOSIT else DEPOSIT
 
 
-@try_this("The member that fixes the order crashes", "situation=Stuck", "situation~was down")
+@try_this("The sender or the sequencer crashes", "situation=Stuck", "situation~nothing is resent")
 def orderer_crashes(protocol: TotalOrderBroadcast, view: NetworkView) -> list[str] | str:
     """In ISIS that is the sender. A sequencer crashes after it has told only one member."""
     if not view.requested:
@@ -169,7 +170,7 @@ def orderer_crashes(protocol: TotalOrderBroadcast, view: NetworkView) -> list[st
     return [f"crash:{sequencer.id}@{sequencer.id}~{sequencer.others[0]}.Order"]
 
 
-@try_this("Another member crashes", "situation=Stuck", "situation~was down")
+@try_this("Another member crashes", "situation=Stuck", "situation~nothing is resent")
 def member_crashes(protocol: TotalOrderBroadcast, view: NetworkView) -> list[str] | str:
     others = _bystanders(protocol, view)
     if not view.requested or not others:
