@@ -309,3 +309,18 @@ def test_a_put_that_a_paused_coordinator_has_stored_lacks_only_its_reply():
     faults = "do=pause:a@23-223&do=cut:a,c1,c2/b,c,d,e@24"
     player = Player(f"{SLUG}/?live=1&until=70&do=request:c1:add:key=x,item=eggs@21&{faults}")
     assert player.situation["text"].startswith("Client 1 gets no reply to its put")
+
+
+def test_a_replay_gets_no_tick_if_its_get_reads_the_last_put():
+    player = Player(SLUG).wait(4).do("request:c1:add:key=x,item=eggs").wait(6)
+    player.try_this(0).wait(30).request()
+    player.wait(20).try_this(1).wait(30)
+    assert player.situation["text"].startswith("Client 1 has read milk, eggs and tea.")
+    assert not player.latest("tries")[1]["occurred"]
+
+
+def test_a_stale_home_replica_is_named_with_what_would_update_it():
+    faults = "do=request:c1:add:key=x,item=milk@0&do=drop:a~b.Store"
+    player = Player(f"{SLUG}/?sloppy=0&live=1&until=30&{faults}")
+    assert player.situation["text"].endswith("A read repair or a later put can fix that.")
+    assert "Store from Server A to Server B was dropped" in player.survived
