@@ -90,8 +90,8 @@ member's deliveries and queue at the playhead, and the other table shows all pro
   https://www.slideorbit.com/slide/unique-total-ordering-approach/479933
 - Lecture slides “Implementation of totally ordered multicast”: the hold-back queue, latency, and
   the lack of FIFO and causal order. https://studylib.net/doc/17768359/
-- Course notes “Distributed System (6-7)”, sections “Implement total order multicast” and “Proof of
-  ISIS algorithm”. https://github.com/pluto0x0/hexo-blog
+- X. Défago, A. Schiper, P. Urbán: Total Order Broadcast and Multicast Algorithms: Taxonomy and
+  Survey. ACM Computing Surveys 36(4), 2004. https://doi.org/10.1145/1041680.1041682
 - The origin of the ISIS algorithm is K. Birman, T. Joseph: Reliable Communication in the Presence
   of Failures. ACM Transactions on Computer Systems 5(1), 1987. https://doi.org/10.1145/7351.7478
 """
