@@ -284,8 +284,14 @@ class MutualExclusionProtocol(Protocol):
         return (
             unfinished_requests(view.up(Requester))
             or self.past_entries(view)
-            or "No two nodes were in the critical section together. No node waits."
+            or self._without_entries(view)
         )
+
+    def _without_entries(self, view: View) -> str:
+        """A crash or a deliberate bug may have let two nodes in earlier, which no field shows."""
+        if view.faulty or any(map(self.mutated, self.mutations)):
+            return "The critical section is free. No node waits."
+        return "No two nodes were in the critical section together. No node waits."
 
     @usual_request("want", "Request entry", "for {node}")
     def nodes_outside(self, view: View) -> list[Requester[Any]] | str:

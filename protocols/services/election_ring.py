@@ -172,52 +172,55 @@ class ElectionRing(Protocol):
         leaders = [one for one in up if one.is_elected()]
         if len(leaders) == 1 and all(one.leader == leaders[0].leader for one in up):
             return self.result_of(view)
-        if not view.idle and (view.in_flight(Message) or any(map(view.timers, up))):
+        if _moves(view):
             new = [one for one in leaders if one.instance == max(two.instance for two in up)]
             won = new and f"{new[0].title} has won election {new[0].instance} and announces itself."
             return won or progress
         if up and not any(one.is_participant() or one.leader for one in up):
             return "No election is running, and no node knows a leader."
-        way_out = self._next_election(view)
-        return self._problem(view, leaders, way_out) if way_out else self.result_of(view)
+        return self._problem(view, leaders)
 
-    def _problem(
-        self, view: NetworkView, leaders: list[RingMember[Any]], way_out: WayOut
-    ) -> Problem:
-        """No message is on its way, and the running nodes do not all follow one running leader."""
-        up = view.up(RingMember)
-        down = [one for one in view.each(RingMember) if one.id in view.down]
-        unsure = [one for one in up if one.leader is None]
+    def _problem(self, view: NetworkView, leaders: list[RingMember[Any]]) -> Problem:
+        """Nothing moves, and the live nodes do not all follow one live leader."""
+        up, way_out = view.up(RingMember), self._next_election(view)
+        if not up:
+            return Problem("Waiting", "No node leads.", way_out, "no node")
+        latest = max(one.instance for one in up)
+        current = [one for one in up if one.instance == latest]
         if leaders[1:]:
             lead = f"{nodes_with_verb(leaders, 'leads', 'lead')} at the same time"
-            why = "one of them has missed the latest election"
-            return Problem("Inconsistent", f"{lead}, because {why}.", way_out)
-        if down and not (up and self.skips()):
-            are_down = nodes_with_verb(down, "is", "are")
-            return Problem(
-                "Waiting", f"{are_down} down, and no number can pass a crashed node.", way_out
-            )
-        if not unsure and not leaders and str(up[0].leader) in view.down:
-            crashed = f"The leader, {view.name_of(str(up[0].leader))}, is down"
-            return Problem("Waiting", f"{crashed}, and the others need a new election.", way_out)
-        if view.partitioned:
-            said = "A partition interrupts the ring, so the nodes cannot agree on a leader."
-            return Problem("Waiting", said, way_out)
-        latest = max(one.instance for one in up)
-        lost = [one for one in view.lost(Message) if one.message.instance == latest]
-        if unsure and not down and lost and not (leaders and self.skips() and len(unsure) == 1):
-            dropped = f"a message from {view.name_of(lost[-1].sender)} {lost[-1].cause}"
-            return Problem("Stuck", f"Election {latest} cannot finish: {dropped}.", way_out)
-        if leaders:
+            said = f"{lead}, because one of them has missed the latest election."
+            return Problem("Inconsistent", said, None if view.paused else way_out)
+        messages = (one for one in view.in_flight(Message) if not isinstance(one.message, Ack))
+        held = next((one for one in messages if one.message.instance == latest), None)
+        if held and view.paused:
+            way_out = None  # the next election would miss the paused node too
+        if leaders and leaders[0] in current:
             astray = [one for one in up if one.leader != leaders[0].leader]
             know = f"{nodes_with_verb(astray, 'does', 'do')} not know that {leaders[0].title} leads"
-            return Problem("Waiting", f"{know}, and only an election announces a leader.", way_out)
-        if not view.faulty and any(map(self.mutated, self.mutations)):
-            return Problem(
-                "Stuck", f"Election {latest} cannot finish because of the deliberate bug."
-            )
-        cause = ", because a node has crashed" if view.faulty else ""
-        return Problem("Waiting", f"Election {latest} has ended without a leader{cause}.", way_out)
+            said = f"{know}." if held else f"{know}, and only an election announces a leader."
+            return Problem("Waiting", said, way_out, "not announced")
+        if winner := next((one.leader for one in current if one.leader), None):
+            won = f"{view.name_of(str(winner))} won election {latest} but no longer leads"
+            said = f"{won}, and only a new election replaces it."
+            return Problem("Waiting", said, way_out, "leader gone")
+        if held:
+            message = f"a message to {view.name_of(held.receiver)} is not delivered"
+            return Problem("Waiting", f"Election {latest} is held up: {message}.", way_out, "held")
+        return self._stopped(view, current, way_out)
+
+    def _stopped(
+        self, view: NetworkView, members: list[RingMember[Any]], way_out: WayOut | None
+    ) -> Problem:
+        """The latest election of these nodes has no message left, and they know no winner."""
+        said = f"Election {members[0].instance} has stopped, and no running node has won it."
+        if skip := _needless_skip(view, members):
+            # No way out of its own: the Ack may be late in the next election too.
+            return Problem("Stuck", f"{said} {skip}", kind="skipped")
+        if any(map(self.mutated, self.mutations)):
+            way_out = None
+        why = "No node repeats a message." if self.skips() else "The numbers must pass every node."
+        return Problem("Stuck", f"{said} {why}", way_out)
 
     def _next_election(self, view: NetworkView) -> WayOut | None:
         """Also repairs what the election needs. None while all possible starters are paused."""
@@ -229,21 +232,21 @@ class ElectionRing(Protocol):
         request = f"request:{starters[0].id}:elect_again"
         if repair := view.repair(needed, heal=True):
             return WayOut(f"{repair.label}, then elect", (*repair.do, request))
-        return WayOut("Start an election", (request,))
+        return WayOut("Elect a leader", (request,))
 
-    @try_this("The leader crashes", "situation=Waiting", "situation~The leader, Node", when="now")
+    @try_this("The leader crashes", "situation=Waiting", "situation~no longer leads", when="now")
     def leader_crashes(self, view: NetworkView) -> list[str] | str:
         """No node notices the crash before the next election."""
         leaders = [one for one in view.up(RingMember) if one.is_elected()]
         return [f"crash:{leaders[0].id}"] if leaders else "No running node leads."
 
-    @try_this("The winner crashes and tells no node", "situation=Waiting")
+    @try_this("The winner crashes and tells no node", "situation=Stuck")
     def winner_crashes(self, view: NetworkView) -> list[str] | str:
         """The announcement has left the node, so it is dropped too."""
         found = self._announcement(view)
         return [f"drop:{found}", f"crash:{found.partition('~')[0]}@{found}"] if found else _TOO_FEW
 
-    @try_this("The announcement is lost", "situation~was dropped")
+    @try_this("The announcement is lost", "situation~not know that")
     def announcement_is_lost(self, view: NetworkView) -> list[str] | str:
         """The leader does not repeat it."""
         found = self._announcement(view)
@@ -282,6 +285,28 @@ def ring_label(step: Step) -> Cell | str | None:
         return f"gets no Ack and skips {me.name_of(was.after)}"
     is_ignored = step.request != "elect_again" and (was.is_participant() or was.leader)
     return "starts an election" if step.request and not is_ignored else None
+
+
+def _moves(view: NetworkView) -> bool:
+    """Whether a node that is not paused has a timer or will receive a message."""
+    if view.idle:
+        return False
+    return any(map(view.timers, view.nodes.keys() - view.paused)) or any(
+        one.receiver not in view.paused
+        and (view.reaches(*one[:2]) or not (view.partitioned and view.paused))
+        for one in view.in_flight(Message)
+    )
+
+
+def _needless_skip(view: NetworkView, members: list[RingMember[Any]]) -> str:
+    """The sentence about a node that was skipped although it was not down; empty if none was."""
+    for one in members:
+        for step in range(1, one.skipped + 1):
+            other = view.get(one.everyone[(one.index + step) % len(one.everyone)], RingMember)
+            has_answered = (other.instance, other.heard_from) == (one.instance, one.id)
+            if has_answered or other.id not in view.faulty:
+                return f"{one.title} got no Ack in time and skipped {other.title}, which was up."
+    return ""
 
 
 def _best_informed(members: list[RingMember[Any]]) -> list[RingMember[Any]]:

@@ -6,7 +6,13 @@ from collections.abc import Callable, Iterable
 from typing import Any, TypeVar
 
 from protocols.kernel import Message, NetworkView, Problem
-from protocols.services.critical_section import OUTSIDE, WAITING, Requester, unfinished_requests
+from protocols.services.critical_section import (
+    INSIDE,
+    OUTSIDE,
+    WAITING,
+    Requester,
+    unfinished_requests,
+)
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 _R = TypeVar("_R", bound=Requester[Any])
@@ -25,65 +31,70 @@ def entry_situation(
     """
     nodes, live = list(view.each(role)), view.up(role)
     waiting = [one for one in live if one.section == WAITING]
-    for one in waiting:
-        if cause := obstacle(view, one):
-            said = f"{one.title} waits forever, because {cause}."
-            return Problem("Stuck", said + _no_repair(view))
-    if waiting and view.idle:
+    if said := _kept_out(view, waiting, obstacle, "cannot enter"):
+        return Problem("Stuck", said)
+    if waiting and (view.idle or _is_held_up_by_pauses(view)):
         return _at_rest(view, waiting)
     if any(one.section != OUTSIDE for one in live):
         paused = [one for one in live if one.id in view.paused]
         pause = f" {nodes_with_verb(paused, 'is', 'are')} paused." if paused else ""
         return unfinished_requests(live) + pause
-    for one in live:
-        if cause := obstacle(view, one):
-            return Problem("Inconsistent", f"{one.title} cannot enter any more, because {cause}.")
-    return _out_of_reach(view, live or nodes, needs) or str(nodes[0].protocol.result_of(view))
+    if said := _kept_out(view, live, obstacle, "cannot enter any more"):
+        return Problem("Inconsistent", said)
+    running = [one for one in live if one.id not in view.paused]
+    apart = [one for one in running if view.blocked("", one, needs(one))]
+    if apart == running:
+        said = "No node can enter: every request would need a node that cannot answer."
+        return Problem("Waiting", said if running else "No node can enter.", kind="unavailable")
+    result = str(nodes[0].protocol.result_of(view))
+    return f"{result} {named_or_counted(apart)} would have to wait." if apart else result
 
 
-def _no_repair(view: NetworkView) -> str:
-    """Why the user cannot repair a crash or a loss; it follows the sentence with the cause."""
-    if view.faulty:
-        return " The algorithm tolerates no such fault: a restart resends nothing."
-    return " The algorithm tolerates no loss: it resends nothing." if view.lost(Message) else ""
+def _kept_out(
+    view: NetworkView, nodes: list[_R], obstacle: Callable[[NetworkView, _R], str], verb: str
+) -> str:
+    """Names all nodes that have an obstacle, and explains that of the first; empty for none."""
+    found = {one: clause for one in nodes if (clause := obstacle(view, one))}
+    if not found:
+        return ""
+    first = next(iter(found.values()))
+    alike = [one for one in found if found[one] == first]
+    said = f"{named_or_counted(alike)} {verb}, because {first}."
+    others = [one for one in found if one not in alike]
+    return f"{said} Nor can {named_or_counted(others)}." if others else said
+
+
+def _is_held_up_by_pauses(view: NetworkView) -> bool:
+    """Whether only paused nodes could act. After other faults, their end might not be enough."""
+    if not view.paused or view.faulty or view.partitioned or view.lost(Message):
+        return False
+    if any(map(view.timers, view.nodes.keys() - view.paused)):
+        return False
+    return all(one.receiver in view.paused for one in view.in_flight(Message))
 
 
 def _at_rest(view: NetworkView, waiting: list[_R]) -> Problem | None:
     """Nodes wait although nothing moves. None leaves mixed faults to the kernel's trial runs."""
-    who, lost = nodes_with_verb(waiting, "waits", "wait"), view.lost(Message)
+    who = nodes_with_verb(waiting, "waits", "wait")
+    for one in view.up(Requester):
+        if one.section == INSIDE:
+            return Problem("Waiting", f"{who}, because {one.title} stays in the critical section.")
     if held := view.in_flight(Message):
         ids = {one.id for one in waiting}
         first = next((one for one in held if not ids.isdisjoint(one[:2])), held[0])
-        said = f"{who}, because the partition holds back {_named(view, *first[:3])}."
-        return None if lost or view.faulty else Problem("Waiting", said, view.repair(heal=True))
-    if lost:
-        cause = f"{_named(view, *lost[-1][:3])} {lost[-1].cause}"
-        return Problem("Stuck", f"{who} forever, because {cause}.")
-    if crashed := [one for one in view.nodes.values() if one.id in view.faulty]:
-        forgot = f"{named_or_counted(crashed)} crashed and forgot earlier requests"
-        return Problem("Stuck", f"{who} forever, because {forgot}.")
+        said = f"{who}: {_named(view, *first[:3])} has not been delivered."
+        is_mixed = view.idle and (view.lost(Message) or view.faulty)
+        return None if is_mixed else Problem("Waiting", said)
     waits = {one.id: found for one in waiting if (found := one.waits_for())}
-    for node, one in waits.items():
-        if waits.keys().isdisjoint(one.of):
-            return Problem("Stuck", f"{view.name_of(node)} waits forever for {one.what}.")
+    for node, awaited in waits.items():
+        if waits.keys().isdisjoint(awaited.of):
+            said = f"{view.name_of(node)} waits for {awaited.what}, but no message is on its way."
+            return Problem("Stuck", said)
     return Problem("Stuck", f"{who} for each other in a deadlock.")
 
 
 def _named(view: NetworkView, sender: str, receiver: str, message: Message) -> str:
-    return f"the {message.kind} from {view.name_of(sender)} to {view.name_of(receiver)}"
-
-
-def _out_of_reach(
-    view: NetworkView, nodes: list[_R], needs: Callable[[_R], Iterable[str]]
-) -> Problem | None:
-    """One cause, with all nodes that it keeps out."""
-    problems = {one: view.blocked("", one, needs(one)) for one in nodes}
-    first = next(filter(None, problems.values()), None)
-    if first is None:
-        return None
-    alike = [one for one in nodes if problems[one] == first]
-    who = "no node can" if len(alike) == len(nodes) else f"{named_or_counted(alike)} cannot"
-    return view.blocked(f"{who} enter", alike[0], needs(alike[0]))
+    return f"the {message.kind} message from {view.name_of(sender)} to {view.name_of(receiver)}"
 
 
 def loss_in_words(

@@ -17,39 +17,66 @@ if TYPE_CHECKING:
 def how_things_stand(protocol: Bully, view: NetworkView) -> str | Problem:
     up, leaders = view.up(Peer), protocol.live_leaders(view)
     if not up:
-        return Problem("Waiting", "All nodes are down.")
+        return Problem("Waiting", "No node leads.", kind="no node")
     highest = up[-1]
-    apart = [one for one in up[:-1] if not view.connected(one, highest)]
-    all_follow = all(one.leader == highest.id for one in up)
-    if view.broken and leaders[1:]:
-        why = "a partition separates them" if apart else "only a new election makes one give way"
-        lead = nodes_with_verb(leaders, "leads", "lead")
-        return Problem("Broken", f"{lead} at the same time: {why}.", _election(view))
-    if apart and (protocol.checks or not all_follow):
-        separates = f"A partition separates {highest.title} from {named_or_counted(apart)}"
-        return Problem("Waiting", f"{separates}, so they cannot keep one leader.", _election(view))
-    if _election_is_running(view):
-        if protocol.checks and not (view.faulty or view.requested or view.lost(Message)):
-            late = f"{highest.title} is running, but answered a check too late"
-            return f"{late}, so an election runs. A longer “Ok timeout” prevents this."
-        return "An election is running: a node wins if no node with a higher id answers."
-    if all_follow:
+    if leaders[1:]:
+        return _several_leaders(view, leaders)
+    running = [one for one in up if one.id not in view.paused]
+    astray = [one for one in up if one.leader != highest.id]
+    if highest in running and (apart := _apart(protocol, view, running)):
+        keep = f"{named_or_counted(apart)} cannot keep {highest.title} as the leader"
+        said = f"{keep}: a follower and its leader must reach each other."
+        return Problem("Waiting", said, _election(view), "apart")
+    if progress := _election_progress(protocol, view, running):
+        return progress
+    if not astray:
         return protocol.result_of(view)
-    if crashed := next((one.leader for one in up if one.leader in view.down), None):
-        is_down = f"{view.name_of(crashed)} is down"
+    if crashed := next((one.leader for one in running if one.leader in view.down), None):
         if protocol.checks:
-            return f"{is_down}. Its followers notice at their next check."
-        unnoticed = f"{is_down}, and its followers do not notice until a node starts an election."
-        return Problem("Waiting", unnoticed, _election(view))
+            return f"{view.name_of(crashed)} is down. Its followers notice at their next check."
+        gone = f"{view.name_of(crashed)} no longer leads"
+        said = f"{gone}, but its followers do not notice until a node starts an election."
+        return Problem("Waiting", said, _election(view), "unnoticed")
+    result = protocol.result_of(view)
+    if view.paused.issuperset(one.id for one in astray):
+        return Problem("Waiting", result)
     if view.idle or protocol.elections_have_ended(view):
-        result = protocol.result_of(view)
         return Problem("Broken" if view.broken else "Waiting", result, _election(view))
-    return protocol.result_of(view)
+    return result
 
 
-def _election_is_running(view: NetworkView) -> bool:
-    is_moving = not view.idle and any(view.in_flight(one) for one in (Election, Coordinator))
-    return is_moving or any(one.is_electing() for one in view.up(Peer))
+def _several_leaders(view: NetworkView, leaders: list[Peer]) -> str | Problem:
+    """For a moment after the restart of a higher node, two leaders are part of the algorithm."""
+    lead, top = f"{nodes_with_verb(leaders, 'leads', 'lead')} at the same time", leaders[-1]
+    told = {one.receiver for one in view.in_flight(Coordinator) if one.sender == top.id}
+    is_ending = all(one.id in told and view.reaches(top, one) for one in leaders[:-1])
+    way_out = None if view.paused.intersection(one.id for one in leaders) else _election(view)
+    if is_ending and top.id in view.faulty and not view.broken:
+        return f"{lead}, until the announcement of {top.title} arrives."
+    said = f"{lead}: {leaders[0].title} heard from no higher node in time and elected itself."
+    if view.broken:
+        return Problem("Broken", said, way_out)
+    return Problem("Inconsistent", said, None if is_ending else way_out)
+
+
+def _apart(protocol: Bully, view: NetworkView, running: list[Peer]) -> list[Peer]:
+    """A check needs both directions, and an announcement only one."""
+    *lower, highest = running
+    if protocol.checks:
+        return [one for one in lower if not view.connected(one, highest)]
+    return [one for one in lower if one.leader != highest.id and not view.reaches(highest, one)]
+
+
+def _election_progress(protocol: Bully, view: NetworkView, running: list[Peer]) -> str:
+    """Empty if no election runs. A message that waits at a paused node keeps none running."""
+    electing = [one for one in running if one.is_electing()]
+    messages = (*view.in_flight(Election), *view.in_flight(Coordinator))
+    if not electing and not any(view.reaches(*one[:2]) for one in messages):
+        return ""
+    if electing and protocol.checks and not (view.faulty or view.requested or view.lost(Message)):
+        hold = nodes_with_verb(electing, "holds", "hold")
+        return f"{hold} an election, because a leader check got no answer within the “Ok timeout”."
+    return "An election is running: a node wins if no node with a higher id answers."
 
 
 def _election(view: NetworkView) -> WayOut:
@@ -58,10 +85,15 @@ def _election(view: NetworkView) -> WayOut:
     request = f"request:{starter.id}:elect"
     if view.partitioned:
         return WayOut("Heal the network, then elect", ("heal", request))
-    return WayOut("Start an election", (request,))
+    return WayOut("Elect a leader", (request,))
 
 
-@try_this("The leader crashes", "situation=plain", "situation~next check", "1.leader=4", when="now")
+@try_this(
+    "The leader crashes", "situation=plain", "situation~next check", "all_follow",
+    "situation~every other live node follows", when="now",
+    saved="The leader crashed. In the next election no higher node answered the highest running "
+    "node, so it took over.",
+)  # fmt: skip
 def leader_crashes(protocol: Bully, view: NetworkView) -> list[str] | str:
     leaders = protocol.live_leaders(view)
     return [f"crash:{leaders[-1].id}"] if leaders else "No running node leads."

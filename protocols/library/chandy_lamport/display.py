@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import (
     FINAL,
+    GONE,
     HELD,
     MISSING,
     Arrow,
@@ -27,6 +28,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.shortened_lists import named_or_counted
 
 from .narration import in_coins
 from .rules import Bank, Marker, Transfer
@@ -118,6 +120,7 @@ def snapshot_total(protocol: ChandyLamport, view: Scene) -> Ledger:
     """Each bank's account, and the sum of its incoming channels."""
     rows, total = {}, 0
     informed = in_latest_snapshot(view)
+    erased = [one for one in informed if _is_erased(view, one)]
     for bank in view.each(Bank):
         recorded = bank.recorded if bank in informed else None
         moving = sum(map(sum, bank.channels.values())) if bank in informed else 0
@@ -126,6 +129,8 @@ def snapshot_total(protocol: ChandyLamport, view: Scene) -> Ledger:
         if recorded is not None:
             account = _coins_cell(recorded, final=True)
             channels = _coins_cell(moving, final=not bank.awaited)
+        elif bank in erased:
+            account = channels = Cell("erased", COINS, GONE)
         elif moving:
             channels = _coins_cell(moving, final=False)
         rows[f"account {bank.id}"] = (f"Account of {bank.title}", account)
@@ -135,12 +140,25 @@ def snapshot_total(protocol: ChandyLamport, view: Scene) -> Ledger:
     progress = "complete" if complete else "not complete yet"
     adds_up = complete and total == protocol.all_coins
     name = f"Snapshot {informed[0].instance}" if informed[0].instance > 1 else "The snapshot"
+    caption = f"{name} is {progress}. It should add up to {in_coins(protocol.all_coins)}."
+    if erased:
+        caption = (
+            f"A crash has erased the record of {named_or_counted(erased)}, so the total lacks it."
+        )
     return Ledger(
         rows,
         totals={TOTAL: cell},
-        caption=f"{name} is {progress}. It should add up to {in_coins(protocol.all_coins)}.",
+        caption=caption,
         moments={name: cell._replace(note="the snapshot adds up")} if adds_up else {},
     )
+
+
+def _is_erased(view: Scene, bank: Bank) -> bool:
+    """Its Markers show that it had recorded its account."""
+    if bank.recorded is not None or bank.id not in view.faulty:
+        return False
+    sent = (one.message for one in reversed(view.sent(bank.id)))
+    return next((one.instance for one in sent if isinstance(one, Marker)), 0) == bank.instance
 
 
 def _coins_cell(amount: int, *, final: bool) -> Cell:

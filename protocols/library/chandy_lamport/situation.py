@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.shortened_lists import nodes_with_verb
+from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 from .narration import in_coins
 from .rules import Bank, Marker, Transfer
@@ -17,14 +17,8 @@ if TYPE_CHECKING:
 
 @situation
 def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Problem:
-    harm = _lost_coins(protocol, view)
-    if view.broken:
-        snapshot = complete_snapshot(view)
-        expected = in_coins(protocol.all_coins)
-        shows = snapshot and f"The snapshot shows {snapshot.coins} of {expected}."
-        return Problem("Broken", f"{shows} {harm}" if shows and harm else "")
-    if harm:
-        return Problem("Lost", harm)
+    if harm := _lost_coins(protocol, view):
+        return Problem("Lost", harm, kind="coins")
     banks = in_latest_snapshot(view)
     if complete_snapshot(view) or all(one.recorded is None for one in banks):
         return protocol.result_of(view)
@@ -33,46 +27,69 @@ def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Proble
         if sum(one.recorded is not None for one in banks) < protocol.n:
             return f"{name} has begun. Each bank records its account at its first Marker."
         return f"{name}: all accounts are recorded. The banks record each channel until its Marker."
-    awake = (one for one in best_informed(banks) if one.id not in view.paused)
-    starter = next(awake, None)  # a paused bank takes no request
-    return _incomplete(view, name, starter) if starter else f"{name} is not complete."
+    if erased := _erased_after_completion(view, banks):
+        lost = f"{nodes_with_verb(erased)} since lost a part, which was only in memory"
+        said = f"All banks completed {name.lower()}, but {lost}."
+        return Problem("Lost", said, _new_snapshot(view, banks), "snapshot")
+    held = view.in_flight(Marker)
+    lacking = [one for one in view.each(Bank) if _lacks_a_marker(view, one, banks)]
+    if view.paused or held:
+        receivers = [one for one in view.each(Bank) if any(one.id == two.receiver for two in held)]
+        if not lacking:
+            whom = f": a Marker to {named_or_counted(receivers)} is not delivered" if held else ""
+            return Problem("Waiting", f"{name} cannot complete yet{whom}.")
+    lacks = nodes_with_verb(lacking, "lacks", "lack") if lacking else "a bank lacks"
+    said = f"{name} cannot complete: {lacks} a Marker, and no bank repeats it."
+    return Problem("Stuck", said, _new_snapshot(view, banks))
 
 
 def _markers_move(view: NetworkView) -> bool:
-    senders = {one.id for one in view.up(Bank) if view.timers(one)}
-    return not view.idle and bool(senders or view.in_flight(Marker))
+    if view.idle:
+        return False
+    return any(map(view.timers, view.nodes.keys() - view.paused)) or any(
+        one.receiver not in view.paused
+        and (view.reaches(*one[:2]) or not (view.partitioned and view.paused))
+        for one in view.in_flight(Marker)
+    )
+
+
+def _erased_after_completion(view: NetworkView, banks: list[Bank]) -> list[Bank]:
+    """The banks without a part, if every Marker was delivered and no bank waits for one."""
+    undelivered = (*view.lost(Marker), *view.in_flight(Marker))
+    if any(one.message.instance == banks[0].instance for one in undelivered):
+        return []
+    is_done = len(banks) == len(view.nodes) and not any(one.awaited for one in banks)
+    return [one for one in banks if one.recorded is None] if is_done else []
+
+
+def _lacks_a_marker(view: NetworkView, me: Bank, banks: list[Bank]) -> bool:
+    """Whether it needs a Marker that was sent and is no longer on its way."""
+    needed = me.awaited if me in banks and me.recorded is not None else me.incoming
+    coming = {one.sender for one in view.in_flight(Marker) if one.receiver == me.id}
+    sent = {one.id for one in banks if one.recorded is not None and not view.timers(one)}
+    return not (sent - coming).isdisjoint(needed)
 
 
 def _lost_coins(protocol: ChandyLamport, view: NetworkView) -> str:
     """Empty unless coins have left one account and will never reach another."""
-    lost = view.lost(Transfer)
-    if not lost:
+    if not view.lost(Transfer):
         return ""
     moving = sum(one.message.amount for one in view.in_flight(Transfer))
     accounts = sum(one.money if one.saved is None else one.saved for one in view.each(Bank))
     missing = protocol.all_coins - accounts - moving
-    transfer = f"a transfer from {view.name_of(lost[-1].sender)} {lost[-1].cause}"
     are = "is" if missing == 1 else "are"
-    return f"{in_coins(missing)} {are} gone, because {transfer}." if missing > 0 else ""
+    return f"{in_coins(missing)} {are} gone: no bank repeats a transfer." if missing > 0 else ""
 
 
-def _incomplete(view: NetworkView, name: str, starter: Bank) -> Problem:
-    """No Marker is on its way. The algorithm never repeats one, so only a new snapshot helps."""
+def _new_snapshot(view: NetworkView, banks: list[Bank]) -> WayOut | None:
+    """With the repairs that it needs. None while all possible starters are paused."""
+    starter = next((one for one in best_informed(banks) if one.id not in view.paused), None)
+    if starter is None:
+        return None
     request = f"request:{starter.id}:next_snapshot"
     if repair := view.repair(view.nodes, heal=True):
-        down = [one for one in view.each(Bank) if one.id in view.down]
-        cause = (
-            f"{nodes_with_verb(down, 'is', 'are')} down" if down else "the network is partitioned"
-        )
-        way_out = WayOut(f"{repair.label}, then try again", (*repair.do, request))
-        return Problem("Waiting", f"{name} cannot complete, because {cause}.", way_out)
-    way_out = WayOut("Take a new snapshot", (request,))
-    if lost := [one for one in view.lost(Marker) if one.message.instance == starter.instance]:
-        marker = f"a Marker from {view.name_of(lost[-1].sender)} {lost[-1].cause}"
-        return Problem(
-            "Stuck", f"{name} never completes: {marker}, and no bank repeats it.", way_out
-        )
-    return Problem("Waiting", f"{name} is incomplete: a crash has erased a part of it.", way_out)
+        return WayOut(f"{repair.label}, then try again", (*repair.do, request))
+    return WayOut("Take a new snapshot", (request,))
 
 
 def _starter(view: NetworkView) -> Bank:
@@ -85,7 +102,7 @@ def marker_is_lost(protocol: ChandyLamport, view: NetworkView) -> list[str]:
     return [f"drop:{starter.id}~{starter.outgoing[0]}.Marker"]
 
 
-@try_this("A bank crashes during the snapshot", "situation=Waiting", "situation~is down")
+@try_this("A bank crashes during the snapshot", "situation=Stuck", "situation~cannot complete")
 def bank_crashes(protocol: ChandyLamport, view: NetworkView) -> list[str]:
     return [f"crash:{_starter(view).outgoing[0]}@1"]
 

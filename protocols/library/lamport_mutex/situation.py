@@ -6,14 +6,9 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, NetworkView, Problem, situation, try_this
 from protocols.services.critical_section import WAITING
-from protocols.services.entry_situation import (
-    entry_situation,
-    is_on_its_way,
-    loss_in_words,
-    requester_and_next,
-)
+from protocols.services.entry_situation import entry_situation, is_on_its_way, requester_and_next
 
-from .rules import Ack, Peer, Release, Request
+from .rules import Peer, Release
 
 if TYPE_CHECKING:
     from . import LamportMutex
@@ -36,11 +31,7 @@ def _request_never_released(view: NetworkView, me: Peer) -> str:
         other = view.get(node, Peer)
         if (stamp, node) in other.queue or is_on_its_way(view, Release, node, me.id, request=stamp):
             continue
-        if lost := loss_in_words(view, Release, node, me.id, request=stamp):
-            return lost
-        if node in view.faulty:
-            return f"{other.title} crashed and never releases its request"
-        return f"a request of {other.title} arrived after its Release and stays in the queue"
+        return f"an old request of {other.title} stays in the queue without a Release"
     return ""
 
 
@@ -48,32 +39,28 @@ def _timestamp_that_never_comes(view: NetworkView, me: Peer) -> str:
     """Any later message replaces a lost Ack, so only silence on both channels is final."""
     if me.section != WAITING:
         return ""
-    request = me.own_request()
-    for node in me.silent_since(request):
+    for node in me.silent_since(me.own_request()):
         other = view.get(node, Peer)
         talking = any({me.id, node} == {*one[:2]} for one in view.in_flight(Message))
         may_release = other.place() and (view.in_flight(Message) or not view.idle)
-        if talking or may_release:
-            continue
-        lost = loss_in_words(view, Request, me.id, node, stamp=request[0])
-        if lost := lost or loss_in_words(view, Ack, node, me.id):
-            return lost
+        if not (talking or may_release):
+            return f"a later timestamp from {other.title} is missing, and no message is sent twice"
     return ""
 
 
-@try_this("A partition holds back an Ack", "situation=Waiting", "situation~holds back")
+@try_this("A partition holds back an Ack", "situation=Waiting", "situation~not been delivered")
 def ack_is_held(protocol: LamportMutex, view: NetworkView) -> list[str]:
     node, other = requester_and_next(view)
     return [f"hold:{other}~{node}@1"]
 
 
-@try_this("A node crashes before it acknowledges", "situation=Stuck", "situation~arrived while")
+@try_this("A node crashes before it acknowledges", "situation=Stuck", "situation~later timestamp")
 def node_crashes(protocol: LamportMutex, view: NetworkView) -> list[str]:
     _, other = requester_and_next(view)
     return [f"crash:{other}@1"]
 
 
-@try_this("A release is lost", "situation=Inconsistent", "situation~the Release from")
+@try_this("A release is lost", "situation=Inconsistent", "situation~without a Release")
 def release_is_lost(protocol: LamportMutex, view: NetworkView) -> list[str]:
     node, other = requester_and_next(view)
     return [f"drop:{node}~{other}.Release"]

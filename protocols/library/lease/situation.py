@@ -28,7 +28,6 @@ if TYPE_CHECKING:
     from . import Lease
 
 REPEAT = WayOut("Let clients repeat", parameters="retry=15")
-FIX_THE_BUG = WayOut("Fix the bug", parameters="mutation=none")
 
 
 @situation
@@ -51,17 +50,16 @@ def _waits_forever(protocol: Lease, view: NetworkView, me: Client) -> Problem | 
         is_releasing = any(one.sender == holder for one in view.in_flight(Message))
         if view.get(holder, Client).phase == IDLE and not is_releasing:
             cause = f"{view.name_of(holder)} never releases the lock, and the lock never expires"
-            return Problem("Stuck", f"{me.title} waits forever, because {cause}.", FIX_THE_BUG)
+            return Problem("Stuck", f"{me.title} waits forever, because {cause}.", kind="no expiry")
     kinds = {ASKING: (Acquire, Granted), WRITING: (Write, Written, Refused)}.get(me.phase)
     if protocol.retry or not kinds or (me.phase == ASKING and me.id in lock.queue):
         return None
     if any(me.id in one[:2] and isinstance(one.message, kinds) for one in view.in_flight(Message)):
         return None
-    cause = "the Lock Service crashed and forgot its request"
-    for sender, receiver, message, fate in view.lost(Message):
-        if me.id in (sender, receiver) and isinstance(message, kinds):
-            cause = f"the {message.kind} message {fate}"
-    return Problem("Stuck", f"{me.title} waits forever, because {cause}.", REPEAT)
+    said = (
+        f"{me.title} waits forever for an answer: without a “Client timeout”, it never asks again."
+    )
+    return Problem("Stuck", said, REPEAT)
 
 
 def _stale_write(view: NetworkView) -> str:
@@ -77,29 +75,35 @@ def _stale_write(view: NetworkView) -> str:
 def _others_go_on(protocol: Lease, view: NetworkView, busy: list[Client]) -> str:
     """A holder that is cut off needs no repair until its lease and the others' changes end."""
     lock = view.get(LOCK, LockService)
-    cut_off = [one for one in busy if one.token is not None and not view.connected(one, lock)]
+    holders = [one for one in busy if one.token is not None and one.id not in view.paused]
+    cut_off = [one for one in holders if not view.connected(one, lock)]
     served = [one for one in view.up(Client) if not view.blocked("", one, (LOCK, STORAGE))]
     if not cut_off or not served or protocol.mutated("no-lease"):
         return ""
     for one in cut_off:
         if one.id == lock.holder:
-            return f"{one.title} has the lock and is cut off. Its lease will expire by itself."
+            lost = f"{one.title} has the lock, but has lost contact with the Lock Service"
+            return f"{lost}. Its lease will expire by itself."
     for one in served:
         if one.id == lock.holder and one.phase != IDLE:
             goes_on = f"{one.title} goes on with fencing token {lock.last}"
-            return f"{cut_off[0].title} is still cut off, but its lease has ended. {goes_on}."
+            return f"{cut_off[0].title} does not know that its lease has ended. {goes_on}."
     return ""
 
 
 def _out_of_reach(view: NetworkView, busy: list[Client]) -> Problem | None:
-    """A client needs the lock service also after its write, to release the lock."""
-    for one in [*busy, *(view.up(Client) or view.each(Client))]:
-        if one.phase == IDLE:
-            consequence = f"{one.title} cannot change the file"
-        else:
-            consequence = f"{one.title} cannot finish its change"
-        if problem := view.blocked(consequence, one, (LOCK, STORAGE)):
-            return problem
+    """An idle client counts only if no client at all can change the file."""
+    lock = view.get(LOCK, LockService)
+    for one in busy:
+        is_served = one.id in (lock.holder, *lock.queue) and view.reaches(lock, one)
+        needed = (LOCK, STORAGE) if one.phase == ASKING and not is_served else (STORAGE,)
+        if one.id not in view.paused and view.blocked("", one, needed):
+            return Problem("Waiting", f"{one.title} cannot finish its change.")
+    if not busy and all(view.blocked("", one, (LOCK, STORAGE)) for one in view.each(Client)):
+        return Problem("Waiting", "No client can change the file.")
+    paused = [one for one in busy if one.id in view.paused and one.phase == ASKING]
+    if paused and lock.holder is None:
+        return Problem("Waiting", f"{paused[0].title} cannot finish its change.")
     return None
 
 
@@ -151,6 +155,8 @@ def holder_is_cut_off(protocol: Lease, view: NetworkView) -> list[str] | str:
 @try_this(
     "The lock holder pauses beyond its lease", "two_holders", "situation=plain",
     "situation~rejects the late write",
+    saved="The paused client wrote after its lease had expired. The Storage rejected the write "
+    "because of its old fencing token.",
 )  # fmt: skip
 def holder_pauses(protocol: Lease, view: NetworkView) -> list[str] | str:
     """The pause lasts until the lease has expired and the rival has written."""
@@ -160,6 +166,6 @@ def holder_pauses(protocol: Lease, view: NetworkView) -> list[str] | str:
     return [f"pause:{holder}@3-{protocol.lease + protocol.work + 7}", rival]
 
 
-@try_this("The lock service crashes", "situation=Waiting", "situation~Lock Service is down")
+@try_this("The lock service crashes", "situation=Waiting")
 def lock_service_crashes(protocol: Lease, view: NetworkView) -> list[str]:
     return [f"crash:{LOCK}@1"]

@@ -92,6 +92,7 @@ from protocols.kernel import (
 )
 from protocols.services import critical_section
 from protocols.services.critical_section import MutualExclusionProtocol, entered_in_turn
+from protocols.services.shortened_lists import nodes_with_verb
 
 from . import display, situation
 from .narration import PAPER
@@ -124,8 +125,13 @@ class Maekawa(MutualExclusionProtocol, parts=(display, situation)):
         return self.k * (self.k - 1) + 1
 
     def past_entries(self, view: View) -> str:
-        """An idle node with a timestamp has entered."""
-        return entered_in_turn([one for one in view.up(Peer) if one.stamp])
+        """An idle node with a timestamp has entered. A crash erases the timestamp."""
+        entered = [one for one in view.up(Peer) if one.stamp]
+        if not entered or view.faulty - view.down or any(map(self.mutated, self.mutations)):
+            return ""
+        if view.down:
+            return f"Of the running nodes, {nodes_with_verb(entered)} entered and left."
+        return entered_in_turn(entered)
 
     def tolerates(self) -> Budget:
         """Any delay, as long as each channel delivers its messages in the order of sending."""

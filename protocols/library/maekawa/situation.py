@@ -6,12 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services.critical_section import OUTSIDE, WAITING
-from protocols.services.entry_situation import (
-    entry_situation,
-    is_on_its_way,
-    loss_in_words,
-    requester_and_next,
-)
+from protocols.services.entry_situation import entry_situation, is_on_its_way, requester_and_next
 
 from .rules import Locked, Peer, Release, Request, Yield
 
@@ -38,46 +33,40 @@ def _unknown_request(view: NetworkView, me: Peer, owner: Peer) -> str:
     known = [request[1] for request in (owner.lent, *owner.queue) if request]
     if me.section != WAITING or me.id in known or is_on_its_way(view, Request, me.id, owner.id):
         return ""
-    lost = loss_in_words(view, Request, me.id, owner.id, stamp=me.stamp)
-    if lost or owner.id not in view.faulty:
-        return lost or f"a late Release has removed its request at {owner.title}"
-    return f"{owner.title} crashed and forgot the request of {me.title}"
+    return f"{owner.title} does not know the request, and no message is sent twice"
 
 
 def _lock_without_holder(view: NetworkView, owner: Peer) -> str:
     """The owner has granted its lock to a node that will never give it back."""
     if owner.lent is None:
         return ""
-    stamp, node = owner.lent
+    _, node = owner.lent
     holder = view.get(node, Peer)
     grant, returns = (Locked, owner.id, node), [(kind, node, owner.id) for kind in (Release, Yield)]
     if owner.id in holder.locks or any(is_on_its_way(view, *one) for one in (grant, *returns)):
         return ""
-    still_waits = holder.section == WAITING and holder.stamp == stamp
-    for one in (grant, returns[1]) if still_waits else returns[:1]:
-        if lost := loss_in_words(view, *one):
-            return lost
-    if node in view.faulty:
-        return f"{holder.title} crashed and never gives the lock of {owner.title} back"
-    return f"{owner.title} has granted its lock to an outdated request of {holder.title}"
+    return f"the lock of {owner.title} stays granted to {holder.title}, which does not hold it"
 
 
-@try_this("A partition holds back a lock", "situation=Waiting", "situation~holds back")
+@try_this("A partition holds back a lock", "situation=Waiting", "situation~not been delivered")
 def lock_is_held(protocol: Maekawa, view: NetworkView) -> list[str]:
     """The next node is in the quorum for every size."""
     node, member = requester_and_next(view)
     return [f"hold:{member}~{node}@1"]
 
 
-@try_this("A member of the quorum crashes", "situation=Stuck", "situation~arrived while")
+@try_this(
+    "A member of the quorum crashes", "situation=Stuck", "situation~does not know the request"
+)
 def member_crashes(protocol: Maekawa, view: NetworkView) -> list[str]:
     _, member = requester_and_next(view)
     return [f"crash:{member}@1"]
 
 
 @try_this(
-    "A node outside the quorum crashes", "everyone_enters", "situation=Waiting",
-    "situation~is down, so",
+    "A node outside the quorum crashes", "everyone_enters", "situation=plain",
+    "situation~would have to wait",
+    saved="A node crashed. No request needed its lock, because a node asks only its own quorum.",
 )  # fmt: skip
 def outsider_crashes(protocol: Maekawa, view: NetworkView) -> list[str] | str:
     needed = {node for one in view.up(Peer) if one.section != OUTSIDE for node in one.quorum}

@@ -200,7 +200,7 @@ class PetersonRing(ElectionRing, parts=(display, situation)):
             ("highest",)),
     }  # fmt: skip
 
-    free_play = FreePlay("n=4&order=alternating&skip=4", instance="Election")
+    free_play = FreePlay("n=4&order=alternating&skip=7", instance="Election")
 
     presets = PRESETS
 

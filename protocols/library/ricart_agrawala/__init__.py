@@ -94,10 +94,14 @@ class RicartAgrawala(MutualExclusionWithN, parts=(display, situation)):
     )  # fmt: skip
 
     def past_entries(self, view: View) -> str:
-        """An idle node with a timestamp has entered; the latest timestamp has entered last."""
+        """An idle node with a timestamp has entered; the latest timestamp has entered last.
+
+        A crash erases the timestamp, so the list would be incomplete.
+        """
+        if view.faulty or any(map(self.mutated, self.mutations)):
+            return ""
         entered = [one for one in view.up(Peer) if one.stamp]
-        by_timestamp = not (self.keep or view.faulty or any(map(self.mutated, self.mutations)))
-        if len(entered) < 2 or not by_timestamp:
+        if len(entered) < 2 or self.keep:
             return entered_in_turn(entered)
         last = max(entered, key=lambda one: (one.stamp, one.index))
         return f"{entered_in_turn(entered)} {last.title} was last."

@@ -6,12 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services.critical_section import WAITING
-from protocols.services.entry_situation import (
-    entry_situation,
-    is_on_its_way,
-    loss_in_words,
-    requester_and_next,
-)
+from protocols.services.entry_situation import entry_situation, is_on_its_way, requester_and_next
 
 from .rules import Peer, Reply, Request
 
@@ -37,28 +32,23 @@ def _reply_that_never_comes(view: NetworkView, me: Peer) -> str:
             is_on_its_way(view, *one, stamp=me.stamp) for one in (request, reply)
         ):
             continue
-        lost = [loss_in_words(view, *one, stamp=me.stamp) for one in (reply, request)]
-        if any(lost):
-            return lost[0] or lost[1]
-        if me.id in view.faulty and (me.id in other.deferred or node not in view.faulty):
-            return f"{other.title} answers only its request from before the crash"
-        return f"{other.title} crashed and forgot the reply that it had postponed"
+        return f"the reply of {other.title} is missing, and no message is sent twice"
     return ""
 
 
-@try_this("A partition holds back a reply", "situation=Waiting", "situation~holds back")
+@try_this("A partition holds back a reply", "situation=Waiting", "situation~not been delivered")
 def reply_is_held(protocol: RicartAgrawala, view: NetworkView) -> list[str]:
     node, other = requester_and_next(view)
     return [f"hold:{other}~{node}@1"]
 
 
-@try_this("A node crashes before it replies", "situation=Stuck", "situation~arrived while")
+@try_this("A node crashes before it replies", "situation=Stuck", "situation~the reply of")
 def node_crashes(protocol: RicartAgrawala, view: NetworkView) -> list[str]:
     _, other = requester_and_next(view)
     return [f"crash:{other}@1"]
 
 
-@try_this("A reply is lost", "situation=Stuck", "situation~the Reply from")
+@try_this("A reply is lost", "situation=Stuck", "situation~the reply of")
 def reply_is_lost(protocol: RicartAgrawala, view: NetworkView) -> list[str]:
     node, other = requester_and_next(view)
     return [f"drop:{other}~{node}.Reply"]

@@ -76,7 +76,9 @@ The algorithm itself cannot get past a crashed node. With “Timeout to skip a n
 the gap: a node answers the first message of each election with an Ack, and a node that gets no Ack
 sends its messages to the node after the silent one. A restarted node takes part in the next
 election. A crash during an election can still stop this election, and a partition can lead to one
-leader on each side. Only the algorithm of Chang and Roberts skips nodes here.
+leader on each side. If an Ack is late or lost, a running node is skipped, and the election can stop
+too. The timeout must therefore be longer than a round trip. Only the algorithm of Chang and Roberts
+skips nodes here.
 
 ## What to look for
 
@@ -307,6 +309,6 @@ class RingElection(ElectionRing, parts=(display, situation)):
             needs=lambda p: p.algorithm == HS),
     }  # fmt: skip
 
-    free_play = FreePlay("skip=4", instance="Election")
+    free_play = FreePlay("skip=7", instance="Election")
 
     presets = PRESETS

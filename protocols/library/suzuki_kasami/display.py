@@ -36,7 +36,7 @@ from protocols.services.critical_section import (
 from protocols.services.entry_labels import entry_label
 from protocols.services.shortened_lists import nodes_with_verb
 
-from .rules import Peer, Token
+from .rules import Peer, Request, Token
 
 if TYPE_CHECKING:
     from . import SuzukiKasami
@@ -115,7 +115,16 @@ def _token_state(view: Scene) -> tuple[list[int], dict[str, str], str]:
             if any(one.message == token for one in view.dropped(receiver)):
                 return token.served, {}, f"The token was lost on its way to {title}."
             return token.served, places, f"The token was sent to {title} and has not arrived."
-    return max((one.served for one in view.each(Peer)), key=sum), {}, "No node has the token."
+    served = [_last_served(view, node) for node in view.nodes]
+    return served, {}, "No node has the token. Its list of served requests is lost with it."
+
+
+def _last_served(view: Scene, node: str) -> int:
+    """The number of the node's last request that brought it the token, also before a crash."""
+    tokens = (one.at for one in reversed(view.received(node)) if isinstance(one.message, Token))
+    arrival = next(tokens, 0)
+    earlier = (one.message for one in reversed(view.sent(node)) if one.at < arrival)
+    return next((one.number for one in earlier if isinstance(one, Request)), 0)
 
 
 @state_view(

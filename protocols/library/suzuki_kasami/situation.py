@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, NetworkView, Problem, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.critical_section import OUTSIDE, WAITING
-from protocols.services.entry_situation import entry_situation, loss_in_words, requester_and_next
+from protocols.services.entry_situation import entry_situation, requester_and_next
 
-from .rules import Peer, Request, Token
+from .rules import Peer, Token
 
 if TYPE_CHECKING:
     from . import SuzukiKasami
@@ -21,9 +21,11 @@ def how_things_stand(protocol: SuzukiKasami, view: NetworkView) -> str | Problem
     """A node needs only the node that has the token, or to which the token is on its way."""
     places = _nodes_with_token(view)
     if not places:
-        final = "The algorithm cannot create a new token, not even at a restart."
-        return Problem("Stuck", f"The token is lost. {_how_it_was_lost(view)} {final}")
-    return entry_situation(view, Peer, lambda _: places[:1], _request_never_served)
+        said = "The token is lost, and the algorithm cannot create a new one."
+        return Problem("Stuck", said, kind="token lost")
+    return _until_next_request(protocol, view) or entry_situation(
+        view, Peer, lambda _: places[:1], _request_never_served
+    )
 
 
 def _nodes_with_token(view: NetworkView) -> list[str]:
@@ -31,25 +33,40 @@ def _nodes_with_token(view: NetworkView) -> list[str]:
     return holders + [one.receiver for one in view.in_flight(Token)]
 
 
-def _how_it_was_lost(view: NetworkView) -> str:
-    for _, receiver, _, cause in view.lost(Token)[-1:]:
-        way = "" if cause.startswith("arrived while") else f" on its way to Node {receiver}"
-        return f"It {cause}{way}."
-    crashed = [one.title for one in view.each(Peer) if one.id in view.faulty]
-    return f"{crashed[0] if len(crashed) == 1 else 'A node'} crashed with it."
+def _idle_holder(view: NetworkView) -> Peer | None:
+    """It sends the token only when a request arrives, and none is on its way."""
+    holders = [one for one in view.up(Peer) if one.token]
+    may_move = view.in_flight(Message) or any(one.section != OUTSIDE for one in holders)
+    return None if may_move else holders[0]
+
+
+def _until_next_request(protocol: SuzukiKasami, view: NetworkView) -> Problem | None:
+    """A node that knows an open request passes the token on after its own next entry."""
+    waiting = [one for one in view.up(Peer) if one.section == WAITING]
+    holder = _idle_holder(view) if waiting else None
+    if holder is None or any(map(protocol.mutated, protocol.mutations)):
+        return None
+    me = waiting[0]
+    for one in view.up(Peer):
+        is_open = one.requested[me.index] == holder.served[me.index] + 1
+        is_ready = one.section == OUTSIDE and one.id not in view.faulty
+        if is_open and is_ready and view.connected(one, holder) and view.reaches(one, me):
+            until = f"{me.title} waits until another node asks for the token"
+            why = f"{holder.title} keeps it, but {one.title} knows the request"
+            ask = WayOut(f"Let {one.title} ask", (f"request:{one.id}:want",))
+            return Problem("Stuck", f"{until}: {why}.", ask)
+    return None
 
 
 def _request_never_served(view: NetworkView, me: Peer) -> str:
-    """An idle holder sends the token only when a request arrives."""
-    holders = [one for one in view.up(Peer) if one.token]
-    may_move = bool(view.in_flight(Message))
-    if me.section != WAITING or may_move or any(one.section != OUTSIDE for one in holders):
+    holder = _idle_holder(view) if me.section == WAITING else None
+    if holder is None:
         return ""
-    holder, number = holders[0], me.requested[me.index]
-    if lost := loss_in_words(view, Request, me.id, holder.id, number=number):
-        return f"{lost}, and {holder.title} keeps the token"
+    number = me.requested[me.index]
     if number <= holder.served[me.index]:
-        return f"it uses request number {number} again, which {holder.title} counts as served"
+        return f"{holder.title} keeps the token and counts request number {number} as served"
+    if number > holder.requested[me.index]:
+        return f"{holder.title} keeps the token and does not know the request"
     return f"{holder.title} keeps the token and does not look for open requests"
 
 
@@ -65,19 +82,19 @@ def _next_token(view: NetworkView) -> str:
     return f"{senders[0]}~{node}"
 
 
-@try_this("A partition holds back the token", "situation=Waiting", "situation~holds back")
+@try_this("A partition holds back the token", "situation=Waiting", "situation~not been delivered")
 def token_is_held(protocol: SuzukiKasami, view: NetworkView) -> list[str] | str:
     channel = _next_token(view)
     return [f"hold:{channel}@1"] if channel else NO_MOVE
 
 
-@try_this("The token is lost", "situation=Stuck", "situation~It was dropped on its way")
+@try_this("The token is lost", "situation=Stuck", "situation~token is lost")
 def token_is_lost(protocol: SuzukiKasami, view: NetworkView) -> list[str] | str:
     channel = _next_token(view)
     return [f"drop:{channel}.Token"] if channel else NO_MOVE
 
 
-@try_this("A node crashes with the token", "situation=Stuck", "situation~crashed with it")
+@try_this("A node crashes with the token", "situation=Stuck", "situation~token is lost")
 def holder_crashes(protocol: SuzukiKasami, view: NetworkView) -> list[str] | str:
     holders = [one.id for one in view.up(Peer) if one.token]
     return [f"crash:{holders[0]}@1"] if holders else "No node had the token at the latest request."

@@ -46,7 +46,7 @@ Other token rings elect the node that creates the new token.
   the ring: the second request is served first.
 - Compare a lost token with a slow token: the timeout of a waiting node cannot distinguish the two
   cases.
-- Pause a node in the critical section until another node has entered: the resource rejects the late
+- Pause a node that has just entered until another node has written: the resource rejects the late
   write of the paused node only if “Fence the resource” is on.
 
 ## Sources
@@ -167,6 +167,11 @@ class TokenRing(Protocol, parts=(display, situation)):
         True, label="Fence the resource",
         help="The resource rejects a write if it has already seen a higher token number.",
     )  # fmt: skip
+    write_inside: bool = switch(
+        False, label="Write before leaving", added=True,
+        help="A node writes one tick after it has entered. Otherwise it writes as it leaves, and "
+             "the write arrives after the token has moved on.",
+    )  # fmt: skip
 
     @property
     def longest(self) -> int:
@@ -272,6 +277,6 @@ class TokenRing(Protocol, parts=(display, situation)):
         twice = any(sum(one > asked for one in each) > 1 for asked in since for each in entries)
         return "One node has entered twice while another node was waiting." if twice else None
 
-    free_play = FreePlay("do=request:1:want@0&do=request:3:want@0")
+    free_play = FreePlay("cs=3&write_inside=1&do=request:1:want@0&do=request:3:want@0")
 
     presets = PRESETS

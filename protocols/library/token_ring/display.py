@@ -105,9 +105,13 @@ def labels(protocol: TokenRing, step: Step) -> Cell | str | None:
         return None
     if step.timer == "silence":
         return Cell("", _colour(me.seen), FINAL, f"times out and creates {_name(me.seen)}")
+    if step.timer == "write":
+        return ""
     if step.timer == "ack" and was.unacked:
         return f"gets no Ack and skips {me.name_of(was.unacked[0][1])}"
     if isinstance(token := step.message, Token) and me.destroyed > was.destroyed:
+        if was.hand and not protocol.seqs:
+            return Cell(state=GONE, note="has two tokens and keeps one")
         is_copy = was.is_duplicate(f"{token.generation}.{token.seq}")
         return Cell(state=GONE, note="discards the copy" if is_copy else "discards the old token")
     return entry_label(step)

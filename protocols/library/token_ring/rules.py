@@ -45,7 +45,7 @@ class Member(Message, says="I am alive; please pass the token to me again"):
 
 
 class Write(Message, label="Write, token {number}"):
-    """A node that leaves the critical section writes to the resource."""
+    """A node writes the result of its critical section to the resource."""
 
     number: str
 
@@ -160,16 +160,27 @@ class Station(Node["TokenRing"]):
             self.section = INSIDE
             self.entries.append(self.hand[-1])
             self.cancel_timer("silence", why=f"{self.title} is using the token")
+            if self.protocol.write_inside:
+                self.set_timer("write", 1, why=f"{self.title} writes before it leaves")
             self.set_timer("section", self.protocol.cs, why=narration.why_leave(self))
         elif self.section == OUTSIDE:
             self.pass_tokens_on(f"{self.title} has not requested the critical section")
+
+    @timeout("write", title="write timer")
+    def write(self) -> None:
+        """{self} writes to the resource."""
+        number = self.entries[-1]
+        self.send("resource", Write(number), narration.why_write(self, number))
 
     @timeout("section", title="exit timer")
     def on_exit_timeout(self) -> None:
         """{self} leaves the critical section, writes to the resource and passes the token on."""
         self.because(narration.why_leave(self), narration.RING)
-        number, self.section = self.entries[-1], OUTSIDE
-        self.send("resource", Write(number), narration.why_write(self, number))
+        self.section = OUTSIDE
+        if self.protocol.write_inside:
+            self.narrate(f"{self.title} leaves the critical section and passes the token on.")
+        else:
+            self.write()
         self.pass_tokens_on(f"{self.title} has left the critical section")
 
     def pass_tokens_on(self, why: str) -> None:

@@ -10,12 +10,14 @@ from protocols.services.critical_section import WAITING, unfinished_requests
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 from .display import result_of
-from .rules import Ack, Member, Station, Token, number_parts
+from .rules import Ack, Member, Station, Token
 
 if TYPE_CHECKING:
     from . import TokenRing
 
 REGENERATE = WayOut("Regenerate the token", parameters="regeneration=1")
+CHECK_DUPLICATES = WayOut("Check for duplicates", parameters="seqs=1")
+NO_ROUND = "The token cannot complete a round."
 
 
 @situation
@@ -30,31 +32,38 @@ def _missing_precaution(protocol: TokenRing, view: NetworkView) -> WayOut | None
         return WayOut("Fence the resource", parameters="fencing=1")
     if protocol.regeneration and not protocol.generations:
         return WayOut("Check generations", parameters="generations=1")
-    return None if protocol.seqs else WayOut("Check for duplicates", parameters="seqs=1")
+    return None if protocol.seqs else CHECK_DUPLICATES
 
 
 def _state_of_the_ring(protocol: TokenRing, view: NetworkView) -> str | Problem:
     """A token exists while a node holds it, it is on its way, or its sender would send it again."""
     live = view.up(Station)
     if not live and (protocol.regeneration or view.in_flight(Token)):
-        return Problem("Waiting", "All nodes are down, so the token cannot circulate.")
+        return Problem("Waiting", NO_ROUND, kind="gap")
     places = [one.id for one in live if one.hand or one.unacked]
     places += [one.receiver for one in view.in_flight(Token)]
     if not places and not protocol.regeneration:
-        lost = f"The token is lost, and no node can create a new one. {_how_it_was_lost(view)}"
-        return Problem("Stuck", lost.strip(), _with_regeneration(view))
+        said = "The token is lost, and no node can create a new one."
+        return Problem("Stuck", said, _with_regeneration(view), "token lost")
+    if places[1:] and not (protocol.seqs or protocol.ack or protocol.regeneration):
+        said = f"{len(places)} tokens exist, because the nodes do not check for duplicates."
+        return Problem("Inconsistent", said, CHECK_DUPLICATES)
     if skipped := _skipped_for_ever(protocol, view, places):
         dead = f"{nodes_with_verb(skipped, 'was', 'were')} wrongly declared dead"
-        return Problem("Stuck", f"{dead}, so the token never arrives there again.", REGENERATE)
+        return Problem(
+            "Stuck", f"{dead}, so the token never arrives there again.", REGENERATE, "skipped"
+        )
     if _may_be_dropped(protocol, view):
         return "The token is on its way into a network partition."
     if gap := _gap_in_the_ring(protocol, view):
         return gap
     if not places:
         return "The token is lost. The first node that times out will create a new one."
-    if problem := _resource_out_of_reach(view):
-        return problem
-    if unfinished_requests(live):
+    return _resource_out_of_reach(view) or _progress(protocol, view, places)
+
+
+def _progress(protocol: TokenRing, view: NetworkView, places: list[str]) -> str:
+    if unfinished_requests(view.up(Station)):
         return result_of(protocol, view)
     if view.paused.intersection(places):
         return "The token waits at a paused node."
@@ -66,15 +75,6 @@ def _with_regeneration(view: NetworkView) -> WayOut:
     if repair := view.repair(view.nodes, heal=True):
         return REGENERATE._replace(label="Repair and regenerate the token", do=repair.do)
     return REGENERATE
-
-
-def _how_it_was_lost(view: NetworkView) -> str:
-    last = max(view.each(Station), key=lambda one: number_parts(one.seen))
-    for _, receiver, token, cause in reversed(view.lost(Token)):
-        if number_parts(f"{token.generation}.{token.seq}") > number_parts(last.seen):
-            way = "" if cause.startswith("arrived while") else f" on its way to Node {receiver}"
-            return f"It {cause}{way}."
-    return f"{last.title} crashed with it." if last.id in view.faulty else ""
 
 
 def _skipped_for_ever(protocol: TokenRing, view: NetworkView, places: list[str]) -> list[Station]:
@@ -97,32 +97,29 @@ def _may_be_dropped(protocol: TokenRing, view: NetworkView) -> bool:
     """Whether healing may come too late for the only token. A token that is held back is idle."""
     if protocol.ack or protocol.regeneration or view.idle or not view.partitioned:
         return False
-    return any(not view.reaches(one.sender, one.receiver) for one in view.in_flight(Token))
+    away = view.down | view.paused
+    channels = (one[:2] for one in view.in_flight(Token))
+    return any(away.isdisjoint(one) and not view.reaches(*one) for one in channels)
 
 
 def _gap_in_the_ring(protocol: TokenRing, view: NetworkView) -> Problem | None:
     """With acknowledgements, the nodes close a gap themselves."""
     ring = list(view.each(Station))
-    gaps = [pair for pair in pairwise([*ring, ring[0]]) if not view.reaches(*pair)]
-    if protocol.ack or not gaps:
+    if protocol.ack or all(view.reaches(*pair) for pair in pairwise([*ring, ring[0]])):
         return None
-    down = [one for one in ring if one.id in view.down]
-    sender, receiver = gaps[0]
-    cause = f"A partition separates {sender.title} from {receiver.title}"
-    if down:
-        cause = f"{nodes_with_verb(down, 'is', 'are')} down"
-    said = f"{cause}, so the token cannot complete a round."
-    return Problem("Waiting", said, view.repair(down, heal=True))
+    return Problem(
+        "Waiting", f"{NO_ROUND} Without acknowledgements, no node is skipped.", kind="gap"
+    )
 
 
 def _resource_out_of_reach(view: NetworkView) -> Problem | None:
-    if "resource" in view.down:
-        said = "The Resource is down, so no node can write to it."
-        return Problem("Waiting", said, view.repair(["resource"]))
-    if apart := [one for one in view.up(Station) if not view.reaches(one, "resource")]:
-        said = f"A partition keeps the writes of {named_or_counted(apart)} from the Resource."
-        return Problem("Waiting", said, view.repair(heal=True))
-    return None
+    running = [one for one in view.up(Station) if one.id not in view.paused]
+    apart = [one for one in running if not view.reaches(one, "resource")]
+    if not apart:
+        return None
+    who = "any node" if apart == running else named_or_counted(apart)
+    said = f"The Resource cannot take writes from {who}."
+    return Problem("Waiting", said, kind="resource")
 
 
 def _token_to_requester(protocol: TokenRing, view: NetworkView) -> str:
@@ -130,18 +127,23 @@ def _token_to_requester(protocol: TokenRing, view: NetworkView) -> str:
     return f"{(node - 1) % protocol.n}~{node}.Token"
 
 
-@try_this("The token is lost", "situation=Stuck", "situation~It was dropped on its way")
+@try_this("The token is lost", "situation=Stuck", "situation~token is lost")
 def token_is_lost(protocol: TokenRing, view: NetworkView) -> list[str]:
     return [f"drop:{_token_to_requester(protocol, view)}"]
 
 
-@try_this("A node crashes with the token", "situation=Stuck", "situation~crashed with it")
+@try_this("A node crashes with the token", "situation=Stuck", "situation~token is lost")
 def holder_crashes(protocol: TokenRing, view: NetworkView) -> list[str] | str:
     if not (node := view.requested):
         return "Request entry first."
     return [f"crash:{node}@{node}~resource.Write"]
 
 
-@try_this("The network duplicates the token", "destroyed", "situation=plain")
+@try_this(
+    "The network duplicates the token", "destroyed", "situation=plain",
+    saved="The token was duplicated. A node that had already seen the token destroyed the copy.",
+)  # fmt: skip
 def token_is_duplicated(protocol: TokenRing, view: NetworkView) -> list[str]:
-    return [f"copy:{_token_to_requester(protocol, view)}"]
+    """The copy arrives after the node has passed the token on, so only its number reveals it."""
+    token = _token_to_requester(protocol, view)
+    return [f"copy:{token}", f"delay:{token}*1:{protocol.cs + 2}"]
