@@ -192,21 +192,26 @@ class ElectionRing(Protocol):
             said = f"{lead}, because one of them has missed the latest election."
             return Problem("Inconsistent", said, None if view.paused else way_out)
         messages = (one for one in view.in_flight(Message) if not isinstance(one.message, Ack))
-        held = next((one for one in messages if one.message.instance == latest), None)
+        # The nodes at which the election can still go on; only a paused one has a timer.
+        held = [one.receiver for one in messages if one.message.instance == latest]
+        held += [one.id for one in current if view.timers(one)]
         if held and view.paused:
             way_out = None  # the next election would miss the paused node too
         if leaders and leaders[0] in current:
             astray = [one for one in up if one.leader != leaders[0].leader]
             know = f"{nodes_with_verb(astray, 'does', 'do')} not know that {leaders[0].title} leads"
             said = f"{know}." if held else f"{know}, and only an election announces a leader."
+            way_out = way_out if view.paused.isdisjoint(one.id for one in astray) else None
             return Problem("Waiting", said, way_out, "not announced")
         if winner := next((one.leader for one in current if one.leader), None):
             won = f"{view.name_of(str(winner))} won election {latest} but no longer leads"
             said = f"{won}, and only a new election replaces it."
             return Problem("Waiting", said, way_out, "leader gone")
         if held:
-            message = f"a message to {view.name_of(held.receiver)} is not delivered"
-            return Problem("Waiting", f"Election {latest} is held up: {message}.", way_out, "held")
+            said = (
+                f"Election {latest} cannot go on until {view.name_of(held[0])} takes its next step."
+            )
+            return Problem("Waiting", said, way_out, "held")
         return self._stopped(view, current, way_out)
 
     def _stopped(

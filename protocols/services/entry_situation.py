@@ -47,7 +47,9 @@ def entry_situation(
         said = "No node can enter: every request would need a node that cannot answer."
         return Problem("Waiting", said if running else "No node can enter.", kind="unavailable")
     result = str(nodes[0].protocol.result_of(view))
-    return f"{result} {named_or_counted(apart)} would have to wait." if apart else result
+    return (
+        f"{result} A request of {named_or_counted(apart)} would have to wait." if apart else result
+    )
 
 
 def _kept_out(

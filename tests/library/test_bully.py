@@ -484,7 +484,8 @@ def test_two_leaders_outlast_the_partition_until_an_election():
     player = Player(SLUG).wait(5).try_this(1).wait(30).do("heal").wait(60)
     assert (player.word, player.situation["text"]) == (
         "Broken",
-        "Nodes 2 and 5 lead at the same time: only a new election makes one give way.",
+        "Nodes 2 and 5 lead at the same time: "
+        "Node 2 heard from no higher node in time and elected itself.",
     )
     assert player.way_out().wait(10).word == ""
 
@@ -497,3 +498,21 @@ def test_with_checks_the_highest_node_leads_after_any_crashes_and_restarts():
             faults += [f"crash:{node}@{tick}", f"recover:{node}@{tick + rng.randint(1, 20)}"]
         player = Player(f"{SLUG}/?checks=1&live=1&until=75").add(*faults[: rng.randint(5, 6)])
         assert (player.pending(), player.run.report()["result"]["broken"]) == ([], False), player
+
+
+def test_two_leaders_after_late_answers_are_named():
+    player = Player(f"{SLUG}/?checks=1&net=1-4&live=1&until=28")
+    assert player.word == "Inconsistent"
+    assert player.situation["text"].startswith("Nodes 2 and 5 lead at the same time: Node 2")
+    assert player.causes == "Cause: messages take 1 to 4 ticks."
+
+
+def test_messages_that_wait_at_a_paused_node_are_no_running_election():
+    player = Player(f"{SLUG}/?checks=1&live=1&until=40&do=request:3:elect@21&do=pause:4@22-222")
+    assert player.situation["text"].startswith("Node 5 leads")
+
+
+def test_a_node_that_does_not_follow_has_a_cause():
+    player = Player(f"{SLUG}/?live=1&until=20&do=request:3:elect@2&do=pause:3@3-99")
+    assert player.situation["text"] == "Node 5 leads, but Node 3 does not follow it."
+    assert player.causes == "Cause: Node 3 is paused."

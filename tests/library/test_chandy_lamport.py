@@ -166,5 +166,18 @@ def test_the_coins_of_a_dropped_transfer_are_lost_before_any_snapshot_shows_it()
     player = Player(SLUG).wait(10).add("drop:0~1.Transfer").do("request:0:pay:to=1,amount=20")
     assert (player.wait(5).word, player.situation["text"]) == (
         "Lost",
-        "20 coins are gone, because a transfer from Bank 0 was dropped.",
+        "20 coins are gone: no bank repeats a transfer.",
     )
+
+
+def test_a_snapshot_stays_completed_after_a_crash():
+    player = Player(SLUG).wait(6).do("crash:0")
+    assert player.situation["text"].startswith("All banks completed snapshot 1, but Bank 0 has")
+    assert "erased" in cells_at(player.run)["account 0"][0]
+
+
+def test_a_paused_bank_does_not_hide_that_a_snapshot_cannot_complete():
+    player = Player(f"{SLUG}/?persist=1&live=1&until=40&do=request:1:next_snapshot@16")
+    player.add("pause:1@21-221", "crash:0@14")
+    assert player.situation["text"].startswith("Snapshot 1 cannot complete")
+    assert player.causes == "Cause: Bank 0 is down."

@@ -147,11 +147,11 @@ def test_the_view_marks_two_nodes_that_are_first_in_their_own_queues():
     [
         ("request:0:want@0 drop:1~0.Ack", "Stuck", "the Ack from Node 1 to Node 0 was dropped"),
         ("request:0:want@0 drop:1~0.Ack request:1:want@9", "", "No node waits"),
-        ("request:0:want@0 crash:0@3", "Inconsistent", "Node 0 crashed and never releases"),
+        ("request:0:want@0 crash:0@3", "Inconsistent", "without a Release. Cause: Node 0 is down"),
         ("request:0:want@0 drop:0~1.Release request:1:want@9", "Stuck", "the Release from Node 0"),
     ],
 )
 def test_the_situation_names_the_cause(faults, word, cause):
     player = Player("lamport-mutex/?live=1&until=30").add(*faults.split())
     assert player.word == word
-    assert cause in player.situation["text"]
+    assert cause in f"{player.situation['text']} {player.causes}"

@@ -111,3 +111,17 @@ def test_nobody_waits_for_a_repair_until_another_client_has_written_without_the_
     first_waiting = next(at for at, word, _ in player.situations() if word)
     before = Player(player.scenario._replace(until=first_waiting).text)
     assert state(before.run, "storage")["writes"] == [[2, "b"]]
+
+
+def test_a_paused_storage_is_named():
+    player = Player("lease").add("pause:storage@2-99").wait(20)
+    assert player.situation["text"] == "Client C1 cannot finish its change."
+    assert player.causes == "Cause: the Storage is paused."
+
+
+def test_a_rejected_late_write_says_what_saved_the_run():
+    assert "old fencing token" in Player("lease").wait(10).try_this(1).wait(40).survived
+
+
+def test_a_client_that_has_the_lock_can_finish_without_the_lock_service():
+    assert Player("lease").wait(2).do("crash:lock").word == ""

@@ -155,15 +155,17 @@ def test_the_view_shows_each_deadlocked_node_with_one_of_two_locks():
         (
             "request:0:want@0 crash:0@3 request:1:want@9",
             "Stuck",
-            "never gives the lock of Node 1 back",
+            "the lock of Node 1 stays granted to Node 0",
         ),
-        ("request:0:want@0 crash:2@0", "Waiting", "Node 2 is down, so Node 1 cannot enter"),
+        ("request:0:want@0 crash:2@0", "", "A request of Node 1 would have to wait"),
+        ("request:0:want@0 drop:0~1.Release", "Inconsistent", "Nodes 0 and 1 cannot enter"),
+        ("request:0:want@0 hold:1~0@1", "Waiting", "the Locked message from Node 1"),
     ],
 )
 def test_the_situation_names_the_cause(faults, word, cause):
     player = Player("maekawa/?live=1&until=30").add(*faults.split())
     assert player.word == word
-    assert cause in player.situation["text"]
+    assert cause in f"{player.situation['text']} {player.causes}"
 
 
 def test_a_stray_yield_is_not_told_as_a_returned_lock():
@@ -173,3 +175,10 @@ def test_a_stray_yield_is_not_told_as_a_returned_lock():
     events = protocols.Run(scenario.add(f"copy:{name}")).finish().events
     copy = next(e for e in events if e.kind == "message-delivered" and e.message == f"{name}*2")
     assert "ignores the Yield" in copy.text
+
+
+def test_a_crash_outside_the_quorums_is_survived():
+    player = Player("maekawa").wait(5).try_this(2).wait(30)
+    assert player.word == ""
+    assert "Nodes 1 and 2 have entered" in player.situation["text"]
+    assert "No request needed its lock" in player.survived

@@ -155,18 +155,24 @@ def test_the_view_distinguishes_a_postponed_reply_from_a_missing_one():
         (
             "crash:1@1 request:0:want@2 recover:1@6",
             "Stuck",
-            "Node 1 was down. The algorithm tolerates no such fault",
+            "no message is sent twice. Cause: Node 1 crashed and restarted",
         ),
         (
             "request:1:want@0 request:0:want@2 crash:1@4",
             "Stuck",
-            "Node 1 crashed and forgot the reply",
+            "the reply of Node 1 is missing",
         ),
-        ("hold:1~0@0 request:0:want@1", "Waiting", "holds back the Reply from Node 1 to Node 0"),
-        ("crash:1@1", "Waiting", "Node 1 is down, so no node can enter"),
+        ("hold:1~0@0 request:0:want@1", "Waiting", "the Reply message from Node 1 to Node 0"),
+        ("crash:1@1", "Waiting", "No node can enter"),
+        ("pause:1@0-99 request:0:want@1", "Waiting", "Cause: Node 1 is paused"),
     ],
 )
 def test_the_situation_names_the_cause(faults, word, cause):
     player = Player("ricart-agrawala/?live=1&until=30").add(*faults.split())
     assert player.word == word
-    assert cause in player.situation["text"]
+    assert cause in f"{player.situation['text']} {player.causes}"
+
+
+def test_a_restart_does_not_shorten_the_list_of_those_that_have_entered():
+    player = Player("ricart-agrawala").wait(18).do("crash:2").wait(6).do("recover:2")
+    assert player.situation["text"] == "The critical section is free. No node waits."

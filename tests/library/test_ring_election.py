@@ -221,7 +221,8 @@ def test_after_the_leaders_crash_the_next_highest_wins_and_the_restarted_node_wi
 @pytest.mark.parametrize("query", ["skip=0", f"skip=4&algorithm={HS}"])
 def test_without_skipping_the_election_needs_the_crashed_node(query):
     player = playing("crash:5@40", "request:1:elect_again@41", query=query)
-    assert player.situation["text"] == "Node 5 is down, and no number can pass a crashed node."
+    assert player.situation["text"].endswith("The numbers must pass every node.")
+    assert player.causes == "Cause: Node 5 is down."
     assert player.way_out().wait(40).situation["text"].startswith("Node 5 leads, and every")
 
 
@@ -232,7 +233,7 @@ def test_the_last_running_node_elects_itself():
 
 def test_the_number_of_a_crashed_node_does_not_circle_for_ever():
     player = playing("request:5:elect_again@11", "crash:5@12")
-    assert player.word == "Waiting"
+    assert player.word == "Stuck"
     assert player.run.world.flights == {}
 
 
@@ -258,3 +259,33 @@ def test_elections_that_overlap_end_with_the_highest_node(query):
 def test_a_timeout_that_no_ack_can_meet_is_refused():
     with pytest.raises(protocols.Refused, match="skip=2 is too short"):
         run("skip=2")
+
+
+@pytest.mark.parametrize(
+    ("faults", "query", "cause"),
+    [
+        ("@10 delay:3~2.Ack.2:18 cut:5~2@15", "", "the Ack from Node 3 to Node 2 was delayed"),
+        ("@19 crash:3@21 drop:2~1.Ack.2", "", "the Ack from Node 2 to Node 1 was dropped"),
+        ("@13 crash:2@12 delay:3~1.Ack.3:8", "&net=1-3", "messages take 1 to 3 ticks"),
+        ("@40 crash:2@25 recover:2@27", "&net=1-3", "messages take 1 to 3 ticks"),
+        ("@15 crash:5@18 crash:1@20", "&net=1-3", "messages take 1 to 3 ticks"),
+    ],
+)
+def test_a_running_node_that_is_skipped_is_named_and_the_button_helps(faults, query, cause):
+    player = playing(*f"request:1:elect_again{faults}".split(), query=f"skip=4{query}")
+    assert "got no Ack in time and skipped" in player.situation["text"]
+    assert cause in player.causes
+    for _ in range(2):
+        assert player.word != "Broken"
+        player = player.way_out().wait(40) if player.word else player
+    assert player.word == ""
+
+
+@pytest.mark.parametrize("slug", [SLUG, "peterson-ring"])
+def test_free_play_waits_long_enough_for_delays_of_up_to_three_ticks(slug):
+    player = Player(f"{Player(slug).scenario.text}&net=1-3").wait(14).do("request:1:elect_again")
+    assert {word for _, word, _ in player.wait(80).situations()} == {""}
+
+
+def test_the_way_out_does_not_repeat_the_label_of_the_main_button():
+    assert playing("crash:5@11", until=12).situation["way_out"]["label"] == "Elect a leader"

@@ -153,7 +153,7 @@ def test_the_first_holder_has_no_token_while_it_is_down():
 @pytest.mark.parametrize(
     ("faults", "word", "cause"),
     [
-        ("crash:0@1", "Stuck", "Node 0 crashed with it. The algorithm cannot create"),
+        ("crash:0@1", "Stuck", "cannot create a new one. Cause: Node 0 is down"),
         (
             "request:1:want@0 drop:1~0.Request",
             "Stuck",
@@ -165,9 +165,23 @@ def test_the_first_holder_has_no_token_while_it_is_down():
 def test_the_situation_names_the_cause(faults, word, cause):
     player = Player("suzuki-kasami/?live=1&until=30").add(*faults.split())
     assert player.word == word
-    assert cause in player.situation["text"]
+    assert cause in f"{player.situation['text']} {player.causes}"
 
 
 def test_the_view_gives_a_lost_token_no_receiver():
     lost = protocols.Run(protocols.preset("suzuki-kasami", "lost-token")).finish()
     assert cells_at(lost)["Token"] == []
+
+
+def test_a_request_that_another_node_has_heard_waits_only_until_that_node_asks():
+    player = Player("suzuki-kasami/?live=1&until=25&do=request:2:want@0&do=request:0:want@12")
+    player.add("drop:0~2.Request")
+    assert player.situation["text"].startswith("Node 0 waits until another node asks")
+    assert player.way_out().wait(15).situation["text"].startswith("Node 0 has the token")
+
+
+def test_a_served_request_stays_served_when_the_token_is_lost():
+    player = Player("suzuki-kasami").wait(8).do("crash:2").do("request:0:want").wait(3)
+    cells = cells_at(player.run)
+    assert cells["Served"] == ["0 missing", "1 missing", "1 missing"]
+    assert ["open" in one for one in cells["1"]] == [True, False, False]

@@ -488,17 +488,16 @@ def test_the_view_does_not_show_a_lost_token_as_on_its_way():
 @pytest.mark.parametrize(
     ("fault", "cause"),
     [
-        ("drop:3~4.Token.7", "It was dropped on its way to Node 4."),
-        ("crash:1@2", "Node 1 crashed with it."),
-        ("crash:4@2", "It arrived while Node 4 was down."),
+        ("drop:3~4.Token.7", "Cause: the Token from Node 3 to Node 4 was dropped."),
+        ("crash:1@2", "Cause: Node 1 is down."),
+        ("crash:4@2", "Cause: Node 4 is down."),
     ],
 )
 def test_a_lost_token_is_called_lost_and_regeneration_helps(fault, cause):
     player = Player(f"{SLUG}/?live=1&until=45&do=request:1:want@0&do=request:3:want@0&do={fault}")
     assert player.word == "Stuck"
-    assert (
-        player.situation["text"] == f"The token is lost, and no node can create a new one. {cause}"
-    )
+    assert player.situation["text"] == "The token is lost, and no node can create a new one."
+    assert player.causes == cause
     assert player.way_out().wait(40).situation["text"].startswith("The token circulates.")
 
 
@@ -513,3 +512,17 @@ def test_the_missing_precaution_is_the_way_out_of_two_tokens(name):
     player = Player(protocols.preset(SLUG, name).text)
     assert (player.word, player.way_out().word) == ("Broken", "")
     assert player.scenario.do == protocols.preset(SLUG, name).do
+
+
+def test_the_prepared_copy_is_destroyed_only_with_the_check_for_duplicates():
+    player = Player(SLUG).wait(5).try_this(2).wait(30)
+    assert "destroyed the copy" in player.survived
+    unchecked = Player(player.scenario.text.replace("seqs=1", "seqs=0"))
+    assert unchecked.word == "Inconsistent"
+    assert unchecked.situation["text"].startswith("2 tokens exist")
+
+
+def test_in_free_play_the_write_is_confirmed_before_the_node_passes_the_token_on():
+    events = Player(SLUG).wait(10).run.events
+    confirmed = [one.at for one in events if one.message == "resource~1.Written"][-1]
+    assert confirmed <= next(one.at for one in events if one.message == "1~2.Token")

@@ -108,9 +108,11 @@ def result_of(protocol: ChandyLamport, view: View) -> str:
     """What the snapshot shows, or how many banks have completed their parts."""
     if snapshot := complete_snapshot(view):
         return snapshot_in_words(snapshot)
-    begun = [one for one in in_latest_snapshot(view) if one.recorded is not None]
+    banks = in_latest_snapshot(view)
+    begun = [one for one in banks if one.recorded is not None]
     if not begun:
-        return "No bank holds a part of a snapshot."
+        name = f"snapshot {banks[0].instance}" if banks[0].instance > 1 else "a snapshot"
+        return f"No bank holds a part of {name}."
     done = sum(not one.awaited for one in begun)
     return f"The snapshot is complete at {done} of {protocol.n} banks."
 

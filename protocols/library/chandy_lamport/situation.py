@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
+from protocols.services.shortened_lists import nodes_with_verb
 
 from .narration import in_coins
 from .rules import Bank, Marker, Transfer
@@ -36,8 +36,8 @@ def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Proble
     if view.paused or held:
         receivers = [one for one in view.each(Bank) if any(one.id == two.receiver for two in held)]
         if not lacking:
-            whom = f": a Marker to {named_or_counted(receivers)} is not delivered" if held else ""
-            return Problem("Waiting", f"{name} cannot complete yet{whom}.")
+            needs = f": {nodes_with_verb(receivers, 'waits', 'wait')} for a Marker" if held else ""
+            return Problem("Waiting", f"{name} cannot complete yet{needs}.")
     lacks = nodes_with_verb(lacking, "lacks", "lack") if lacking else "a bank lacks"
     said = f"{name} cannot complete: {lacks} a Marker, and no bank repeats it."
     return Problem("Stuck", said, _new_snapshot(view, banks))

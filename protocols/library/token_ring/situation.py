@@ -146,4 +146,4 @@ def holder_crashes(protocol: TokenRing, view: NetworkView) -> list[str] | str:
 def token_is_duplicated(protocol: TokenRing, view: NetworkView) -> list[str]:
     """The copy arrives after the node has passed the token on, so only its number reveals it."""
     token = _token_to_requester(protocol, view)
-    return [f"copy:{token}", f"delay:{token}*1:{protocol.cs + 2}"]
+    return [f"copy:{token}", f"delay:{token}*2:{protocol.cs + 2}"]
