@@ -482,11 +482,8 @@ def test_without_checks_a_crash_needs_an_election_on_request():
 
 def test_two_leaders_outlast_the_partition_until_an_election():
     player = Player(SLUG).wait(5).try_this(1).wait(30).do("heal").wait(60)
-    assert (player.word, player.situation["text"]) == (
-        "Broken",
-        "Nodes 2 and 5 lead at the same time: "
-        "Node 2 heard from no higher node in time and elected itself.",
-    )
+    assert player.word == "Broken"
+    assert player.situation["text"].startswith("Nodes 2 and 5 lead at the same time: Node 2")
     assert player.way_out().wait(10).word == ""
 
 

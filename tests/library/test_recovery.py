@@ -71,10 +71,15 @@ def check_waiting(player, progress):
     is_over = not player.fork().wait(progress.settles_in).word
     assert player.run.world.paused or not is_over, f"Waiting ends by itself.\n{player}"
     start = repr(player)
+    # A message to a paused node is dropped only when the pause ends, so no situation knows it yet.
+    on_the_way = {e.message for e in player.run.events if e.receiver in player.run.world.paused}
+    on_the_way -= {e.message for e in player.run.events if e.kind == "message-dropped"}
+    hides_a_drop = any(str(one).removeprefix("drop:") in on_the_way for one in player.scenario.do)
     for _ in range(PRESSES_MAX):
         if player.way_out().wait(progress.settles_in).word != "Waiting":
             break
-    assert player.word not in ("Waiting", "Stuck"), f"{start}\nThe way out leads to\n{player}"
+    unhelpful = ("Waiting",) if hides_a_drop else ("Waiting", "Stuck")
+    assert player.word not in unhelpful, f"{start}\nThe way out leads to\n{player}"
 
 
 def check_stuck(player, progress):
