@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Final
+from typing import Any, Final
 
 from protocols.kernel import FINAL, Cell, Message, NetworkView, Node, Problem, Step, WayOut
 from protocols.services import generals
 from protocols.services.generals import COMMANDER, GeneralsProtocol
-from protocols.services.shortened_lists import named_or_counted
+from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 _ORDINALS: Final = {2: "second", 3: "third", 4: "fourth", 5: "fifth"}
 
@@ -31,11 +31,14 @@ def situation_of_generals(
         if is_relaying:
             return "The lieutenants relay what they have heard."
         return "The lieutenants wait for the commander's order."
-    result = protocol.result_of(view)
+    result = _decisions(view) or protocol.result_of(view)
     if COMMANDER in view.traitors and len(view.faulty) <= protocol.budget().nodes:
         others = [one for one in view.each(Node) if one.id in view.traitors - {COMMANDER}]
         are = f"and {named_or_counted(others)} are traitors" if others else "is a traitor"
         return f"{result.removesuffix('.')}, although the commander {are}."
+    crashed: list[Any] = [one for one in view.honest(Node) if one.id in view.faulty - {COMMANDER}]
+    if forgetful := [one for one in crashed if not one.decision]:
+        return f"{result} The crash erased all that {named_or_counted(forgetful)} knew."
     return result
 
 
@@ -47,21 +50,31 @@ def decision_mark(step: Step) -> Cell | None:
     return Cell(decision, decision, FINAL, f"decides to {decision}")
 
 
+def _decisions(view: NetworkView) -> str:
+    """Includes the lieutenants who have decided after a restart; empty if there is none."""
+    lieutenants: list[Any] = [one for one in view.honest(Node) if one.id != COMMANDER]
+    decided = [one for one in lieutenants if one.decision]
+    if view.faulty.isdisjoint(one.id for one in decided):
+        return ""
+    said = (
+        f"{nodes_with_verb(some)} decided to {order}"
+        for order in (generals.ATTACK, generals.RETREAT)
+        if (some := [one for one in decided if one.decision == order])
+    )
+    loyal = {one.decision for one in decided if one.id not in view.faulty}
+    exempt = " Agreement does not cover a general who crashed."
+    return f"{', and '.join(said)}.{exempt if loyal != {one.decision for one in decided} else ''}"
+
+
 def _broken(
     protocol: GeneralsProtocol, view: NetworkView, generals_for: Callable[[int], int | None]
 ) -> Problem:
-    violation = generals.ic1.judge(protocol, view) or generals.ic2.judge(protocol, view)
-    faulty, tolerated = len(view.faulty), protocol.budget().nodes
-    if not violation:
-        return Problem("Broken")
-    if any(view.faulty.isdisjoint((one.sender, one.receiver)) for one in view.lost(Message)):
-        return Problem("Broken", f"{violation} A message between loyal generals was lost.")
-    if faulty <= tolerated:
-        return Problem("Broken")
-    are = "general is" if faulty == 1 else "generals are"
-    sentence = f"{violation} {faulty} {are} faulty; the algorithm tolerates {tolerated}."
-    needed = None if view.partitioned else generals_for(faulty)
-    return Problem("Broken", sentence, _enough(protocol, needed, faulty) if needed else None)
+    faulty = len(view.faulty)
+    lost = any(view.faulty.isdisjoint((one.sender, one.receiver)) for one in view.lost(Message))
+    if lost or view.partitioned or faulty <= protocol.budget().nodes:
+        return Problem("Broken")  # more generals or rounds would not help
+    needed = generals_for(faulty)
+    return Problem("Broken", way_out=_enough(protocol, needed, faulty) if needed else None)
 
 
 def _enough(protocol: GeneralsProtocol, needed: int, relays: int) -> WayOut | None:

@@ -12,7 +12,7 @@ def left_behind(view: NetworkView, progress: Mapping[str, int]) -> Problem | Non
 
     `progress` has, for the id of each replica, how much it has executed or decided.
     """
-    running = [one for one in progress if one not in view.down]
+    running = [one for one in progress if one not in view.down | view.paused]
     if not (view.partitioned and running):
         return None
     most = max(progress[one] for one in running)
@@ -22,4 +22,6 @@ def left_behind(view: NetworkView, progress: Mapping[str, int]) -> Problem | Non
     behind = next((one for one in running if one not in informed), None)
     if behind is None:
         return None
-    return view.blocked(f"{view.name_of(behind)} cannot catch up", behind, informed, 1)
+    return view.blocked(
+        f"{view.name_of(behind)} cannot catch up", behind, informed, 1, kind="behind"
+    )

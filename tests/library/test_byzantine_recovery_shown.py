@@ -87,3 +87,41 @@ def test_nakamoto_tells_why_a_fork_outlasts_its_partition_and_how_it_ends():
     assert "Miner b has discarded block b2" in player.wait(9).situation["text"]
     assert {"request for d3", "missing blocks up to d3"} <= {one["label"] for one in arrows(player)}
     assert "block b2" not in player.wait(40).situation["text"]
+
+
+def test_hotstuff_gives_one_reason_for_two_traitors_and_does_not_claim_progress():
+    faults = "do=traitor:1:equivocate@3&do=traitor:4:equivocate@7&do=request:0:submit:command=b@32"
+    player = Player(f"hotstuff/?n=6&endless=1&live=1&until=130&{faults}")
+    (reason,) = {text for _, word, text in player.situations() if word}
+    assert reason.startswith("No further block is committed")
+    assert player.pending() == ["progress"]
+
+
+@pytest.mark.parametrize(("backoff", "pending"), [(0, ["progress"]), (1, [])])
+def test_hotstuff_commits_on_a_slow_network_if_its_timeout_keeps_doubling(backoff, pending):
+    link = f"hotstuff/?endless=1&backoff={backoff}&live=1&until=900&net=20"
+    assert Player(link).pending() == pending
+
+
+def test_four_replicas_of_hotstuff_name_the_rotation_of_leaders():
+    player = Player("hotstuff/?endless=1&live=1&until=30&do=crash:2@2")
+    assert "chained HotStuff rotates the leader" in player.situation["text"]
+
+
+def test_a_partition_of_hotstuff_names_both_sides_and_the_quorum():
+    player = Player("hotstuff/?n=6&endless=1&live=1&until=20&do=cut:0,1,2/3,4,5@2")
+    assert "5 of 6 replicas are needed" in player.situation["text"]
+    assert "Replicas 0, 1 and 2 from Replicas 3, 4 and 5" in player.causes
+
+
+def test_tendermint_says_that_two_traitors_are_too_many():
+    faults = "do=request:2:submit@88&do=traitor:0:split@34&do=traitor:1:split@57"
+    player = Player(f"tendermint/?endless=1&distinct=1&live=1&until=120&{faults}")
+    assert player.word == "Broken" and "tolerates only 1 traitor" in player.causes
+
+
+def test_a_long_fork_of_nakamoto_is_folded_behind_its_common_block():
+    player = Player("nakamoto").add("cut:a,b,shop/c,d@26").wait(200)
+    cells = [cell for row in cells_at(player.run).values() for cell in row]
+    assert sum(cell.startswith("…") for cell in cells) == 2
+    assert any("final" in cell for cell in cells)

@@ -25,6 +25,7 @@ def test_the_way_out_of_too_many_faults_tolerates_the_same_faults(slug, fault, p
 
 def test_three_generals_need_a_fourth():
     player = Player("byzantine-generals/?n=3&m=1&live=1&until=30&do=traitor:2:mislead")
+    assert player.situation["text"].endswith("attack has 1 of 2 votes, and a tie means retreat.")
     assert player.situation["way_out"]["label"] == "Use 4 generals"
     assert player.way_out().word == ""
 
@@ -41,3 +42,9 @@ def test_a_restarted_node_of_ben_or_is_said_to_stay_out():
     assert player.situation["text"].endswith("Node 1 cannot rejoin after a crash.")
     player = Player("ben-or/?live=1&until=40&do=crash:0@1&do=crash:1@1&do=recover:1@6")
     assert player.word == "Stuck"
+
+
+@pytest.mark.parametrize("slug", ["byzantine-generals", "signed-generals", "reliable-broadcast"])
+def test_a_node_that_crashes_after_its_decision_is_not_left_out(slug):
+    player = Player(slug).wait(20).do("crash:3")
+    assert "The crash erased all that" in player.situation["text"]

@@ -28,15 +28,7 @@ def how_things_stand(protocol: BenOr, view: NetworkView) -> str | Problem | None
     if not waiting:
         return _settled(protocol, view)
     if not view.idle:
-        phase = max(one.phase for one in waiting) or 1
-        if len(waiting) < len(peers):
-            return f"{nodes_with_verb(waiting)} not decided yet in phase {phase}."
-        if all(one.awaits == REPORT for one in waiting if one.phase == phase):
-            return f"Phase {phase}: the nodes report their estimates."
-        return (
-            f"Phase {phase}: a node proposes a value if it counts {protocol.majority} equal "
-            "reports, and is unsure otherwise."
-        )
+        return _held_up_by_pause(view, waiting) or _progress(protocol, peers, waiting)
     budget = protocol.budget()
     is_safe = len(view.faulty) <= protocol.f and not (budget.nothing or view.traitors)
     problem = blocked_by_network(view, waiting, "decide", is_within_budget=is_safe)
@@ -45,14 +37,33 @@ def how_things_stand(protocol: BenOr, view: NetworkView) -> str | Problem | None
     if problem and problem.word == "Waiting":
         need = f"Each node needs {quantity(protocol.enough, 'vote')}, its own included."
         return problem._replace(sentence=f"{problem.sentence} {need}")
-    if problem or view.in_flight(Message):
+    if view.in_flight(Message) or (problem and len(view.faulty) <= protocol.f):
         return problem
     lack = f"{named_or_counted(waiting)} cannot collect {quantity(protocol.enough, 'vote')}"
     if len(view.faulty) <= protocol.f:
-        return Problem("Stuck", f"{lack}, because the other nodes send no more messages.")
-    cause = f"{len(view.faulty)} of {protocol.n} nodes failed, but f is {protocol.f}"
-    sentence = f"{lack}: {cause}. A restarted node cannot vote again."
+        return Problem("Stuck", f"{lack}: the other nodes send no more messages.")
+    sentence = f"{lack}. With f = {protocol.f}, a node waits for all but {protocol.f} of the nodes."
     return Problem("Stuck", sentence, _enough_nodes(protocol, view))
+
+
+def _progress(protocol: BenOr, peers: list[Peer], waiting: list[Peer]) -> str:
+    phase = max(one.phase for one in waiting) or 1
+    if len(waiting) < len(peers):
+        return f"{nodes_with_verb(waiting)} not decided yet in phase {phase}."
+    if all(one.awaits == REPORT for one in waiting if one.phase == phase):
+        return f"Phase {phase}: the nodes report their estimates."
+    return (
+        f"Phase {phase}: a node proposes a value if it counts {protocol.majority} equal "
+        "reports, and is unsure otherwise."
+    )
+
+
+def _held_up_by_pause(view: NetworkView, waiting: list[Peer]) -> Problem | None:
+    """A run with a paused node is never idle, although no running node can take a step."""
+    moving = (one for one in view.in_flight(Message) if view.reaches(one.sender, one.receiver))
+    if not view.paused or any(moving) or view.paused.issuperset(one.id for one in waiting):
+        return None
+    return Problem("Waiting", f"{nodes_with_verb(waiting)} not decided, and no node can go on.")
 
 
 def _settled(protocol: BenOr, view: NetworkView) -> str:
@@ -67,7 +78,7 @@ def _settled(protocol: BenOr, view: NetworkView) -> str:
 
 
 def _enough_nodes(protocol: BenOr, view: NetworkView) -> WayOut | None:
-    """The parameters that tolerate the faulty nodes, if those are the cause."""
+    """The parameters that tolerate the faulty nodes, where those can help."""
     f, lies = len(view.faulty), bool(view.traitors) or protocol.against == LIES
     n = max(protocol.n, (5 if lies else 2) * f + 1)
     is_tolerated = f <= protocol.f and n == protocol.n and lies == (protocol.against == LIES)
@@ -89,6 +100,10 @@ def two_crashes(protocol: BenOr, view: NetworkView) -> list[str]:
     return ["crash:0@1", "crash:1@1"]
 
 
-@try_this("One node crashes", "situation=plain", "situation~Nodes 0 and 1 decide", when="start")
+@try_this(
+    "One node crashes", "situation=plain", "decided=holds", "situation~Nodes 0",
+    when="start",
+    saved="A node crashed. Each node waits for only n − f votes, so the others decided without it.",
+)  # fmt: skip
 def one_crash(protocol: BenOr, view: NetworkView) -> list[str]:
     return [f"crash:{protocol.n - 1}@1"]

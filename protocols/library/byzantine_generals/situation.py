@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import NetworkView, Problem, situation, try_this
+from protocols.kernel import NetworkView, Problem, quantity, situation, try_this
 from protocols.services.generals import COMMANDER
 from protocols.services.generals_situation import situation_of_generals
 
@@ -20,12 +20,28 @@ TRAITORS_MAX: Final = 2
 @situation
 def how_things_stand(protocol: ByzantineGenerals, view: NetworkView) -> str | Problem:
     has_order = [(COMMANDER,) in one.heard for one in view.correct(Lieutenant)]
-    return situation_of_generals(
+    said = situation_of_generals(
         protocol,
         view,
         is_relaying=protocol.m > 0 and all(has_order),
         generals_for=lambda traitors: 3 * traitors + 1 if traitors <= TRAITORS_MAX else None,
     )
+    if isinstance(said, Problem) and view.broken == {"ic2"}:
+        return said._replace(sentence=_outvoted(protocol, view))
+    return said
+
+
+def _outvoted(protocol: ByzantineGenerals, view: NetworkView) -> str:
+    """The votes of a loyal lieutenant who disobeys the loyal commander; empty if there is none."""
+    for one in view.correct(Lieutenant):
+        if one.decision not in (None, protocol.order) and COMMANDER not in view.faulty:
+            votes = one.votes((COMMANDER,))
+            count = votes.count(protocol.order)
+            tie = ", and a tie means retreat" if 2 * count == len(votes) else ""
+            ordered = f"The loyal commander orders {protocol.order}"
+            counted = f"{protocol.order} has {count} of {quantity(len(votes), 'vote')}{tie}"
+            return f"{ordered}, but {one.title} decides to {one.decision}: {counted}."
+    return ""
 
 
 @try_this("The commander and a lieutenant lie", "situation=Broken", when="start")
@@ -36,6 +52,7 @@ def two_traitors(protocol: ByzantineGenerals, view: NetworkView) -> list[str]:
 @try_this(
     "The commander gives different orders", "situation=plain",
     "situation~although the commander is a traitor", when="start",
+    saved="The commander lied. The lieutenants relayed his orders, so all counted the same votes.",
 )  # fmt: skip
 def two_faced_commander(protocol: ByzantineGenerals, view: NetworkView) -> list[str]:
     return [f"traitor:{COMMANDER}:mislead"]
@@ -44,6 +61,7 @@ def two_faced_commander(protocol: ByzantineGenerals, view: NetworkView) -> list[
 @try_this(
     "One lieutenant lies", "situation=plain",
     "situation~as the commander has ordered", when="start",
+    saved="Lieutenant 2 lied about the order. The majority of the votes was still for the order.",
 )  # fmt: skip
 def lying_lieutenant(protocol: ByzantineGenerals, view: NetworkView) -> list[str] | str:
     return ["traitor:2:mislead"] if protocol.m else "The lieutenants relay nothing."

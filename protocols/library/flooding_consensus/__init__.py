@@ -75,10 +75,8 @@ A crash is final. A node that restarts has lost its values, and takes no further
 
 ## Sources
 
-- N. Lynch: 6.852 Distributed Algorithms, MIT, spring 2008, slides of class 6, “Lower Bound on
-  Rounds”, Theorem 1. https://cdn.slideserve.com/calder/6-852-distributed-algorithms-spring-2008
-- Lecture slides “Consensus in a synchronous system with f crash failures” (L10a.sp11): the rounds
-  and the minimum. https://www.coursehero.com/file/6762709/L10asp11/
+- N. Lynch: Distributed Algorithms. Morgan Kaufmann, 1996. Chapter 6, “Distributed Consensus with
+  Process Failures”: FloodSet.
 - CS 9668, Western University, hints for assignment 4, question 1: the round without a crash.
   http://www.csd.uwo.ca/courses/CS9668b/asmt4/hints.html
 - Decentralized Thoughts, 15 December 2019, Theorem 1: the lower bound, with the proof of Aguilera

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 from .display import result_of
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 @situation
 def how_things_stand(protocol: FloodingConsensus, view: NetworkView) -> str | Problem:
     if view.broken:
-        return _broken(protocol, view)
+        return Problem("Broken", way_out=_more_time(protocol, view))
     if active := [one for one in view.up(Peer) if one.takes_part]:
         return _progress(protocol, view, active)
     if any(one.decision is None for one in view.correct(Peer)):
@@ -43,43 +43,27 @@ def _progress(protocol: FloodingConsensus, view: NetworkView, active: list[Peer]
 
 def _outcome(protocol: FloodingConsensus, view: NetworkView) -> str:
     result = result_of(protocol, view)
+    undecided = [one for one in view.up(Peer) if one.decision is None]
+    if undecided:
+        return f"{result} {named_or_counted(undecided)} cannot rejoin after a crash."
     crashed = [one for one in view.each(Peer) if one.decision is None]
-    if not crashed:
-        return result
-    if restarted := [one for one in crashed if one.id not in view.down]:
-        return f"{result} {named_or_counted(restarted)} cannot rejoin after a crash."
-    return f"{result} {nodes_with_verb(crashed)} crashed."
+    return f"{result} {nodes_with_verb(crashed)} crashed." if crashed else result
 
 
-def _broken(protocol: FloodingConsensus, view: NetworkView) -> Problem:
-    """Names the assumption that does not hold. With a deliberate bug, the bug is the cause."""
-    split = protocol.disagreement(view)
-    if not split or protocol.mutation in protocol.mutations:
-        return Problem("Broken")
+def _more_time(protocol: FloodingConsensus, view: NetworkView) -> WayOut | None:
+    """The rounds or the timeout that tolerate the crashes; they do not replace a lost message."""
     crashes = sum(one.decision is None and one.id in view.faulty for one in view.each(Peer))
-    if missed := _missed_message(view):
-        return Problem("Broken", f"{split} {missed}")
-    if crashes < protocol.hops:
-        return Problem("Broken", f"{split} A message was late or lost.")
+    missed = (*view.lost(Message), *view.in_flight(Values))
+    if (
+        crashes < protocol.hops
+        or protocol.mutation in protocol.mutations
+        or any(view.faulty.isdisjoint((one.sender, one.receiver)) for one in missed)
+    ):
+        return None
     if protocol.rounds():
-        needed = f"{crashes + 1} rounds"
-        way_out = WayOut(f"Use {needed}", parameters=f"f={crashes}")
-    else:
-        ticks = (crashes + 1) * protocol.d
-        needed = f"{ticks} ticks"
-        way_out = WayOut(f"Decide at tick {ticks}", parameters=f"timeout={ticks}")
-    cause = f"With {quantity(crashes, 'crash', 'crashes')}, a value can take {needed}."
-    return Problem("Broken", f"{split} {cause}", way_out)
-
-
-def _missed_message(view: NetworkView) -> str:
-    """Names a message of a round that had a new value, between nodes that have not crashed."""
-    for sender, receiver, message, _ in (*view.lost(Values), *view.in_flight(Values)):
-        is_new = not view.get(receiver, Peer).known.issuperset(message.values)
-        if is_new and view.faulty.isdisjoint((sender, receiver)):
-            between = f"from {view.name_of(sender)} to {view.name_of(receiver)}"
-            return f"A message {between} was late or lost."
-    return ""
+        return WayOut(f"Use {crashes + 1} rounds", parameters=f"f={crashes}")
+    ticks = (crashes + 1) * protocol.d
+    return WayOut(f"Decide at tick {ticks}", parameters=f"timeout={ticks}")
 
 
 def _from_the_winner(protocol: FloodingConsensus) -> list[str]:
@@ -95,10 +79,7 @@ def _winner_crashes(protocol: FloodingConsensus, sends: int) -> str:
     return f"crash:{ids[0]}@{ids[0]}~{ids[sends]}.{kind}"
 
 
-@try_this(
-    "Two nodes crash while they send", "situation=Broken", "situation~can take 3 rounds",
-    when="start",
-)  # fmt: skip
+@try_this("Two nodes crash while they send", "situation=Broken", when="start")
 def two_crashes(protocol: FloodingConsensus, view: NetworkView) -> list[str] | str:
     """Without rounds, the name of the second message depends on the order of arrivals."""
     if reason := _why_no_second_round(protocol):
@@ -108,17 +89,15 @@ def two_crashes(protocol: FloodingConsensus, view: NetworkView) -> list[str] | s
 
 
 @try_this(
-    "One node crashes while it sends", "situation=plain", "situation~Node 1 has crashed",
+    "One node crashes while it sends", "situation=plain", "situation~has crashed",
     when="start",
+    saved="A node crashed while it sent its value. The nodes that got it relayed it in time.",
 )  # fmt: skip
 def one_crash(protocol: FloodingConsensus, view: NetworkView) -> list[str]:
     return [_winner_crashes(protocol, sends=max(1, len(view.nodes) - 2))]
 
 
-@try_this(
-    "One crash and one late message", "situation=Broken",
-    "situation~from Node 2 to Node 4 was late", when="start",
-)  # fmt: skip
+@try_this("One crash and one late message", "situation=Broken", when="start")
 def late_message(protocol: FloodingConsensus, view: NetworkView) -> list[str] | str:
     if reason := _why_no_second_round(protocol):
         return reason

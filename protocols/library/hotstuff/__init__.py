@@ -44,6 +44,11 @@ sends its newest quorum certificate to the next leader (NewView). The next leade
 replicas and extends the block with the newest quorum certificate. To replace a leader, PBFT needs
 messages from every replica to every other replica.
 
+Each failed view doubles a replica's timeout, until the replica executes a block. With “Timeout
+doubles without a limit”, as in the paper and in free play, the timeout becomes long enough for any
+delay. Otherwise it doubles at most five times, or three times with “Go on and catch up”, and a slow
+network can prevent every commit.
+
 ## What you can choose
 
 This page runs chained HotStuff, in which every vote counts for several blocks of the chain. The
@@ -54,15 +59,16 @@ the third quorum certificate must also belong to the view directly after the thr
 
 ## How the replicas keep running
 
-The paper leaves open how commands arrive and how replicas stay in the same view. With “Go on and
-catch up”, a replica forwards each command to all replicas. Leaders add empty blocks, such as 3*,
-until the last command is executed, and then the replicas rest.
+The paper leaves open how commands arrive, and keeps the replicas in one view by the growing
+timeout. With “Go on and catch up”, a replica forwards each command to all replicas. Leaders add
+empty blocks, such as 3*, until the last command is executed, and then the replicas rest.
 
 A replica that receives no blocks tells all replicas its view and its newest block (Status). They
 answer with the blocks that it has missed, and with the certificates as proof. A replica joins a
-later view when f + 1 replicas have reached that view, and leaves a view by timeout only when n − f
-replicas have reached it. Each replica persists its last vote, its lock and the last view that it
-has led, so it never contradicts itself after a restart.
+later view when f + 1 replicas have reached that view. It leaves a view by timeout only if it has
+voted in the previous view, knows that view's certificate, or knows that n − f replicas have reached
+its view. Each replica persists its last vote, its lock and the last view that it has led, so it
+never contradicts itself after a restart.
 
 ## What to look for
 
@@ -186,6 +192,11 @@ class HotStuff(Protocol, parts=(display, situation)):
         help="The replicas take commands, have no last view, and catch up after a fault.",
         varied=(False,),
     )  # fmt: skip
+    backoff: bool = switch(
+        False, label="Timeout doubles without a limit", added=True,
+        help="The view timeout grows until it is long enough for any network, as in the paper.",
+        varied=(False,),
+    )  # fmt: skip
 
     @property
     def last_view(self) -> int:
@@ -277,12 +288,16 @@ class HotStuff(Protocol, parts=(display, situation)):
         return None
 
     @liveness(
-        "Every honest replica that does not crash executes at least one block", title="Progress"
+        "Every honest replica that does not crash executes a block, and each command that it knows",
+        title="Progress",
     )
     def progress(self, view: View) -> str | None:
         """Needs four live leaders in a row, and messages that arrive in time."""
         waiting = [one for one in view.correct(Replica) if not one.executed]
-        return still_missing(waiting, "executed any block")
+        behind = [one for one in view.correct(EndlessReplica) if one.missing_from(one.commands)]
+        return still_missing(waiting, "executed any block") or still_missing(
+            behind, "executed every command"
+        )
 
     def certified_by(self, one: Replica) -> list[Chain]:
         return [block for block, who in one.votes.items() if len(who) >= self.quorum]
@@ -301,6 +316,6 @@ class HotStuff(Protocol, parts=(display, situation)):
             "view may both get a quorum certificate.", ("one_certificate",)),
     }  # fmt: skip
 
-    free_play = FreePlay("n=6&endless=1", strategy="equivocate")
+    free_play = FreePlay("n=6&endless=1&backoff=1", strategy="equivocate")
 
     presets = PRESETS

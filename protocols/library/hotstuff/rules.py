@@ -280,13 +280,17 @@ class Replica(Executor["HotStuff"]):
         self.because(narration.why_actions(self, actions))
         self.set_view_timer()
 
+    def doublings(self, limit: int) -> int:
+        """One for each failed view since the last executed block; `backoff` lifts the limit."""
+        return self.failed if self.protocol.backoff else min(self.failed, limit)
+
     def set_view_timer(self) -> None:
         """Sets the view timeout of a new view: twice as long after each failed view."""
         if self.now_in > self.protocol.views:
             self.cancel_timer("view", why=f"view {self.protocol.views} is the last view of the run")
         elif self.timed != self.now_in:
             self.timed = self.now_in
-            ticks = self.protocol.patience * 2 ** min(self.failed, 5)
+            ticks = self.protocol.patience * 2 ** self.doublings(5)
             self.set_timer("view", ticks, why=narration.why_set_view_timer(self))
 
 

@@ -17,7 +17,7 @@ from .rules import RELAXED, SAME, Proposal, Replica
 if TYPE_CHECKING:
     from . import HotStuff
 
-STALLED_VIEWS = 3  # failed views without a commit, after which traitors are blamed
+STALLED_VIEWS = 3  # failed views without a commit, after which traitors count as missing
 KEEP_RUNNING = WayOut("Let the views go on", parameters="endless=1")
 
 
@@ -25,7 +25,7 @@ KEEP_RUNNING = WayOut("Let the views go on", parameters="endless=1")
 def how_things_stand(protocol: HotStuff, view: NetworkView) -> str | Problem:
     """A commit needs a quorum, and several working leaders in a row."""
     running = view.up(Replica)
-    blocked = view.blocked("no block gets a quorum of votes", None, view.nodes, protocol.quorum)
+    blocked = view.blocked("no new block gets a quorum of votes", None, view.nodes, protocol.quorum)
     blocked = blocked or _too_few_leaders(protocol, view) or _too_few_honest(protocol, view)
     if running and all(one.now_in > protocol.last_view for one in running):
         return _after_last_view(protocol, view, blocked)
@@ -54,11 +54,9 @@ def _while_ordering(protocol: HotStuff, view: NetworkView, ahead: Replica, comma
     newest = max(one.now_in for one in view.each(Replica))
     leader, previous = (view.get(protocol.leader(at), Replica) for at in (newest, newest - 1))
     leads = f"{leader.title} leads view {newest}"
-    if leader.id in view.down:
-        return f"{leads}, but is down, so {commands} must wait for a view timeout."
-    if previous.id in view.down and previous.led < newest - 1:
-        is_down = f"{previous.title}, the leader of view {newest - 1}, is down"
-        return f"{is_down}. After the view timeout, {leads}."
+    if leader.id in view.down | view.paused:
+        state = "down" if leader.id in view.down else "paused"
+        return f"{leads}, but is {state}, so {commands} must wait for a view timeout."
     if ahead.failed:
         needs = f"it takes {_leaders_needed(protocol)} working leaders in a row"
         return f"A view has failed, so the commit of {commands} is delayed: {needs}."
@@ -69,14 +67,10 @@ def _while_ordering(protocol: HotStuff, view: NetworkView, ahead: Replica, comma
 
 def _at_rest(protocol: HotStuff, view: NetworkView, ahead: Replica) -> str:
     executed = result_of(protocol, view)
-    down = [one for one in view.each(Replica) if one.id in view.down]
-    if not down:
-        return executed
-    are_down = f"{nodes_with_verb(down, 'is', 'are')} down"
     failed = view_of(after_gap(ahead.high)) - 1
     if failed > 0 and protocol.leader(failed) in view.down:
-        return f"{are_down}, and view {failed} timed out. {executed}"
-    return f"{executed} {are_down}."
+        return f"{executed} On the way, view {failed} timed out."
+    return executed
 
 
 def _who_leads(protocol: HotStuff, view: NetworkView, number: int) -> str:
@@ -116,21 +110,26 @@ def _in_a_row(protocol: HotStuff, length: int, faulty: Collection[str]) -> bool:
 
 def _too_few_leaders(protocol: HotStuff, view: NetworkView) -> Problem | None:
     """There is a quorum, but the faulty replicas are spread over the whole rotation."""
-    if not (view.down or view.partitioned) or protocol.mutated("ignores-gaps"):
+    if not (view.down or view.paused or view.partitioned) or protocol.mutated("ignores-gaps"):
         return None
     needed = _leaders_needed(protocol)
-    never = f"no commit gets its {needed} working leaders in a row"
     problems = {
         one: problem
         for one in view.nodes
-        if (problem := view.blocked(never, one, view.nodes, protocol.quorum))
+        if (problem := view.blocked("", one, view.nodes, protocol.quorum))
     }
     has_failed = view.traitors and any(one.failed for one in view.honest(Replica))
     faulty = {*problems, *(view.traitors if has_failed else ())}
     rows = _rotations(protocol, needed)
     if any(faulty.isdisjoint(row[:-1]) and row[-1] not in problems for row in rows):
         return None
-    return next(iter(problems.values()), None)
+    found = next(iter(problems.values()), None)
+    return found and found._replace(sentence=_needs_leaders(needed, "working"), kind="leaders")
+
+
+def _needs_leaders(needed: int, which: str) -> str:
+    needs = f"chained HotStuff rotates the leader, and needs {needed} {which} leaders in a row"
+    return f"No further block is committed: {needs}."
 
 
 def _too_few_honest(protocol: HotStuff, view: NetworkView) -> Problem | None:
@@ -158,12 +157,9 @@ def _stopped_by_traitors(
     are_too_many = len(view.traitors) > protocol.f and (is_blocked or failed >= STALLED_VIEWS)
     if not (busy and (is_hopeless or has_stalled or are_too_many)):
         return None
-    traitors = [one for one in view.each(Replica) if one.id in view.traitors]
-    lie = nodes_with_verb(traitors, "lies", "lie")
-    if are_too_many:
-        most = f"HotStuff tolerates only {protocol.f}"
-        return Problem("Stuck", f"{lie}, and {most}, so no block is committed.")
-    return Problem("Stuck", f"{lie}, so there are never {needed} honest leaders in a row.")
+    if _in_a_row(protocol, needed, view.traitors):
+        return Problem("Stuck", "No further block is committed: too few replicas vote honestly.")
+    return Problem("Stuck", _needs_leaders(needed, "honest"))
 
 
 def _next_leader(protocol: HotStuff, view: NetworkView, later: int = 0) -> str:
@@ -172,7 +168,10 @@ def _next_leader(protocol: HotStuff, view: NetworkView, later: int = 0) -> str:
     return protocol.leader(current + later)
 
 
-@try_this("A leader crashes", "situation~A view has failed")
+@try_this(
+    "A leader crashes", "situation~A view has failed", "situation=plain", "progress=holds",
+    saved="A leader crashed. Its view timed out, and the next leaders committed the command.",
+)  # fmt: skip
 def leader_crashes(protocol: HotStuff, view: NetworkView) -> list[str]:
     """While it collects the votes for the block with the command."""
     if not view.requested:
@@ -181,7 +180,11 @@ def leader_crashes(protocol: HotStuff, view: NetworkView) -> list[str]:
     return [f"crash:{_next_leader(protocol, view, later)}@{2 + later}"]
 
 
-@try_this("A leader proposes two different blocks", "situation~A view has failed")
+@try_this(
+    "A leader proposes two different blocks", "situation~A view has failed", "situation=plain",
+    "progress=holds",
+    saved="A leader proposed two blocks. Neither got a quorum, and later leaders committed.",
+)  # fmt: skip
 def leader_equivocates(protocol: HotStuff, view: NetworkView) -> list[str]:
     """Neither block gets a quorum certificate."""
     return [f"traitor:{_next_leader(protocol, view, 1)}:equivocate@1"]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable
 from itertools import pairwise
 from typing import TYPE_CHECKING
@@ -210,7 +210,8 @@ def newest_blocks(protocol: Nakamoto, view: Scene) -> Tree | None:
     if not _shows_only_newest(protocol):
         return None
     whole = {one.title: [GENESIS, *one.whole_chain()] for one in view.each(Follower)}
-    first = max(0, min(map(len, whole.values())) - TREE_BLOCKS)
+    shared = min(common_prefix(whole[view.get(SHOP, Shop).title], one) for one in whole.values())
+    first = max(0, min(shared - 1, min(map(len, whole.values())) - TREE_BLOCKS))
     chains = {title: chain[first:] for title, chain in whole.items()}
     rows = _followed_blocks(protocol, view, chains)
     levels = max(map(len, chains.values()))
@@ -222,7 +223,34 @@ def newest_blocks(protocol: Nakamoto, view: Scene) -> Tree | None:
                 if block and block not in rows:
                     note = _payment_in(protocol, block, parent)
                     rows[block] = (parent, Cell(named(block), _side(block), GONE, note), ())
+    if len({one[shared] for one in whole.values() if one[shared:]}) > 1:
+        rows = _with_branches(rows, [one[shared:] for one in whole.values() if one[shared:]])
     return Tree(rows, caption=_caption(chains))
+
+
+def _with_branches(rows: Rows, branches: list[list[str]]) -> Rows:
+    """Colours each branch and folds its older blocks, so that the common block stays in view.
+
+    `branches` has each node's blocks after the last common one.
+    """
+    firsts = {block: branch[0] for branch in branches for block in branch}
+    children = Counter(parent for parent, _, _ in rows.values())
+    older = {block for branch in branches if branch[3:] for block in branch[:-2]}
+    older -= {branch[-1] for branch in branches}
+    folds: dict[str | None, list[str]] = {}  # of each folded block, all blocks of its cell
+    shown: Rows = {}
+    for block, (parent, cell, _) in rows.items():
+        colour = f"branch of {named(firsts[block])}" if block in firsts else cell.colour
+        if block in older and children[block] == 1:
+            fold = folds[block] = folds.get(parent, [])
+            fold.append(block)
+            if fold[1:]:
+                folded = Cell("…", colour, HELD, f"{len(fold)} blocks")
+                shown[fold[0]] = (shown[fold[0]][0], folded, ())
+                continue
+        above = folds[parent][0] if parent in folds else parent
+        shown[block] = (above, cell._replace(colour=colour), ())
+    return shown
 
 
 def _shows_only_newest(protocol: Nakamoto) -> bool:

@@ -28,20 +28,24 @@ def how_things_stand(protocol: Nakamoto, view: NetworkView) -> str | Problem:
     honest = [one for one in view.up(Follower) if one.id != ATTACKER]
     forks = [(one, two) for one, two in combinations(honest, 2) if _have_forked(one, two)]
     for one, two in forks:
-        if not (view.reaches(one, two) or view.reaches(two, one)) and view.partitioned:
+        is_apart = not (view.reaches(one, two) or view.reaches(two, one))
+        if is_apart and view.paused.isdisjoint((one.id, two.id)):
             tips = f"{view.name_of(one)} follows block {named(one.chain[-1])}"
             tips = f"{tips}, but {view.name_of(two)} follows block {named(two.chain[-1])}"
-            sentence = f"A partition has forked the chain: {tips}."
-            return Problem("Inconsistent", sentence, view.repair(heal=True))
+            return Problem("Inconsistent", f"The chain has forked: {tips}.", view.repair(heal=True))
     miners = [one for one in view.each(Miner) if protocol.odds(one.id)]
-    if blocked := miners and view.blocked("no payment can be confirmed", shop, miners, 1):
+    # Blocks need to travel only towards the shop.
+    is_cut_off = miners and not any(view.reaches(one, shop) for one in miners)
+    if blocked := is_cut_off and view.blocked("the shop gets no new confirmation", shop, miners, 1):
         return blocked
     if forks:
         return _fork(protocol, view, forks[-1])
     news = _attack(protocol, view)
     if not news and shop.served == shop.payments and not _has_lost_payment(shop):
         news = _reorganisation(protocol, view)
-    return f"{news or _payments(protocol, view, shop)}{_aside(view)}"
+    if not news and len(miners) > 1 and len(running := view.up(Miner)) == 1:
+        return f"{_payments(protocol, view, shop)} {running[0].title} mines alone."
+    return news or _payments(protocol, view, shop)
 
 
 def _fork(protocol: Nakamoto, view: NetworkView, pair: tuple[Follower, Follower]) -> str:
@@ -50,7 +54,7 @@ def _fork(protocol: Nakamoto, view: NetworkView, pair: tuple[Follower, Follower]
     if protocol.work(behind.whole_chain()) == protocol.work(ahead.whole_chain()):
         return f"The branches of {short} and {long} have equal work, so no node switches."
     more = f"The branch of {long} has more work than that of {short}"
-    if any(view.in_flight(kind) for kind in (Block, GetBlocks)):
+    if view.partitioned or any(view.in_flight(kind) for kind in (Block, GetBlocks)):
         return f"{more}, but {view.name_of(behind)} has not switched to it yet."
     return f"{more}, but {view.name_of(behind)} can learn that only when a new block is sent."
 
@@ -112,13 +116,6 @@ def _payments(protocol: Nakamoto, view: NetworkView, shop: Shop) -> str:
     return f"{payment} has {quantity(count, 'confirmation')}, so the shop has delivered."
 
 
-def _aside(view: NetworkView) -> str:
-    if view.partitioned:
-        return " The network is partitioned."
-    down = sum(one.id in view.down for one in view.each(Miner))
-    return f" {quantity(down, 'miner is', 'miners are')} down." if down else ""
-
-
 @try_this("A partition splits the miners", "situation=Inconsistent", when="now")
 def miners_split(protocol: Nakamoto, view: NetworkView) -> list[str]:
     """The chain forks as soon as both sides have found a block."""
@@ -126,7 +123,10 @@ def miners_split(protocol: Nakamoto, view: NetworkView) -> list[str]:
     return [f"cut:{','.join(ids[:size])}/{','.join(ids[size:])}"]
 
 
-@try_this("All miners but one crash", "situation~miners are down", "situation=plain", when="now")
+@try_this(
+    "All miners but one crash", "situation~mines alone", "situation=plain", when="now",
+    saved="All miners but one crashed. Mining needs no majority, so the chain can still grow.",
+)  # fmt: skip
 def miners_crash(protocol: Nakamoto, view: NetworkView) -> list[str] | str:
     """The chain still grows, but more slowly: no majority is needed."""
     running = view.up(Miner)

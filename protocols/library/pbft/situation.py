@@ -26,6 +26,10 @@ def how_things_stand(protocol: PBFT, view: NetworkView) -> str | Problem:
     op = client.asking.partition(" ")[0]
     what = f"operation {op} cannot" if op else "no operation can"
     blocked = view.blocked(f"{what} be committed", None, replicas, protocol.quorum)
+    if blocked and any(op in one.executed for one in view.honest(Replica)):
+        blocked = view.blocked(
+            "no further operation can be committed", None, replicas, protocol.quorum
+        )
     if not blocked and _has_stalled(view, client) and 0 < len(view.traitors) <= protocol.f:
         blocked = view.blocked(
             "too few honest replicas vote", None, view.honest(Replica), protocol.quorum
@@ -45,8 +49,6 @@ def how_things_stand(protocol: PBFT, view: NetworkView) -> str | Problem:
     primary = view.get(running[0].primary(entered), Replica)
     if op:
         return _while_ordering(view, op, primary, running)
-    if primary.id in view.down:
-        return f"{executed_in_words(view)} {primary.title}, the primary, is down."
     if protocol.endless and len({executed[one.id] for one in running}) > 1:
         return "The client has its result. Not all replicas have executed the last operation yet."
     return _at_rest(view, client, primary, entered)
@@ -58,6 +60,8 @@ def _at_rest(view: NetworkView, client: Client[PBFT], primary: Replica, entered:
         return f"{nodes_with_verb(caught_up)} caught up from equal reports. {executed}"
     if entered:
         return f"A view change made {primary.title} the primary. {executed}"
+    if primary.id in view.down:
+        return executed
     if not (client.results and primary.executed):
         return f"{primary.title} is the primary of view 0. {executed}"
     results = "results" if len(client.results) > 1 else "result"
@@ -73,10 +77,9 @@ def _while_ordering(view: NetworkView, op: str, primary: Replica, running: list[
         successor = view.name_of(primary.primary(min(changing)))
         change = f"the replicas change to view {min(changing)}, with {successor} as the primary"
         return f"Operation {op} is late, so {change}."
-    if primary.id in view.down:
-        return (
-            f"{primary.title}, the primary, is down, so operation {op} must wait for a view change."
-        )
+    if primary.id in view.down | view.paused:
+        silent = f"{primary.title}, the primary, does not answer"
+        return f"{silent}. If that lasts, operation {op} must wait for a view change."
     if primary.id in view.traitors:
         return f"The replicas order operation {op}, but {primary.title}, the primary, is a traitor."
     return f"{primary.title}, the primary of view {entered}, orders operation {op}."
@@ -85,21 +88,20 @@ def _while_ordering(view: NetworkView, op: str, primary: Replica, running: list[
 def _client_is_cut_off(protocol: PBFT, view: NetworkView, client: Client[PBFT]) -> Problem | None:
     """The request must reach enough replicas to replace a primary, and so must their replies."""
     needed = quorums.one_honest(protocol.f)
-    return view.blocked("no request gets a result", client, view.each(Replica), needed)
+    return view.blocked(
+        "the client can get no new result", client, view.each(Replica), needed, kind="client"
+    )
 
 
 def _stopped_by_traitors(protocol: PBFT, view: NetworkView, op: str) -> Problem | None:
-    if CLIENT in view.traitors:
-        return Problem("Stuck", f"The client lies, and gets no result for its operation {op}.")
-    traitors = [one for one in view.each(Replica) if one.id in view.traitors]
-    if len(traitors) <= protocol.f or not _has_stalled(view, view.get(CLIENT, Client)):
-        return None
-    lie, most = nodes_with_verb(traitors, "lies", "lie"), f"PBFT tolerates only {protocol.f}"
-    return Problem("Stuck", f"{lie}, and {most}, so operation {op} gets no result.")
+    is_too_many = len(view.traitors) > protocol.f and _has_stalled(view, view.get(CLIENT, Client))
+    if CLIENT in view.traitors or is_too_many:
+        return Problem("Stuck", f"The client gets no result for operation {op}.")
+    return None
 
 
 def _has_stalled(view: NetworkView, client: Client[PBFT]) -> bool:
-    """Traitors may also vote honestly, so they are blamed only after several view changes."""
+    """Traitors may also vote honestly, so they count as missing only after several view changes."""
     return bool(client.asking) and (view.idle or client.tries > len(client.others))
 
 
@@ -116,13 +118,20 @@ def _primary(view: NetworkView) -> str:
     return newest.primary(newest.entered)
 
 
-@try_this("The primary crashes", "situation~must wait for a view change", "situation=plain")
+@try_this(
+    "The primary crashes", "situation~A view change made", "situation=plain", "answered=holds",
+    saved="The primary crashed. The backups timed out, and the next primary ordered the operation.",
+)  # fmt: skip
 def primary_crashes(protocol: PBFT, view: NetworkView) -> list[str]:
     """Before the request arrives."""
     return [f"crash:{_primary(view)}@1"]
 
 
-@try_this("The primary lies to the backups", "situation~the replicas change to view 1")
+@try_this(
+    "The primary lies to the backups", "situation~A view change made", "situation=plain",
+    "answered=holds",
+    saved="The primary sent conflicting numbers. None got a quorum, and a view change replaced it.",
+)  # fmt: skip
 def primary_equivocates(protocol: PBFT, view: NetworkView) -> list[str]:
     """No sequence number gets enough Prepares."""
     return [f"traitor:{_primary(view)}:mislead@1"]

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Final, Literal
+from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.reliable_channels import blocked_by_network
-from protocols.services.shortened_lists import named_or_counted
+from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 from .display import joiners_in_words, result_of
 from .rules import SENDER, A, B, Peer
@@ -21,18 +21,21 @@ FAULTS_MAX: Final = 3
 @situation
 def how_things_stand(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | None:
     if view.broken:
-        violation = protocol.consistency.judge(protocol, view)
-        violation = violation or protocol.integrity.judge(protocol, view)
-        return _too_many(protocol, view, "Broken", violation) if violation else Problem("Broken")
+        return Problem("Broken", way_out=_enough_nodes(protocol, view))
     peers = view.correct(Peer)
     behind = [one for one in peers if not one.delivered]
     if peers and not behind:
+        if forgetful := [one for one in view.honest(Peer) if not one.delivered]:
+            erased = f"The crash erased all that {named_or_counted(forgetful)} knew."
+            return f"{result_of(protocol, view)} {erased}"
         return f"{result_of(protocol, view)} {joiners_in_words(protocol, view)}".strip()
     if not view.idle:
+        if len(behind) < len(peers):
+            return f"{result_of(protocol, view)} {nodes_with_verb(behind)} not delivered yet."
         return _progress(protocol, peers)
     if len(behind) == len(peers) and (SENDER in view.faulty or not peers):
         if view.in_flight(Message):
-            return "No correct node has delivered a value, and the partition delays messages."
+            return "No correct node has delivered a value. Some messages are still delayed."
         return result_of(protocol, view)
     is_safe = len(view.faulty) <= protocol.f and not protocol.budget().nothing
     problem = blocked_by_network(view, behind, "deliver", is_within_budget=is_safe)
@@ -41,7 +44,7 @@ def how_things_stand(protocol: ReliableBroadcast, view: NetworkView) -> str | Pr
     if problem or view.in_flight(Message):
         return problem
     lack = f"{named_or_counted(behind)} cannot collect enough votes to deliver."
-    return _too_many(protocol, view, "Stuck", lack)
+    return Problem("Stuck", lack, _enough_nodes(protocol, view))
 
 
 def _progress(protocol: ReliableBroadcast, peers: list[Peer]) -> str:
@@ -52,18 +55,13 @@ def _progress(protocol: ReliableBroadcast, peers: list[Peer]) -> str:
     return "The nodes wait for the sender's value."
 
 
-def _too_many(
-    protocol: ReliableBroadcast, view: NetworkView, word: Literal["Stuck", "Broken"], sentence: str
-) -> Problem:
-    """Names the faulty nodes as the cause, if they are more than f."""
+def _enough_nodes(protocol: ReliableBroadcast, view: NetworkView) -> WayOut | None:
+    """The parameters that tolerate the faulty nodes, where those can help."""
     faulty = len(view.faulty)
-    if faulty <= protocol.f:
-        return Problem(word, sentence)
+    if not protocol.f < faulty <= FAULTS_MAX or view.partitioned or protocol.budget().nothing:
+        return None
     n = max(protocol.n, 3 * faulty + 1)
-    more = WayOut(f"Use {n} nodes and f = {faulty}", parameters=f"n={n}&f={faulty}")
-    helps = faulty <= FAULTS_MAX and not (view.partitioned or protocol.budget().nothing)
-    cause = f"{faulty} of {protocol.n} nodes {'is' if faulty == 1 else 'are'} faulty"
-    return Problem(word, f"{sentence} {cause}, but f is {protocol.f}.", more if helps else None)
+    return WayOut(f"Use {n} nodes and f = {faulty}", parameters=f"n={n}&f={faulty}")
 
 
 @try_this("The sender lies to one isolated node", "situation=Waiting", when="start")
@@ -83,6 +81,7 @@ def two_traitors(protocol: ReliableBroadcast, view: NetworkView) -> list[str]:
 @try_this(
     "The sender crashes after its first Init", "situation=plain",
     "situation~No honest node delivers", when="start",
+    saved="The sender crashed after one Init. Too few nodes echoed, so no node delivers alone.",
 )  # fmt: skip
 def sender_crashes(protocol: ReliableBroadcast, view: NetworkView) -> list[str]:
     return [f"crash:{SENDER}@{SENDER}~1.Init"]

@@ -26,8 +26,7 @@ def how_things_stand(protocol: SignedGenerals, view: NetworkView) -> str | Probl
     is_relaying = protocol.m > 0 and any(one.round > 1 for one in view.each(Lieutenant))
     said = situation_of_generals(protocol, view, is_relaying=is_relaying, generals_for=generals_for)
     if isinstance(said, Problem) and said.way_out and (cause := _late_order(protocol, view)):
-        needs = f"{len(view.traitors)} traitors need {len(view.traitors) + 1} rounds."
-        return Problem("Broken", f"The loyal lieutenants disagree: {cause}. {needs}", said.way_out)
+        return said._replace(sentence=f"The loyal lieutenants disagree: {cause}.")
     return said
 
 
@@ -51,7 +50,7 @@ def _late_order(protocol: SignedGenerals, view: NetworkView) -> str:
 
 @try_this(
     "The commander and a lieutenant conspire", "situation=Broken",
-    "situation~only to Lieutenant 1, too late to relay", when="start",
+    "situation~too late to relay", when="start",
 )  # fmt: skip
 def conspiracy(protocol: SignedGenerals, view: NetworkView) -> list[str] | str:
     """Only the accomplice gets “retreat”, and he shows that order to only one lieutenant."""
@@ -69,6 +68,7 @@ def conspiracy(protocol: SignedGenerals, view: NetworkView) -> list[str] | str:
 @try_this(
     "The commander signs two different orders", "situation=plain",
     "situation~although the commander is a traitor", when="start",
+    saved="The commander signed two orders. The lieutenants relayed both, so all saw the lie.",
 )  # fmt: skip
 def two_faced_commander(protocol: SignedGenerals, view: NetworkView) -> list[str]:
     return [f"traitor:{COMMANDER}:split"]

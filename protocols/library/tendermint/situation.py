@@ -23,7 +23,7 @@ def how_things_stand(protocol: Tendermint, view: NetworkView) -> str | Problem:
     """A decision needs more than two thirds of the validators, and a round with a proposal."""
     running = view.up(Validator)
     undecided = [one for one in running if one.decision is None]
-    blocked = view.blocked("no block gets enough votes", None, view.nodes, protocol.quorum)
+    blocked = view.blocked("no new block gets enough votes", None, view.nodes, protocol.quorum)
     # A traitor may also vote honestly, so it is left out only after every proposer has failed.
     has_stalled = bool(undecided) and max(one.round for one in undecided) >= protocol.n
     if has_stalled and not blocked and 0 < len(view.traitors) <= protocol.f:
@@ -48,20 +48,17 @@ def how_things_stand(protocol: Tendermint, view: NetworkView) -> str | Problem:
         value = next(one for one in running if decided[one.id] == most).decisions()[-1]
         at = f" at height {most}" if protocol.endless else ""
         return f"Value {value} is decided{at}, but not all validators know the decision yet."
-    down = [one for one in view.each(Validator) if one.id in view.down]
-    return result_of(protocol, view) + (
-        f" {nodes_with_verb(down, 'is', 'are')} down." if down else ""
-    )
+    return result_of(protocol, view)
 
 
 def _in_round(protocol: Tendermint, view: NetworkView, ahead: Validator) -> str:
     at = f" of height {ahead.height}" if protocol.endless else ""
     proposer = ahead.proposer(ahead.round)
     who = f"{view.name_of(proposer)}, the proposer of round {ahead.round}{at},"
-    if ahead.round not in ahead.proposals and proposer in view.down:
-        return f"{who} is down, so the validators time out and vote for nil."
+    if ahead.round not in ahead.proposals and proposer in view.down | view.paused:
+        return f"{who} is silent. Without a proposal, the validators time out and vote for nil."
     if proposer in view.traitors:
-        return f"{who} is a traitor. The validators vote on its proposal."
+        return f"{who} is a traitor. A decision still needs {protocol.quorum} equal votes."
     failed = f"Round {ahead.round - 1} has ended without a decision. " if ahead.round else ""
     return f"{failed}{view.name_of(proposer)} is the proposer of round {ahead.round}{at}."
 
@@ -70,10 +67,9 @@ def _after_last_round(
     protocol: Tendermint, view: NetworkView, undecided: list[Validator]
 ) -> Problem:
     sentence = f"{nodes_with_verb(undecided)} not decided, and round {protocol.last} was the last."
-    if protocol.mutated("forgets-valid") or protocol.mutated("this-round-only"):
-        return Problem("Stuck", sentence, WayOut("Fix the bug", parameters="mutation=none"))
-    has_other_cause = view.down or view.partitioned or len(view.traitors) > protocol.f
-    return Problem("Stuck", sentence, None if has_other_cause else KEEP_RUNNING)
+    is_hindered = view.down or view.partitioned or len(view.traitors) > protocol.f
+    has_bug = protocol.mutation in protocol.mutations
+    return Problem("Stuck", sentence, None if is_hindered or has_bug else KEEP_RUNNING)
 
 
 def _stopped_by_traitors(
@@ -84,8 +80,7 @@ def _stopped_by_traitors(
         return None
     if not (undecided and (view.idle or all(one.round >= protocol.n for one in undecided))):
         return None
-    lie = nodes_with_verb([view.nodes[one] for one in sorted(view.traitors)], "lies", "lie")
-    return Problem("Stuck", f"{lie}, so too few honest validators are left for a decision.")
+    return Problem("Stuck", f"No new block gets the {protocol.quorum} equal votes that it needs.")
 
 
 def _proposer(view: NetworkView) -> str:
@@ -94,13 +89,20 @@ def _proposer(view: NetworkView) -> str:
     return newest.proposer(0)
 
 
-@try_this("The proposer crashes", "situation~time out and vote for nil", "situation=plain")
+@try_this(
+    "The proposer crashes", "situation~time out and vote for nil", "situation=plain",
+    "decided=holds",
+    saved="The proposer crashed. The others timed out, voted for nil and decided in a later round.",
+)  # fmt: skip
 def proposer_crashes(protocol: Tendermint, view: NetworkView) -> list[str]:
     """Before it proposes. At the start, the first proposer is down from tick 0 on."""
     return [f"crash:{_proposer(view)}@{int(bool(view.requested))}"]
 
 
-@try_this("The proposer sends two values", "situation~is a traitor", "agreement=holds")
+@try_this(
+    "The proposer sends two values", "situation~is a traitor", "agreement=holds", "decided=holds",
+    saved="The proposer sent two values. Only one value can get a quorum, so the validators agree.",
+)  # fmt: skip
 def proposer_equivocates(protocol: Tendermint, view: NetworkView) -> list[str]:
     """It also votes for both."""
     return [f"traitor:{_proposer(view)}:split@{int(bool(view.requested))}"]

@@ -35,8 +35,8 @@ def _alone(protocol: TwoGenerals, bold: General, timid: General) -> str:
     if isinstance(bold, RandomGeneral):
         level = f"{timid.title} has only level {timid.level}"
         return f"{bold.title} attacks alone: the key is {bold.key}, and {level}."
-    lost = f"{named(protocol.r)} did not arrive in time"
-    return f"{bold.title} attacks alone, because {lost}. A longer chain has a last message too."
+    lacks = f"{timid.title} holds without {named(protocol.r)}"
+    return f"{bold.title} attacks alone: {lacks}. A longer chain has a last message too."
 
 
 @try_this("The last message is lost", "situation=Broken", when="start")
@@ -47,6 +47,7 @@ def last_message_lost(protocol: TwoGenerals, view: NetworkView) -> list[str] | s
 @try_this(
     "The first message is lost", "situation=plain", "situation~Neither general attacks",
     when="start",
+    saved="The first message was dropped. Neither general knew enough to attack, so they agree.",
 )  # fmt: skip
 def first_message_lost(protocol: TwoGenerals, view: NetworkView) -> list[str] | str:
     return _drop(protocol, 1)

@@ -52,12 +52,12 @@ export function connectPanels(parts, selection, { shortcuts = [], withoutKeys = 
   const openedTabs = new Set();
   const sidePanel = createSidePanel({ drawn: showTab, closed: selection.close });
   const drawer = createDrawer(sidePanel.close);
-  const { startAgain, ...openers } = createRunOpeners(parts, () => drawer.close(true));
+  const { startAgain, replayRepaired, ...openers } = createRunOpeners(parts, () => drawer.close(true));
 
   createDropDowns(document.body);
   createPlaybackControls(store, player);
   createNarration(store, startAgain);
-  createWayOut(store, { act: session.act, replay: session.replay, open: openers.openChanged }, true);
+  createWayOut(store, { act: session.act, replay: replayRepaired, open: openers.openChanged }, true);
   createTryThis(store, { act: session.act, replay: session.replay, chosen: sidePanel.close });
   byId("start-again").addEventListener("click", startAgain);
   store.watch(["trace"], ({ trace }) => set(document.body, { "data-live": isLive(trace) }));

@@ -1,15 +1,18 @@
 // The ways to put another run on the stage. They differ in what becomes of the original run.
 import { createLostChangesNotice } from "../panels/lost-changes.js";
-import { restarted } from "../player/live.js";
+import { beforeRepair, restarted } from "../player/live.js";
 import { joinUntil, splitUntil } from "../text/live-text.js";
 
 /** @param {import("./parts.js").Parts} parts @param {() => void} closeDrawer */
 export function createRunOpeners({ store, session, branches, inRoom }, closeDrawer) {
   const noteLostChanges = createLostChangesNotice(store);
-  return { open, openChanged, openWithParameters, startAgain };
+  /** @type {import("../player/live.js").Repair | null} */
+  let repair = null;
+  return { open, openChanged, openWithParameters, replayRepaired, startAgain };
 
   /** Opens a run, which becomes the original. @param {string} text */
   function open(text) {
+    repair = null;
     closeDrawer();
     if (!inRoom.reins.held) branches.opening(text);
     session.open(text, true);
@@ -29,13 +32,20 @@ export function createRunOpeners({ store, session, branches, inRoom }, closeDraw
     const until = Math.max(wanted.until, store.get().until);
     const next = joinUntil({ ...wanted, until });
     if (next === joinUntil(store.get())) return;
+    repair = null;
     if (!inRoom.reins.held) noteLostChanges(next);
     if (until === 0) return openChanged(next, atResult);
     if (!inRoom.reins.held) branches.opening(next);
     return session.open(next, true);
   }
 
+  /** A way out changes parameters, which “Start again” takes back. @param {string} text @param {number} tick */
+  function replayRepaired(text, tick) {
+    repair = { before: beforeRepair(store.get().scenario, repair), after: splitUntil(text).scenario };
+    session.replay(text, tick);
+  }
+
   function startAgain() {
-    open(restarted(store.get().scenario, store.get().description.free_play));
+    open(restarted(beforeRepair(store.get().scenario, repair), store.get().description.free_play));
   }
 }

@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { nextRequest } from "../../../static/js/panels/request-button.js";
 import { countAfterAction, hasEffectArrived, tickOf } from "../../../static/js/player/after-change.js";
-import { restarted, sameSettings, untilNeeded } from "../../../static/js/player/live.js";
+import { beforeRepair, restarted, sameSettings, untilNeeded } from "../../../static/js/player/live.js";
 import { scenariosBetween, takeArrived, withSent } from "../../../static/js/player/sent-changes.js";
 import { delivered, sent } from "../runs.js";
 
@@ -69,4 +69,10 @@ test("sent changes are kept until their run arrives, and each has its own Undo",
 test("each click on the request button adds another request", () => {
   assert.equal(nextRequest(["a", "b"], 5, ["a@4"], []), "b@5");
   assert.equal(nextRequest(["a"], 5, ["a@6"], ["a@5"]), "a@7");
+});
+
+test("starting again takes back a repair, but not the user's own parameters", () => {
+  const repair = { before: "a/?f=1&live=1&do=crash:1@1", after: "a/?f=2&live=1&do=crash:1@1" };
+  assert.equal(restarted(beforeRepair("a/?f=2&live=1&do=heal@3", repair), "a/?f=1&live=1"), "a/?f=1&live=1");
+  assert.equal(beforeRepair("a/?f=3&live=1", repair), "a/?f=3&live=1");
 });
