@@ -25,6 +25,13 @@ def wire_events(run: Run) -> list[dict[str, Any]]:
     ]
 
 
+def wire_causes(run: Run) -> dict[int, dict[str, Any]]:
+    """The causes that a client must end up with, by the seq of their question."""
+    numbers = range(len(run.events))
+    asking = (seq for seq in numbers if run.beside(seq).get("situation", {}).get("asked") == seq)
+    return {seq: run.situation_at(seq)["causes"] for seq in asking}
+
+
 def whole(text: str) -> Run:
     """The server's truth about a scenario."""
     return Run(parse(text)).finish()

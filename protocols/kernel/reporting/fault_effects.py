@@ -10,11 +10,12 @@ from typing import Any, Final, Self
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.wording import capitalised, quantity
 from protocols.kernel.reporting.fault_words import clauses, message_named, nodes_named
-from protocols.kernel.reporting.moments import EFFECTS, ROUTINE, Moments
+from protocols.kernel.reporting.moments import EFFECTS, Moments
 from protocols.kernel.reporting.run_faults import Incident
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.world_state import Onset
+from protocols.kernel.views.past import ROUTINE
 
 FATES: Final = {"you": "was dropped", "loss": "was lost", "late": "arrived after its round"}
 ENDED_BY: Final[dict[str, tuple[type, ...]]] = {
@@ -120,7 +121,8 @@ class FaultEffects:
             (clause,) = clauses(self._protocol, [Incident(parts, fault.onset, event.at)])
             ticks = f"from tick {fault.onset.tick} to {event.at}"
             messages = quantity(count, "message") if count else "no message"
-            effect = {do.Cut: f" That dropped {messages}."}.get(type(first), "")
+            lost = f" {capitalised(messages)} {'were' if count > 1 else 'was'} lost."
+            effect = lost if isinstance(first, do.Cut) else ""
             if isinstance(first, (do.Crash, do.PowerLoss)):
                 clause = f"{nodes_named(self._protocol, [first.node])} was down"
                 effect = f" It missed {messages}."

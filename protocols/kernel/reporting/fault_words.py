@@ -124,6 +124,6 @@ def _partition(protocol: Protocol, partition: do.Cut | do.Hold, lasts: bool) -> 
     if is_link:
         return f"the link {way} {'is' if lasts else 'was'} down"
     if oneway:
-        return f"a partition {'drops' if lasts else 'dropped'} messages {way}"
+        return f"the links {way} {'are' if lasts else 'were'} down"
     separated = f"{len(groups)} groups of nodes" if more else f"{one} from {other}"
     return f"a partition {'separates' if lasts else 'separated'} {separated}"

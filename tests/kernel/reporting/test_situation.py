@@ -103,19 +103,27 @@ def test_without_a_declaration_the_sentence_comes_from_waits_and_properties(play
 @pytest.mark.parametrize(
     ("query", "word", "cause", "label"),
     [
-        ("retry=1&do=crash:s@1&do=crash:t@1", "Waiting", "S1 is down.", "Restart S1"),
-        ("retry=1&do=cut:c/s@0&do=crash:t@1", "Waiting", "is partitioned.", "Heal the network"),
-        ("do=hold:c/s@0", "Waiting", "is partitioned.", "Heal the network"),
-        ("do=crash:s@1", "Stuck", "arrived while S1 was down.", "Undo the fault"),
-        ("do=drop:s~c.Answer", "Stuck", "Answer from S1 was dropped.", "Undo the fault"),
-        ("loss=1", "Stuck", "was lost.", "Turn off random loss"),
-        ("mutation=twice&do=copy:c~s.Ask", "Broken", "served twice.", "Fix the bug"),
+        ("retry=1&do=crash:s@1&do=crash:t@1", "Waiting", "S1 is down", "Restart S1"),
+        ("retry=1&do=cut:c/s@0&do=crash:t@1", "Waiting",
+         "the link between the Client and S1 is down", "Heal the network"),
+        ("retry=1&do=cut:s~c@0", "Waiting", "the link from S1 to the Client is down",
+         "Heal the network"),
+        ("do=hold:c/s,t@0", "Waiting", "a partition separates the Client from S1 and S2",
+         "Heal the network"),
+        ("do=crash:s@1&do=recover:s@5", "Stuck", "S1 crashed and restarted", "Undo the crash"),
+        ("do=drop:s~c.Answer&do=crash:t@0", "Stuck",
+         "the Answer from S1 to the Client was dropped", "Undo the drop"),
+        ("loss=1&do=crash:t@0", "Stuck", "the network loses 100 % of the messages",
+         "Turn off random loss"),
+        ("mutation=twice&do=copy:c~s.Ask", "Broken",
+         "the deliberate bug “Serves copies”; the Ask from the Client to S1 was duplicated",
+         "Fix the bug"),
     ],
-)
+)  # fmt: skip
 def test_a_general_problem_has_its_cause_and_a_way_out_that_helps(play, query, word, cause, label):
     player = play(f"live=1&{query}")
     assert (player.word, player.situation["way_out"]["label"]) == (word, label)
-    assert player.situation["text"].endswith(cause)
+    assert player.causes.partition(": ")[2] == f"{cause}."
     assert player.way_out().wait(20).situation["text"] == "All 2 properties hold."
 
 
@@ -132,7 +140,7 @@ def test_a_trial_prints_nothing_and_keeps_nothing_from_printing(play, capsys):
     assert "serves" in capsys.readouterr().out
 
 
-def test_undo_leaves_the_faults_from_before_all_was_well_again(play):
+def test_undo_leaves_the_faults_that_are_no_causes(play):
     player = play("live=1&do=crash:t@3&do=recover:t@5&do=request:c:ask@9&do=drop:c~s.Ask.2")
     assert player.word == "Stuck"
     assert [str(one) for one in player.way_out().scenario.do] == [
@@ -140,6 +148,77 @@ def test_undo_leaves_the_faults_from_before_all_was_well_again(play):
         "recover:t@5",
         "request:c:ask@9",
     ]
+
+
+def test_faults_that_are_each_enough_are_all_named_and_undone(play):
+    player = play("live=1&do=drop:s~c.Answer&do=cut:s~c@2&do=heal@9&do=pause:t@1-3")
+    assert player.causes.startswith("Causes, each enough alone: the link from S1 to the Client was")
+    assert [str(one) for one in player.way_out().scenario.do] == ["pause:t@1-3"]
+
+
+def test_a_problem_that_needs_no_fault_blames_none(play):
+    always = declared('Problem("Stuck", "It cannot work.")')
+    assert play("live=1", always).causes == ""
+    player = play("live=1&do=crash:t@3", always)
+    assert player.causes == "This also happens without any fault."
+    assert player.situation["way_out"] is None
+
+
+@pytest.mark.parametrize(("kinds", "cause"), [("ab", "Cause: S1 is down."), ("aa", "each enough")])
+def test_a_fault_that_leads_to_another_kind_of_problem_is_not_blamed(play, kinds, cause):
+    first, second = (
+        f'view.blocked("it waits", "c", "{n}", kind="{k}")'
+        for n, k in zip("st", kinds, strict=True)
+    )
+    player = play(
+        "live=1&do=crash:t@3&do=pause:s@5-99", declared(f'{first} or {second} or "Fine."')
+    )
+    assert cause.replace("is down", "is paused") in player.causes
+
+
+def old_pauses(count):
+    return "".join(f"&do=pause:t@{3 * at + 3}-{3 * at + 4}" for at in range(count))
+
+
+def test_with_many_faults_those_that_ended_long_ago_are_not_tried(play):
+    player = play(f"live=1&until=99{old_pauses(5)}&do=request:c:ask@90&do=drop:c~s.Ask.2")
+    assert player.causes == "Latest cause: the Ask from the Client to S1 was dropped."
+
+
+def test_past_the_limit_the_faults_are_only_listed(play):
+    player = play(f"live=1{old_pauses(5)}&do=request:c:ask@30&do=drop:c~s.Ask.2")
+    listed = "Faults so far: S2 was paused; the Ask from the Client to S1 was dropped."
+    assert (player.causes, player.situation["causes"]["tried"]) == (listed, "none")
+    assert player.way_out().word == ""
+
+
+def test_the_causes_know_nothing_of_later_faults(play):
+    run = play("live=1&retry=1&do=crash:s@1&do=cut:c/s@9&do=recover:s@12").run
+    before = next(n for n, event in enumerate(run.events) if event.kind == "network-cut") - 1
+    assert run.situation_at(before)["causes"]["faults"] == [["crash:s@1"]]
+    assert run.situation_at(-1)["causes"]["faults"] == [
+        ["crash:s@1", "recover:s@12"],
+        ["cut:c/s@9"],
+    ]
+
+
+@pytest.mark.parametrize(
+    ("faults", "line"),
+    [
+        ("drop:c~s.Ask", "The Ask from the Client to S1 was dropped. The Client sent it again."),
+        ("copy:c~s.Ask", "The Ask from the Client to S1 was duplicated. S1 answered the copy, and changed nothing."),
+        ("copy:s~c.Answer", "The Answer from S1 to the Client was duplicated. The Client ignored the copy."),
+        ("delay:s~c.Answer:9", "The Answer from S1 to the Client was delayed and took 10 ticks. The Client ignored it."),
+        ("crash:s@1 recover:s@9", "S1 was down from tick 1 to 9. It missed 2 messages."),
+        ("pause:s@1-4", "S1 was paused from tick 1 to 4. Messages had to wait."),
+        ("cut:c/s,t@0 heal@3", "A partition separated the Client from S1 and S2 from tick 0 to 3. 1 message was lost."),
+        ("crash:t@1 drop:c~s.Ask request:c:ask@20", "S2 is down."),
+        ("drop:c~s.Ask request:c:ask@20", ""),
+    ],
+)  # fmt: skip
+def test_the_second_line_says_what_a_survived_fault_did(play, faults, line):
+    player = play("live=1&retry=1&do=" + "&do=".join(faults.split()))
+    assert (player.word, player.survived) == ("", line)
 
 
 def test_liveness_is_broken_only_in_a_run_that_has_an_end(play):
@@ -161,26 +240,26 @@ def test_a_violation_that_is_over_stays_until_the_user_goes_on(play):
 @pytest.mark.parametrize(
     ("faults", "call", "sentence", "repairs"),
     [
-        ("crash:s@1", '"c", "st", 1', "", None),
-        ("crash:s@1", '"c", "st"', "S1 is down", ["recover:s"]),
-        ("crash:s@1 crash:t@1", '"c", "st", 1', "S1 and S2 are down", ["recover:s"]),
-        ("crash:c@1", '"c", "st"', "The Client is down", ["recover:c"]),
-        ("cut:s~c@1", '"c", "s"', "A partition separates the Client from S1", ["heal"]),
-        ("cut:c/s,t@1", 'None, "cst", 2', "", None),
-        ("crash:c@1 crash:s@1 crash:t@1", 'None, "cst", 2', "The Client, S1 and S2 are down",
+        ("crash:s@1", '"c", "st", 1', "Fine.", None),
+        ("crash:s@1", '"c", "st"', "It waits.", ["recover:s"]),
+        ("crash:s@1 crash:t@1", '"c", "st", 1', "It waits.", ["recover:s"]),
+        ("pause:s@1-99 crash:t@1", '"c", "st", 1', "It waits.", ["recover:t"]),
+        ("pause:s@1-99", '"c", "st"', "It waits.", []),
+        ("crash:c@1", '"c", "st"', "It waits.", ["recover:c"]),
+        ("cut:s~c@1", '"c", "s"', "It waits.", ["heal"]),
+        ("cut:c/s,t@1", 'None, "cst", 2', "Fine.", None),
+        ("crash:c@1 crash:s@1 crash:t@1", 'None, "cst", 2', "It waits: 2 of 3 nodes are needed.",
          ["recover:c", "recover:s"]),
-        ("crash:s@1 cut:c/t@1", '"c", "st"',
-         "S1 is down and a partition separates the Client from S2", ["recover:s", "heal"]),
-        ("crash:s@1 cut:c/s@1", '"c", "s"',
-         "S1 is down and a partition separates the Client from S1", ["recover:s", "heal"]),
+        ("crash:s@1 cut:c/t@1", '"c", "st"', "It waits.", ["recover:s", "heal"]),
+        ("crash:s@1 cut:c/s@1", '"c", "s"', "It waits.", ["recover:s", "heal"]),
     ],
 )  # fmt: skip
-def test_blocked_names_the_cause_and_repairs_no_more_than_needed(
+def test_blocked_says_how_many_are_needed_and_repairs_no_more(
     play, faults, call, sentence, repairs
 ):
     query = "live=1&do=" + "&do=".join(faults.split())
     shown = play(query, declared(f'view.blocked("it waits", {call}) or "Fine."')).situation
-    assert shown["text"] == (f"{sentence}, so it waits." if sentence else "Fine.")
+    assert shown["text"] == sentence
     assert (shown["way_out"] and shown["way_out"]["do"]) == repairs
 
 
@@ -234,6 +313,23 @@ def test_a_fault_counts_its_ticks_and_messages_from_the_latest_request(play):
     assert nonsense["do"] == []
     assert "no node “x”" in display_mistakes(player.run)[0]
     assert player.try_this(0).latest("tries")[1]["why_not"] == "S1 is down."
+
+
+SAVED = """
+    @try_this("Lose it", "c.answered=true", "situation=plain", saved="The retry saved it.")
+    def lose(self, view):
+        return ["drop:s~c.Answer"]
+"""
+
+
+def test_a_fault_gets_its_tick_and_its_sentence_only_with_its_outcome(play):
+    player = play("live=1&until=5&retry=1", SAVED)
+    assert not player.latest("tries")[0]["occurred"]
+    assert not player.try_this(0).latest("tries")[0]["occurred"]
+    assert player.wait(5).latest("tries")[0]["occurred"]
+    assert player.survived == "The retry saved it."
+    assert not player.do("request:c:ask").latest("tries")[0]["occurred"]
+    assert not play("live=1", SAVED).try_this(0).latest("tries")[0]["occurred"]
 
 
 def test_a_node_moves_to_the_instance_of_a_message_and_ignores_earlier_ones(play):

@@ -58,10 +58,8 @@ def with_keys(link: str, values: dict[str, str]) -> str:
 
 def _bugs(scenario) -> list[str]:
     """Those that the parameters of free play allow."""
-    links = {
-        one: with_keys(scenario.text, {"mutation": one}) for one in scenario.protocol.mutations
-    }
-    return [bug for bug, link in links.items() if not protocols.salvage(link)[1]]
+    bugs, link = scenario.protocol.mutations, scenario.text
+    return [one for one in bugs if not protocols.salvage(with_keys(link, {"mutation": one}))[1]]
 
 
 def _is_possible(scenario, kind: str) -> bool:
@@ -89,7 +87,8 @@ def _fault(player: Player, kind: str, nodes: list[str], heals: bool, rng: Random
         everyone = rng.sample(list(protocol.places), len(protocol.places))
         everyone = everyone[: rng.choice((2, len(everyone), len(everyone)))]
         at, sign = rng.randint(1, len(everyone) - 1), "~" if kind == "one-way cut" else "/"
-        made = f"{kind.rsplit(maxsplit=1)[-1]}:{','.join(everyone[:at])}{sign}{','.join(everyone[at:])}@{tick}"
+        groups = f"{','.join(everyone[:at])}{sign}{','.join(everyone[at:])}"
+        made = f"{'hold' if kind == 'hold' else 'cut'}:{groups}@{tick}"
         canonical = str(player.scenario.doing([]).add(made).do[0])
         return [canonical, *([f"heal@{end}"] if end and heals else [])]
     node = nodes.pop()

@@ -12,7 +12,7 @@ import pytest
 from protocols import catalogue, limits, parse
 from protocols.frontends.stage import rolling_run
 from tests.support.kernel.campaign import scenarios
-from tests.support.reference_client import Conversation, pump, whole, wire_events
+from tests.support.reference_client import Conversation, pump, whole, wire_causes, wire_events
 
 RAFT = "raft/?n=5&seed=1&live=1"
 
@@ -46,6 +46,17 @@ def assert_has_the_run(talk: Conversation) -> None:
     run = whole(talk.session.scenario.text)
     assert talk.page.events == wire_events(run), run.scenario.text
     assert talk.page.report == json.loads(json.dumps(run.report()))
+    assert talk.page.causes == wire_causes(run), run.scenario.text
+
+
+def test_the_effect_of_a_click_comes_first_and_its_causes_follow() -> None:
+    talk = played(f"{RAFT}&do=crash:s1@20&do=crash:s2@20")
+    *before, last = traces(talk, add="crash:s3@90")
+    assert before[-1]["explaining"]
+    assert not any("causes" in frame for frame in before)
+    assert (last["events"], last["done"], last.get("explaining")) == ([], True, None)
+    assert [one["text"] for one in last["causes"]] == ["Cause: S1, S2 and S3 are down."]
+    assert_has_the_run(talk)
 
 
 def test_extending_only_appends_to_the_same_revision() -> None:

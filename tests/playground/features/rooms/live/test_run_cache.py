@@ -18,7 +18,7 @@ from playground.features.rooms.model import room_limits
 from playground.features.rooms.session.run_subscription import RunSubscription
 from playground.infrastructure.wire.frames import Opening
 from protocols import Sight, errors, parse
-from tests.support.reference_client import TraceClient, whole, wire_events
+from tests.support.reference_client import TraceClient, whole, wire_causes, wire_events
 
 FIRST = "bully/?n=5&seed=1"
 RUNS = [
@@ -38,6 +38,11 @@ LONG = parse("gossip/?n=16&seed=1").text
 @cache
 def events_of(text: str) -> list[dict[str, Any]]:
     return wire_events(whole(text))
+
+
+@cache
+def causes_of(text: str) -> dict[int, dict[str, Any]]:
+    return wire_causes(whole(text))
 
 
 class Pupil:
@@ -81,6 +86,8 @@ class Pupil:
                 await asyncio.wait_for(self.woken.wait(), 5)
         seen = events_of(text)[:limit]
         assert self.page.events == seen
+        asked = {seq: one for seq, one in causes_of(text).items() if seq < len(seen)}
+        assert self.page.causes == asked
         assert self.page.header["text"] == text
         assert self.page.done == (limit is None)
 
