@@ -122,7 +122,8 @@ def _repair(protocol: Protocol, causes: Sequence[Incident], finding: Finding) ->
     down = [one for one in lasting if isinstance(one.parts[0], (do.Crash, do.PowerLoss))]
     down = down if Fault.RECOVER in protocol.faults else []
     partitions = [one for one in lasting if isinstance(one.parts[0], (do.Cut, do.Hold))]
-    if not finding.is_removed_with([*down, *partitions]):
+    is_paused = any(isinstance(one.parts[0], do.Pause) for one in lasting)  # no repair ends that
+    if is_paused or not finding.is_removed_with([*down, *partitions]):
         return None
     nodes = [str(one.parts[0][0]) for one in down]
     return repair_of(nodes, nodes_named(protocol, nodes) if nodes else "", heal=bool(partitions))

@@ -87,8 +87,9 @@ class Tries:
             outcome, offered = self._outcomes[at], tuple(self._faults[at].get("do", ()))
             if one.when == "now":
                 offered = tuple(f"{text}@{self._moments.now}" for text in offered)
-            is_new = one.when != "now" or not outcome.do or outcome.has_occurred
-            if is_new and offered != outcome.do and any(map(is_made, offered)):
+            # A fault that acts now is offered anew at once, perhaps for other nodes.
+            is_running = one.when == "now" and outcome.is_open(is_made)
+            if not is_running and offered != outcome.do and any(map(is_made, offered)):
                 outcome = Outcome(offered)
             if outcome.do and not outcome.has_occurred:
                 is_whole = all(map(is_made, outcome.do))

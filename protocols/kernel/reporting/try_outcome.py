@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
 from protocols.kernel.authoring.conditions import FieldIs, PropertyIs, parse_condition
@@ -21,6 +21,10 @@ class Outcome(NamedTuple):
     do: tuple[str, ...] = ()
     seen: frozenset[str] = frozenset()
     has_occurred: bool = False
+
+    def is_open(self, is_made: Callable[[str], bool]) -> bool:
+        """Whether the whole fault has been made, and its outcome has yet to occur."""
+        return bool(self.do) and not self.has_occurred and all(map(is_made, self.do))
 
     def after_step(
         self, leads_to: Iterable[str], moments: Moments, situation: dict[str, str], is_made: bool

@@ -5,7 +5,7 @@ import { explainedAt, latestAnnotation, situationAt } from "../run/latest-annota
 import { exactKind } from "../run/hardware-faults.js";
 import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
-import { button, byId, fill, setText, show } from "../ui/dom.js";
+import { button, byId, fill, set, setText, show } from "../ui/dom.js";
 import { lacks } from "../ui/site.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
@@ -50,6 +50,7 @@ export function createNarration(store, startAgain) {
   const hint = byId("narration").closest(".in-room-viewer, .in-room-screen") ? "" : "Press Play, or step forward.";
   store.watch(["trace", "count", "whatif", "playing", "hidesSituation"], (state) => {
     const [large, small] = sentencesAt(state, hint);
+    set(byId("narration"), { "data-survived": small.tone === "survived" });
     drawSituation(large);
     writeSentence(byId("narrated"), small);
   });
@@ -129,7 +130,7 @@ export function sentencesAt(state, hint = "") {
     || (event?.kind === "property-satisfied" && (situation.word !== "" || isAtEnd(state)))
     || (isLive(trace) && (isAtEnd(state) ? /^(run-ended|property-pending)$/ : /^property-(pending|satisfied)$/).test(event?.kind ?? ""));
   while (isRepeated(eventAfter(seen))) seen -= 1;
-  if (survived && isTrivial(state, eventAfter(seen))) return [situation, plain(survived)];
+  if (survived && isTrivial(state, eventAfter(seen))) return [situation, { ...plain(survived), tone: "survived" }];
   const event = sentenceOf(eventAfter(seen));
   // “Crash: S1 crashes.” would say it twice.
   const isSaid = event.word === situation.word || event.text.toLowerCase().includes(` ${event.word.toLowerCase()}`);

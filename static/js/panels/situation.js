@@ -36,6 +36,7 @@ const withNumbersKept = (text) =>
     .map((part, index) => (index % 2 ? el("span", { class: "unbroken" }, part) : part));
 
 /** The box keeps its height: a long sentence gets smaller type, and the second line gets what is left, if anything.
+ * Only a problem that does not fit even then makes the box reach over the diagram.
  * @param {HTMLElement} line a `.situation` in the markup of _partials/narration.html
  * @returns {(sentence: Sentence) => void} */
 export function createSituationLine(line) {
@@ -45,13 +46,16 @@ export function createSituationLine(line) {
 
   /** The observer fits the first sentence, so that a page that is being built is not laid out for it. */
   let observed = false;
+  /** In Present, the second line comes and goes. */
+  let hadSecond = false;
 
   function fit() {
     observed = true;
     set(lines, { "data-long": false });
+    set(box, { "data-overflows": false });
     if (!fitText(line)) {
       set(lines, { "data-long": true });
-      fitText(line);
+      set(box, { "data-overflows": !fitText(line) && box.hasAttribute("data-tone") });
     }
     const left = (lines.clientHeight - line.offsetHeight) / Number.parseFloat(getComputedStyle(second).lineHeight);
     second.style.setProperty("--lines", String(Math.max(Math.floor(left) || 1, 1)));
@@ -62,6 +66,8 @@ export function createSituationLine(line) {
     const [tone, icon] = (sentence.tone ? null : LOOKS[sentence.word]) ?? [];
     set(box, { "data-tone": tone });
     if (icon) set(/** @type {Element} */ (box.querySelector("use")), { href: `#i-${icon}` });
-    if (writeSentence(line, sentence) && observed) fit();
+    const hasSecond = lines.hasAttribute("data-survived");
+    if ((writeSentence(line, sentence) || hasSecond !== hadSecond) && observed) fit();
+    hadSecond = hasSecond;
   };
 }

@@ -5,6 +5,7 @@ import { explainingEvent, propertiesTitle } from "../../../static/js/panels/expl
 
 test("the summary of the properties has no count of zero", () => {
   assert.equal(propertiesTitle(5, 1, false), "5 properties hold, 1 not yet");
+  assert.equal(propertiesTitle(5, 1, false, true), "5 properties hold, 1 not reached");
   assert.equal(propertiesTitle(1, 0, true), "1 other property holds");
   assert.equal(propertiesTitle(0, 2, false), "2 properties do not hold yet");
   assert.equal(propertiesTitle(0, 0, true), "Possible situations");

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { verdictOf } from "../../../static/js/text/verdict.js";
+import { verdictAt, verdictOf } from "../../../static/js/text/verdict.js";
 
 test("a property is judged at the playhead", () => {
   const safety = { type: "safety" };
@@ -14,4 +14,12 @@ test("a property is judged at the playhead", () => {
   assert.equal(verdictOf(liveness, undefined, true).word, "not reached");
   assert.deepEqual(verdictOf(liveness, at("holds"), true), { sort: "holds", word: "holds", at: 4 });
   assert.equal(verdictOf({ type: "witness" }, at("witnessed"), true).sort, "occurred");
+});
+
+test("beside “Stuck”, a liveness property of a live run is not reached", () => {
+  const wordBeside = (word, hidesSituation = false) => {
+    const trace = { header: { live: true }, events: [{ situation: { word } }] };
+    return verdictAt({ type: "liveness", name: "ends" }, { trace, count: 1, now: { properties: {} }, hidesSituation }, false).word;
+  };
+  assert.deepEqual([wordBeside("Stuck"), wordBeside("Waiting"), wordBeside("Stuck", true)], ["not reached", "not yet", "not yet"]);
 });

@@ -8,7 +8,7 @@ import { isLive } from "../../player/live.js";
 import { isAtEnd } from "../../player/session.js";
 import { conflictingEvents } from "../../run/causal-cone.js";
 import { faultsWord, nodeTitle, plural } from "../../text/format.js";
-import { verdictOf } from "../../text/verdict.js";
+import { verdictAt } from "../../text/verdict.js";
 import { button, byId, el, fill, icon, set, setText, show } from "../../ui/dom.js";
 import { reconcile } from "../../ui/svg.js";
 
@@ -113,12 +113,8 @@ function openOneAtATime(folds) {
 }
 
 /** @param {State} state @returns {Judged[]} */
-function judgedProperties({ description, trace, count, now }) {
-  const over = isAtEnd({ trace, count });
-  return description.properties.map((property) => {
-    const seen = now.properties[property.name];
-    return { property, verdict: verdictOf(property, seen, over, isLive(trace)) };
-  });
+function judgedProperties(state) {
+  return state.description.properties.map((property) => ({ property, verdict: verdictAt(property, state, isAtEnd(state)) }));
 }
 
 const CLOCKS_DIFFER = "An assumption is broken: the protocol guarantees its properties only if all clocks run at the same speed.";
@@ -160,11 +156,14 @@ function drawScenario({ description, branches: { root, current }, aim }) {
   fill(byId("scenario-hint"), ...hint ? [el("h3", {}, unchanged ? "Try this" : "What you tried"), el("p", {}, hint)] : []);
 }
 
-/** @param {number} holding @param {number} pending @param {boolean} anyBroken */
-export function propertiesTitle(holding, pending, anyBroken) {
+/** @param {number} holding @param {number} pending @param {boolean} anyBroken
+ * @param {boolean} [isFinal] whether the pending ones will not be reached */
+export function propertiesTitle(holding, pending, anyBroken, isFinal = false) {
   const other = anyBroken ? "other " : "";
-  if (holding > 0) return plural(holding, `${other}property holds`, `${other}properties hold`) + (pending > 0 ? `, ${pending} not yet` : "");
-  return pending > 0 ? `${plural(pending, `${other}property does`, `${other}properties do`)} not hold yet` : "Possible situations";
+  const rest = pending > 0 ? `, ${pending} not ${isFinal ? "reached" : "yet"}` : "";
+  if (holding > 0) return plural(holding, `${other}property holds`, `${other}properties hold`) + rest;
+  if (pending === 0) return "Possible situations";
+  return `${plural(pending, `${other}property does`, `${other}properties do`)} not hold${isFinal ? "" : " yet"}`;
 }
 
 /** @param {Judged[]} others @param {boolean} anyBroken @param {Hands} hands */
@@ -173,9 +172,10 @@ function drawFolded(others, anyBroken, { select }) {
   const broken = others.filter(({ verdict }) => verdict.sort === "broken");
   const required = [...new Set([...broken, ...others])].filter((one) => !situations.includes(one));
   const holding = required.filter(({ verdict }) => verdict.sort === "holds").length;
+  const isFinal = required.some(({ verdict }) => verdict.word === "not reached");
   show(byId("properties-fold"), others.length > 0);
   setText(byId("properties-title"),
-    broken.length > 0 ? brokenTitle(broken.length) : propertiesTitle(holding, required.length - holding, anyBroken));
+    broken.length > 0 ? brokenTitle(broken.length) : propertiesTitle(holding, required.length - holding, anyBroken, isFinal));
   set(byId("properties-title"), { "data-broken": broken.length > 0 });
   const list = (/** @type {string} */ title, /** @type {Judged[]} */ some) => some.length > 0 && el("section", {},
     el("h3", {}, title), el("ul", {}, ...some.map(({ property, verdict }) => el("li", {},

@@ -4,7 +4,7 @@ import { isAtEnd } from "../../player/session.js";
 import { stateAt } from "../../run/state.js";
 import { nodeTitle } from "../../text/format.js";
 import { statusText } from "../../text/titles.js";
-import { verdictOf } from "../../text/verdict.js";
+import { verdictAt } from "../../text/verdict.js";
 import { withoutTag } from "../narration.js";
 
 /** @typedef {import("../../store.js").State} State */
@@ -58,7 +58,7 @@ function statusSentence({ now }, id) {
 function propertySubject(state, name) {
   const property = state.description.properties.find((one) => one.name === name);
   if (!property) return null;
-  const { word, at } = verdictOf(property, state.now.properties[name], isAtEnd(state), state.trace.header?.live);
+  const { word, at } = verdictAt(property, state, isAtEnd(state));
   return {
     kind: `${property.type === "witness" ? "Situation" : "Property"}: ${word}`,
     title: property.title, text: `${property.sentence}.`, seq: at ?? -1, node: null,
