@@ -13,7 +13,7 @@ from tests.support.library.player import Player
 from tests.support.library.random_faults import disturbed, with_keys
 
 SLUGS = protocols.catalogue()
-PROBLEMS, TRIES_PER_PROBLEM = 2, 15
+PROBLEMS, TRIES_PER_PROBLEM = 2, 20
 TOLERANCE_TICKS = 40
 TEN_MINUTES_TICKS = 2_400
 SHOWN_BY = {

@@ -76,13 +76,13 @@ class ProblemReader:
 
 
 class Checkpoint(NamedTuple):
-    """A replay between two ticks, after `count` events."""
+    """A replay between two ticks, after `length` events."""
 
     settings: tuple[object, ...]
     do: dict[str, Intervention]
     world: World
     reader: ProblemReader
-    count: int
+    length: int
     is_idle: bool
 
 
@@ -148,7 +148,7 @@ class Replays:
         newest_first = sorted(self._checkpoints, key=lambda one: -one.world.now)
         machine = self._machines[protocol.mutation]
         if found := next(filter(is_valid, newest_first), None):
-            return _Replay(scenario, machine, found.reader.copy(), found.world, found.count)
+            return _Replay(scenario, machine, found.reader.copy(), found.world, found.length)
         return _Replay(scenario, machine, ProblemReader(machine, is_live=self._is_live))
 
 

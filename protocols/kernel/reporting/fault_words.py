@@ -16,6 +16,8 @@ NODES_NAMED_MAX: Final = 6
 """nodes of one list; more are counted"""
 MESSAGES_NAMED_MAX: Final = 2
 """messages with the same fate; more are counted"""
+COMMON_NOUNS: Final = ("Client", "Server", "Worker")
+"""titles that need an article, whatever the node's role is called"""
 FATES: Final[dict[type, str]] = {
     do.Drop: "dropped",
     do.Delay: "delayed",
@@ -39,6 +41,7 @@ def nodes_named(protocol: Protocol, ids: Iterable[str]) -> str:
     if len(seats) > NODES_NAMED_MAX:
         return f"{len(seats)} nodes"
     names = [name_in_sentence(seat.title, seat.role) for seat in seats]
+    names = [f"the {name}" if name in COMMON_NOUNS else name for name in names]
     nouns, _, numbers = zip(*(name.partition(" ") for name in names), strict=True)
     if len(names) > 1 and all(numbers) and len(set(nouns)) == 1 and nouns[0] != "the":
         return f"{nouns[0]}s {listed(numbers)}"
@@ -46,10 +49,10 @@ def nodes_named(protocol: Protocol, ids: Iterable[str]) -> str:
 
 
 def message_named(protocol: Protocol, name: str) -> str:
-    """“the Vote from Site 3 to the Coordinator” for `p3~c.Vote.2`."""
+    """“the Vote message from Site 3 to the Coordinator” for `p3~c.Vote.2`."""
     channel, kind, _ = name_parts(name)
     sender, receiver = (nodes_named(protocol, [one]) for one in channel.split("~"))
-    return f"the {kind} from {sender} to {receiver}"
+    return f"the {kind} message from {sender} to {receiver}"
 
 
 def _clause(protocol: Protocol, group: Sequence[Incident]) -> str:

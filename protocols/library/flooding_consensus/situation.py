@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
@@ -53,7 +53,7 @@ def _outcome(protocol: FloodingConsensus, view: NetworkView) -> str:
 def _more_time(protocol: FloodingConsensus, view: NetworkView) -> WayOut | None:
     """The rounds or the timeout that tolerate the crashes; they do not replace a lost message."""
     crashes = sum(one.decision is None and one.id in view.faulty for one in view.each(Peer))
-    missed = (*view.lost(Message), *view.in_flight(Values))
+    missed: list[Any] = [*view.lost(Message), *view.in_flight(Values)]
     if (
         crashes < protocol.hops
         or protocol.mutation in protocol.mutations

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services import quorums
@@ -74,7 +74,7 @@ class _Cluster(RaftCluster[Server]):
             if spare.id not in view.faulty and view.connected(leader, spare):
                 continue
             from_start = [one for one in view.lost(AppendEntries) if not one.message.prev_index]
-            lost = (*from_start, *view.lost(InstallSnapshot))
+            lost: list[Any] = [*from_start, *view.lost(InstallSnapshot)]
             if any(one.receiver == spare.id for one in lost):
                 return f"{spare.title} did not catch up, so it was not added."
         return ""

@@ -54,7 +54,8 @@ def answer_columns(columns: Sequence[Column], marker: Marker) -> list[Column]:
     if _choice_changes_a_mark(tried, marker):
         said = "Several columns have links to runs, and the marks depend on which of them counts."
         raise Refused(said, _ask_for_column(tried))
-    if len(tried) == 1 and len(columns) > PLAIN_TABLE_MAX_COLUMNS and _is_solution(*tried, marker):
+    is_plain = len(columns) <= PLAIN_TABLE_MAX_COLUMNS
+    if len(tried) == 1 and not is_plain and _is_solution(tried[0], marker):
         said = f"Column {_listed(tried)} may have your solution, and not the students' answers."
         raise Refused(said, _ask_for_column(columns))
     return tried or [one for one in columns if any(one.cells) and one.number not in questions]

@@ -323,7 +323,7 @@ def _check_result(one: Operation, written: str, *, pending: bool) -> None:
 def _with_time_of_cell(written: _Written, cell_times: Mapping[int, float]) -> _Written:
     """In a table with a row of times, an operation takes place at the time of its column."""
     place, one = written
-    if one.start is not None or place.cell not in cell_times:
+    if one.start is not None or place.cell is None or place.cell not in cell_times:
         return written
     time = cell_times[place.cell]
     return _Written(place, replace(one, start=time, end=None if one.pending else time))

@@ -21,4 +21,6 @@ function tickOfEffect(intervention, { story, count, tick }) {
 
 /** @param {Playhead} playhead @param {number} first tick */
 export const faultsSince = (playhead, first) =>
-  interventionsOf(playhead.scenario).filter((one) => !one.startsWith("request:") && first <= tickOfEffect(one, playhead));
+  interventionsOf(playhead.scenario).filter(
+    (one) => !one.startsWith("request:") && first <= tickOfEffect(one, playhead),
+  );

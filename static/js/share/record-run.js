@@ -26,7 +26,9 @@ function lastTick({ header, ends }) {
  * @returns {Promise<Recording>}
  */
 export function recordRun(wire, scenario, { signal, extend }) {
-  const recording = /** @type {Recording} */ (/** @type {unknown} */ ({ header: null, events: [], causes: [], ends: [] }));
+  const recording = /** @type {Recording} */ (
+    /** @type {unknown} */ ({ header: null, events: [], causes: [], ends: [] })
+  );
   /** @type {object} */
   let command = { open: { scenario, have: 0, digest: "" } };
   let sent = 0;

@@ -112,11 +112,11 @@ def test_without_a_declaration_the_sentence_comes_from_waits_and_properties(play
          "Heal the network"),
         ("do=crash:s@1&do=recover:s@5", "Stuck", "S1 crashed and restarted", "Undo the crash"),
         ("do=drop:s~c.Answer&do=crash:t@0", "Stuck",
-         "the Answer from S1 to the Client was dropped", "Undo the drop"),
+         "the Answer message from S1 to the Client was dropped", "Undo the drop"),
         ("loss=1&do=crash:t@0", "Stuck", "the network loses 100 % of the messages",
          "Turn off random loss"),
         ("mutation=twice&do=copy:c~s.Ask", "Broken",
-         "the deliberate bug “Serves copies”; the Ask from the Client to S1 was duplicated",
+         "the deliberate bug “Serves copies”; the Ask message from the Client to S1 was duplicated",
          "Fix the bug"),
     ],
 )  # fmt: skip
@@ -176,18 +176,21 @@ def test_a_fault_that_leads_to_another_kind_of_problem_is_not_blamed(play, kinds
     assert cause.replace("is down", "is paused") in player.causes
 
 
+ASK, ANSWER = "The Ask message from the Client to S1", "The Answer message from S1 to the Client"
+
+
 def old_pauses(count):
     return "".join(f"&do=pause:t@{3 * at + 3}-{3 * at + 4}" for at in range(count))
 
 
 def test_with_many_faults_those_that_ended_long_ago_are_not_tried(play):
     player = play(f"live=1&until=99{old_pauses(5)}&do=request:c:ask@90&do=drop:c~s.Ask.2")
-    assert player.causes == "Latest cause: the Ask from the Client to S1 was dropped."
+    assert player.causes == "Latest cause: the Ask message from the Client to S1 was dropped."
 
 
 def test_past_the_limit_the_faults_are_only_listed(play):
     player = play(f"live=1{old_pauses(5)}&do=request:c:ask@30&do=drop:c~s.Ask.2")
-    listed = "Faults so far: S2 was paused; the Ask from the Client to S1 was dropped."
+    listed = "Faults so far: S2 was paused; the Ask message from the Client to S1 was dropped."
     assert (player.causes, player.situation["causes"]["tried"]) == (listed, "none")
     assert player.way_out().word == ""
 
@@ -205,13 +208,14 @@ def test_the_causes_know_nothing_of_later_faults(play):
 @pytest.mark.parametrize(
     ("faults", "line"),
     [
-        ("drop:c~s.Ask", "The Ask from the Client to S1 was dropped. The Client sent it again."),
-        ("copy:c~s.Ask", "The Ask from the Client to S1 was duplicated. S1 answered the copy, and changed nothing."),
-        ("copy:s~c.Answer", "The Answer from S1 to the Client was duplicated. The Client ignored the copy."),
-        ("delay:s~c.Answer:9", "The Answer from S1 to the Client was delayed and took 10 ticks. The Client ignored it."),
+        ("drop:c~s.Ask", f"{ASK} was dropped. The Client sent it again."),
+        ("copy:c~s.Ask", f"{ASK} was duplicated. S1 answered the copy, and changed nothing."),
+        ("copy:s~c.Answer", f"{ANSWER} was duplicated. The Client ignored the copy."),
+        ("delay:s~c.Answer:9", f"{ANSWER} was delayed and took 10 ticks. The Client ignored it."),
         ("crash:s@1 recover:s@9", "S1 was down from tick 1 to 9. It missed 2 messages."),
         ("pause:s@1-4", "S1 was paused from tick 1 to 4. Messages had to wait."),
-        ("cut:c/s,t@0 heal@3", "A partition separated the Client from S1 and S2 from tick 0 to 3. 1 message was lost."),
+        ("cut:c/s,t@0 heal@3",
+         "A partition separated the Client from S1 and S2 from tick 0 to 3. 1 message was lost."),
         ("crash:t@1 drop:c~s.Ask request:c:ask@20", "S2 is down."),
         ("drop:c~s.Ask request:c:ask@20", ""),
     ],
