@@ -281,7 +281,7 @@ class Run:
 
 
 def causes_of(run: Run) -> CauseFinder:
-    """For those who send the causes to a page, a few replays at a time."""
+    """For the front ends and pictures. It is no method, because those of Run are public."""
     return run._causes
 
 

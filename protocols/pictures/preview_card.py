@@ -41,8 +41,8 @@ FLAG: Final = (
 
 
 def preview_headline(run: Run) -> str:
-    """The sentence on the card: the situation at the end of the run."""
-    return headline(run, DEFAULT_OPTIONS).text
+    """The sentence on the card: the situation at the end of the run. Its causes would not fit."""
+    return headline(run, DEFAULT_OPTIONS, with_causes=False).text
 
 
 def preview_svg(run: Run) -> str:
@@ -51,7 +51,7 @@ def preview_svg(run: Run) -> str:
     caption = protocol.title
     if len(summary.nodes) < len(protocol.places):
         caption += f" · {len(summary.nodes)} of {len(protocol.places)} nodes"
-    situation = headline(run, DEFAULT_OPTIONS)
+    situation = headline(run, DEFAULT_OPTIONS, with_causes=False)
     lines = _headline(situation.text, HEADLINE_Y, HEADLINE_SIZES, situation.colour(LIGHT))
     return _card([*_brand(), *_caption(caption), *lines, *_diagram(summary)])
 

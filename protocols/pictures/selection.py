@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from protocols.kernel.common.errors import Malformed
 from protocols.kernel.reporting.violations import is_only_pending
-from protocols.kernel.run import Run
+from protocols.kernel.run import Run, causes_of
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.themes import Theme
@@ -43,13 +43,16 @@ def selected_events(run: Run, options: PictureOptions) -> range:
     return range(bisect_left(ticks, first), bisect_right(ticks, last))
 
 
-def headline(run: Run, options: PictureOptions) -> Headline:
+def headline(run: Run, options: PictureOptions, *, with_causes: bool = True) -> Headline:
     """The situation after the last selected event. Before the first event, the protocol's title."""
     count = selected_events(run, options).stop
-    found = run.situation_at(count - 1) if count else None
+    besides = map(run.beside, reversed(range(count)))
+    found = next((one["situation"] for one in besides if "situation" in one), None)
     if found is None:
         return Headline(run.scenario.protocol.title)
-    return Headline(found["text"], found["word"], found.get("causes", {}).get("text", ""))
+    has_causes = with_causes and found["word"]
+    causes = causes_of(run).answer(found["asked"])["text"] if has_causes else ""
+    return Headline(found["text"], found["word"], causes)
 
 
 def is_violation(run: Run, event: Event) -> bool:

@@ -9,6 +9,7 @@ import pytest
 
 import protocols
 from protocols import Run
+from protocols.kernel.scenario.intervention import Heal
 from tests.support.library.player import Player
 from tests.support.library.random_faults import disturbed, with_keys
 
@@ -47,7 +48,10 @@ def is_same(problem, other):
 
 
 def shows(link, problem, first):
-    run = Run(protocols.parse(link)).finish()
+    scenario = protocols.parse(link)
+    if problem["word"] != "Broken":  # with nothing planned, another violation could hide it
+        scenario = scenario._replace(do=(*scenario.do, Heal(scenario.until + 1)))
+    run = Run(scenario).finish()
     besides = ((e.at, run.beside(n)) for n, e in enumerate(run.events))
     shown = [(at, one["situation"]) for at, one in besides if "situation" in one]
     in_force = [one for at, one in shown if at <= first][-1:]
@@ -68,12 +72,11 @@ def causes_by_oracle(player, faults):
     usual = protocols.parse(protocols.describe(scenario.slug)["free_play"]).network
     off = {"mutation": "none", "net": str(usual.hi)}
     start = scenario.doing([])._replace(until=now + TOLERANCE_TICKS).text
-    planned = [] if problem["word"] == "Broken" else [f"heal@{now + TOLERANCE_TICKS + 1}"]
 
     def produces(kept):
         removed = {text for one in faults if one not in kept for text in one}
         link = with_keys(start, {key: off[key] for key in off.keys() & removed})
-        do = sorted(made - removed) + planned
+        do = sorted(made - removed)
         return shows(link + "".join(f"&do={text}" for text in do), problem, first)
 
     sizes = range(len(faults) + 1)

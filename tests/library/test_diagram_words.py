@@ -120,7 +120,7 @@ def test_bully_says_when_a_late_answer_has_caused_an_election():
     slow, patient = (
         Player(f"bully/?checks=1&net=2&t_ok={t}&t_coord=9&live=1&until=30") for t in (3, 5)
     )
-    assert any("A longer “Ok timeout”" in text for *_, text in slow.situations())
+    assert any("no answer within the “Ok timeout”" in text for *_, text in slow.situations())
     assert not any("election" in text for *_, text in patient.situations())
 
 

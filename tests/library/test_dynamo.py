@@ -323,4 +323,4 @@ def test_a_stale_home_replica_is_named_with_what_would_update_it():
     faults = "do=request:c1:add:key=x,item=milk@0&do=drop:a~b.Store"
     player = Player(f"{SLUG}/?sloppy=0&live=1&until=30&{faults}")
     assert player.situation["text"].endswith("A read repair or a later put can fix that.")
-    assert "Store from Server A to Server B was dropped" in player.survived
+    assert "Store message from Server A to Server B was dropped" in player.survived

@@ -217,7 +217,7 @@ def test_a_state_that_violates_a_property_is_named_as_the_cause(link, violated, 
     assert reason in warning(link)
     for sentence in (headline(run), final_situation(run)):
         assert sentence.endswith("The given state is unreachable.")
-    way_out = situations(run)[-1]["way_out"]["parameters"]
+    way_out = run.situation_at(-1)["way_out"]["parameters"]
     assert not red(ran(run.scenario.slug, way_out))
 
 
@@ -225,7 +225,7 @@ def test_a_deliberate_bug_overturns_a_given_choice():
     run = ran("paxos", "accepted=1x-1x-0&mutation=ignores-accepted&do=request:p2:propose:value=y@0")
     assert red(run).keys() == {"agreement", "chosen_stays"}
     assert final_situation(run).endswith("The given state may be unreachable.")
-    assert situations(run)[-1]["way_out"]["label"] == "Fix the bug"
+    assert run.situation_at(-1)["way_out"]["label"] == "Fix the bug"
 
 
 def test_learners_are_not_expected_to_learn_a_given_vote():

@@ -145,10 +145,18 @@ def test_the_view_marks_two_nodes_that_are_first_in_their_own_queues():
 @pytest.mark.parametrize(
     ("faults", "word", "cause"),
     [
-        ("request:0:want@0 drop:1~0.Ack", "Stuck", "the Ack from Node 1 to Node 0 was dropped"),
+        (
+            "request:0:want@0 drop:1~0.Ack",
+            "Stuck",
+            "the Ack message from Node 1 to Node 0 was dropped",
+        ),
         ("request:0:want@0 drop:1~0.Ack request:1:want@9", "", "No node waits"),
         ("request:0:want@0 crash:0@3", "Inconsistent", "without a Release. Cause: Node 0 is down"),
-        ("request:0:want@0 drop:0~1.Release request:1:want@9", "Stuck", "the Release from Node 0"),
+        (
+            "request:0:want@0 drop:0~1.Release request:1:want@9",
+            "Stuck",
+            "the Release message from Node 0",
+        ),
     ],
 )
 def test_the_situation_names_the_cause(faults, word, cause):

@@ -150,7 +150,7 @@ def test_the_view_shows_each_deadlocked_node_with_one_of_two_locks():
         (
             "request:0:want@0 drop:1~0.Locked",
             "Stuck",
-            "the Locked from Node 1 to Node 0 was dropped",
+            "the Locked message from Node 1 to Node 0 was dropped",
         ),
         (
             "request:0:want@0 crash:0@3 request:1:want@9",

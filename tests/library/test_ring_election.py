@@ -264,8 +264,12 @@ def test_a_timeout_that_no_ack_can_meet_is_refused():
 @pytest.mark.parametrize(
     ("faults", "query", "cause"),
     [
-        ("@10 delay:3~2.Ack.2:18 cut:5~2@15", "", "the Ack from Node 3 to Node 2 was delayed"),
-        ("@19 crash:3@21 drop:2~1.Ack.2", "", "the Ack from Node 2 to Node 1 was dropped"),
+        (
+            "@10 delay:3~2.Ack.2:18 cut:5~2@15",
+            "",
+            "the Ack message from Node 3 to Node 2 was delayed",
+        ),
+        ("@19 crash:3@21 drop:2~1.Ack.2", "", "the Ack message from Node 2 to Node 1 was dropped"),
         ("@13 crash:2@12 delay:3~1.Ack.3:8", "&net=1-3", "messages take 1 to 3 ticks"),
         ("@40 crash:2@25 recover:2@27", "&net=1-3", "messages take 1 to 3 ticks"),
         ("@15 crash:5@18 crash:1@20", "&net=1-3", "messages take 1 to 3 ticks"),

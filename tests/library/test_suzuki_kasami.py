@@ -157,7 +157,7 @@ def test_the_first_holder_has_no_token_while_it_is_down():
         (
             "request:1:want@0 drop:1~0.Request",
             "Stuck",
-            "the Request from Node 1 to Node 0 was dropped",
+            "the Request message from Node 1 to Node 0 was dropped",
         ),
         ("request:1:want@0 drop:1~2.Request crash:2@5", "", "no node is left waiting"),
     ],

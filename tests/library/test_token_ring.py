@@ -488,7 +488,7 @@ def test_the_view_does_not_show_a_lost_token_as_on_its_way():
 @pytest.mark.parametrize(
     ("fault", "cause"),
     [
-        ("drop:3~4.Token.7", "Cause: the Token from Node 3 to Node 4 was dropped."),
+        ("drop:3~4.Token.7", "Cause: the Token message from Node 3 to Node 4 was dropped."),
         ("crash:1@2", "Cause: Node 1 is down."),
         ("crash:4@2", "Cause: Node 4 is down."),
     ],

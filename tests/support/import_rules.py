@@ -54,7 +54,13 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.declaration_checks": (*AUTHORING, "protocols.kernel.scenario"),
     "protocols.kernel.own_protocols": (*AUTHORING, "protocols.kernel.declaration_checks"),
     "protocols.own_file.lint": (*SEARCH, "protocols.kernel.reporting"),
-    "protocols.kernel.run": (*SIMULATION, *VIEWS, "protocols.kernel.reporting"),
+    "protocols.kernel.causes": (*SIMULATION, *VIEWS, "protocols.kernel.reporting"),
+    "protocols.kernel.run": (
+        *SIMULATION,
+        *VIEWS,
+        "protocols.kernel.reporting",
+        "protocols.kernel.causes",
+    ),
     "protocols.kernel.measure": (*SIMULATION, "protocols.kernel.run"),
     "protocols.kernel": AUTHORING,  # what a protocol file may use
     "protocols.frontends.stage": (*KERNEL, *RUN),

@@ -14,7 +14,7 @@ def post(text, origin="http://testserver"):
 
 def test_a_text_gets_its_verdicts_or_a_refusal():
     verdicts = post("P1: W(x)1 R(x)⊥").json()["verdicts"]
-    assert [one["outcome"] for one in verdicts] == ["no times", "no", "no"]
+    assert [one["outcome"] for one in verdicts] == ["no", "no", "no"]
     assert "at most 4,000 characters" in post("→" * 100_000).json()["mistake"]["sentence"]
     assert post("P1: W(x)1", origin="http://other.example").status_code == 403
 
