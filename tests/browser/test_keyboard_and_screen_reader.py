@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser import live
-from tests.support.browser.stage import Stage, situation_of
+from tests.support.browser.stage import Stage, large_sentence, situation_of
 
 GENERALS = "byzantine-generals/?n=3&m=1&live=1"
 # Collects what is added to the live regions that are switched on, as a screen reader would.
@@ -87,7 +87,7 @@ def test_a_violation_and_the_end_are_announced_once(page: Page):
     page.goto(f"/{link}")
     expect_place(page, "waiting")
     *_, broken, end = said = heard(page)
-    assert broken == f"Broken: {reason}"
+    assert broken == large_sentence(situation_of(link))
     assert end.startswith("Nothing more happens until you act")
     assert sum(reason in one for one in said) == 1
 

@@ -54,6 +54,7 @@ function situationSentences(before, after) {
   const isSame = now.word === (old?.word ?? "");
   const ends = isAtEnd(after) && !(isAtEnd(before) && old?.text === now.text);
   if (!isSame || (ends && (!now.word || old?.text !== now.text))) return [plainText(now)];
+  if (now.causes && !old?.causes && old?.text === now.text) return [now.causes]; // they came in a later frame
   // The problem was announced when it began, so only the end itself is new.
   return ends ? after.trace.events.slice(-1).map(({ text }) => text) : [];
 }

@@ -120,9 +120,9 @@ export function sentencesAt(state, hint = "") {
   const eventAfter = (/** @type {number} */ seen) =>
     playing && isLive(trace) ? events[latestNews({ ...state, count: seen })] : narratedEvent(events, seen);
   if (!situation) return [sentenceOf(eventAfter(count)), plain("")];
-  const original = originalOutcome(state, situation.text);
   const survived = situation.word ? "" : latestAnnotation(events, "survived", count);
-  if (original && !survived) return [situation, plain(original)];
+  const original = originalOutcome(state, situation.text, Boolean(survived));
+  if (original) return [situation, plain(original)];
   // The situation already tells of a violation, and of a live run at rest. What led to it says more.
   let seen = count;
   const isRepeated = (/** @type {WireEvent | undefined} */ event) =>
@@ -152,13 +152,14 @@ function isTrivial(state, event) {
 }
 
 /** At the end of a changed run, how the original ended, if that differs.
- * @param {State} state @param {string} outcome of the changed run */
-function originalOutcome(state, outcome) {
+ * @param {State} state @param {string} outcome of the changed run
+ * @param {boolean} survived the changed run survived a fault, which says more than an original without a problem */
+function originalOutcome(state, outcome, survived) {
   const { whatif: { past, other }, branches } = state;
   const edited = other === null; // then `past` is the run of the earlier code
   if (!past || !isAtEnd(state) || !(edited || other === branches.root)) return "";
   const original = situationAt(past.trace.events, past.trace.events.length);
-  if (!original || original.text === outcome) return "";
+  if (!original || original.text === outcome || (survived && !original.word && !edited)) return "";
   return `${edited ? "Before the edit" : "Original"}: ${original.text}`;
 }
 

@@ -45,11 +45,11 @@ def frame_of(text: str) -> dict[str, Any]:
     stream = RunStream(1, lambda: StartedRun(promised(text), 0), None)
     frames = []
     while not stream.done:
-        frame = stream.turn(1_000)
-        assert frame
-        frames.append(json.loads(write(Down(trace=trace_frame(frame))))["trace"])
+        if frame := stream.turn(1_000):
+            frames.append(json.loads(write(Down(trace=trace_frame(frame))))["trace"])
     events = [event for frame in frames for event in frame["events"]]
-    return frames[0] | {"events": events, "done": True}
+    causes = [one for frame in frames for one in frame.get("causes", [])]
+    return frames[0] | {"events": events, "causes": causes, "done": True, "explaining": False}
 
 
 def choose(page: Page, item: str) -> None:
@@ -147,7 +147,8 @@ class Stage:
         """Does it, and waits for the run that comes of it."""
         heard = len(self.traces())
         act()
-        self.until(lambda: len(self.traces()) > heard)
+        # Causes of the run before may still arrive.
+        self.until(lambda: any("causes" not in trace for trace in self.traces()[heard:]))
         return self.settle()
 
     def at(self) -> int:
