@@ -64,6 +64,21 @@ def test_a_fault_replays_the_latest_transaction_and_the_way_out_repairs_it(perso
     expect(tries.nth(2)).to_have_attribute("aria-current", "true")
 
 
+def test_the_page_names_both_causes_and_then_what_the_repaired_fault_did(person):
+    page = person(viewport=LAPTOP, reduced_motion="reduce")
+    page.add_init_script(FAST_FORWARD)
+    faults = "do=cut:s1,s2/s3,s4,s5@30&do=request:s5:submit:command=a@35&do=crash:s5@42"
+    stage = Stage(page).open(f"/raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=60&{faults}#e=999")
+    causes = page.locator("#situation .causes")
+    expect(causes).to_have_text(
+        "Causes: a partition separates S1 and S2 from S3, S4 and S5; S5 is down."
+    )
+    stage.after(page.locator("#way-out").click)
+    let_ticks_pass(stage, 40)
+    expect(causes).to_have_count(0)
+    expect(page.locator("#narrated")).to_contain_text(" from tick ")
+
+
 def test_a_live_run_at_rest_has_nothing_red_and_its_way_out_is_one_change(person):
     page = person(viewport=LAPTOP, reduced_motion="reduce")
     stage = Stage(page).open(f"/{BLOCKED}&live=1&until=60#e=999")

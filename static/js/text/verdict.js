@@ -1,5 +1,4 @@
 // Whether a property holds at the playhead, in one word.
-import { situationAt } from "../run/latest-annotation.js";
 
 /** @typedef {{sort: "holds" | "broken" | "waiting" | "occurred", word: string, at: number | null}} Verdict */
 
@@ -19,12 +18,4 @@ export function verdictOf({ type }, seen, over, live = false) {
   if (reached) return type === "witness" ? { sort: "occurred", word: "occurred", at } : { sort: "holds", word: "holds", at };
   const never = type === "witness" ? "did not occur" : live ? "not yet" : "not reached";
   return { sort: "waiting", word: over ? never : "not yet", at: null };
-}
-
-/** The same at the playhead. Beside “Stuck”, “not yet” would promise too much.
- * @param {{type: string, name: string}} property
- * @param {Pick<import("../store.js").State, "trace" | "count" | "now" | "hidesSituation">} state @param {boolean} over */
-export function verdictAt(property, { trace, count, now, hidesSituation }, over) {
-  const isStuck = !hidesSituation && property.type === "liveness" && situationAt(trace.events, count)?.word === "Stuck";
-  return verdictOf(property, now.properties[property.name], over || isStuck, !isStuck && trace.header?.live);
 }

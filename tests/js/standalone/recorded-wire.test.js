@@ -16,10 +16,21 @@ const RECORDINGS = {
   [LIVE]: {
     header: { text: `${LIVE}&until=40`, until: 40, live: true },
     events: eventsNamed("a", "b", "c", "d"),
+    causes: [{ asked: 3, text: "Cause: A is down." }],
     ends: [end(40, 2), end(60, 3), end(80, 4)],
   },
-  "p/?one": { header: { text: "p/?one", until: 9 }, events: eventsNamed("a", "b"), ends: [end(0, 2, "settled")] },
-  "p/?two": { header: { text: "p/?two", until: 9 }, events: eventsNamed("a", "x", "y"), ends: [end(0, 3, "settled")] },
+  "p/?one": {
+    header: { text: "p/?one", until: 9 },
+    events: eventsNamed("a", "b"),
+    causes: [],
+    ends: [end(0, 2, "settled")],
+  },
+  "p/?two": {
+    header: { text: "p/?two", until: 9 },
+    events: eventsNamed("a", "x", "y"),
+    causes: [],
+    ends: [end(0, 3, "settled")],
+  },
 };
 
 /** `say` sends a command, and returns the frames that came since the last call. */
@@ -48,6 +59,7 @@ test("a live recording opens at the link's length and is extended in the same re
   assert.deepEqual(ack, { ack: { id: "e", revision: 1 } });
   assert.deepEqual([trace.revision, trace.keep, trace.events, trace.until], [1, 3, eventsNamed("d"), 80]);
   assert.equal(trace.report.end.reason, "horizon");
+  assert.deepEqual([first.causes, trace.causes], [[], RECORDINGS[LIVE].causes]);
   assert.equal(starts.length, 0);
 });
 

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { verdictAt, verdictOf } from "../../../static/js/text/verdict.js";
+import { verdictAt } from "../../../static/js/panels/explanation/selected-texts.js";
+import { verdictOf } from "../../../static/js/text/verdict.js";
 
 test("a property is judged at the playhead", () => {
   const safety = { type: "safety" };

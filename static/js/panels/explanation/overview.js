@@ -2,13 +2,13 @@
 // below it the scenario's text, the other properties and the faults. In free play the situation says
 // what is broken, so all properties are folded.
 import { chainOf, reasonOf } from "./reasons.js";
+import { verdictAt } from "./selected-texts.js";
 import { latestNews } from "../narration.js";
 import { tickOf } from "../../player/after-change.js";
 import { isLive } from "../../player/live.js";
 import { isAtEnd } from "../../player/session.js";
 import { conflictingEvents } from "../../run/causal-cone.js";
 import { faultsWord, nodeTitle, plural } from "../../text/format.js";
-import { verdictAt } from "../../text/verdict.js";
 import { button, byId, el, fill, icon, set, setText, show } from "../../ui/dom.js";
 import { reconcile } from "../../ui/svg.js";
 

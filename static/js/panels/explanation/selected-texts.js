@@ -1,10 +1,11 @@
 // What the side panel explains: the selected thing.
 import { partitionSpan, partitionTitle } from "../../interventions/partition-actions.js";
 import { isAtEnd } from "../../player/session.js";
+import { situationAt } from "../../run/latest-annotation.js";
 import { stateAt } from "../../run/state.js";
 import { nodeTitle } from "../../text/format.js";
 import { statusText } from "../../text/titles.js";
-import { verdictAt } from "../../text/verdict.js";
+import { verdictOf } from "../../text/verdict.js";
 import { withoutTag } from "../narration.js";
 
 /** @typedef {import("../../store.js").State} State */
@@ -93,4 +94,12 @@ export function stateOfSubject(state, { seq }) {
   const { selection, trace } = state;
   if (seq < 0 || selection?.type === "node") return state;
   return { ...state, count: seq + 1, tick: trace.events[seq].at, now: stateAt(trace, seq + 1) };
+}
+
+/** A property's verdict at the playhead. Beside “Stuck”, “not yet” would promise too much.
+ * @param {{type: string, name: string}} property
+ * @param {Pick<State, "trace" | "count" | "now" | "hidesSituation">} state @param {boolean} over */
+export function verdictAt(property, { trace, count, now, hidesSituation }, over) {
+  const isStuck = !hidesSituation && property.type === "liveness" && situationAt(trace.events, count)?.word === "Stuck";
+  return verdictOf(property, now.properties[property.name], over || isStuck, !isStuck && trace.header?.live);
 }
