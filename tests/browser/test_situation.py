@@ -1,6 +1,7 @@
 """The large sentence, its way out and “Try this”: what each click changes, and who gets them."""
 
 import json
+import re
 
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
@@ -66,7 +67,6 @@ def test_a_fault_replays_the_latest_transaction_and_the_way_out_repairs_it(perso
 
 def test_the_page_names_both_causes_and_then_what_the_repaired_fault_did(person):
     page = person(viewport=LAPTOP, reduced_motion="reduce")
-    page.add_init_script(FAST_FORWARD)
     faults = "do=cut:s1,s2/s3,s4,s5@30&do=request:s5:submit:command=a@35&do=crash:s5@42"
     stage = Stage(page).open(f"/raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=60&{faults}#e=999")
     causes = page.locator("#situation .causes")
@@ -74,9 +74,9 @@ def test_the_page_names_both_causes_and_then_what_the_repaired_fault_did(person)
         "Causes: a partition separates S1 and S2 from S3, S4 and S5; S5 is down."
     )
     stage.after(page.locator("#way-out").click)
-    let_ticks_pass(stage, 40)
+    stage.open(f"/{re.sub(r'until=[0-9]+', 'until=120', stage.text())}#e=9999")
     expect(causes).to_have_count(0)
-    expect(page.locator("#narrated")).to_contain_text(" from tick ")
+    expect(page.locator("#narrated")).to_contain_text("rom tick 30 to 61, a partition separated")
 
 
 def test_a_live_run_at_rest_has_nothing_red_and_its_way_out_is_one_change(person):
@@ -152,6 +152,11 @@ def test_a_phone_reaches_try_this_and_sees_the_replay(person):
     expect(page.locator("#side-panel")).to_be_hidden()
     stage.until(lambda: "crash:c@3" in stage.changes())
     expect(page.locator("#way-out")).to_be_in_viewport(ratio=1)
+
+
+def test_an_embed_waits_for_the_causes(page: Page):
+    page.goto(f"/embed/{BLOCKED}")
+    expect(page.locator("#situation .causes")).to_have_text("Cause: the Coordinator is down.")
 
 
 @pytest.mark.parametrize(

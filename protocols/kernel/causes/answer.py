@@ -75,16 +75,28 @@ def _sentence(protocol: Protocol, finding: Finding) -> str:
     if not causes:
         return NEEDS_NO_FAULT if finding.faults else ""
     made = [one for one in causes if isinstance(one, Incident)]
-    said = [one.clause for one in causes if isinstance(one, Setting)]
     if finding.tried == "none":
+        said = [one.clause for one in causes if isinstance(one, Setting)]
         said = [*clauses(protocol, sorted(made, key=lambda one: one.until is None)), *said]
         heading = "Faults so far" if len(said) <= CLAUSES_LISTED_MAX else "Some faults so far"
         return f"{heading}: {'; '.join(said[-CLAUSES_LISTED_MAX:])}."
-    said += clauses(protocol, made)
+    # One list of two different sets would read as if all of its faults were needed.
+    is_each_enough = len(finding.sets) == len(causes) and not finding.sets[-1][1:]
+    are_two = len(finding.sets) == 2 and not is_each_enough
+    said = _clauses(protocol, finding.sets[0] if are_two else causes)
     heading = "Cause" if finding.tried == "all" else "Latest cause"
     if said[1:]:
-        heading += "s, each enough alone" if len(finding.sets) == len(causes) else "s"
-    return f"{heading}: {'; '.join(said)}.{_too_many(protocol, made)}"
+        heading += "s, each enough alone" if is_each_enough else "s"
+    sentence = f"{heading}: {'; '.join(said)}."
+    if are_two:
+        other = _clauses(protocol, finding.sets[1])
+        sentence += f" Also enough{' together' if other[1:] else ''}: {'; '.join(other)}."
+    return sentence + _too_many(protocol, made)
+
+
+def _clauses(protocol: Protocol, faults: Sequence[RunFault]) -> list[str]:
+    made = (one for one in faults if isinstance(one, Incident))
+    return [*(one.clause for one in faults if isinstance(one, Setting)), *clauses(protocol, made)]
 
 
 def _too_many(protocol: Protocol, causes: Sequence[Incident]) -> str:

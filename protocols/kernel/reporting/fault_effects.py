@@ -1,11 +1,11 @@
-"""Says what the latest fault did, for the second line below a situation in which all is well."""
+"""Says what the latest faults did, for the second line below a situation in which all is well."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from copy import copy
 from functools import lru_cache
-from typing import Any, Final, Self
+from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.wording import capitalised, quantity
@@ -25,11 +25,21 @@ ENDED_BY: Final[dict[str, tuple[type, ...]]] = {
     "network-healed": (do.Cut, do.Hold),
     "clock-changed": (do.Clock,),
 }
+FAULTS_NAMED_MAX: Final = 3
+LINE_MAX_CHARACTERS: Final = 170
+"""a longer line names the faults without their effects"""
 _channels = lru_cache(16)(do.channels)  # asked for each message that a partition drops
 
 
+class MessageFault(NamedTuple):
+    """What happened to one message, and the sentence about what followed."""
+
+    clause: str
+    sequel: str = ""
+
+
 class FaultEffects:
-    """`line` stays until the next fault or usual request. Then one about a lasting fault remains.
+    """`line` names the faults since the latest usual request, and those that last.
 
     It is derived from the events alone, so a delay shows when the message arrives.
     """
@@ -38,20 +48,21 @@ class FaultEffects:
         """`delay_max`: the ticks that a message takes at most without a fault."""
         self.line = ""
         self._protocol, self._delay_max = protocol, delay_max
-        self._lasting: dict[Incident, int] = {}  # with the messages that it has dropped or forged
-        self._followed: Event | None = None  # a drop or duplication whose effect is still open
+        # The latest last, each with the number of messages that it dropped, forged or held back.
+        self._faults: dict[Incident | MessageFault, int] = {}
+        self._followed: tuple[Event, MessageFault] | None = None  # its sequel is still open
         self._deliveries = 0  # of the message that was duplicated
-        self._released_at = -1  # the end of the last pause or partition, which delays messages
+        self._is_replaced = False
 
     def copy(self) -> Self:
         """A copy that can read other events."""
         made = copy(self)
-        made._lasting = dict(self._lasting)
+        made._faults = dict(self._faults)
         return made
 
     def replace(self, line: str) -> None:
-        """The protocol has said what saved the run."""
-        self.line, self._followed = line, None
+        """The protocol has said what saved the run. That stays until the next fault or request."""
+        self.line, self._followed, self._is_replaced = line, None, True
 
     def read(self, events: Sequence[Event], number: int, moments: Moments) -> None:
         """Call it before the moments have read the event."""
@@ -64,94 +75,145 @@ class FaultEffects:
     def _read_delivery(self, events: Sequence[Event], number: int, sending: Event) -> None:
         event = events[number]
         if self._followed:
-            self._follow(self._followed, events, number)
+            self._follow(*self._followed, events, number)
         ticks = event.at - sending.at
-        if ticks > self._delay_max and sending.at > self._released_at:
-            took = f"{self._named(event)} was delayed and took {ticks} ticks."
+        if ticks > self._delay_max and not self._count(event, sending.at):
             is_ignored = not (event.state or _has_effects(events, number))
-            self.replace(f"{took} {self._receiver(event)} ignored it." if is_ignored else took)
+            sequel = f"{self._receiver(event)} ignored it." if is_ignored else ""
+            self._add(
+                MessageFault(f"{self._named(event)} was delayed and took {ticks} ticks", sequel)
+            )
 
     def _read_rare(self, event: Event, usual_request: str) -> None:
-        if event.by in FATES:
-            self.replace(f"{self._named(event)} {FATES[event.by]}.")
-            self._followed = event
+        if event.by in FATES or event.kind == "message-duplicated":
+            fault = MessageFault(f"{self._named(event)} {FATES.get(event.by, 'was duplicated')}")
+            self._add(fault)
+            self._followed, self._deliveries = (None if event.by == "late" else (event, fault)), 0
         elif event.by or event.honest:
             self._count(event)
-        elif event.kind == "message-duplicated":
-            self.replace(f"{self._named(event)} was duplicated.")
-            self._followed, self._deliveries = event, 0
         elif event.kind == "request-made" and dict(event.more)["request"] == usual_request:
-            self.replace(self._about_lasting())
+            self._faults = {one: count for one, count in self._faults.items() if _lasts(one)}
+            self._followed, self._is_replaced = None, False
+            self._write()
         else:
             self._end(event)
-            if (fault := _fault_of(event)) is not None:
-                self._lasting[Incident((fault,), Onset(0, event.at), None)] = 0
-                self.replace(self._about_lasting())
+            if (begun := _fault_of(event)) is not None:
+                self._add(Incident((begun,), Onset(0, event.at), None))
 
-    def _follow(self, fault: Event, events: Sequence[Event], number: int) -> None:
-        event = events[number]
-        if (event.sender, event.receiver, event.body) != (fault.sender, fault.receiver, fault.body):
+    def _add(self, fault: Incident | MessageFault, count: int = 0) -> None:
+        self._faults.pop(fault, None)
+        self._faults[fault] = count
+        for old in [one for one in self._faults if not _lasts(one)][:-FAULTS_NAMED_MAX]:
+            del self._faults[old]
+        self._is_replaced = False
+        self._write()
+
+    def _follow(self, was: Event, fault: MessageFault, events: Sequence[Event], at: int) -> None:
+        event = events[at]
+        if (event.sender, event.receiver, event.body) != (was.sender, was.receiver, was.body):
             return
-        if fault.by:
-            sender = capitalised(nodes_named(self._protocol, [event.sender or ""]))
-            self.replace(f"{self.line} {sender} sent it again.")
-        elif _original(event) == _original(fault):
-            self._deliveries += 1
-            if self._deliveries > 1:
-                did = "answered the copy, and changed nothing"
-                did = did if _has_effects(events, number) else "ignored the copy"
-                did = "handled it twice" if event.state else did
-                self.replace(f"{self.line} {self._receiver(event)} {did}.")
-
-    def _count(self, event: Event) -> None:
-        for fault in self._lasting:
-            if _is_due_to(event, fault.parts[0]):
-                is_news = not self._lasting[fault] and self.line == self._about_lasting()
-                self._lasting[fault] += 1
-                self.line = self._about_lasting() if is_news else self.line
+        has_effects = _has_effects(events, at)
+        if was.by:
+            # It may be a retry or the next periodic message, so the sentence claims neither.
+            sequel = f"The same message arrived at tick {event.at}."
+            sequel = sequel if event.state or has_effects else ""
+        else:
+            self._deliveries += _original(event) == _original(was)
+            if self._deliveries < 2:
                 return
+            did = "answered the copy, and changed nothing" if has_effects else "ignored the copy"
+            sequel = f"{self._receiver(event)} {'handled it twice' if event.state else did}."
+        self._followed = None
+        if self._faults.pop(fault, None) is not None:
+            self._add(fault._replace(sequel=sequel))
+
+    def _count(self, event: Event, sent_at: int = 0) -> bool:
+        """Whether a fault explains what happened to the event's message."""
+        incidents = [one for one in self._faults if isinstance(one, Incident)]
+        # A message that met a partition may be dropped after the partition has healed.
+        for fault in sorted(incidents, key=lambda one: (not _lasts(one), -(one.until or 0))):
+            if _is_due_to(event, sent_at, fault):
+                self._faults[fault] += 1
+                if not self._is_replaced and (self._faults[fault] == 1 or not _lasts(fault)):
+                    self._write()
+                return True
+        return False
 
     def _end(self, event: Event) -> None:
         kinds = ENDED_BY.get(event.kind, ())
-        mine = (one for one in self._lasting if isinstance(one.parts[0], kinds))
-        for fault in [one for one in mine if event.node in (None, one.parts[0][0])]:
-            count, first = self._lasting.pop(fault), fault.parts[0]
-            repair = (do.Clock(event.node or "", do.REAL_SPEED, event.at),)
-            parts = (first, *repair) if isinstance(first, do.Clock) else fault.parts
-            (clause,) = clauses(self._protocol, [Incident(parts, fault.onset, event.at)])
-            ticks = f"from tick {fault.onset.tick} to {event.at}"
-            messages = quantity(count, "message") if count else "no message"
-            lost = f" {capitalised(messages)} {'were' if count > 1 else 'was'} lost."
-            effect = lost if isinstance(first, do.Cut) else ""
-            if isinstance(first, (do.Crash, do.PowerLoss)):
-                clause = f"{nodes_named(self._protocol, [first.node])} was down"
-                effect = f" It missed {messages}."
-            elif isinstance(first, (do.Pause, do.Hold)):
-                self._released_at, effect = event.at, " Messages had to wait."
-            self.replace(f"{capitalised(clause)} {ticks}.{effect}")
+        for fault in [one for one in self._faults if isinstance(one, Incident) and _lasts(one)]:
+            first = fault.parts[0]
+            if isinstance(first, kinds) and event.node in (None, first[0]):
+                repair = (do.Clock(event.node or "", do.REAL_SPEED, event.at),)
+                parts = (first, *repair) if isinstance(first, do.Clock) else fault.parts
+                self._add(Incident(parts, fault.onset, event.at), self._faults.pop(fault))
 
-    def _about_lasting(self) -> str:
-        """The latest lasting fault, with the others of its kind."""
-        if not self._lasting:
-            return ""
-        kind = type(next(reversed(self._lasting)).parts[0])
-        alike = [one for one in self._lasting if type(one.parts[0]) is kind]
-        clause = capitalised(clauses(self._protocol, alike)[-1])
-        has_effect, them = any(map(self._lasting.get, alike)), "them" if alike[1:] else "it"
-        if kind is do.Traitor:
-            lie = "The others got lies or silence." if has_effect else "No message was changed yet."
-            return f"{clause}. {lie}"
-        if kind is do.Pause:
-            return f"{clause}, so messages to {them} wait."
-        if kind is do.Cut:
-            return f"{clause}, so messages are lost." if has_effect else f"{clause}."
-        return f"{clause}, so messages to {them} are lost." if has_effect else f"{clause}."
+    def _write(self) -> None:
+        """Leaves out partitions and pauses that did nothing, unless there is no other fault."""
+        faults = self._faults
+        named = [one for one, count in faults.items() if count or _always_matters(one)]
+        groups: dict[object, list[Any]] = {}
+        for one in named or [*faults][-1:]:
+            is_of_node = isinstance(one, Incident) and _lasts(one) and hasattr(one.parts[0], "node")
+            groups.setdefault(type(one[0][0]) if is_of_node else one, []).append(one)
+        latest = [*groups.values()][-FAULTS_NAMED_MAX:]
+        said = [
+            _words(self._protocol, group, sum(map(faults.__getitem__, group))) for group in latest
+        ]
+        self.line = " ".join(capitalised(clause + effect) for clause, effect in said)
+        if len(self.line) > LINE_MAX_CHARACTERS and said[1:]:
+            self.line = f"{capitalised('; '.join(clause for clause, _ in said))}."
 
     def _named(self, event: Event) -> str:
-        return capitalised(message_named(self._protocol, event.message or ""))
+        return message_named(self._protocol, event.message or "")
 
     def _receiver(self, event: Event) -> str:
         return capitalised(nodes_named(self._protocol, [event.receiver or ""]))
+
+
+def _lasts(fault: Incident | MessageFault) -> bool:
+    return isinstance(fault, Incident) and fault.until is None
+
+
+def _always_matters(fault: Incident | MessageFault) -> bool:
+    if isinstance(fault, MessageFault):
+        return True
+    first = fault.parts[0]
+    return _lasts(fault) if isinstance(first, (do.Pause, do.Hold)) else type(first) is not do.Cut
+
+
+def _words(protocol: Protocol, group: Sequence[Any], messages: int) -> tuple[str, str]:
+    """The clause for one fault, or for lasting ones of one kind, and the rest of the sentence."""
+    fault = group[0]
+    if isinstance(fault, MessageFault):
+        return fault.clause, f". {fault.sequel}".rstrip()
+    first, clause = fault.parts[0], "; ".join(clauses(protocol, group))
+    if _lasts(fault):
+        return clause, _lasting_effect(first, "them" if group[1:] else "it", messages)
+    if isinstance(first, (do.Crash, do.PowerLoss)):
+        clause = f"{nodes_named(protocol, [first.node])} was down"
+    return f"from tick {fault.onset.tick} to {fault.until}, {clause}", _past_effect(first, messages)
+
+
+def _lasting_effect(fault: do.Intervention, them: str, messages: int) -> str:
+    if isinstance(fault, do.Traitor):
+        return ". The others got lies or silence." if messages else ". No message was changed yet."
+    if not messages:
+        return "."
+    to = "" if isinstance(fault, do.Cut) else f" to {them}"
+    return f", so messages{to} are lost."
+
+
+def _past_effect(fault: do.Intervention, messages: int) -> str:
+    counted = quantity(messages, "message") if messages else "no message"
+    if isinstance(fault, (do.Crash, do.PowerLoss)):
+        return f" and missed {counted}."
+    if isinstance(fault, do.Cut):
+        return (
+            f", {'so' if messages else 'but'} {counted} {'were' if messages > 1 else 'was'} lost."
+        )
+    # With random delays, a message that has waited briefly cannot be told from a slow one.
+    return f", so {'messages' if messages > 1 else 'a message'} had to wait." if messages else "."
 
 
 def _fault_of(event: Event) -> do.Intervention | None:
@@ -174,16 +236,22 @@ def _fault_of(event: Event) -> do.Intervention | None:
             return None
 
 
-def _is_due_to(event: Event, fault: do.Intervention) -> bool:
-    """Whether this fault has dropped the event's message, or made it a lie."""
-    match fault:
+def _is_due_to(event: Event, sent_at: int, fault: Incident) -> bool:
+    """Whether this fault has dropped the event's message, made it a lie, or held it back."""
+    is_late = event.kind == "message-delivered"
+    is_released = is_late and fault.until is not None and sent_at <= fault.until <= event.at
+    channel = (event.sender, event.receiver)
+    match fault.parts[0]:
         case do.Crash(node) | do.PowerLoss(node):
             return event.by == "crash" and event.receiver == node
         case do.Cut(groups, oneway):
-            channel = (event.sender, event.receiver)
             return event.by == "partition" and channel in _channels(groups, oneway)
         case do.Traitor(node):
-            return event.honest is not None and event.sender == node
+            return not is_late and event.honest is not None and event.sender == node
+        case do.Pause(node):
+            return is_released and event.receiver == node
+        case do.Hold(groups, oneway):
+            return is_released and channel in _channels(groups, oneway)
         case _:
             return False
 

@@ -294,7 +294,9 @@ def _separated(groups: Sequence[Sequence[str]], oneway: bool) -> str:
 def _between(groups: Sequence[Sequence[str]], oneway: bool) -> str:
     if oneway:
         return f"from {listed(groups[0])} to {listed(groups[1])}"
-    return f"between {'; '.join(map(listed, groups[:-1]))} and {listed(groups[-1])}"
+    if any(group[1:] for group in groups):
+        return f"between these groups ({'; '.join(map(listed, groups))})"
+    return f"between {listed([group[0] for group in groups])}"
 
 
 def _s(group: Sequence[str]) -> str:

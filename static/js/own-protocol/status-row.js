@@ -55,7 +55,7 @@ function effectOfEdit({ whatif: { other, past, result }, trace }) {
 
 /** For two runs with the same steps.
  * @param {import("../types.js").Trace} now @param {import("../types.js").Trace} before
- * @param {import("../branches/diff/diff.js").PropertyChange[]} verdicts those that differ at the end */
+ * @param {{title: string, value: string, was: string}[]} verdicts those that differ at the end */
 function effectOnProperties(now, before, verdicts) {
   if (verdicts.length > 0) {
     const [{ title, value, was }] = verdicts;

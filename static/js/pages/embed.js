@@ -122,7 +122,7 @@ if (forerun) session.hear(JSON.parse(forerun));
 function connectIfNeeded() {
   const { trace, playing } = store.get();
   if (hasActed) return;
-  if (!trace.done || (playing && inSight && goesOn(trace))) socket.retry();
+  if (!trace.done || trace.explaining || (playing && inSight && goesOn(trace))) socket.retry();
   else socket.rest();
 }
 store.watch(["trace", "playing"], connectIfNeeded);

@@ -156,6 +156,15 @@ def test_faults_that_are_each_enough_are_all_named_and_undone(play):
     assert [str(one) for one in player.way_out().scenario.do] == ["pause:t@1-3"]
 
 
+def test_two_different_sets_of_causes_are_named_apart(play):
+    either = declared('view.blocked("it waits", "c", "st", 1) or "Fine."')
+    player = play("live=1&do=crash:s@1&do=pause:t@2-99&do=cut:c/s,t@3", either)
+    assert player.causes == (
+        "Cause: a partition separates the Client from S1 and S2. "
+        "Also enough together: S1 is down; S2 is paused."
+    )
+
+
 def test_a_problem_that_needs_no_fault_blames_none(play):
     always = declared('Problem("Stuck", "It cannot work.")')
     assert play("live=1", always).causes == ""
@@ -177,6 +186,7 @@ def test_a_fault_that_leads_to_another_kind_of_problem_is_not_blamed(play, kinds
 
 
 ASK, ANSWER = "The Ask message from the Client to S1", "The Answer message from S1 to the Client"
+LINK = "between the Client and S1"
 
 
 def old_pauses(count):
@@ -208,14 +218,19 @@ def test_the_causes_know_nothing_of_later_faults(play):
 @pytest.mark.parametrize(
     ("faults", "line"),
     [
-        ("drop:c~s.Ask", f"{ASK} was dropped. The Client sent it again."),
+        ("drop:c~s.Ask", f"{ASK} was dropped. The same message arrived at tick 6."),
         ("copy:c~s.Ask", f"{ASK} was duplicated. S1 answered the copy, and changed nothing."),
         ("copy:s~c.Answer", f"{ANSWER} was duplicated. The Client ignored the copy."),
         ("delay:s~c.Answer:9", f"{ANSWER} was delayed and took 10 ticks. The Client ignored it."),
-        ("crash:s@1 recover:s@9", "S1 was down from tick 1 to 9. It missed 2 messages."),
-        ("pause:s@1-4", "S1 was paused from tick 1 to 4. Messages had to wait."),
-        ("cut:c/s,t@0 heal@3",
-         "A partition separated the Client from S1 and S2 from tick 0 to 3. 1 message was lost."),
+        ("crash:s@1 recover:s@9", "From tick 1 to 9, S1 was down and missed 2 messages."),
+        ("pause:s@1-4", "From tick 1 to 4, S1 was paused, so a message had to wait."),
+        ("pause:t@1-4", "From tick 1 to 4, S2 was paused."),
+        ("hold:c/s@0 heal@3",
+         f"From tick 0 to 3, the network held back messages {LINK}, so a message had to wait."),
+        ("cut:c/s@0 heal@1", f"From tick 0 to 1, the link {LINK} was down, so 1 message was lost."),
+        ("crash:t@1 cut:c/t@2", "S2 is down."),
+        ("cut:c/s@0 heal@3 pause:t@9-12 crash:t@15",
+         f"From tick 0 to 3, the link {LINK} was down, so 1 message was lost. S2 is down."),
         ("crash:t@1 drop:c~s.Ask request:c:ask@20", "S2 is down."),
         ("drop:c~s.Ask request:c:ask@20", ""),
     ],
