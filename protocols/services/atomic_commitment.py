@@ -141,9 +141,9 @@ def agreement(_: Any, view: View) -> str | None:
     if not all(found):
         return None
     one, two = found[0][0], found[1][0]
-    said = f"{one.title} has committed, but {two.title} has aborted."
+    said = f"{nodes_with_verb(found[0])} committed, but {nodes_with_verb(found[1])} aborted."
     cells = {(one.id, "outcome"): "has committed", (two.id, "outcome"): "has aborted"}
-    return Violation(said, one.id, two.id, cells=cells)
+    return Violation(_with_articles(said), one.id, two.id, cells=cells)
 
 
 @safety("A node commits only if all participants have voted yes", title="Commit validity")
@@ -156,7 +156,7 @@ def all_yes(_: Any, view: View) -> str | None:
         return None
     said = f"{committed.title} has committed, but {odd.title} has not voted yes."
     cells = {(committed.id, "outcome"): "has committed", (odd.id, "vote"): "has not voted yes"}
-    return Violation(said, committed.id, odd.id, cells=cells)
+    return Violation(_with_articles(said), committed.id, odd.id, cells=cells)
 
 
 @liveness("Every live node eventually commits or aborts", title="Termination")
@@ -165,7 +165,7 @@ def everybody_learns(_: Any, view: View) -> str | None:
     undecided = [one for one in view.up(Site) if not one.decided]
     if not undecided:
         return None
-    said = f"{nodes_with_verb(undecided, 'is', 'are')} running but undecided."
+    said = _with_articles(f"{nodes_with_verb(undecided, 'is', 'are')} running but undecided.")
     if view.idle and all(one.state == PREPARED for one in undecided):
         who = nodes_with_verb(undecided, "voted yes and is", "voted yes and are")
         said = f"{who} blocked. {_why_blocked(view)}"
@@ -225,7 +225,13 @@ class Commitment(Protocol):
             said.append(f"{nodes_with_verb(down, 'is', 'are')} down.")
         elif crashed and len(decided) > self.n:
             said.append(f"{nodes_with_verb(crashed, 'crashed', 'crashed')} afterwards.")
-        return " ".join(said)
+        return " ".join(map(_with_articles, said))
+
+
+def _with_articles(sentence: str) -> str:
+    """For a sentence made of titles: that of the Coordinator needs an article."""
+    said = sentence.replace("Coordinator", "the Coordinator")
+    return said[0].upper() + said[1:]
 
 
 def _outcome(site: Site[Any]) -> str:

@@ -28,7 +28,7 @@ from protocols.kernel import (
     upon,
     usual_request,
 )
-from protocols.services.shortened_lists import nodes_with_verb
+from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 _P = TypeVar("_P", bound="ElectionRing")
 _TIMEOUT_MIN_TICKS: Final = 3  # longer than a message and its Ack take
@@ -168,7 +168,9 @@ class ElectionRing(Protocol):
 
     def situation_with(self, view: NetworkView, progress: str) -> str | Problem:
         """`progress` says how the election stands, in case that one is running."""
-        up = view.up(RingMember)
+        up = _by_number(view)
+        if not up:
+            return "All nodes are down."
         leaders = [one for one in up if one.is_elected()]
         if len(leaders) == 1 and all(one.leader == leaders[0].leader for one in up):
             return self.result_of(view)
@@ -176,21 +178,20 @@ class ElectionRing(Protocol):
             new = [one for one in leaders if one.instance == max(two.instance for two in up)]
             won = new and f"{new[0].title} has won election {new[0].instance} and announces itself."
             return won or progress
-        if up and not any(one.is_participant() or one.leader for one in up):
+        if not any(one.is_participant() or one.leader for one in up):
             return "No election is running, and no node knows a leader."
         return self._problem(view, leaders)
 
     def _problem(self, view: NetworkView, leaders: list[RingMember[Any]]) -> Problem:
         """Nothing moves, and the live nodes do not all follow one live leader."""
-        up, way_out = view.up(RingMember), self._next_election(view)
-        if not up:
-            return Problem("Waiting", "No node leads.", way_out, "no node")
+        up, way_out = _by_number(view), self._next_election(view)
         latest = max(one.instance for one in up)
         current = [one for one in up if one.instance == latest]
         if leaders[1:]:
             lead = f"{nodes_with_verb(leaders, 'leads', 'lead')} at the same time"
-            said = f"{lead}, because one of them has missed the latest election."
-            return Problem("Inconsistent", said, None if view.paused else way_out)
+            old = [one for one in leaders if one not in current]
+            why = f", because {nodes_with_verb(old)} missed election {latest}" if old else ""
+            return Problem("Inconsistent", f"{lead}{why}.", None if view.paused else way_out, why)
         messages = (one for one in view.in_flight(Message) if not isinstance(one.message, Ack))
         # The nodes at which the election can still go on; only a paused one has a timer.
         held = [one.receiver for one in messages if one.message.instance == latest]
@@ -202,35 +203,35 @@ class ElectionRing(Protocol):
             know = f"{nodes_with_verb(astray, 'does', 'do')} not know that {leaders[0].title} leads"
             said = f"{know}." if held else f"{know}, and only an election announces a leader."
             way_out = way_out if view.paused.isdisjoint(one.id for one in astray) else None
-            return Problem("Waiting", said, way_out, "not announced")
+            return Problem("Waiting", said, way_out, f"not announced to {named_or_counted(astray)}")
         if winner := next((one.leader for one in current if one.leader), None):
             won = f"{view.name_of(str(winner))} won election {latest} but no longer leads"
-            said = f"{won}, and only a new election replaces it."
+            said = f"{won}. Only a new election chooses another leader."
             return Problem("Waiting", said, way_out, "leader gone")
         if held:
-            said = (
-                f"Election {latest} cannot go on until {view.name_of(held[0])} takes its next step."
-            )
-            return Problem("Waiting", said, way_out, "held")
+            node = min(held, key=lambda one: (one not in view.paused, int(one)))
+            step = "takes its next step" if node in view.paused else "receives a message"
+            said = f"Election {latest} cannot go on until {view.name_of(node)} {step}."
+            return Problem("Waiting", said, way_out, f"held at {node}")
         return self._stopped(view, current, way_out)
 
     def _stopped(
         self, view: NetworkView, members: list[RingMember[Any]], way_out: WayOut | None
     ) -> Problem:
         """The latest election of these nodes has no message left, and they know no winner."""
-        said = f"Election {members[0].instance} has stopped, and no running node has won it."
+        said = f"Election {members[0].instance} has stopped, and no running node knows its winner."
         if skip := _needless_skip(view, members):
             # No way out of its own: the Ack may be late in the next election too.
-            return Problem("Stuck", f"{said} {skip}", kind="skipped")
+            return Problem("Stuck", f"{said} {skip}", kind=skip)
         if any(map(self.mutated, self.mutations)):
             way_out = None
-        why = "No node repeats a message." if self.skips() else "The numbers must pass every node."
+        why = "A new election is needed." if self.skips() else "The numbers must pass every node."
         return Problem("Stuck", f"{said} {why}", way_out)
 
     def _next_election(self, view: NetworkView) -> WayOut | None:
         """Also repairs what the election needs. None while all possible starters are paused."""
         everyone, up = list(view.each(RingMember)), view.up(RingMember)
-        needed = [] if up and self.skips() else everyone
+        needed = [] if self.skips() else everyone
         starters = [one for one in _best_informed(needed or up) if one.id not in view.paused]
         if not starters:
             return None
@@ -290,6 +291,11 @@ def ring_label(step: Step) -> Cell | str | None:
         return f"gets no Ack and skips {me.name_of(was.after)}"
     is_ignored = step.request != "elect_again" and (was.is_participant() or was.leader)
     return "starts an election" if step.request and not is_ignored else None
+
+
+def _by_number(view: NetworkView) -> list[RingMember[Any]]:
+    """The live nodes in the order in which a sentence lists them."""
+    return sorted(view.up(RingMember), key=lambda one: int(one.id))
 
 
 def _moves(view: NetworkView) -> bool:

@@ -31,39 +31,40 @@ def entry_situation(
     """
     nodes, live = list(view.each(role)), view.up(role)
     waiting = [one for one in live if one.section == WAITING]
-    if said := _kept_out(view, waiting, obstacle, "cannot enter"):
-        return Problem("Stuck", said)
+    if found := _kept_out(view, waiting, obstacle):
+        why, alike, others = found
+        nor = f" Nor can {others}." if others else ""
+        return Problem("Stuck", f"{alike} cannot enter, because {why}.{nor}", kind=why + nor)
     if waiting and (view.idle or _is_held_up_by_pauses(view)):
         return _at_rest(view, waiting)
     if any(one.section != OUTSIDE for one in live):
         paused = [one for one in live if one.id in view.paused]
         pause = f" {nodes_with_verb(paused, 'is', 'are')} paused." if paused else ""
         return unfinished_requests(live) + pause
-    if said := _kept_out(view, live, obstacle, "cannot enter any more"):
-        return Problem("Inconsistent", said)
+    if found := _kept_out(view, live, obstacle):
+        why, alike, others = found
+        also = f" So would a request of {others}." if others else ""
+        return f"No node waits. A new request of {alike} would block: {why}.{also}"
     running = [one for one in live if one.id not in view.paused]
     apart = [one for one in running if view.blocked("", one, needs(one))]
-    if apart == running:
-        said = "No node can enter: every request would need a node that cannot answer."
-        return Problem("Waiting", said if running else "No node can enter.", kind="unavailable")
     result = str(nodes[0].protocol.result_of(view))
-    return (
-        f"{result} A request of {named_or_counted(apart)} would have to wait." if apart else result
-    )
+    if not apart:
+        return result
+    whose = "" if apart == running else f" of {named_or_counted(apart)}"
+    return f"{result} A new request{whose} would have to wait."
 
 
 def _kept_out(
-    view: NetworkView, nodes: list[_R], obstacle: Callable[[NetworkView, _R], str], verb: str
-) -> str:
-    """Names all nodes that have an obstacle, and explains that of the first; empty for none."""
+    view: NetworkView, nodes: list[_R], obstacle: Callable[[NetworkView, _R], str]
+) -> tuple[str, str, str] | None:
+    """The obstacle of the first node that has one, the nodes with it, and those with another."""
     found = {one: clause for one in nodes if (clause := obstacle(view, one))}
     if not found:
-        return ""
+        return None
     first = next(iter(found.values()))
     alike = [one for one in found if found[one] == first]
-    said = f"{named_or_counted(alike)} {verb}, because {first}."
     others = [one for one in found if one not in alike]
-    return f"{said} Nor can {named_or_counted(others)}." if others else said
+    return first, named_or_counted(alike), named_or_counted(others) if others else ""
 
 
 def _is_held_up_by_pauses(view: NetworkView) -> bool:
@@ -80,19 +81,20 @@ def _at_rest(view: NetworkView, waiting: list[_R]) -> Problem | None:
     who = nodes_with_verb(waiting, "waits", "wait")
     for one in view.up(Requester):
         if one.section == INSIDE:
-            return Problem("Waiting", f"{who}, because {one.title} stays in the critical section.")
+            stays = f"{one.title} stays in the critical section"
+            return Problem("Waiting", f"{who}, because {stays}.", kind=stays)
     if held := view.in_flight(Message):
         ids = {one.id for one in waiting}
         first = next((one for one in held if not ids.isdisjoint(one[:2])), held[0])
         said = f"{who}: {_named(view, *first[:3])} has not been delivered."
         is_mixed = view.idle and (view.lost(Message) or view.faulty)
-        return None if is_mixed else Problem("Waiting", said)
+        return None if is_mixed else Problem("Waiting", said, kind=f"held {sorted(first[:2])}")
     waits = {one.id: found for one in waiting if (found := one.waits_for())}
     for node, awaited in waits.items():
         if waits.keys().isdisjoint(awaited.of):
             said = f"{view.name_of(node)} waits for {awaited.what}, but no message is on its way."
-            return Problem("Stuck", said)
-    return Problem("Stuck", f"{who} for each other in a deadlock.")
+            return Problem("Stuck", said, kind=f"no message to {node}")
+    return Problem("Stuck", f"{who} for each other in a deadlock.", kind="deadlock")
 
 
 def _named(view: NetworkView, sender: str, receiver: str, message: Message) -> str:

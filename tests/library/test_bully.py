@@ -513,3 +513,18 @@ def test_a_node_that_does_not_follow_has_a_cause():
     player = Player(f"{SLUG}/?live=1&until=20&do=request:3:elect@2&do=pause:3@3-99")
     assert player.situation["text"] == "Node 5 leads, but Node 3 does not follow it."
     assert player.causes == "Cause: Node 3 is paused."
+
+
+def test_a_follower_without_an_answer_is_named():
+    player = Player(f"{SLUG}/?checks=1&live=1&until=30&do=cut:3/5@4")
+    assert player.situation["text"].startswith("Node 3 cannot get an answer from Node 5")
+
+
+def test_each_node_that_elected_itself_is_explained():
+    player = Player(f"{SLUG}/?checks=1&live=1&until=40&do=cut:1,2/3,4/5@4")
+    assert "Nodes 2 and 4 heard from no higher node" in player.situation["text"]
+
+
+def test_no_node_waits_if_all_are_down():
+    player = Player(SLUG).do(*(f"crash:{node}" for node in "12345"))
+    assert (player.word, player.situation["text"]) == ("", "All nodes are down.")

@@ -67,9 +67,9 @@ def test_the_statuses_of_a_node_and_the_result():
         "writing, token 3",
         "idle",
     ]
-    assert headline(whole) == "The storage accepted value b (token 2), then value a (token 3)."
+    assert headline(whole) == "The Storage accepted value b (token 2), then value a (token 3)."
     assert headline(cut_off) == (
-        "Termination is not reached. The storage accepted value b (token 2). "
+        "Termination is not reached. The Storage accepted value b (token 2). "
         "Client C1 has not finished."
     )
 
@@ -83,7 +83,7 @@ def test_the_view_marks_the_overwritten_value_and_the_late_write():
 def test_a_client_repeats_its_request_after_a_restart_of_the_lock_service():
     player = Player("lease/?live=1&do=crash:lock@1&do=request:c2:change:value=a@2")
     assert player.add("recover:lock@5").word == "Stuck"
-    assert player.way_out().situation["text"] == "The storage accepted value a (token 1)."
+    assert player.way_out().situation["text"] == "The Storage accepted value a (token 1)."
 
 
 @pytest.mark.parametrize("lost", ["c1~lock.Acquire", "lock~c1.Granted", "c1~storage.Write"])
@@ -125,3 +125,23 @@ def test_a_rejected_late_write_says_what_saved_the_run():
 
 def test_a_client_that_has_the_lock_can_finish_without_the_lock_service():
     assert Player("lease").wait(2).do("crash:lock").word == ""
+
+
+@pytest.mark.parametrize(
+    ("faults", "word", "ending"),
+    [
+        ("crash:storage@20", "", "value b (token 2). A new change would have to wait."),
+        (
+            "crash:c2@11 recover:c2@14",
+            "",
+            "Client C2 crashed, and its last attempt stored nothing.",
+        ),
+        ("crash:c2@20", "", "then value b (token 2)."),
+        ("drop:storage~c2.Written", "", "value a (token 1), then value b (token 2) 2 times."),
+        ("cut:storage~c2@8", "Waiting", "has stored value b, but Client C2 has no confirmation."),
+    ],
+)
+def test_the_situation_says_what_became_of_the_change(faults, word, ending):
+    player = Player("lease").add("request:c2:change:value=b@7", *faults.split()).wait(40)
+    assert player.word == word
+    assert player.situation["text"].endswith(ending)

@@ -157,8 +157,8 @@ def test_the_view_shows_each_deadlocked_node_with_one_of_two_locks():
             "Stuck",
             "the lock of Node 1 stays granted to Node 0",
         ),
-        ("request:0:want@0 crash:2@0", "", "A request of Node 1 would have to wait"),
-        ("request:0:want@0 drop:0~1.Release", "Inconsistent", "Nodes 0 and 1 cannot enter"),
+        ("request:0:want@0 crash:2@0", "", "A new request of Node 1 would have to wait"),
+        ("request:0:want@0 drop:0~1.Release", "", "A new request of Nodes 0 and 1 would block"),
         ("request:0:want@0 hold:1~0@1", "Waiting", "the Locked message from Node 1"),
     ],
 )
@@ -182,3 +182,10 @@ def test_a_crash_outside_the_quorums_is_survived():
     assert player.word == ""
     assert "Nodes 1 and 2 have entered" in player.situation["text"]
     assert "No request needed its lock" in player.survived
+
+
+def test_the_cause_explains_the_lock_that_is_named():
+    player = Player("maekawa/?k=3&live=1&until=30")
+    player.add("request:0:want@0", "drop:1~0.Locked", "drop:3~0.Locked")
+    assert "the lock of Node 1" in player.situation["text"]
+    assert player.causes == "Cause: the Locked message from Node 1 to Node 0 was dropped."

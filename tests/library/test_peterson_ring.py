@@ -138,3 +138,15 @@ def test_the_view_shows_only_the_phases_of_the_latest_election():
 
     assert phases("do=request:1:elect_again@30&until=31") == {1}
     assert phases("") == {1, 2, 3, "result"}
+
+
+def test_a_stopped_election_says_what_it_needs():
+    player = Player("peterson-ring/?n=4&order=alternating&skip=7&live=1&until=77")
+    player.add("request:4:elect_again@22", "crash:1@26", "recover:1@29")
+    assert player.situation["text"].endswith("knows its winner. A new election is needed.")
+
+
+def test_the_nodes_that_know_no_leader_are_listed_by_number():
+    player = Player("peterson-ring").wait(25).do("crash:4").way_out().wait(40)
+    player.do("recover:4", "crash:1").do("recover:1")
+    assert player.situation["text"].startswith("Nodes 1 and 4 do not know")

@@ -293,3 +293,15 @@ def test_free_play_waits_long_enough_for_delays_of_up_to_three_ticks(slug):
 
 def test_the_way_out_does_not_repeat_the_label_of_the_main_button():
     assert playing("crash:5@11", until=12).situation["way_out"]["label"] == "Elect a leader"
+
+
+def test_the_leader_that_missed_the_election_is_named():
+    player = playing("cut:1,2/3,4,5@11", "request:1:elect_again@12")
+    assert player.situation["text"].endswith("because Node 5 has missed election 2.")
+
+
+def test_the_cause_explains_the_skip_that_is_named():
+    faults = ("request:1:elect_again@22", "delay:2~1.Ack.2:17", "drop:5~1.Election.2")
+    player = playing(*faults, query="skip=7", until=71)
+    assert "Node 1 got no Ack in time and skipped Node 2" in player.situation["text"]
+    assert "the Ack message from Node 2 to Node 1" in player.causes

@@ -230,7 +230,7 @@ def test_statuses_and_headline_show_the_takeover():
         "taking over",
         "committed",
     ]
-    assert headline(one) == "Sites 1, 2 and 3 commit. Coordinator is down."
+    assert headline(one) == "Sites 1, 2 and 3 commit. The Coordinator is down."
 
 
 def test_the_view_marks_the_different_outcomes_of_a_partition():
@@ -254,10 +254,10 @@ def test_the_crash_that_blocks_two_phase_commit_does_not_block_in_a_later_transa
 
 def test_a_partition_breaks_agreement_and_a_later_transaction_does_not_hide_it():
     player = playing("request:c:begin@7", until=14).try_this(2).wait(40)
-    assert "treats a silent node as crashed" in player.situation["text"]
+    assert "A silent node counts as crashed" in player.situation["text"]
     player.do("heal").request()
     assert player.wait(10).word == "Broken"
-    assert player.situation["text"].startswith("Transaction 2: Coordinator has committed, but")
+    assert player.situation["text"].startswith("Transaction 2: The Coordinator and Sites 2 and 3")
 
 
 def test_after_a_crash_of_all_nodes_they_decide_once_all_have_restarted():
@@ -303,3 +303,8 @@ def test_the_diagram_tells_precommitted_from_in_doubt_and_says_why_a_site_aborts
         one["label"] for n in range(len(run.events)) for one in run.beside(n).get("marks", ())
     ]
     assert labels == ["finds no PreCommit: aborts", "aborts", "aborts"]
+
+
+def test_the_coordinator_has_its_article():
+    player = playing("pause:c@3-200")
+    assert player.situation["text"] == "The Coordinator cannot decide."

@@ -464,7 +464,7 @@ def test_the_statuses_of_a_node_and_the_result():
         "in the critical section",
         "idle",
     ]
-    assert headline(whole) == "The resource accepted 2 writes, from Node 1, then Node 3."
+    assert headline(whole) == "The Resource accepted 2 writes, from Node 1, then Node 3."
     assert headline(cut_off) == (
         "Starvation freedom is not reached. "
         "Node 1 is in the critical section. Node 3 is still waiting to enter."
@@ -526,3 +526,9 @@ def test_in_free_play_the_write_is_confirmed_before_the_node_passes_the_token_on
     events = Player(SLUG).wait(10).run.events
     confirmed = [one.at for one in events if one.message == "resource~1.Written"][-1]
     assert confirmed <= next(one.at for one in events if one.message == "1~2.Token")
+
+
+def test_no_node_waits_for_a_resource_that_is_down():
+    player = Player(SLUG).wait(15).do("crash:resource")
+    assert player.word == ""
+    assert player.situation["text"].endswith("then Node 3. New writes do not get through.")

@@ -309,7 +309,9 @@ def test_agreement_is_judged_for_each_transaction():
     outcomes = [log[0] for log in fields(player, "c")["other_logs"].values() if log]
     assert (outcomes, status(player.run)["agreement"]) == (["committed", "aborted"], "holds")
     late = playing("cut:p2/p1,c,p3@4", "request:c:begin@6", query="mutation=doubt-aborts")
-    assert late.situation["text"].startswith("Transaction 1: Coordinator has committed, but Site 2")
+    assert late.situation["text"] == (
+        "Transaction 1: The Coordinator and Sites 1 and 3 have committed, but Site 2 has aborted."
+    )
 
 
 @pytest.mark.slow
@@ -323,3 +325,13 @@ def test_no_loss_or_crash_breaks_agreement_among_many_transactions(presume):
         player = playing(*requests, *faults, query=query, until=140)
         assert fields(player, "c")["instance"] > 4
         assert status(player.run)["agreement"] == status(player.run)["all_yes"] == "holds"
+
+
+def test_a_fault_that_blocks_one_site_is_no_cause_of_blocking_all():
+    player = playing("crash:c@2", "pause:p1@2-200", until=40)
+    assert player.causes == "Cause: the Coordinator is down."
+
+
+def test_a_paused_coordinator_collects_no_votes():
+    player = playing("drop:c~p3.Prepare", "pause:c@1-200", until=40)
+    assert player.situation["text"] == "The Coordinator cannot decide transaction 1."

@@ -17,16 +17,17 @@ if TYPE_CHECKING:
 def how_things_stand(protocol: Bully, view: NetworkView) -> str | Problem:
     up, leaders = view.up(Peer), protocol.live_leaders(view)
     if not up:
-        return Problem("Waiting", "No node leads.", kind="no node")
+        return "All nodes are down."
     highest = up[-1]
     if leaders[1:]:
         return _several_leaders(view, leaders)
     running = [one for one in up if one.id not in view.paused]
     astray = [one for one in up if one.leader != highest.id]
     if highest in running and (apart := _apart(protocol, view, running)):
-        keep = f"{named_or_counted(apart)} cannot keep {highest.title} as the leader"
-        said = f"{keep}: a follower and its leader must reach each other."
-        return Problem("Waiting", said, _election(view), "apart")
+        who, needed = named_or_counted(apart), "an answer" if protocol.checks else "an announcement"
+        said = f"{who} cannot get {needed} from {highest.title}, the highest running node."
+        said += " A missing answer starts a new election." if protocol.checks else ""
+        return Problem("Waiting", said, _election(view), f"apart {who}")
     if progress := _election_progress(protocol, view, running):
         return progress
     if not astray:
@@ -37,11 +38,11 @@ def how_things_stand(protocol: Bully, view: NetworkView) -> str | Problem:
         gone = f"{view.name_of(crashed)} no longer leads"
         said = f"{gone}, but its followers do not notice until a node starts an election."
         return Problem("Waiting", said, _election(view), "unnoticed")
-    result = protocol.result_of(view)
+    result, kind = protocol.result_of(view), f"astray {named_or_counted(astray)}"
     if view.paused.issuperset(one.id for one in astray):
-        return Problem("Waiting", result)
+        return Problem("Waiting", result, kind=kind)
     if view.idle or protocol.elections_have_ended(view):
-        return Problem("Broken" if view.broken else "Waiting", result, _election(view))
+        return Problem("Broken" if view.broken else "Waiting", result, _election(view), kind)
     return result
 
 
@@ -53,10 +54,11 @@ def _several_leaders(view: NetworkView, leaders: list[Peer]) -> str | Problem:
     way_out = None if view.paused.intersection(one.id for one in leaders) else _election(view)
     if is_ending and top.id in view.faulty and not view.broken:
         return f"{lead}, until the announcement of {top.title} arrives."
-    said = f"{lead}: {leaders[0].title} heard from no higher node in time and elected itself."
+    lower, elected = named_or_counted(leaders[:-1]), "themselves" if leaders[2:] else "itself"
+    said = f"{lead}: {lower} heard from no higher node in time and elected {elected}."
     if view.broken:
         return Problem("Broken", said, way_out)
-    return Problem("Inconsistent", said, None if is_ending else way_out)
+    return Problem("Inconsistent", said, None if is_ending else way_out, lower)
 
 
 def _apart(protocol: Bully, view: NetworkView, running: list[Peer]) -> list[Peer]:
@@ -91,8 +93,8 @@ def _election(view: NetworkView) -> WayOut:
 @try_this(
     "The leader crashes", "situation=plain", "situation~next check", "all_follow",
     "situation~every other live node follows", when="now",
-    saved="The leader crashed. In the next election no higher node answered the highest running "
-    "node, so it took over.",
+    saved="The leader crashed. In the next election, the highest running node got no Ok and took "
+    "over.",
 )  # fmt: skip
 def leader_crashes(protocol: Bully, view: NetworkView) -> list[str] | str:
     leaders = protocol.live_leaders(view)

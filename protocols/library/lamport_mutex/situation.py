@@ -60,7 +60,11 @@ def node_crashes(protocol: LamportMutex, view: NetworkView) -> list[str]:
     return [f"crash:{other}@1"]
 
 
-@try_this("A release is lost", "situation=Inconsistent", "situation~without a Release")
+@try_this("A release is lost", "situation=Stuck", "situation~without a Release")
 def release_is_lost(protocol: LamportMutex, view: NetworkView) -> list[str]:
+    """The other node asks after every node has had the time for one entry."""
     node, other = requester_and_next(view)
-    return [f"drop:{node}~{other}.Release"]
+    return [
+        f"drop:{node}~{other}.Release",
+        f"request:{other}:want@{protocol.n * (protocol.cs + 1)}",
+    ]

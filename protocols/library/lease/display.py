@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import groupby
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -93,9 +94,12 @@ def storage_shown_as(me: Storage) -> Status:
 
 def result_of(protocol: Lease, view: View) -> str:
     """The last two accepted writes, and the clients that have not finished."""
-    writes = view.get(STORAGE, Storage).writes
-    last = ", then ".join(f"value {value} (token {token})" for token, value in writes[-2:])
-    said = f"The storage {'last ' if writes[2:] else ''}accepted {last or 'no write'}."
+    writes = [(*one, len([*same])) for one, same in groupby(view.get(STORAGE, Storage).writes)]
+    last = ", then ".join(
+        f"value {value} (token {token})" + (f" {times} times" if times > 1 else "")
+        for token, value, times in writes[-2:]
+    )
+    said = f"The Storage {'last ' if writes[2:] else ''}accepted {last or 'no write'}."
     busy = [one.title for one in view.up(Client) if one.phase != IDLE]
     return f"{said} {with_verb(busy)} not finished." if busy else said
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
@@ -50,7 +51,7 @@ def _waits_forever(protocol: Lease, view: NetworkView, me: Client) -> Problem | 
         is_releasing = any(one.sender == holder for one in view.in_flight(Message))
         if view.get(holder, Client).phase == IDLE and not is_releasing:
             cause = f"{view.name_of(holder)} never releases the lock, and the lock never expires"
-            return Problem("Stuck", f"{me.title} waits forever, because {cause}.", kind="no expiry")
+            return Problem("Stuck", f"{me.title} waits forever, because {cause}.", kind=cause)
     kinds = {ASKING: (Acquire, Granted), WRITING: (Write, Written, Refused)}.get(me.phase)
     if protocol.retry or not kinds or (me.phase == ASKING and me.id in lock.queue):
         return None
@@ -59,7 +60,7 @@ def _waits_forever(protocol: Lease, view: NetworkView, me: Client) -> Problem | 
     said = (
         f"{me.title} waits forever for an answer: without a “Client timeout”, it never asks again."
     )
-    return Problem("Stuck", said, REPEAT)
+    return Problem("Stuck", said, REPEAT, f"no answer to {me.id}")
 
 
 def _stale_write(view: NetworkView) -> str:
@@ -92,19 +93,21 @@ def _others_go_on(protocol: Lease, view: NetworkView, busy: list[Client]) -> str
 
 
 def _out_of_reach(view: NetworkView, busy: list[Client]) -> Problem | None:
-    """An idle client counts only if no client at all can change the file."""
     lock = view.get(LOCK, LockService)
     for one in busy:
         is_served = one.id in (lock.holder, *lock.queue) and view.reaches(lock, one)
         needed = (LOCK, STORAGE) if one.phase == ASKING and not is_served else (STORAGE,)
         if one.id not in view.paused and view.blocked("", one, needed):
-            return Problem("Waiting", f"{one.title} cannot finish its change.")
-    if not busy and all(view.blocked("", one, (LOCK, STORAGE)) for one in view.each(Client)):
-        return Problem("Waiting", "No client can change the file.")
+            return _unfinished(view, one)
     paused = [one for one in busy if one.id in view.paused and one.phase == ASKING]
-    if paused and lock.holder is None:
-        return Problem("Waiting", f"{paused[0].title} cannot finish its change.")
-    return None
+    return _unfinished(view, paused[0]) if paused and lock.holder is None else None
+
+
+def _unfinished(view: NetworkView, me: Client) -> Problem:
+    if (me.token, me.wish) in map(tuple, view.get(STORAGE, Storage).writes):
+        said = f"The Storage has stored value {me.wish}, but {me.title} has no confirmation."
+        return Problem("Waiting", said, kind=f"unconfirmed {me.id}")
+    return Problem("Waiting", f"{me.title} cannot finish its change.", kind=f"unfinished {me.id}")
 
 
 def _progress(protocol: Lease, view: NetworkView, busy: list[Client]) -> str:
@@ -122,7 +125,19 @@ def _progress(protocol: Lease, view: NetworkView, busy: list[Client]) -> str:
         said.append(f"{view.name_of(lock.holder)} has the lock with fencing token {lock.last}.")
     if waiting := [one.title for one in busy if one.phase == ASKING and one.id != lock.holder]:
         said.append(f"{with_verb(waiting, 'waits', 'wait')} for the lock.")
-    return " ".join(said) or result_of(protocol, view)
+    return " ".join(said or [result_of(protocol, view), *([] if busy else _remarks(view))])
+
+
+def _remarks(view: NetworkView) -> Iterator[str]:
+    """While no client is busy: the changes that a crash has ended, and what a new one meets."""
+    tokens = {client: token for token, client in view.get(LOCK, LockService).given}
+    stored = {token for token, _ in view.get(STORAGE, Storage).writes}
+    for one in view.each(Client):
+        has_tried = one.id in tokens or one.id == view.requested
+        if has_tried and one.id in view.faulty and tokens.get(one.id) not in stored:
+            yield f"{one.title} crashed, and its last attempt stored nothing."
+    if all(view.blocked("", one, (LOCK, STORAGE)) for one in view.each(Client)):
+        yield "A new change would have to wait."
 
 
 def _holder_and_rival(view: NetworkView) -> tuple[str, str] | str:
@@ -166,6 +181,6 @@ def holder_pauses(protocol: Lease, view: NetworkView) -> list[str] | str:
     return [f"pause:{holder}@3-{protocol.lease + protocol.work + 7}", rival]
 
 
-@try_this("The lock service crashes", "situation=Waiting")
+@try_this("The Lock Service crashes", "situation=Waiting")
 def lock_service_crashes(protocol: Lease, view: NetworkView) -> list[str]:
     return [f"crash:{LOCK}@1"]

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services.critical_section import WAITING
 from protocols.services.entry_situation import entry_situation, is_on_its_way, requester_and_next
+from protocols.services.shortened_lists import nodes_with_verb
 
 from .rules import Peer, Reply, Request
 
@@ -25,6 +26,7 @@ def _asked_nodes(me: Peer) -> tuple[str, ...]:
 
 def _reply_that_never_comes(view: NetworkView, me: Peer) -> str:
     """A reply can come while it or its request is on its way, or while it is postponed."""
+    silent = []
     for node in me.missing_permissions() if me.section == WAITING else ():
         other = view.get(node, Peer)
         request, reply = (Request, me.id, node), (Reply, node, me.id)
@@ -32,8 +34,11 @@ def _reply_that_never_comes(view: NetworkView, me: Peer) -> str:
             is_on_its_way(view, *one, stamp=me.stamp) for one in (request, reply)
         ):
             continue
-        return f"the reply of {other.title} is missing, and no message is sent twice"
-    return ""
+        silent.append(other)
+    if not silent:
+        return ""
+    replies = f"{'replies' if silent[1:] else 'reply'} of {nodes_with_verb(silent, 'is', 'are')}"
+    return f"the {replies} missing, and no message is sent twice"
 
 
 @try_this("A partition holds back a reply", "situation=Waiting", "situation~not been delivered")

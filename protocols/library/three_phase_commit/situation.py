@@ -21,7 +21,7 @@ KEEP_ASKING = WayOut("Let restarted nodes keep asking", parameters="keep_asking=
 @situation
 def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Problem:
     if "agreement" in view.broken and not any(map(protocol.mutated, protocol.mutations)):
-        design = "Three-phase commit treats a silent node as crashed."
+        design = "A silent node counts as crashed."
         differ = agreement.judge(protocol, view)
         return Problem("Broken", f"{differ} {design}" if differ else "")
     undecided = [one for one in view.up(Leader) if not one.decided]
@@ -29,13 +29,19 @@ def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Pro
         return f"{protocol.result_of(view)} {_why_aborted(view)}".strip()
     running = [one for one in undecided if one.id not in view.paused]
     if not running:
-        return Problem("Waiting", f"{named_or_counted(undecided)} cannot decide.", kind="paused")
+        said = f"{_article(undecided)}{named_or_counted(undecided)} cannot decide."
+        return Problem("Waiting", said, kind=said)
     if any(one.state != LOST for one in running):
         return _progress(view, running)
-    restarted = nodes_with_verb(running)
+    restarted = _article(running) + nodes_with_verb(running)
     if any(_will_learn(protocol, view, one) for one in running):
         return f"{restarted} restarted and must ask the other nodes for the outcome."
     return _blocking(protocol, view, f"{restarted} restarted and cannot learn the outcome")
+
+
+def _article(nodes: list[Leader], article: str = "The ") -> str:
+    """What stands before a list of these nodes."""
+    return article if nodes[0].id == COORDINATOR else ""
 
 
 def _progress(view: NetworkView, undecided: list[Leader]) -> str:
@@ -54,13 +60,16 @@ def _progress(view: NetworkView, undecided: list[Leader]) -> str:
     if told and coordinator.decided and told[0].instance == coordinator.instance:
         return f"The Coordinator has {coordinator.state} {transaction} and tells the sites."
     if told:
-        return _why_aborted(view) or f"The outcome is on its way to {named_or_counted(told)}."
+        names = _article(told, "the ") + named_or_counted(told)
+        return _why_aborted(view) or f"The outcome is on its way to {names}."
     if COORDINATOR in view.down:
         return (
             "The Coordinator is down, but the sites are not blocked: they decide after a timeout."
         )
     waiting = [one for one in undecided if one.state != LOST]
-    return f"{nodes_with_verb(waiting)} not received the outcome and will time out."
+    return (
+        f"{_article(waiting)}{nodes_with_verb(waiting)} not received the outcome and will time out."
+    )
 
 
 def _why_aborted(view: NetworkView) -> str:
@@ -108,16 +117,16 @@ def _will_learn(protocol: ThreePhaseCommit, view: NetworkView, node: Leader) -> 
 def _blocking(protocol: ThreePhaseCommit, view: NetworkView, what: str) -> Problem:
     way_out = view.repair(view.nodes, heal=True)
     if protocol.keep_asking or (view.paused and not way_out):
-        return Problem("Waiting", f"{what}.", way_out)
+        return Problem("Waiting", f"{what}.", way_out, what)
     if way_out is None:
         said = f"{what}: a restarted node asks only once."
-        return Problem("Waiting", said, KEEP_ASKING, "stopped asking")
+        return Problem("Waiting", said, KEEP_ASKING, said)
     label = f"{way_out.label} and keep asking"
-    return Problem("Waiting", f"{what}.", WayOut(label, way_out.do, KEEP_ASKING.parameters))
+    return Problem("Waiting", f"{what}.", WayOut(label, way_out.do, KEEP_ASKING.parameters), what)
 
 
 @try_this(
-    "Coordinator crashes before PreCommit",
+    "The Coordinator crashes before PreCommit",
     "situation=plain", "situation~are not blocked", "situation~is down. No site had received",
     "p1.state=aborted",
     saved="The Coordinator crashed. Site 1 took over, found no PreCommit and aborted, so no site "
@@ -129,8 +138,9 @@ def crashes_before_precommit(protocol: ThreePhaseCommit, view: NetworkView) -> l
 
 
 @try_this(
-    "Coordinator crashes after 1 PreCommit",
-    "situation=plain", "situation~Site 1 has taken over", "situation~commit. Coordinator is down",
+    "The Coordinator crashes after 1 PreCommit",
+    "situation=plain", "situation~Site 1 has taken over",
+    "situation~commit. The Coordinator is down",
     saved="The Coordinator crashed. Site 1 had PreCommit, took over and sent PreCommit to the "
     "other sites, so all sites committed.",
 )  # fmt: skip

@@ -172,10 +172,10 @@ def result_of(protocol: TokenRing, view: View) -> str:
     resource = view.get("resource", Resource)
     writers = _writers(resource)
     if not writers:
-        return "No node waits, and the resource has received no write."
+        return "No node waits, and the Resource has received no write."
     many = len(writers) > NAMED_WRITERS_MAX
     order = f"the last from {writers[-1]}" if many else f"from {', then '.join(writers)}"
-    said = f"The resource accepted {quantity(len(writers), 'write')}, {order}."
+    said = f"The Resource accepted {quantity(len(writers), 'write')}, {order}."
     rejected = len(resource.ledger) - len(writers)
     return f"{said} It rejected {quantity(rejected, 'write')}." if rejected else said
 

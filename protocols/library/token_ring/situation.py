@@ -51,7 +51,7 @@ def _state_of_the_ring(protocol: TokenRing, view: NetworkView) -> str | Problem:
     if skipped := _skipped_for_ever(protocol, view, places):
         dead = f"{nodes_with_verb(skipped, 'was', 'were')} wrongly declared dead"
         return Problem(
-            "Stuck", f"{dead}, so the token never arrives there again.", REGENERATE, "skipped"
+            "Stuck", f"{dead}, so the token never arrives there again.", REGENERATE, dead
         )
     if _may_be_dropped(protocol, view):
         return "The token is on its way into a network partition."
@@ -59,7 +59,7 @@ def _state_of_the_ring(protocol: TokenRing, view: NetworkView) -> str | Problem:
         return gap
     if not places:
         return "The token is lost. The first node that times out will create a new one."
-    return _resource_out_of_reach(view) or _progress(protocol, view, places)
+    return f"{_progress(protocol, view, places)} {_resource_out_of_reach(view)}".strip()
 
 
 def _progress(protocol: TokenRing, view: NetworkView, places: list[str]) -> str:
@@ -95,11 +95,10 @@ def _skipped_for_ever(protocol: TokenRing, view: NetworkView, places: list[str])
 
 def _may_be_dropped(protocol: TokenRing, view: NetworkView) -> bool:
     """Whether healing may come too late for the only token. A token that is held back is idle."""
-    if protocol.ack or protocol.regeneration or view.idle or not view.partitioned:
+    if protocol.ack or protocol.regeneration or view.idle or view.paused or not view.partitioned:
         return False
-    away = view.down | view.paused
     channels = (one[:2] for one in view.in_flight(Token))
-    return any(away.isdisjoint(one) and not view.reaches(*one) for one in channels)
+    return any(view.down.isdisjoint(one) and not view.reaches(*one) for one in channels)
 
 
 def _gap_in_the_ring(protocol: TokenRing, view: NetworkView) -> Problem | None:
@@ -112,14 +111,14 @@ def _gap_in_the_ring(protocol: TokenRing, view: NetworkView) -> Problem | None:
     )
 
 
-def _resource_out_of_reach(view: NetworkView) -> Problem | None:
+def _resource_out_of_reach(view: NetworkView) -> str:
+    """No node waits for the Resource, so this is only a remark."""
     running = [one for one in view.up(Station) if one.id not in view.paused]
     apart = [one for one in running if not view.reaches(one, "resource")]
     if not apart:
-        return None
-    who = "any node" if apart == running else named_or_counted(apart)
-    said = f"The Resource cannot take writes from {who}."
-    return Problem("Waiting", said, kind="resource")
+        return ""
+    whose = "" if apart == running else f" from {named_or_counted(apart)}"
+    return f"New writes{whose} do not get through."
 
 
 def _token_to_requester(protocol: TokenRing, view: NetworkView) -> str:

@@ -23,6 +23,8 @@ def how_things_stand(protocol: TwoPhaseCommit, view: NetworkView) -> str | Probl
     if blocked := _blocked(protocol, view, in_doubt):
         return _blocking(protocol, view, blocked)
     transaction = f"transaction {coordinator.instance}"
+    if COORDINATOR in view.paused and not coordinator.decided:
+        return Problem("Waiting", f"The Coordinator cannot decide {transaction}.", kind="undecided")
     if COORDINATOR not in view.down and not coordinator.decided:
         return f"The Coordinator collects the votes for {transaction}."
     if not in_doubt:
@@ -77,10 +79,14 @@ def _finds_out(
 
 def _blocking(protocol: TwoPhaseCommit, view: NetworkView, blocked: list[Participant]) -> Problem:
     voted = f"{_sites(protocol, blocked, 'voted', 'voted')} yes and cannot learn the decision"
-    problems = [found for one in blocked if (found := view.blocked(voted, one, [COORDINATOR]))]
+    # If all live sites are blocked, the crash of a further site leaves the problem the same.
+    is_general = blocked == view.up(Participant) and (blocked[1:] or COORDINATOR in view.down)
+    kind = "all sites" if is_general else " ".join(one.id for one in blocked)
+    found = (view.blocked(voted, one, [COORDINATOR], kind=kind) for one in blocked)
+    problems = list(filter(None, found))
     if not problems:
         stopped = f"{_sites(protocol, blocked, 'has', 'have')} voted yes and stopped asking"
-        return Problem("Waiting", f"{stopped} for the decision.", KEEP_ASKING, "stopped asking")
+        return Problem("Waiting", f"{stopped} for the decision.", KEEP_ASKING, f"stopped: {kind}")
     problem = max(problems, key=lambda one: len(one.way_out.do) if one.way_out else 0)
     repeats_decision = COORDINATOR in view.down and not protocol.presume
     if problem.way_out and protocol.tries != UNLIMITED and not repeats_decision:
@@ -95,14 +101,14 @@ def _sites(protocol: TwoPhaseCommit, sites: list[Participant], singular: str, pl
     return all_or_named(sites, protocol.n, "site", singular, plural)
 
 
-@try_this("Coordinator crashes and tells no site", "situation=Waiting", "c.log~committed")
+@try_this("The Coordinator crashes and tells no site", "situation=Waiting", "c.log~committed")
 def tells_no_site(protocol: TwoPhaseCommit, view: NetworkView) -> list[str] | str:
     """In the tick between logging the decision and sending it."""
     return "Turn off “Logging takes no time” first." if protocol.instant else ["crash:c@3"]
 
 
 @try_this(
-    "Coordinator crashes after telling Site 1",
+    "The Coordinator crashes after telling Site 1",
     "situation=plain", "situation~can ask the other sites", "situation~nodes have committed",
     saved="The Coordinator crashed after telling Site 1. The other sites asked Site 1 for the "
     "decision and committed too.",

@@ -33,7 +33,7 @@ Coordinator stops waiting for votes and decides (Site 2 has not voted before the
 the deliberate bug counts a missing vote as yes).
 Site 2 has not received Prepare in time and aborts (Site 2 has not voted, so it has not promised \
 to commit).
-Coordinator has committed, but Site 2 has aborted. This violates “Agreement”."""
+The Coordinator has committed, but Site 2 has aborted. This violates “Agreement”."""
 
 
 def test_each_mishap_is_followed_by_its_consequence():
