@@ -95,3 +95,12 @@ def test_a_customer_whose_order_has_expired_comes_too_late(comes, is_late):
     run = played(f"coffee-shop/?comes={comes}", until=140).run
     shown = str([run.beside(number) for number in range(len(run.events))])
     assert ("comes too late" in shown) == is_late
+
+
+@pytest.mark.parametrize(
+    "start", ["two-phase-commit/?tries=0", "three-phase-commit/?keep_asking=1"]
+)
+def test_a_question_on_its_way_into_a_partition_does_not_end_the_waiting(start):
+    player = played(start, "crash:p1@2", "cut:p1~c,p2,p3@20", "recover:p1@21", until=70)
+    assert {word for at, word, _ in player.situations() if at > 21} <= {"Waiting"}
+    assert player.word == "Waiting"

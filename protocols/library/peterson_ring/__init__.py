@@ -174,7 +174,7 @@ class PetersonRing(ElectionRing, parts=(display, situation)):
         leaders = self.elected_together(view)
         if not leaders:
             return None
-        names = listed([one.title for one in leaders])
+        names = listed([one.title for one in sorted(leaders, key=lambda one: one.number)])
         cells = {one.id: "elected" for one in leaders}
         return Violation(f"{names} have been elected.", *cells, cells=cells)
 

@@ -100,10 +100,10 @@ def _will_learn(protocol: ThreePhaseCommit, view: NetworkView, node: Leader) -> 
     questions = view.in_flight(Inquiry)
     asked = {one.receiver for one in questions if one.sender == node.id}
     for other in view.up(Leader):
-        asks = other.id in asked or (protocol.keep_asking and view.reaches(node, other))
+        asks = other.id in asked or protocol.keep_asking
         if (
             asks
-            and view.reaches(other, node)
+            and view.connected(other, node)
             and (other.decided or other.instance != node.instance)
         ):
             return True

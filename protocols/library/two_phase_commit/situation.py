@@ -71,9 +71,9 @@ def _finds_out(
     asked = {one.receiver for one in view.in_flight(DecisionReq) if one.sender == site.id}
     unsure = {one.id for one in blocked if one.instance == site.instance}
     return any(
-        one not in unsure and view.reaches(one, site)
+        one not in unsure and view.connected(one, site)
         for one in site.others
-        if one in asked or (will_time_out and view.reaches(site, one))
+        if one in asked or will_time_out
     )
 
 
