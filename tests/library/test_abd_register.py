@@ -224,4 +224,32 @@ def test_the_situation_counts_the_answers_that_a_client_already_has():
     faults = "do=drop:c1~s2.Write&do=crash:s3@1&do=crash:s1@3"
     player = Player(f"{SLUG}/?live=1&until=10&{A}&{faults}")
     assert player.word == ""
-    assert player.wait(20).situation["text"].startswith("No write can end")
+    assert player.wait(20).situation["text"].endswith("A new write would have to wait.")
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        (
+            "do=pause:c1@10-200",
+            (
+                "C1 has written a. Value a (timestamp 1) is on 3 of 3 servers. A new write "
+                "would have to wait."
+            ),
+        ),
+        (
+            "do=crash:c1@10",
+            "Value a (timestamp 1) is on 3 of 3 servers. C1, the only writer, is down.",
+        ),
+        (
+            "do=pause:c1@1-200",
+            (
+                "Waiting: C1's write cannot end: it gets no more answers. Value a (timestamp "
+                "1) is on 3 of 3 servers."
+            ),
+        ),
+    ],
+)
+def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
+    player = Player(f"abd-register/?do=request:c1:write:value=a@0&live=1&until=60&{faults}")
+    assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected

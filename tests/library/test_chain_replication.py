@@ -201,4 +201,35 @@ def test_a_fault_that_was_not_possible_at_the_request_says_so_beside_a_repaired_
 def test_a_cut_against_the_chain_stops_only_the_acks():
     faults = "do=cut:s2~s1@5&do=request:c1:update:value=a@10"
     player = Player(f"{SLUG}/?rejoin=1&live=1&until=20&{faults}")
-    assert player.situation["text"] == "Updates reach the tail, but S1 gets no Ack from S2."
+    assert player.situation["text"] == "The tail has applied update a, but S1 gets no Ack from S2."
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        (
+            "do=crash:c1@1",
+            "S1, S2 and S3 have applied update a. The chain is S1, S2, S3. C1 is down.",
+        ),
+        (
+            "do=crash:s1@10&do=recover:s1@11&do=cut:s3~s1@10",
+            "Waiting: S1 cannot get the history from S3.",
+        ),
+        (
+            "do=cut:s1/s2@10",
+            (
+                "S1, S2 and S3 have applied update a. The chain is S1, S2, S3. A new update "
+                "would have to wait."
+            ),
+        ),
+        (
+            "do=cut:s1,s3~c1@1",
+            "Waiting: The whole chain has applied update a, but C1 gets no reply.",
+        ),
+    ],
+)
+def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
+    player = Player(
+        f"chain-replication/?rejoin=1&do=request:c1:update:value=a@0&live=1&until=60&{faults}"
+    )
+    assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected

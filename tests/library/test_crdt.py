@@ -148,7 +148,7 @@ def test_the_view_fills_the_values_once_the_replicas_have_converged():
 @pytest.mark.parametrize(
     ("faults", "word", "cause"),
     [
-        ("cut:a/b,c@0", "Inconsistent", "Replica A cannot get 2 updates"),
+        ("cut:a/b,c@0", "Inconsistent", "cannot reach every replica"),
         ("cut:a/b@0", "", "Every replica shows 10."),
         ("crash:a@0", "", "Replica A is down with 1 update"),
     ],
@@ -161,4 +161,25 @@ def test_the_situation_names_the_cause(faults, word, cause):
 
 def test_the_sides_of_the_prepared_partition_show_different_values():
     player = Player(SLUG).wait(40).try_this(0).wait(40)
-    assert "It shows 10, and Replica B shows 60." in player.situation["text"]
+    assert "Replica A shows 10; Replicas B and C show 60." in player.situation["text"]
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        (
+            "do=cut:a/b,c@0",
+            (
+                "Inconsistent: Some updates cannot reach every replica. Replica A shows 6; "
+                "Replicas B and C show 5."
+            ),
+        ),
+        (
+            "do=pause:c@0-200",
+            "Some updates have not reached every replica yet. Replica C is paused.",
+        ),
+    ],
+)
+def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
+    player = Player(f"crdt/?every=20&do=request:a:increment:by=1@0&live=1&until=60&{faults}")
+    assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected

@@ -324,3 +324,19 @@ def test_a_stale_home_replica_is_named_with_what_would_update_it():
     player = Player(f"{SLUG}/?sloppy=0&live=1&until=30&{faults}")
     assert player.situation["text"].endswith("A read repair or a later put can fix that.")
     assert "Store message from Server A to Server B was dropped" in player.survived
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        (
+            "do=pause:c1@12-200",
+            "Servers A, B and C store cart x with milk. A new put of Client 1 would have to wait.",
+        ),
+        ("do=crash:c1@1", "Servers A, B and C store cart x with milk. Client 1 is down."),
+        ("do=cut:c1~a,b,c,d,e@0", "Waiting: Client 1 gets no reply to its put."),
+    ],
+)
+def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
+    player = Player(f"dynamo/?do=request:c1:add:key=x,item=milk@0&live=1&until=60&{faults}")
+    assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected

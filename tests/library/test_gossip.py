@@ -333,3 +333,19 @@ def test_a_peer_that_learned_news_in_this_round_says_why_it_does_not_answer():
     player = Player("gossip/?n=5&mode=anti-entropy&endless=1&seed=1&net=1-4&live=1&until=13")
     said = "Peer 4 sends Peer 1 no answer: when its round began"
     assert said in str(player.run.events)
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        (
+            "do=cut:0,1,2,3/4@6",
+            "Waiting: Version 2 written by Peer 0 cannot reach every live peer: Peer 4 lacks it.",
+        ),
+    ],
+)
+def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
+    player = Player(
+        f"gossip/?n=5&mode=anti-entropy&endless=1&do=request:0:write@7&live=1&until=60&{faults}"
+    )
+    assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected

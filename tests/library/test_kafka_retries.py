@@ -17,3 +17,28 @@ from tests.support.library.player import Player
 def test_only_retries_get_a_failed_record_confirmed(faults, retries, confirmed):
     link = f"kafka/?retries={retries}&live=1&until=40&do=request:p:produce:value=a@2&{faults}"
     assert confirmed in Player(link).situation["text"]
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        (
+            "do=crash:p@20",
+            "Kafka has confirmed and kept record a. B1 leads epoch 1. The Producer is down.",
+        ),
+        (
+            "do=crash:b2@20&do=crash:b3@20",
+            (
+                "Kafka has confirmed and kept record a. B1 cannot commit new records: it "
+                "needs 2 in-sync replicas."
+            ),
+        ),
+        (
+            "do=pause:p@3-200",
+            "Waiting: The Producer gets no confirmation of record a, which B1 has committed.",
+        ),
+    ],
+)
+def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
+    player = Player(f"kafka/?retries=1&do=request:p:produce:value=a@2&live=1&until=60&{faults}")
+    assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected

@@ -195,6 +195,7 @@ def test_raft_membership_shows_the_new_majority_before_the_change_is_committed()
 
 def test_kafkas_way_out_starts_a_broker_that_was_shut_down():
     player = after_requests("kafka", 0).do("request:b2:shut_down", "request:b3:shut_down")
+    assert player.request()
     assert player.situation["way_out"]["label"] == "Start B2 and B3"
     assert player.way_out().wait(20).word == ""
 

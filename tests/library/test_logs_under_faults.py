@@ -102,7 +102,7 @@ def test_a_band_names_the_replica_that_asks_for_a_view_change():
 
 def test_kafka_names_the_brokers_that_may_lead_and_explains_only_marks_that_it_shows():
     player = Player(f"{KAFKA}&until=40&do=crash:b2@6&do=crash:b3@11").do("crash:b1").wait(20)
-    assert said(player) == "Waiting: The Controller can elect no leader: only B1 and B3 may lead."
+    assert said(player) == "Waiting: The Controller cannot elect a leader: only B1 and B3 may lead."
     assert "ELR: eligible" not in drawn(player)
     assert "ELR: eligible" in drawn(player.do("recover:b3"))
 

@@ -111,3 +111,36 @@ def test_one_server_may_crash_and_restart_again_and_again(server):
         one = crashes_and_restarts(f"{SLUG}/?rejoin=1&n=2&patience=20&net=1-2", [server], seed)
         assert inside(one) and not red(one), one.scenario.text
         assert state(one, "p")["log"] == state(one, "b")["log"], one.scenario.text
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        ("do=crash:c1@11", "S1 and S2 have applied update a. C1 is down."),
+        ("do=cut:c1~b,p@10", "S1 and S2 have applied update a. A new update would have to wait."),
+        (
+            "do=cut:b,p~c1@1",
+            "Waiting: C1 gets no reply to update a, although S1 and S2 have applied the update.",
+        ),
+        (
+            "do=crash:p@18",
+            (
+                "S2 has applied update a. The primary has crashed, and the backup takes over "
+                "at the next update."
+            ),
+        ),
+        ("do=pause:p@10-200", "S1 and S2 have applied update a. S1 is paused."),
+        (
+            "do=pause:p@10-200&do=request:c1:update:value=b@12",
+            (
+                "Broken: Split brain: after a timeout, S1 and S2 both consider themselves the "
+                "primary, and S1 lacks a confirmed update."
+            ),
+        ),
+    ],
+)
+def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
+    player = Player(
+        f"primary-backup/?rejoin=1&do=request:c1:update:value=a@0&live=1&until=60&{faults}"
+    )
+    assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected

@@ -66,7 +66,7 @@ def test_all_are_asked_however_few_are_waited_for():
 def test_the_client_shows_each_request_and_its_result():
     one = opened(SLUG, "one-down")
     assert status_names(one, "c") == ["idle", "[writing a]", "wrote a", "[reading]", "read a"]
-    assert headline(one) == ("The client has read value a. Value a is on 2 of 3 servers.")
+    assert headline(one) == ("The Client has read value a. Value a is on 2 of 3 servers.")
 
 
 def test_the_view_marks_a_stale_read_and_the_write_that_it_missed():
@@ -93,3 +93,32 @@ def test_the_way_out_of_a_stale_read_makes_the_quorums_overlap():
     assert "old value v0" in player.try_this(0).wait(10).situation["text"]
     assert player.way_out().scenario.protocol.r == 4
     assert state(player.run, "c")["result"] == "a"
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        (
+            "do=crash:c@10",
+            "The Client has written value a. Value a is on 3 of 3 servers. The Client is down.",
+        ),
+        ("do=crash:c@1", "The Client crashed during its last write. Value a is on 3 of 3 servers."),
+        (
+            "do=cut:c/s1,s2@10",
+            (
+                "The Client has written value a. Value a is on 3 of 3 servers. A new write "
+                "would have to wait."
+            ),
+        ),
+        (
+            "do=cut:s1,s2,s3~c@1",
+            (
+                "Waiting: The Client's write cannot end: it gets no more answers. Value a is "
+                "on 3 of 3 servers."
+            ),
+        ),
+    ],
+)
+def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
+    player = Player(f"quorum-store/?retry=10&do=request:c:write:value=a@0&live=1&until=60&{faults}")
+    assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected

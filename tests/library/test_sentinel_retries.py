@@ -22,3 +22,24 @@ def test_the_first_write_after_a_failover_is_repeated_or_its_refusal_is_stated(r
 def test_a_refusal_after_the_timeout_does_not_repeat_the_write_once_more():
     faults = "do=crash:r1@10&do=recover:r1@40&do=delay:r1~c1.Refused:9"
     assert situation(f"retries=1&{faults}&do=request:c1:write:value=b@80").endswith("a and b.")
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        ("do=crash:c1@20", "Redis 1 is master and has write a. Client 1 is down."),
+        (
+            "do=cut:r1~c1@1",
+            "Waiting: Client 1 gets no confirmation of write a, which Redis 1 has stored.",
+        ),
+        (
+            "do=pause:r1@10-200&do=cut:r3/s2@8",
+            "Redis 2 is the new master. No Sentinel has told Redis 1 yet.",
+        ),
+    ],
+)
+def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
+    player = Player(
+        f"sentinel/?clients=1&retries=1&do=request:c1:write:value=a@1&live=1&until=60&{faults}"
+    )
+    assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected

@@ -231,3 +231,24 @@ def test_a_failed_link_is_not_called_a_partition_and_a_helper_relays():
     player = Player("swim/?period=9&patience=1&rejoin=1&live=1&until=120&do=cut:a/b@39")
     texts = " ".join(text for *_, text in player.situations())
     assert "relays the Ack" in texts and "partition" not in texts
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        (
+            "do=pause:a@3-200&do=pause:c@3-200",
+            (
+                "Broken: A member that never crashed was declared dead. "
+                "At present this affects Members A and C."
+            ),
+        ),
+        (
+            "do=crash:a@1&do=crash:b@60",
+            "Members A and B are down. No live member has declared all of them dead yet.",
+        ),
+    ],
+)
+def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
+    player = Player(f"swim/?rejoin=1&live=1&until=60&{faults}")
+    assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected

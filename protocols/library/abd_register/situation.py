@@ -5,7 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, listed, quantity, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 
+from .._shared.client_quorum import quorum_as_reason
 from .display import result_of
 from .rules import ASKING, Client
 
@@ -22,7 +24,7 @@ def how_things_stand(protocol: AbdRegister, view: NetworkView) -> str | Problem:
         return f"{listed(f'{one.title} {_does(one)}' for one in busy)} at the same time."
     if busy:
         return _phase(busy[0], f"{protocol.quorum} of {quantity(protocol.n, 'server')}")
-    return result_of(protocol, view)
+    return as_far_as_fits(result_of(protocol, view), _next_write(protocol, view))
 
 
 def _without_quorum(protocol: AbdRegister, view: NetworkView, busy: list[Client]) -> Problem | None:
@@ -30,20 +32,20 @@ def _without_quorum(protocol: AbdRegister, view: NetworkView, busy: list[Client]
         silent = [server for server in protocol.servers if server not in one.answers]
         what = "read" if one.doing == "read" else "write"
         if problem := view.blocked("", one, silent, protocol.quorum - len(one.answers)):
-            quorum = f"{protocol.quorum} of {quantity(protocol.n, 'server')}"
-            said = f"{one.title}'s {what} cannot end: it needs answers from {quorum}."
-            return problem._replace(sentence=said, kind="no quorum")
-    if busy:
-        return None
-    if not protocol.many and "c1" in view.down:
-        said = f"Only C1 may write, so no new value can be written. {result_of(protocol, view)}"
-        return Problem("Waiting", said, kind="no writer")
-    writers = view.each(Client) if protocol.many else [view.get("c1", Client)]
-    problems = [
-        view.blocked("no write can end", one, protocol.servers, protocol.quorum, kind="no quorum")
-        for one in writers
-    ]
-    return problems[0] if all(problems) else None
+            reason = quorum_as_reason(view, one, protocol.servers, protocol.quorum)
+            stored = result_of(protocol, view).rpartition(". ")[2]
+            said = as_far_as_fits(f"{one.title}'s {what} cannot end{reason}.", stored)
+            return problem._replace(sentence=said, kind=f"no quorum for {one.id}")
+    return None
+
+
+def _next_write(protocol: AbdRegister, view: NetworkView) -> str:
+    """Empty if a new write could end."""
+    writers = [one for one in view.up(Client) if protocol.many or one.id == "c1"]
+    if not writers:
+        return "All clients are down." if protocol.many else "C1, the only writer, is down."
+    reached = (sum(view.connected(one, server) for server in protocol.servers) for one in writers)
+    return "" if max(reached) >= protocol.quorum else "A new write would have to wait."
 
 
 def _does(client: Client) -> str:

@@ -6,7 +6,8 @@ from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
-from protocols.services.client_updates import value_of
+from protocols.services.client_updates import applied_in_words, value_of
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
 from .display import result_of
@@ -17,6 +18,8 @@ if TYPE_CHECKING:
     from . import ChainReplication
 
 REJOIN = WayOut("Turn on “Rejoin”", parameters="rejoin=1")
+Need = tuple[str, Client | Server, Client | Server | Master]
+"""what goes wrong unless the first node reaches the second"""
 
 
 @situation
@@ -27,15 +30,15 @@ def how_things_stand(protocol: ChainReplication, view: NetworkView) -> str | Pro
     if not serving:
         if view.in_flight(State):
             return "The only copy of the history is on its way to a restarted server."
-        said = "No server of the chain has the history any more: it was only in memory."
-        return Problem("Stuck", said, kind="no history")
+        said = "No server of the chain has the history any more: the history was only in memory."
+        return Problem("Stuck" if view.up(Server) else "Lost", said, kind="no history")
     chain = _chain(protocol, view, master)
     return (
         _unnoticed(protocol, view, master, chain)
         or _stale_read(view, serving[0])
         or _blocked(protocol, view, master, chain)
         or _running(protocol, view, serving)
-        or result_of(protocol, view)
+        or _settled(protocol, view, master, chain)
     )
 
 
@@ -58,10 +61,13 @@ def _unnoticed(
             return ""
         said = f"Only the Master can remove {listed(one.title for one in crashed)} from the chain, "
         said += "so the chain is not repaired."
+        if not any(one.doing for one in view.each(Client)):
+            histories = {one.title: one.history for one in protocol.serving(view)}
+            return as_far_as_fits(applied_in_words(histories), said)
         return (
-            Problem("Waiting", said, view.repair([master]))
+            Problem("Waiting", said, view.repair([master]), "no master")
             if protocol.rejoin
-            else Problem("Stuck", said)
+            else Problem("Stuck", said, kind="no master")
         )
     removable = [one for one in chain if not master.is_last_with_history(one.id)]
     if names := [one.title for one in crashed if one in removable]:
@@ -87,62 +93,91 @@ def _stale_read(view: NetworkView, head: Server) -> Problem | None:
 def _blocked(
     protocol: ChainReplication, view: NetworkView, master: Master, chain: list[Server]
 ) -> Problem | None:
-    clients = list(view.each(Client))
+    """Only a client with a request waits, or a server that lacks an Ack or the history."""
+    clients = [one for one in view.each(Client) if one.doing]
     if not protocol.rejoin and (problem := _not_repeated(view, clients)):
         return problem
-    clients = [one for one in clients if one.doing] or view.up(Client) or clients
-    needs: list[tuple[str, Client | Server, Master | Server]] = []
+    needs: list[Need] = []
     if protocol.rejoin:
         users: list[Client | Server] = [*chain, *clients]
-        outdated = (one for one in users if one.chain and one.number < master.latest[0])
-        needs += [(f"{one.title} cannot learn the new chain", one, master) for one in outdated]
-        empty = (one for one in view.up(Server) if not one.chain)
+        empty = [one for one in view.up(Server) if not one.chain]
+        if clients or empty or any(one.sent for one in chain):
+            outdated = (one for one in users if one.chain and one.number < master.latest[0])
+            needs += [(f"{one.title} cannot learn the new chain", one, master) for one in outdated]
         needs += [(f"{one.title} cannot rejoin the chain", one, master) for one in empty]
-    problems = (view.blocked(consequence, one, [other]) for consequence, one, other in needs)
+    problems = (view.blocked(said, one, [other], kind=said) for said, one, other in needs)
     return next(filter(None, problems), None) or _interrupted(view, chain, clients)
 
 
 def _interrupted(view: NetworkView, chain: list[Server], clients: list[Client]) -> Problem | None:
-    """Requests, replies and Acks each need only one direction of a link."""
-    head, tail = chain[0], chain[-1]
-    needs: list[tuple[str, Client | Server, Client | Server]] = [
-        (f"updates cannot get from {one.title} to {after.title}", one, after)
-        for one, after in pairwise(chain)
-    ]
-    for client in clients:
-        needs.append((f"updates cannot get from {client.title} to the head", client, head))
-        needs.append((f"replies cannot get from the tail to {client.title}", tail, client))
-        needs.append((f"queries cannot get from {client.title} to the tail", client, tail))
-        if client.doing in tail.history and not view.in_flight(Reply):
-            needs.append((f"the head cannot repeat the reply to {client.title}", head, client))
-    needs += [
-        (f"updates reach the tail, but {one.title} gets no Ack from {after.title}", after, one)
-        for one, after in pairwise(chain)
-        if one.sent
-    ]
-    for consequence, sender, receiver in needs:
+    """Updates, replies and Acks each need only one direction of a link."""
+    needs: list[Need] = []
+    on_the_way = [entry for one in chain for entry in one.sent]
+    on_the_way += [one.doing for one in clients if not one.is_querying()]
+    for one, after in pairwise(chain):
+        if not after.chain:
+            needs.append((f"{after.title} cannot get the history from {one.title}", one, after))
+        if entry := next((entry for entry in on_the_way if entry not in after.history), None):
+            said = f"update {value_of(entry)} cannot get from {one.title} to {after.title}"
+            needs.append((said, one, after))
+    needs = [*(need for one in clients for need in _needs_of(view, one, chain)), *needs]
+    for one, after in pairwise(chain):
+        if one.sent and one.sent[0] in chain[-1].history:
+            applied = f"the tail has applied update {value_of(one.sent[0])}"
+            needs.append((f"{applied}, but {one.title} gets no Ack from {after.title}", after, one))
+    for said, sender, receiver in needs:
         if not view.reaches(sender, receiver):
-            return view.blocked(consequence, sender, [receiver])
+            return view.blocked(said, sender, [receiver], kind=said)
     return None
 
 
+def _needs_of(view: NetworkView, client: Client, chain: list[Server]) -> list[Need]:
+    head, tail, update = chain[0], chain[-1], f"update {value_of(client.doing)}"
+    if client.is_querying():
+        said = f"{client.title} gets no answer to its query"
+        return [(said, client, tail), (said, tail, client)]
+    if client.doing not in head.history:
+        return [(f"{update} cannot get from {client.title} to the head", client, head)]
+    replies = (one for one in view.in_flight(Reply) if one.message.entry == client.doing)
+    if client.doing not in tail.history or any(view.reaches(one.sender, client) for one in replies):
+        return []
+    # The head repeats a lost reply when the client repeats its update.
+    said = f"the whole chain has applied {update}, but {client.title} gets no reply"
+    return [(said, client, head), (said, head, client)]
+
+
+def _settled(
+    protocol: ChainReplication, view: NetworkView, master: Master, chain: list[Server]
+) -> str:
+    """No request is open."""
+    said, clients = result_of(protocol, view), [one for one in view.up(Client) if one.chain]
+    if not view.up(Client):
+        down = with_verb((one.title for one in view.each(Client)), "is", "are")
+        return as_far_as_fits(said, f"{down} down.")
+    if not clients:
+        return as_far_as_fits(said, "Without “Rejoin”, a restarted client takes no part.")
+    if unaware := [one.title for one in chain if one.number < master.latest[0]]:
+        return as_far_as_fits(said, f"{with_verb(unaware)} not learned the new chain yet.")
+    is_whole = all(view.reaches(*pair) for pair in pairwise(chain))
+    if is_whole and any(view.reaches(one, chain[0]) for one in clients):
+        return said
+    return as_far_as_fits(said, "A new update would have to wait.")
+
+
 def _not_repeated(view: NetworkView, clients: list[Client]) -> Problem | None:
-    """Without “Rejoin”, the links must be reliable, and no node may restart."""
-    if all(not one.chain for one in clients):
-        said = "No client is left: without “Rejoin”, a restarted client takes no part."
-        return Problem("Stuck", said)
-    for client in (one for one in clients if one.doing):
+    """Without “Rejoin”, the links must be reliable."""
+    for client in clients:
         for sender, _, message, _ in view.lost(Reply):
             if message.entry == client.doing and sender in client.chain[-1:]:
                 said = f"{client.title} never gets its reply: no server replies again."
-                return Problem("Stuck", said, REJOIN)
+                return Problem("Stuck", said, REJOIN, "no reply")
     for sender, receiver, update, _ in view.lost(Update):
         one, after = view.nodes[sender], view.get(receiver, Server)
         is_awaited = isinstance(one, Server) and update.entry in one.sent
         is_missing = after.chain and update.entry not in after.history
         if is_awaited and is_missing and receiver in view.get(sender, Server).chain:
             said = f"{after.title} never gets update {value_of(update.entry)}: {one.title} "
-            return Problem("Stuck", f"{said}does not send it again.", REJOIN)
+            return Problem("Stuck", f"{said}does not send it again.", REJOIN, "no update")
     return None
 
 

@@ -6,6 +6,8 @@ from functools import reduce
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
+from protocols.services.shortened_lists import nodes_with_verb
 
 from .display import result_of
 from .rules import Replica, Seen, larger
@@ -18,27 +20,37 @@ if TYPE_CHECKING:
 def how_things_stand(protocol: Crdt, view: NetworkView) -> str | Problem:
     live = view.up(Replica)
     if not live:
-        return Problem("Waiting", "No replica can accept an update.")
-    for one in live if view.partitioned and not view.paused else ():
-        coming = _all_updates(_sources(view, one))
-        if ahead := next((other for other in live if _lacks(coming, other.seen)), None):
-            said = f"{one.title} cannot get {_updates(coming, ahead.seen)} that {ahead.title} has."
-            if one.value != ahead.value:
-                said += f" It shows {one.value}, and {ahead.title} shows {ahead.value}."
-            return Problem("Inconsistent", said, view.repair(heal=True), "out of reach")
+        return result_of(protocol, view)
     known = _all_updates(live)
+    is_split = view.partitioned and not view.paused
+    if is_split and any(_lacks(_all_updates(_sources(view, one)), known) for one in live):
+        said = as_far_as_fits("Some updates cannot reach every replica.", _values(live))
+        return Problem("Inconsistent", said, view.repair(heal=True), "out of reach")
     if any(one.seen != known for one in live):
         return _not_converged(protocol, view, live)
-    for one in view.each(Replica):
-        if _lacks(known, one.seen):
-            alone = f"{_updates(known, one.seen)} that no live replica has"
-            return f"{result_of(protocol, view)} {one.title} is down with {alone}."
+    if ahead := [one for one in view.each(Replica) if _lacks(known, one.seen)]:
+        alone = f"{_updates(known, _all_updates(ahead))} that no live replica has"
+        return (
+            f"{result_of(protocol, view)} {nodes_with_verb(ahead, 'is', 'are')} down with {alone}."
+        )
     return result_of(protocol, view)
+
+
+def _values(live: list[Replica]) -> str:
+    """“Replica A shows 11; Replicas B and C show 70.” Empty if all show the same."""
+    showing: dict[str, list[Replica]] = {}
+    for one in live:
+        showing.setdefault(str(one.value), []).append(one)
+    parts = [f"{nodes_with_verb(some, 'shows', 'show')} {value}" for value, some in showing.items()]
+    return f"{'; '.join(parts)}." if parts[1:] else ""
 
 
 def _not_converged(protocol: Crdt, view: NetworkView, live: list[Replica]) -> str | Problem:
     if protocol.every or not view.idle:
-        return "Some updates have not reached every replica yet. They spread with the next states."
+        said = "Some updates have not reached every replica yet."
+        if paused := [one for one in live if one.id in view.paused]:
+            return f"{said} {nodes_with_verb(paused, 'is', 'are')} paused."
+        return f"{said} They spread with the next states."
     send = WayOut("Send all states", tuple(f"request:{one.id}:gossip" for one in live))
     said = "The replicas have seen different updates, and they send their states only on request."
     return Problem("Inconsistent", said, send)

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 
 from .anomalies import has_read_stale, returned_items
 from .client import Client
@@ -23,15 +24,21 @@ if TYPE_CHECKING:
 @situation
 def how_things_stand(protocol: Dynamo, view: NetworkView) -> str | Problem:
     clients = list(view.each(Client))
-    busy = [one for one in clients if one.asking]
+    busy = [one for one in view.up(Client) if one.asking]
     problems = (
-        *(_blocked(protocol, view, one) for one in busy or clients[:1]),
+        *(_blocked(protocol, view, one) for one in busy),
         *(_anomaly(protocol, view, one) for one in clients if not one.asking),
     )
     if problem := next(filter(None, problems), None):
         return problem
     if busy:
         return _running(protocol, view, busy[0])
+    return as_far_as_fits(
+        _settled(protocol, view, clients), _next_request(protocol, view, clients[0])
+    )
+
+
+def _settled(protocol: Dynamo, view: NetworkView, clients: list[Client]) -> str:
     if said := _hints(view) or _siblings(clients):
         return said
     stored = result_of(protocol, view)
@@ -54,28 +61,41 @@ def _kind(client: Client) -> str:
     return GET if client.action == GET else PUT
 
 
+def _has_coordinator(protocol: Dynamo, view: NetworkView, client: Client, kind: str) -> bool:
+    """Whether the client is connected to a server that is connected to a quorum."""
+    servers = protocol.preference_list(client.key)
+    return not (view.down or view.paused or view.partitioned) or any(
+        sum(view.connected(one, other) for other in servers) >= protocol.quorum(kind)
+        for one in servers
+        if view.connected(client, one)
+    )
+
+
+def _next_request(protocol: Dynamo, view: NetworkView, client: Client) -> str:
+    if client.id in view.down:
+        return f"{client.title} is down."
+    blocked = (kind for kind in (PUT, GET) if not _has_coordinator(protocol, view, client, kind))
+    return next((f"A new {kind} of {client.title} would have to wait." for kind in blocked), "")
+
+
 def _blocked(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | None:
-    """The running request cannot end; or without one, the next put or get could not."""
-    if problem := view.blocked(f"{client.title} cannot use its cart", client, [client]):
-        return problem
-    if not (view.down or view.paused or view.partitioned):
+    """The problem if the running request cannot end."""
+    kind, servers = _kind(client), protocol.preference_list(client.key)
+    said, name = f"{client.title} gets no reply to its {kind}", f"no reply to {client.id}"
+    needed = protocol.quorum(kind)
+    operations = ((one, one.operations.get((client.id, client.number))) for one in view.up(Server))
+    if any(operation and one.has_quorum(operation) for one, operation in operations):
+        said += f", although the {kind} has reached its quorum"
+    elif client.id not in view.paused and any(view.connected(client, one) for one in servers):
+        whom = quantity(needed, "server" if protocol.sloppy else "home replica")
+        said += f": the coordinator must hear from {whom}, counting itself"
+    if client.id in view.paused:
+        return Problem("Waiting", f"{said}.", kind=name)
+    if _has_coordinator(protocol, view, client, kind) or _may_still_end(protocol, view, client):
         return None
-    kind = _kind(client) if client.asking else PUT if protocol.w >= protocol.r else GET
-    servers, needed = protocol.preference_list(client.key), protocol.quorum(kind)
-    for one in servers:
-        reachable = [other for other in servers if view.connected(one, other)]
-        if view.connected(client, one) and len(reachable) >= needed:
-            return None
-    if client.asking and _may_still_end(protocol, view, client):
-        return None
-    said = f"{client.title} gets no reply to {'its' if client.asking else 'a'} {kind}"
-    if not view.partitioned:
-        return view.blocked(said, client, servers, needed, kind="no quorum")
-    whom = quantity(needed, "server" if protocol.sloppy else "home replica")
     too_few_run = len({*servers} - view.down) < needed
     way_out = view.repair(servers if too_few_run else (), heal=True)
-    said += f": it needs a coordinator that hears from {whom}, counting itself."
-    return Problem("Waiting", said, way_out, "no quorum")
+    return Problem("Waiting", f"{said}.", way_out, name)
 
 
 def _may_still_end(protocol: Dynamo, view: NetworkView, client: Client) -> bool:

@@ -29,7 +29,7 @@ def how_things_stand(protocol: Gossip, view: NetworkView) -> str | Problem:
     live = [one for one in members if one.id not in view.down]
     lacking = [one for one in live if one.known != everything]
     if not live:
-        return Problem("Waiting", "No node can spread any news.")
+        return protocol.result_of(view)
     if not lacking:
         return protocol.result_of(view)
     if protocol.mode == TELEPHONE and protocol.schedule != RANDOM:
@@ -113,7 +113,10 @@ def _out_of_reach(
             apart = [one for one in apart if not can_tell(teller, one)]
         if apart and (view.partitioned or not _is_on_its_way(view, item)):
             holder = min(holders, key=lambda one: one.id in view.down)
-            return view.blocked(f"{named([item])} cannot reach {_names(apart)}", holder, apart)
+            everybody = "everybody" if protocol.mode == TELEPHONE else "every live peer"
+            without = [one for one in lacking if item not in one.known]
+            said = f"{named([item])} cannot reach {everybody}: {_lack(without)} it"
+            return view.blocked(said, holder, apart, kind=item)
     return None
 
 

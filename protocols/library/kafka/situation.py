@@ -30,17 +30,37 @@ def how_things_stand(protocol: Kafka, view: NetworkView) -> str | Problem | None
     leader = next((one for one in running if one.id == controller.leader), None)
     if CONTROLLER in view.down | view.paused:
         if leader is None or leader.role != LEADER or leader.id in view.paused:
-            return view.blocked("no broker can become the leader", CONTROLLER, [])
+            problem = view.blocked(
+                "no broker can become the leader", CONTROLLER, [], kind="no controller"
+            )
+            return _if_awaited(protocol, view, problem)
     elif leader is None or not view.reaches(leader, controller):
         return _without_leader(protocol, view, controller)
     if leader.role != LEADER:
-        told = view.blocked(f"{leader.title} does not learn that it leads", leader, [controller])
-        return told or f"The Controller tells {leader.title} which broker leads."
+        told = view.blocked(
+            f"{leader.title} does not learn that it leads", leader, [controller], kind="untold"
+        )
+        return (
+            _if_awaited(protocol, view, told)
+            or f"The Controller tells {leader.title} which broker leads."
+        )
     return (
-        _cannot_commit(protocol, view, leader)
+        _if_awaited(protocol, view, _cannot_commit(protocol, view, leader))
         or _isolated_producer(protocol, view, leader)
         or _in_service(protocol, view, leader)
     )
+
+
+def _if_awaited(
+    protocol: Kafka, view: NetworkView, problem: Problem | None
+) -> str | Problem | None:
+    """Only a sentence if no record waits for its confirmation or its commit."""
+    leaders = (one for one in protocol.running_brokers(view) if one.role == LEADER)
+    is_uncommitted = any(len(one.log) > one.high_watermark for one in leaders)
+    if problem is None or is_uncommitted or view.get(PRODUCER, Producer).waiting:
+        return problem
+    confirmed = result_of(protocol, view).partition(". ")[0]
+    return as_far_as_fits(f"{confirmed}.", problem.sentence, "A new record would have to wait.")
 
 
 def _safer_setting(protocol: Kafka) -> WayOut | None:
@@ -59,6 +79,8 @@ def _in_service(protocol: Kafka, view: NetworkView, leader: Broker) -> str:
     if waiting := view.get(PRODUCER, Producer).waiting:
         leads = f"{leader.title} leads epoch {leader.leader_epoch}."
         said = f"{leads} The Producer waits for the confirmation of {records_in_words(waiting)}."
+    if PRODUCER in view.down:
+        said += " The Producer is down."
     if CONTROLLER in view.down | view.paused:
         return f"{said} The Controller is {'down' if CONTROLLER in view.down else 'paused'}."
     if outside := [one.upper() for one in protocol.brokers if one not in leader.isr]:
@@ -75,17 +97,16 @@ def _without_leader(protocol: Kafka, view: NetworkView, controller: Controller) 
             return _isolated_producer(protocol, view, unaware) or as_far_as_fits(
                 unheard, f"{unaware.title} still commits records."
             )
-        sentence = (
-            f"The Controller can elect no leader: only {names(tuple(sorted(eligible)))} may lead."
+        said = (
+            f"The Controller cannot elect a leader: only {names(tuple(sorted(eligible)))} may lead."
         )
-        return _short_of(view, eligible, sentence)
+        return _short_of(view, eligible, said, "no leader")
     if controller.leader is None:
         return "There is no leader. The Controller waits for a heartbeat of a broker that may lead."
-    if controller.leader in view.paused:
-        paused = f"{controller.leader.upper()}, the leader, is paused."
-        return f"{paused} The Controller elects another if its session times out."
-    state = "is down" if controller.leader in view.down else "does not reach the Controller"
-    return f"{controller.leader.upper()}, the leader, {state}. The Controller will elect another."
+    state = "is paused" if controller.leader in view.paused else "does not reach the Controller"
+    state = "is down" if controller.leader in view.down else state
+    said = f"{controller.leader.upper()}, the leader, {state}."
+    return f"{said} The Controller elects another if the session times out."
 
 
 def _unaware_leader(protocol: Kafka, view: NetworkView) -> Broker | None:
@@ -109,14 +130,16 @@ def _cannot_commit(protocol: Kafka, view: NetworkView, leader: Broker) -> Proble
     if not view.connected(leader, CONTROLLER):
         if leader.has_min_isr() and {*leader.isr, *leader.proposed_isr} <= {*fetching}:
             return None
-        consequence = f"{leader.title} cannot change the ISR or commit"
-        return view.blocked(consequence, leader, [CONTROLLER])
+        consequence = f"{leader.title} can neither change the ISR nor commit new records"
+        return view.blocked(consequence, leader, [CONTROLLER], kind="fixed ISR")
     in_sync = [one for one in fetching if view.reaches(one, CONTROLLER)]
     if len(in_sync) >= protocol.min_isr:
         return None
     missing = tuple(one for one in protocol.brokers if one not in in_sync)
     needs = f"it needs {protocol.min_isr} in-sync replicas"
-    return _short_of(view, missing, f"{leader.title} cannot commit records: {needs}.")
+    return _short_of(
+        view, missing, f"{leader.title} cannot commit new records: {needs}.", "small ISR"
+    )
 
 
 def _knows_leader(view: NetworkView, broker: Broker, leader: Broker) -> bool:
@@ -128,22 +151,24 @@ def _knows_leader(view: NetworkView, broker: Broker, leader: Broker) -> bool:
 def _isolated_producer(protocol: Kafka, view: NetworkView, leader: Broker) -> Problem | None:
     """Without retries, the producer gives up by itself."""
     producer = view.get(PRODUCER, Producer)
-    if PRODUCER in view.down:
-        return view.blocked("no record can be sent", producer, [], kind="producer")
     if not (protocol.retries and producer.waiting):
         return None
     needed = [leader.id] if producer.leader == leader.id else [leader.id, CONTROLLER]
-    return view.blocked("the Producer gets no confirmation", producer, needed, kind="producer")
+    said = f"the Producer gets no confirmation of {records_in_words(producer.waiting)}"
+    committed = {*enumerate(leader.log[: leader.high_watermark])} - {*producer.confirmed}
+    if {record[-1] for _, record in committed}.issuperset(producer.waiting):
+        said += f", which {leader.title} has committed"
+    return view.blocked(said, producer, needed, kind="producer")
 
 
-def _short_of(view: NetworkView, brokers: tuple[str, ...], sentence: str) -> Problem:
+def _short_of(view: NetworkView, brokers: tuple[str, ...], sentence: str, kind: str) -> Problem:
     """A clean shutdown is a request and no fault, so Parley neither names nor repairs it."""
     stopped = [one for one in view.up(Broker) if one.id in brokers and one.role == STOPPED]
     if not stopped:
-        return Problem("Waiting", sentence)
+        return Problem("Waiting", sentence, kind=kind)
     titles = [one.title for one in stopped]
     start = WayOut(f"Start {listed(titles)}", tuple(f"request:{one.id}:start" for one in stopped))
-    return Problem("Waiting", f"{sentence} {with_verb(titles)} shut down.", start)
+    return Problem("Waiting", f"{sentence} {with_verb(titles)} shut down.", start, kind)
 
 
 def _running_leader(view: NetworkView) -> str | None:
@@ -152,7 +177,7 @@ def _running_leader(view: NetworkView) -> str | None:
 
 
 @try_this(
-    "The leader crashes", "situation~will elect another", "situation~leads epoch",
+    "The leader crashes", "situation~elects another", "situation~leads epoch",
     "situation=plain", when="now",
     saved="The leader crashed. The Controller elected a new one, and prefers an in-sync replica, "
     "which has all committed records.",
@@ -168,7 +193,7 @@ def followers_crash(protocol: Kafka, view: NetworkView) -> list[str] | str:
     if leader is None:
         return "There is no leader."
     crashes = [f"crash:{one.id}" for one in view.up(Broker) if one.id != leader]
-    return crashes or "No follower is running."
+    return [*crashes, "request:p:produce:value=x"] if crashes else "No follower is running."
 
 
 @try_this("All brokers lose power after a record", "durability=violated", "situation=Broken")

@@ -5,7 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.client_updates import value_of
+from protocols.services.client_updates import applied_in_words, value_of
+from protocols.services.leader_situation import as_far_as_fits
+from protocols.services.verb_agreement import with_verb
 
 from .display import result_of
 from .rules import ALONE, BACKUP, EMPTY, PRIMARY, Client, Server, State
@@ -28,15 +30,14 @@ def how_things_stand(protocol: PrimaryBackup, view: NetworkView) -> str | Proble
     if not with_log:
         if view.in_flight(State):
             return "The only copy of the log is on its way to the restarted server."
-        return Problem(
-            "Stuck", "No server has the log any more: it was only in memory.", kind="no log"
-        )
+        said = "No server has the log any more: the log was only in memory."
+        return Problem("Stuck" if view.up(Server) else "Lost", said, kind="no log")
     return (
         _unanswered(protocol, view, with_log)
         or _left_behind(protocol, view, with_log)
         or _without_log(protocol, view, with_log[0])
         or _running(view, with_log)
-        or _settled(protocol, view, serving)
+        or _settled(protocol, view, with_log)
     )
 
 
@@ -48,14 +49,13 @@ def _split_brain(protocol: PrimaryBackup, view: NetworkView, serving: list[Serve
     )
     other = view.get(keeper.peer, Server)
     way_out = _as_backup(protocol, view, other) if confirmed <= {*keeper.log} else None
-    said = f"Split brain: after a timeout, both {serving[0].title} and {serving[1].title} serve"
+    said = f"Split brain: after a timeout, {serving[0].title} and {serving[1].title} both "
+    said += "consider themselves the primary"
     if "kept" in view.broken:
         lacking = next((one for one in (other, keeper) if confirmed - {*one.log}), None)
         lacks = lacking and f"{said}, and {lacking.title} lacks a confirmed update."
         return Problem("Broken", lacks or "", way_out)
-    return Problem(
-        "Inconsistent", f"{said} clients, so their logs can diverge.", way_out, "split brain"
-    )
+    return Problem("Inconsistent", f"{said}, so their logs can diverge.", way_out, "split brain")
 
 
 def _as_backup(protocol: PrimaryBackup, view: NetworkView, server: Server) -> WayOut | None:
@@ -70,17 +70,17 @@ def _as_backup(protocol: PrimaryBackup, view: NetworkView, server: Server) -> Wa
 def _unanswered(
     protocol: PrimaryBackup, view: NetworkView, with_log: list[Server]
 ) -> Problem | None:
-    clients = list(view.each(Client))
-    waiting = [one for one in clients if one.doing]
-    for one in waiting:
+    for one in (one for one in view.each(Client) if one.doing):
+        update = f"update {value_of(one.doing)}"
         if not protocol.rejoin and "answer" not in view.timers(one):
-            said = f"{one.title} has given up on update {value_of(one.doing)}: no server replied."
-            return Problem("Stuck", said, REJOIN)
-    problems = [view.blocked(f"{one.title} gets no reply", one, with_log, 1) for one in waiting]
-    if waiting:
-        return next(filter(None, problems), None)
-    problems = [view.blocked("no update can be confirmed", one, with_log, 1) for one in clients]
-    return problems[0] if all(problems) else None
+            said = f"{one.title} has given up on {update}: no reply arrived."
+            return Problem("Stuck", said, REJOIN, "given up")
+        said = f"{one.title} gets no reply to {update}"
+        if applied := [server.title for server in with_log if one.doing in server.log]:
+            said += f", although {with_verb(applied)} applied the update"
+        if problem := view.blocked(said, one, with_log, 1, kind="no reply"):
+            return problem
+    return None
 
 
 def _left_behind(
@@ -91,9 +91,9 @@ def _left_behind(
     if duties.keys() != {ALONE, BACKUP}:
         return None
     alone, backup = duties[ALONE], duties[BACKUP]
-    said = f"{alone.title} got no Ack in time and serves alone, so {backup.title} misses new "
+    said = f"{alone.title} got no Ack in time and went on alone, so {backup.title} misses new "
     said += "updates although it is up."
-    return Problem("Inconsistent", said, _as_backup(protocol, view, backup))
+    return Problem("Inconsistent", said, _as_backup(protocol, view, backup), "left behind")
 
 
 def _without_log(protocol: PrimaryBackup, view: NetworkView, holder: Server) -> str | Problem:
@@ -101,13 +101,13 @@ def _without_log(protocol: PrimaryBackup, view: NetworkView, holder: Server) -> 
     if empty is None or not protocol.rejoin:
         return ""
     return (
-        view.blocked(f"{empty.title} cannot become the backup", empty, [holder])
+        view.blocked(f"{empty.title} cannot become the backup", empty, [holder], kind="no backup")
         or f"{empty.title} has restarted and gets the log from {holder.title} (state transfer)."
     )
 
 
 def _running(view: NetworkView, with_log: list[Server]) -> str:
-    for one in with_log:
+    for one in (one for one in with_log if one.id not in view.paused):
         peer = view.name_of(one.peer)
         if one.forwarded:
             update = value_of(one.forwarded[0])
@@ -123,16 +123,22 @@ def _running(view: NetworkView, with_log: list[Server]) -> str:
     return ""
 
 
-def _settled(protocol: PrimaryBackup, view: NetworkView, serving: list[Server]) -> str:
-    said = result_of(protocol, view)
+def _settled(protocol: PrimaryBackup, view: NetworkView, with_log: list[Server]) -> str:
+    """No request is open."""
+    applied = applied_in_words({one.title: one.log for one in with_log})
+    clients, serving = view.up(Client), [one for one in with_log if one.duty != BACKUP]
+    if not clients:
+        down = with_verb((one.title for one in view.each(Client)), "is", "are")
+        return f"{applied} {down} down."
+    if not any(view.connected(one, server) for one in clients for server in with_log):
+        return f"{applied} A new update would have to wait."
     if not serving:
-        return f"{said} The backup takes over when a client asks it."
+        return f"{applied} The primary has crashed, and the backup takes over at the next update."
+    if serving[0].id in view.paused:
+        return f"{applied} {serving[0].title} is paused."
     backup = view.get(serving[0].peer, Server)
-    return (
-        f"{said} {backup.title} has no log."
-        if backup.duty == EMPTY and backup.id not in view.down
-        else said
-    )
+    is_empty = backup.duty == EMPTY and backup.id not in view.down
+    return as_far_as_fits(result_of(protocol, view), f"{backup.title} has no log." * is_empty)
 
 
 def _pair(view: NetworkView) -> tuple[str, str] | None:

@@ -175,7 +175,7 @@ class QuorumStore(Protocol, parts=(display, situation)):
         for at, (what, version, value) in enumerate(done):
             if what == "read" and version < written[0]:
                 said = (
-                    f"The client has written value {written[1]}, but a later read returns {value}."
+                    f"The Client has written value {written[1]}, but a later read returns {value}."
                 )
                 newer = [one[1:] for one in done].index(written)
                 cells = {("c", newer): "", ("c", at): f"stale read, misses version {written[0]}"}
@@ -188,7 +188,7 @@ class QuorumStore(Protocol, parts=(display, situation)):
         """Needs W live servers for a write and R for a read."""
         busy = [one.phase for one in view.up(Client) if one.phase != IDLE]
         what = "write" if busy == [WRITING] else "read"
-        return f"The client has started a {what} that has not ended yet." if busy else None
+        return f"The Client has started a {what} that has not ended yet." if busy else None
 
     free_play = FreePlay("r=1&retry=10&do=request:c:write:value=a@0")
 

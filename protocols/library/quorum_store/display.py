@@ -119,7 +119,7 @@ def _versioned(value: str, version: int) -> str:
 def result_of(protocol: QuorumStore, view: View) -> str:
     """The last finished request, and how many servers store the newest value."""
     done = view.get("c", Client).done
-    said = f"The client has {done[-1][0]} value {done[-1][2]}." if done else "No request has ended."
+    said = f"The Client has {done[-1][0]} value {done[-1][2]}." if done else "No request has ended."
     copies = [(one.version, one.value) for one in view.each(Server)]
     newest = max(copies)
     return f"{said} Value {newest[1]} is on {copies.count(newest)} of {protocol.n} servers."

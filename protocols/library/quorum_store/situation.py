@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 
+from .._shared.client_quorum import quorum_as_reason
 from .display import result_of
 from .rules import IDLE, READING, WRITING, Client, Get, Held, Put, Stored
 
 if TYPE_CHECKING:
     from . import QuorumStore
 
-REPEAT = WayOut("Let the client repeat its request", parameters="retry=10")
+REPEAT = WayOut("Let the Client repeat its request", parameters="retry=10")
 
 
 @situation
@@ -24,10 +25,24 @@ def how_things_stand(protocol: QuorumStore, view: NetworkView) -> str | Problem:
         return problem
     if client.phase == WRITING:
         quorum = f"{protocol.w} of {protocol.n} servers"
-        return f"The client writes value {client.wish} and waits for {quorum} to store it."
+        return f"The Client writes value {client.wish} and waits for {quorum} to store it."
     if client.phase == READING:
-        return f"The client reads and waits for {protocol.r} of {protocol.n} servers to answer."
-    return result_of(protocol, view)
+        return f"The Client reads and waits for {protocol.r} of {protocol.n} servers to answer."
+    return _settled(protocol, view, client)
+
+
+def _settled(protocol: QuorumStore, view: NetworkView, client: Client) -> str:
+    """No request is open."""
+    said = result_of(protocol, view)
+    kind, version, _ = client.done[-1] if client.done else ("written", 0, "")
+    if kind == "written" and version < client.version:
+        said = f"The Client crashed during its last write. {said.partition('. ')[2]}"
+    elif client.id in view.down:
+        return f"{said} The Client is down."
+    reached = sum(view.connected(client, one) for one in protocol.servers)
+    if client.id in view.down or reached >= max(protocol.w, protocol.r):
+        return said
+    return f"{said} A new {'write' if reached < protocol.w else 'read'} would have to wait."
 
 
 def _stale_read(protocol: QuorumStore, client: Client) -> Problem:
@@ -48,23 +63,20 @@ def _stale_read(protocol: QuorumStore, client: Client) -> Problem:
 
 
 def _without_quorum(protocol: QuorumStore, view: NetworkView, client: Client) -> Problem | None:
-    if client.id in view.down:
-        return view.blocked("nothing can be written or read", client, [client])
     if client.phase == IDLE:
-        what, needed = ("write", protocol.w) if protocol.w >= protocol.r else ("read", protocol.r)
-        consequence = f"no {what} can get enough answers"
-        return view.blocked(consequence, client, protocol.servers, needed)
+        return None
     what, needed = ("write", protocol.w) if client.phase == WRITING else ("read", protocol.r)
     silent = [one for one in protocol.servers if one not in client.answers]
     missing = needed - len(client.answers)
     if not protocol.retry and len(_may_answer(view, client).intersection(silent)) < missing:
-        said = f"The {what} gets too few answers, and the client never repeats a request."
+        said = f"The {what} gets too few answers, and the Client never repeats a request."
         return Problem("Stuck", said, _repeat(view, silent))
-    problem = view.blocked("", client, silent, missing)
-    quorum = f"{needed} of {quantity(protocol.n, 'server')}"
-    return problem and problem._replace(
-        sentence=f"The {what} cannot end: it needs answers from {quorum}."
+    said = (
+        f"The Client's {what} cannot end{quorum_as_reason(view, client, protocol.servers, needed)}."
     )
+    problem = view.blocked("", client, silent, missing, kind="no quorum")
+    stored = result_of(protocol, view).partition(". ")[2] if what == "write" else ""
+    return problem and problem._replace(sentence=f"{said} {stored}".strip())
 
 
 def _may_answer(view: NetworkView, client: Client) -> set[str]:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
 from protocols.services.leader_situation import absent_from, as_far_as_fits, partition_around
 from protocols.services.shortened_lists import listed_or_counted, named_or_counted
-from protocols.services.verb_agreement import quantity_with_verb
+from protocols.services.verb_agreement import quantity_with_verb, with_verb
 
 from .client import Client
 from .display import result_of
@@ -51,6 +51,11 @@ def _in_service(protocol: RedisSentinel, view: NetworkView, master: Server) -> s
         if values := client.unanswered + client.unsent:
             waits = f"{client.title} waits for the answer to {listed_or_counted(values, 'write')}."
             return as_far_as_fits(f"{master.title} is master. {waits}", absent)
+    if not view.up(Client):
+        down = with_verb((one.title for one in view.each(Client)), "is", "are")
+        absent = f"{down} down. {absent}".strip()
+    elif len(master.replicas) < protocol.min_replicas:
+        absent = f"{master.title} has too few replicas and would refuse a new write."
     result, resent = result_of(protocol, view), _resent(protocol, view, master)
     return as_far_as_fits(resent, result, absent) if resent else as_far_as_fits(result, absent)
 
@@ -102,18 +107,22 @@ def _promotable(protocol: RedisSentinel, master: Server) -> list[str]:
 
 def _no_failover(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
     consequence = f"no failover can replace {master.title}, the master"
-    if problem := view.blocked(consequence, None, protocol.sentinels, protocol.votes_needed):
+    if problem := view.blocked(
+        consequence, None, protocol.sentinels, protocol.votes_needed, kind="no majority"
+    ):
         # The kernel's button also repairs the master, which needs no failover.
         return problem._replace(way_out=None)
     if not (view.down or view.paused or view.partitioned):
         return None
     if protocol.quorum > protocol.n or not _promotable(protocol, master):
         return Problem("Waiting", f"With these settings, {consequence}.")
-    return Problem("Waiting", f"The Sentinels can promote no replica to replace {master.title}.")
+    said = f"The Sentinels cannot promote a replica to replace {master.title}, the master."
+    return Problem("Waiting", said, kind="no replica")
 
 
 def _too_few_replicas(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
-    if len(master.replicas) >= protocol.min_replicas:
+    waits = any(one.unsent or one.unanswered for one in view.up(Client))
+    if len(master.replicas) >= protocol.min_replicas or not waits:
         return None
     replicas = [one for one in protocol.servers if one != master.id]
     consequence = f"{master.title} has too few replicas and refuses writes"
@@ -126,7 +135,7 @@ def _two_masters(protocol: RedisSentinel, view: NetworkView, master: Server) -> 
     for old in running_masters(view):
         if old is master:
             continue
-        both = f"{old.title} and {master.title} are both masters"
+        both = f"{listed(sorted([old.title, master.title]))} are both masters"
         is_apart = not any(view.connected(one, old) for one in informed)
         repair = view.repair(protocol.sentinels, heal=True) if is_apart else None
         stored = set(master.data)
@@ -137,17 +146,17 @@ def _two_masters(protocol: RedisSentinel, view: NetworkView, master: Server) -> 
                 else (f" until a Sentinel demotes {old.title}", "")
             )
             only = f"Only {old.title}{which} has {listed_or_counted(own, 'write')}."
-            return Problem("Inconsistent", f"{both}{until}. {only}", repair)
-        if repair and len(old.replicas) >= protocol.min_replicas:
+            return Problem("Inconsistent", f"{both}{until}. {only}", repair, "two masters")
+        if is_apart and old.id not in view.paused and len(old.replicas) >= protocol.min_replicas:
             cause = f"no Sentinel can tell {old.title} about the failover"
-            return Problem("Inconsistent", f"{both}, because {cause}.", repair)
+            return Problem("Inconsistent", f"{both}, because {cause}.", repair, "two masters")
     return None
 
 
 def _isolated_client(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
     for client in view.up(Client):
         repeats = protocol.retries and (client.unsent or client.unanswered)
-        consequence = f"{client.title} cannot write"
+        consequence = _unconfirmed(view, client, master)
         if repeats and (problem := view.blocked(consequence, client, [master], kind="client")):
             old = (one for one in running_masters(view) if view.connected(client, one))
             refusing = (one for one in old if len(one.replicas) < protocol.min_replicas)
@@ -158,7 +167,17 @@ def _isolated_client(protocol: RedisSentinel, view: NetworkView, master: Server)
             problem := view.blocked(consequence, client, sentinels, 1, kind="client")
         ):
             return problem
-    return view.blocked("no client can write", None, view.each(Client), 1, kind="client")
+    return None
+
+
+def _unconfirmed(view: NetworkView, client: Client, master: Server) -> str:
+    values = client.unanswered + client.unsent
+    if not values:
+        return ""
+    confirmed = {write for one in view.each(Client) for write in one.confirmed}
+    stored = {value_of(write) for write in master.data if write not in confirmed}
+    said = f"{client.title} gets no confirmation of {listed_or_counted(values, 'write')}"
+    return f"{said}, which {master.title} has stored" if stored.issuperset(values) else said
 
 
 def _lost(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.shortened_lists import nodes_with_verb
+from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 from .rules import Ack, Member
 
@@ -23,9 +23,10 @@ def how_things_stand(protocol: Swim, view: NetworkView) -> str | Problem:
     if view.broken:
         # Members that can rejoin correct a wrong declaration when they reach each other again.
         heals = protocol.rejoin and view.broken == {"accuracy"}
-        return Problem("Broken", way_out=view.repair(heal=True) if heals else None)
+        said = _wrongly_declared(view) if view.broken == {"accuracy"} else ""
+        return Problem("Broken", said, view.repair(heal=True) if heals else None)
     if not live:
-        return Problem("Waiting", "No member is left to detect a crash.")
+        return "All members are down."
     if wronged := [one for one in live if any(one.id in other.dead() for other in live)]:
         return _declared_dead(protocol, view, live, wronged)
     if view.down:
@@ -41,6 +42,14 @@ def how_things_stand(protocol: Swim, view: NetworkView) -> str | Problem:
     return f"All {len(live)} members are {state}, and no member is suspected."
 
 
+def _wrongly_declared(view: NetworkView) -> str:
+    """Names all such members, because each fault may have hit another one."""
+    buried = {one for judge in view.each(Member) for one in judge.buried} - view.faulty
+    wronged = [one for one in view.each(Member) if one.id in buried]
+    said = "A member that never crashed was declared dead."
+    return f"{said} At present this affects {named_or_counted(wronged)}." if wronged else ""
+
+
 def _declared_dead(
     protocol: Swim, view: NetworkView, live: list[Member], wronged: list[Member]
 ) -> str | Problem:
@@ -52,7 +61,9 @@ def _declared_dead(
     for one in wronged:
         judges = [other for other in live if one.id in other.dead()]
         if not any(view.connected(one, other) for other in live if other is not one):
-            return view.blocked(f"{one.title} cannot rejoin", one, judges) or f"{said}."
+            return (
+                view.blocked(f"{one.title} cannot rejoin", one, judges, kind=one.id) or f"{said}."
+            )
     overrides = f"{said}. A higher incarnation number overrides that."
     return _unheard_restart(view, live, wronged) or overrides
 
@@ -67,7 +78,7 @@ def _unheard_restart(view: NetworkView, live: list[Member], doubted: list[Member
     who = nodes_with_verb(judges, "has", "have")
     if len(judges) > NAMED_MAX:
         who = f"{len(judges)} members have"
-    return f"{me.title} has restarted. {who} not heard yet that it is alive."
+    return f"{me.title} has restarted. {who} not heard of the restart yet."
 
 
 def _detection(view: NetworkView, live: list[Member]) -> str:
@@ -78,9 +89,11 @@ def _detection(view: NetworkView, live: list[Member]) -> str:
         return f"{down} down, and every live member has declared {them} dead."
     if sure:
         return f"{down} down. So far {sure} of {len(live)} live members have declared {them} dead."
-    if any(view.down & {*one.doubts, *one.dead()} for one in live):
-        return f"{down} down and suspected, but not declared dead yet."
-    return f"{down} down, and no member has noticed yet."
+    if not any(view.down & {*one.doubts, *one.dead()} for one in live):
+        return f"{down} down, and no live member has noticed yet."
+    if len(view.down) > 1:
+        return f"{down} down. No live member has declared all of them dead yet."
+    return f"{down} down and suspected, but not declared dead yet."
 
 
 def _are(members: list[Member]) -> str:
