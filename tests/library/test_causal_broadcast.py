@@ -154,12 +154,12 @@ def test_the_view_shows_a_broadcast_as_held_back_until_its_cause_arrives():
         (
             "request:0:write:text=ill@0 drop:0~2.Post",
             "Lost",
-            "Node 2 lacks broadcast 1 of Node 0 forever",
+            "Node 2 lacks “ill” from Node 0",
         ),
         (
             "request:0:write:text=ill@0 drop:0~2.Post request:1:write:text=well@3",
             "Stuck",
-            "Node 2 holds back “well” forever: it lacks broadcast 1 of Node 0",
+            "Node 2 holds back “well” forever: it lacks “ill” from Node 0",
         ),
         (
             "request:0:write:text=ill@0 delay:0~2.Post:50 request:1:write:text=well@3",
@@ -169,7 +169,7 @@ def test_the_view_shows_a_broadcast_as_held_back_until_its_cause_arrives():
         (
             "request:0:write:text=ill@0 crash:2@2 recover:2@3 request:1:write:text=well@4",
             "Stuck",
-            "it lacks broadcast 1 of Node 0",
+            "it has forgotten “ill” from Node 0",
         ),
     ],
 )
@@ -186,3 +186,17 @@ def test_a_held_broadcast_is_still_awaited_after_its_sender_crashes():
         "Waiting",
         "Node 2 waits for “ill” from Node 0.",
     )
+
+
+@pytest.mark.parametrize(
+    ("faults", "word", "said"),
+    [
+        ("crash:1@5 recover:1@6", "Lost", "Node 1 has forgotten “ill” from Node 0 in a crash."),
+        ("cut:0/1,2@0", "Lost", "Nodes 1 and 2 lack “ill” from Node 0."),
+        ("cut:0/1,2@9", "", "delivered “ill”. A new broadcast would not reach every node."),
+    ],
+)
+def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, said):
+    player = Player("causal-broadcast/?live=1&until=30&do=request:0:write:text=ill@0")
+    assert player.add(*faults.split()).word == word
+    assert said in player.situation["text"]

@@ -181,3 +181,16 @@ def test_a_paused_bank_does_not_hide_that_a_snapshot_cannot_complete():
     player.add("pause:1@21-221", "crash:0@14")
     assert player.situation["text"].startswith("Snapshot 1 cannot complete")
     assert player.causes == "Cause: Bank 0 is down."
+
+
+@pytest.mark.parametrize(
+    ("faults", "word", "said"),
+    [
+        ("pause:1@5-200 crash:0@20", "Stuck", "Bank 0 has lost its part in a crash."),
+        ("drop:1~2.Marker crash:0@20", "Stuck", "Bank 2 has missed a Marker"),
+    ],
+)
+def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, said):
+    player = Player("chandy-lamport/?persist=1&net=3&live=1&until=40&do=request:1:next_snapshot@1")
+    assert player.add(*faults.split()).word == word
+    assert said in player.situation["text"]

@@ -148,10 +148,10 @@ def test_duplicates_of_all_messages_change_no_delivery(ordering):
 @pytest.mark.parametrize(
     ("preset", "ordering", "delivered", "cause"),
     [
-        ("member-crashes", "isis", ["", "", ""], "B to P3 is missing"),
+        ("member-crashes", "isis", ["", "", ""], "P3 lacks broadcast B"),
         ("member-crashes", "sequencer", ["B", "B", ""], "P3 never delivers B"),
-        ("sender-crashes", "isis", ["A", "A", ""], "the agreed priority of A to P3 is missing"),
-        ("sequencer-crashes", "sequencer", ["B", "B", ""], "the number of B to P3 is missing"),
+        ("sender-crashes", "isis", ["A", "A", ""], "P3 lacks the agreed priority of A"),
+        ("sequencer-crashes", "sequencer", ["B", "B", ""], "P3 lacks the number of B"),
     ],
 )
 def test_a_crash_stops_deliveries_and_the_situation_says_why(preset, ordering, delivered, cause):
@@ -163,8 +163,8 @@ def test_a_crash_stops_deliveries_and_the_situation_says_why(preset, ordering, d
 @pytest.mark.parametrize("ordering", ORDERINGS)
 def test_a_restart_helps_if_the_member_has_missed_no_message(ordering):
     player = Player(f"{SLUG}/?ordering={ordering}&{BOTH}&live=1&until=9").do("crash:p1")
-    assert player.word == "Waiting"
-    assert player.way_out().request()
+    assert "A new broadcast would" in player.situation["text"]
+    assert player.repair() and player.request()
     assert "All 3 members have delivered" in player.wait(9).situation["text"]
 
 
@@ -213,3 +213,19 @@ def test_a_crash_during_a_broadcast_blocks_a_running_member_despite_a_sequencer(
     faults = f"{submit(2)}&do=crash:p2@p2~p1.Broadcast&{submit(3, tick=5)}"
     player = Player(f"{SLUG}/?ordering=sequencer&live=1&until=40&{faults}")
     assert player.situation["text"].startswith("P3 never delivers B or later broadcasts")
+
+
+@pytest.mark.parametrize(
+    ("faults", "word", "said"),
+    [
+        ("crash:p2@0 crash:p3@0", "Stuck", "P2 and P3 lack broadcast A"),
+        ("drop:p2~p1.Proposal", "Stuck", "P1 lacks P2's proposal for A"),
+        ("crash:p2@9", "", "A new broadcast would need a proposal from P2."),
+    ],
+)
+def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, said):
+    player = Player(
+        "total-order-broadcast/?live=1&until=30&do=request:p1:submit:operation=deposit@1"
+    )
+    assert player.add(*faults.split()).word == word
+    assert said in player.situation["text"]

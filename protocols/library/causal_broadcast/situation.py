@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, situation, try_this
+from protocols.services.shortened_lists import nodes_with_verb
 
 from .display import result_of
 from .lines import author_of, text_of
@@ -22,20 +23,20 @@ NO_REPAIR = "The protocol sends nothing again."
 def how_things_stand(protocol: CausalBroadcast, view: NetworkView) -> str | Problem:
     live = view.up(Peer)
     if not live:
-        return Problem("Waiting", "No node can broadcast.")
-    if problem := _never_delivered(view, live):
+        return "All nodes are down, and have forgotten their deliveries."
+    # With this bug the vectors count broadcasts that were never made.
+    if not protocol.mutated("counts-receipts") and (problem := _never_delivered(view, live)):
         return problem
     for one in live:
         if one.buffer and view.idle and not view.in_flight(Post):
             held = f"{one.title} holds back {quoted(next(iter(one.buffer)))} forever"
-            return Problem("Stuck", f"{held}, although no broadcast is on its way.")
-    if view.partitioned and (view.idle or not view.in_flight(Post)):
-        if problem := _behind_partition(view):
-            return problem
-        for one in live:
-            if problem := view.blocked("broadcasts cannot reach every node", one, live):
-                return problem
-    return _progress(protocol, view)
+            return Problem("Stuck", f"{held}, although no broadcast is on its way.", kind=held)
+    if not view.partitioned or (view.in_flight(Post) and not view.idle):
+        return _progress(protocol, view)
+    running = [one for one in live if one.id not in view.paused]
+    is_split = not all(view.reaches(one, other) for one in running for other in running)
+    new = " A new broadcast would not reach every node." * is_split
+    return _behind_partition(view) or _progress(protocol, view) + new
 
 
 def _behind_partition(view: NetworkView) -> Problem | None:
@@ -45,11 +46,11 @@ def _behind_partition(view: NetworkView) -> Problem | None:
         for line, stamp in me.buffer.items():
             if me.vector[at] < post.stamp[at] <= stamp[at] and not view.reaches(sender, me):
                 held = f"{me.title} holds back {quoted(line)}, which depends on “{post.text}”."
-                return Problem("Waiting", held, view.repair(heal=True))
+                return Problem("Waiting", held, view.repair(heal=True), held)
     for sender, receiver, post, _ in view.in_flight(Post) if view.idle else ():
         if receiver not in view.down:
             said = f"{view.name_of(receiver)} waits for “{post.text}” from {view.name_of(sender)}."
-            return Problem("Waiting", said, view.repair(heal=True))
+            return Problem("Waiting", said, view.repair(heal=True), said)
     return None
 
 
@@ -75,11 +76,9 @@ def _never_delivered(view: NetworkView, live: list[Peer]) -> Problem | None:
         number = _first_gap(view, one, author)
         for line, stamp in one.buffer.items():
             if stamp[author.index] >= number:
-                said = (
-                    f"{one.title} holds back {quoted(line)} forever: it lacks broadcast {number} "
-                )
-                said += f"of {author.title}."
-                return Problem("Stuck", f"{said} {NO_REPAIR}")
+                held = f"{one.title} holds back {quoted(line)} forever"
+                said = f"{held}: it {_lack(view, one, author)[0]}. {NO_REPAIR}"
+                return Problem("Stuck", said, kind=held)
     for author in live:
         own = [line for line in author.delivered if author_of(line) == author.id]
         for one in live if author.id in view.faulty and own else ():
@@ -87,10 +86,28 @@ def _never_delivered(view: NetworkView, live: list[Peer]) -> Problem | None:
                 ignores = f"{one.title} ignores {quoted(own[-1])} as a copy"
                 cause = f"{author.title} counts its broadcasts from 1 again"
                 return Problem("Stuck", f"{ignores}, because {cause}.", kind="reused number")
-    for one, author in gaps:
-        lacks = f"{one.title} lacks broadcast {_first_gap(view, one, author)} of {author.title}"
-        return Problem("Lost", f"{lacks} forever. {NO_REPAIR}")
-    return None
+    if not gaps:
+        return None
+    lacks = [(one, _lack(view, one, author)) for one, author in gaps]
+    first = lacks[0][1]
+    said = nodes_with_verb([one for one, lack in lacks if lack == first], *first)
+    return Problem("Lost", f"{said}. {NO_REPAIR}", kind=said)
+
+
+def _lack(view: NetworkView, me: Peer, author: Peer) -> tuple[str, str]:
+    """What a sentence says of a node with this gap, and of several such nodes."""
+    at, number = author.index, _first_gap(view, me, author)
+    lost = [one for one in view.lost(Post) if one.sender == author.id]
+    texts = [one.message.text for one in lost if one.message.stamp[at] == number]
+    for one in view.each(Peer):
+        own = [text_of(line) for line in one.delivered if author_of(line) == author.id]
+        texts += own[number - 1 : number]
+    name = f"“{texts[0]}”" if texts else f"broadcast {number}"
+    name += "" if me.id == author.id else f" from {author.title}"
+    missed = any(one.receiver == me.id and one.message.stamp[at] >= number for one in lost)
+    if me.id in view.faulty and not missed:
+        return f"has forgotten {name} in a crash", f"have forgotten {name} in a crash"
+    return f"lacks {name}", f"lack {name}"
 
 
 def _first_gap(view: NetworkView, me: Peer, author: Peer) -> int:

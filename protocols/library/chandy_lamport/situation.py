@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.shortened_lists import nodes_with_verb
+from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 from .narration import in_coins
 from .rules import Bank, Marker, Transfer
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 @situation
 def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Problem:
     if harm := _lost_coins(protocol, view):
-        return Problem("Lost", harm, kind="coins")
+        return Problem("Lost", harm, kind=harm)
     banks = in_latest_snapshot(view)
     if complete_snapshot(view) or all(one.recorded is None for one in banks):
         return protocol.result_of(view)
@@ -30,17 +30,22 @@ def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Proble
     if erased := _erased_after_completion(view, banks):
         lost = f"{nodes_with_verb(erased)} since lost a part, which was only in memory"
         said = f"All banks completed {name.lower()}, but {lost}."
-        return Problem("Lost", said, _new_snapshot(view, banks), "snapshot")
-    held = view.in_flight(Marker)
-    lacking = [one for one in view.each(Bank) if _lacks_a_marker(view, one, banks)]
-    if view.paused or held:
-        receivers = [one for one in view.each(Bank) if any(one.id == two.receiver for two in held)]
-        if not lacking:
-            needs = f": {nodes_with_verb(receivers, 'waits', 'wait')} for a Marker" if held else ""
-            return Problem("Waiting", f"{name} cannot complete yet{needs}.")
-    lacks = nodes_with_verb(lacking, "lacks", "lack") if lacking else "a bank lacks"
-    said = f"{name} cannot complete: {lacks} a Marker, and no bank repeats it."
-    return Problem("Stuck", said, _new_snapshot(view, banks))
+        return Problem("Lost", said, _new_snapshot(view, banks), lost)
+    if missed := [one for one in view.each(Bank) if _has_missed_a_marker(view, one, banks)]:
+        why = f"{nodes_with_verb(missed)} missed a Marker, and no bank repeats it"
+        return Problem("Stuck", f"{name} cannot complete: {why}.", _new_snapshot(view, banks), why)
+    held = {one.receiver for one in view.in_flight(Marker)}
+    erased = [one for one in view.each(Bank) if _has_forgotten_a_marker(view, one, banks)]
+    if (view.paused or held) and not erased:
+        receivers = [one for one in view.each(Bank) if one.id in held]
+        why = f": a Marker has not reached {named_or_counted(receivers)}" if held else ""
+        return Problem("Waiting", f"{name} cannot complete yet{why}.", kind=why)
+    # No Marker was dropped, so a bank has forgotten one, or has crashed before it sent all its own.
+    erased = erased or [one for one in banks if one.recorded is None and one.id in view.faulty]
+    why = "a bank lacks a Marker"
+    if erased:
+        why = f"{nodes_with_verb(erased, 'has lost its part', 'have lost their parts')} in a crash"
+    return Problem("Stuck", f"{name} cannot complete: {why}.", _new_snapshot(view, banks), why)
 
 
 def _markers_move(view: NetworkView) -> bool:
@@ -62,12 +67,22 @@ def _erased_after_completion(view: NetworkView, banks: list[Bank]) -> list[Bank]
     return [one for one in banks if one.recorded is None] if is_done else []
 
 
-def _lacks_a_marker(view: NetworkView, me: Bank, banks: list[Bank]) -> bool:
-    """Whether it needs a Marker that was sent and is no longer on its way."""
+def _needed_from(view: NetworkView, me: Bank, banks: list[Bank]) -> set[str]:
+    """The banks whose Marker it needs, and is not about to get."""
     needed = me.awaited if me in banks and me.recorded is not None else me.incoming
-    coming = {one.sender for one in view.in_flight(Marker) if one.receiver == me.id}
+    return set(needed) - {one.sender for one in view.in_flight(Marker) if one.receiver == me.id}
+
+
+def _has_missed_a_marker(view: NetworkView, me: Bank, banks: list[Bank]) -> bool:
+    lost = (one for one in view.lost(Marker) if one.message.instance == banks[0].instance)
+    senders = {one.sender for one in lost if one.receiver == me.id}
+    return not senders.isdisjoint(_needed_from(view, me, banks))
+
+
+def _has_forgotten_a_marker(view: NetworkView, me: Bank, banks: list[Bank]) -> bool:
+    """Whether it has crashed, and needs a Marker that was sent and is no longer on its way."""
     sent = {one.id for one in banks if one.recorded is not None and not view.timers(one)}
-    return not (sent - coming).isdisjoint(needed)
+    return me.id in view.faulty and not sent.isdisjoint(_needed_from(view, me, banks))
 
 
 def _lost_coins(protocol: ChandyLamport, view: NetworkView) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from protocols.kernel import Message, NetworkView
+from protocols.kernel import Message, NetworkView, listed
 
 from .deliveries import not_delivered, not_received
 from .member import Broadcast, Member
@@ -59,11 +59,14 @@ def _awaited_of(sender: str, receiver: str, message: Message) -> Awaited:
     return Awaited(type(message), message.name, sender, receiver)
 
 
-def in_words(view: NetworkView, one: Awaited) -> str:
-    sender, receiver = view.name_of(one.sender), view.name_of(one.receiver)
+def in_words(view: NetworkView, alike: list[Awaited]) -> str:
+    """Messages of one class about one broadcast, without their receivers."""
+    kind, name = alike[0][:2]
+    senders = [view.name_of(one.sender) for one in alike]
+    proposals = f"the proposals of {listed(senders)}" if senders[1:] else f"{senders[0]}'s proposal"
     return {
-        Broadcast: f"broadcast {one.name} to {receiver}",
-        Proposal: f"{sender}'s proposal for {one.name}",
-        Agreed: f"the agreed priority of {one.name} to {receiver}",
-        Order: f"the number of {one.name} to {receiver}",
-    }[one.kind]
+        Broadcast: f"broadcast {name}",
+        Proposal: f"{proposals} for {name}",
+        Agreed: f"the agreed priority of {name}",
+        Order: f"the number of {name}",
+    }[kind]

@@ -175,7 +175,8 @@ def result_of(protocol: TotalOrderBroadcast, view: View) -> str:
     """What the running members have delivered, and their balance."""
     members, live = list(view.each(Member)), view.up(Member)
     if not any(one.delivered for one in live):
-        return f"No {'running ' if view.down else ''}member has delivered a broadcast."
+        said = f"No {'running ' if view.down else ''}member has delivered a broadcast."
+        return said if live else "All members are down."
     if behind := [one for one in live if not_delivered(one, members)]:
         return f"{nodes_with_verb(behind)} not delivered every broadcast."
     have = all_or_named(live, len(members), "member")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, listed, situation, try_this
+from protocols.services.verb_agreement import with_verb
 
 from .account import DEPOSIT, INTEREST
 from .awaited import Awaited, awaited, in_words, on_their_way
@@ -28,9 +29,12 @@ def how_things_stand(protocol: TotalOrderBroadcast, view: NetworkView) -> str | 
     coming = on_their_way(view)
     if problem := _never_delivered(protocol, view, coming):
         return problem
-    if (view.idle or not coming) and (problem := _blocked(protocol, view, coming)):
-        return problem
-    return _progress(view) or result_of(protocol, view)
+    if view.idle and view.partitioned:
+        for one in (one for one in coming if one in awaited(view)):
+            arrives = f"{in_words(view, [one])} arrives at {view.name_of(one.receiver)}"
+            said = f"{_consequence(view, one)} until {arrives}."
+            return Problem("Waiting", said, view.repair(view.nodes, heal=True), arrives)
+    return _progress(view) or result_of(protocol, view) + _next_broadcast(protocol, view)
 
 
 def _divergence(view: NetworkView) -> str:
@@ -50,57 +54,48 @@ def _never_delivered(
     """No member sends a message again, so one missing message is final."""
     if not (view.faulty or view.lost(Message)):
         return None
-    missing = (one for one in awaited(view) if one not in coming)
+    missing = [one for one in awaited(view) if one not in coming]
     # A running member that is blocked matters more than one that is down.
     gone = sorted(missing, key=lambda one: one.receiver in view.down)
-    problems = (_loss(protocol, view, one) for one in gone)
+    problems = (_loss(protocol, view, [m for m in missing if m[:2] == one[:2]]) for one in gone)
     return min(problems, key=lambda one: one.word != "Stuck", default=None)
 
 
-def _loss(protocol: TotalOrderBroadcast, view: NetworkView, gone: Awaited) -> Problem:
-    name, receiver = gone.name, view.name_of(gone.receiver)
-    cause = f"{in_words(view, gone)} is missing, and nothing is resent."
-    if protocol.ordering == "isis" and gone.kind is not Agreed:
-        return Problem("Stuck", f"{name} blocks later broadcasts forever: {cause}")
-    if protocol.ordering == "sequencer" and gone.receiver == protocol.sequencer_id:
-        return Problem("Lost", f"{name} never gets a sequence number: {cause}")
+def _loss(protocol: TotalOrderBroadcast, view: NetworkView, gone: list[Awaited]) -> Problem:
+    """Of messages of one class about one broadcast."""
+    (kind, name, _, _), ids = gone[0], {one.receiver for one in gone}
+    receivers = [view.name_of(one) for one in view.nodes if one in ids]
+    lack = f"{with_verb(receivers, 'lacks', 'lack')} {in_words(view, gone)}"
+    cause = f"{lack}, and nothing is resent."
+    if protocol.ordering == "isis" and kind is not Agreed:
+        return Problem("Stuck", f"No member can ever deliver {name}: {cause}", kind=lack)
+    if protocol.ordering == "sequencer" and protocol.sequencer_id in ids:
+        return Problem("Lost", f"{name} never gets a sequence number: {cause}", kind=lack)
+    never = f"{with_verb(receivers, 'never delivers', 'never deliver')} {name}"
     is_numbered = any(one.has_received(name) for one in view.each(Sequencer))
-    if gone.kind is Agreed or (is_numbered and not protocol.mutated("ignores-gaps")):
-        return Problem("Stuck", f"{receiver} never delivers {name} or later broadcasts: {cause}")
-    return Problem("Lost", f"{receiver} never delivers {name}: {cause}")
+    if kind is Agreed or (is_numbered and not protocol.mutated("ignores-gaps")):
+        return Problem("Stuck", f"{never} or later broadcasts: {cause}", kind=lack)
+    return Problem("Lost", f"{never}: {cause}", kind=lack)
 
 
-def _blocked(
-    protocol: TotalOrderBroadcast, view: NetworkView, delayed: list[Awaited]
-) -> Problem | None:
-    """The crash or partition that keeps an idle group from going on."""
-    members = list(view.each(Member))
-    repair = view.repair(members, heal=True)
-    if delayed and view.partitioned:
-        said = f"{_consequence(view, delayed[0])} until {in_words(view, delayed[0])} arrives."
-        return Problem("Waiting", said, repair, "delayed")
+def _next_broadcast(protocol: TotalOrderBroadcast, view: NetworkView) -> str:
+    """A sentence with a leading space, if a crash or a partition would hold it up."""
     if view.down and protocol.ordering == "isis":
-        said = "ISIS needs a proposal from every member, so no new broadcast can be delivered."
-    elif protocol.ordering == "sequencer" and protocol.sequencer_id in view.down:
-        said = "No new broadcast gets a number without the sequencer."
-    elif len(view.down) == len(members):
-        said = "No member can broadcast."
-    elif view.partitioned:
-        said = "Not every member can get its broadcasts delivered by all members."
-    else:
-        return None
-    return Problem("Waiting", said, repair)
+        down = listed(view.name_of(one) for one in view.nodes if one in view.down)
+        return f" A new broadcast would need a proposal from {down}."
+    if protocol.ordering == "sequencer" and protocol.sequencer_id in view.down:
+        return " A new broadcast would get no sequence number."
+    return " Some new broadcasts would not be delivered by all members." * view.partitioned
 
 
 def _consequence(view: NetworkView, delayed: Awaited) -> str:
     name, receiver = delayed.name, view.get(delayed.receiver, Member)
-    if receiver.has_delivered(name):
-        return f"{view.name_of(delayed.sender)} cannot reach {receiver.title}"
     if isinstance(receiver, IsisMember) and name not in receiver.agreed:
         behind = receiver.held_back() if receiver.queue[:1] == [name] else []
         if behind:
             return f"{behind[0]} waits behind the undeliverable {name}"
-        return f"{name} stays undeliverable"
+        if delayed.kind is not Agreed:
+            return f"{name} stays undeliverable"
     return f"{receiver.title} cannot deliver {name}"
 
 
@@ -139,7 +134,7 @@ def _bystanders(protocol: TotalOrderBroadcast, view: NetworkView) -> list[str]:
     return [one.id for one in sorted(others, key=lambda one: not isinstance(one, Sequencer))]
 
 
-@try_this("A partition delays a message", "situation=Waiting", "situation~ arrives.")
+@try_this("A partition delays a message", "situation=Waiting", "situation~ arrives at ")
 def broadcast_is_held(protocol: TotalOrderBroadcast, view: NetworkView) -> list[str] | str:
     """A third member broadcasts the other operation, which must then wait or overtake."""
     others = _bystanders(protocol, view)
