@@ -28,7 +28,7 @@ from protocols.services.workflow_orders import Client, Server, Service
 from protocols.services.workflow_view import history_ledger
 
 _USE_KEYS: Final = WayOut("Turn on “Idempotency keys”", parameters="keys=1")
-_POLL: Final = WayOut("Let the customer ask", parameters="poll=1")
+_POLL: Final = WayOut("Let the Customer ask", parameters="poll=1")
 
 
 def current_order(view: View) -> View:
@@ -90,7 +90,7 @@ def _quoted(activity: str) -> str:
 def _ended(view: NetworkView, server: Server) -> str:
     """The result, with a refusal or else with what had to be repeated."""
     result: str = server.protocol.result_of(view)
-    if refusal := _refusal(server):
+    if refusal := _refusal(view, server):
         return refusal + result
     if retried := next((one for one in server.history if one.attempt > 1), None):
         return f"{result} {_quoted(retried.name)} took {retried.attempt} attempts."
@@ -99,27 +99,26 @@ def _ended(view: NetworkView, server: Server) -> str:
     return result
 
 
-def _refusal(server: Server) -> str:
+def _refusal(view: NetworkView, server: Server) -> str:
     """A sentence that ends with a space, if a service has refused an activity."""
     failed = (one for one in server.history if one.kind is Kind.ACTIVITY_FAILED)
     activity = next((one.name for one in failed if one.detail == REFUSED), "")
     if not activity:
         return ""
-    return (
-        f"{server.name_of(server.protocol.service_of(activity))} has refused {_quoted(activity)}. "
-    )
+    service = view.name_of(server.protocol.service_of(activity))
+    return f"{service[0].upper()}{service[1:]} has refused {_quoted(activity)}. "
 
 
 def _result_unknown(view: NetworkView, order: int) -> str | Problem | None:
     customer = view.get("customer", Client)
     if customer.knows_result():
         return None
-    consequence = f"the Customer cannot learn the result of order {order}"
+    consequence = f"order {order} has ended, but the Customer cannot learn the result"
     if customer.protocol.poll:
         if _arrives(view, WorkflowClosed, "server", "customer"):
             return None
         asks = f"Order {order} has ended. The Customer has missed the result, and will ask for it."
-        return view.blocked(consequence, "server", ["customer"], kind="customer") or asks
+        return _blocked(view, consequence, "server", "customer") or asks
     if view.in_flight(WorkflowClosed):
         return _stopped(view, consequence, "server", "customer", WorkflowClosed)
     if not view.idle:
@@ -132,15 +131,13 @@ def _workflow_stopped(view: NetworkView, server: Server) -> Problem | None:
     """Whether the server does not run, or would repeat a task for ever."""
     order = f"order {server.instance}"
     if server.id in view.down | view.paused:
-        return view.blocked(f"{order} cannot continue", server, [])
+        return _blocked(view, f"{order} cannot continue", "server")
     if workflow_history.task_open(server.history):
         gets_task = _arrives(view, WorkflowTask, "server", "worker")
         will_answer = gets_task and view.reaches("worker", server)
         if will_answer or _arrives(view, TaskCompleted, "worker", "server"):
             return None
-        return view.blocked(
-            f"the workflow of {order} cannot continue", server, ["worker"], kind="worker"
-        )
+        return _blocked(view, f"the workflow of {order} cannot continue", "server", "worker")
     if not server.pending or server.protocol.retry(server.pending).attempts:
         return None
     service = view.get(server.protocol.service_of(server.pending), Service)
@@ -150,8 +147,29 @@ def _workflow_stopped(view: NetworkView, server: Server) -> Problem | None:
     will_report = (gets_task or service.doing or service.reports) and view.reaches(service, server)
     if will_report or _arrives(view, ActivityCompleted, service.id, "server"):
         return None
-    unfinished = f"{_quoted(server.pending)} of {order} cannot finish"
-    return view.blocked(unfinished, server, [service], kind=service.id)
+    activity = f"{_quoted(server.pending)} of {order}"
+    said = (
+        f"the Server gets no report on {activity}" if service.doing else f"{activity} cannot finish"
+    )
+    if _has_finished(view, server, service):
+        said = f"the Server cannot learn that {activity} has finished"
+    return _blocked(view, said, "server", service.id)
+
+
+def _has_finished(view: NetworkView, server: Server, service: Service) -> bool:
+    """Of the pending activity. Without idempotency keys, only its report shows that."""
+    reports = (
+        one.message for one in view.lost(ActivityCompleted) + view.in_flight(ActivityCompleted)
+    )
+    return f"order-{server.instance}/{server.pending}" in service.known or any(
+        (one.instance, one.activity) == (server.instance, server.pending) for one in reports
+    )
+
+
+def _blocked(view: NetworkView, consequence: str, node: str, *others: str) -> Problem | None:
+    """Each consequence is a problem of its own, whose button repairs its causes."""
+    problem = view.blocked(consequence, node, others, kind=consequence)
+    return problem and problem._replace(way_out=None)
 
 
 def _stopped(
@@ -160,7 +178,7 @@ def _stopped(
     """Whether no message of this kind can get through."""
     if view.reaches(sender, receiver) or _arrives(view, kind, sender, receiver):
         return None
-    return view.blocked(consequence, sender, [receiver], kind="customer")
+    return _blocked(view, consequence, sender, receiver)
 
 
 def _arrives(view: NetworkView, kind: type[Message], sender: str, receiver: str) -> bool:

@@ -5,6 +5,7 @@ from random import Random
 import pytest
 
 import protocols
+from tests.support.library.player import Player
 from tests.support.library.reading import status
 from tests.support.library.shown import cells_at, headline, status_names
 from tests.support.random_scenarios import random_scenario
@@ -316,3 +317,13 @@ def test_the_view_shows_the_failed_step_and_the_compensations():
         "released",
         "failed",
     ]
+
+
+@pytest.mark.parametrize(
+    ("faults", "word", "said"),
+    [("crash:broker@1", "Waiting", "cannot get from Order Service to the Broker.")],
+)
+def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, said):
+    player = Player("choreography/?redelivery=1&live=1&until=30")
+    assert player.add(*faults.split()).word == word
+    assert said in player.situation["text"]

@@ -7,6 +7,7 @@ import pytest
 
 import protocols
 from protocols.services import workflow_history
+from tests.support.library.player import Player
 from tests.support.library.reading import handed_out, histories, sends, state, status
 from tests.support.library.shown import cells_at, headline, status_names
 from tests.support.random_scenarios import random_scenario
@@ -339,3 +340,8 @@ def test_the_crash_scenario_opens_at_the_replay_that_finds_the_payment():
     assert ledger.cursor == (10, "Worker replayed events 1 to 11")
     assert ledger.caption == "“Take payment”: taken from the history, not run again by the replay."
     assert cells_at(one, at)["Payment"] == ["charged final"]
+
+
+def test_the_button_names_the_server_with_its_article():
+    player = Player("coffee-shop/?live=1&until=20&do=crash:server@15")
+    assert player.situation["way_out"]["label"] == "Restart the Server"

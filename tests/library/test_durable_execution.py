@@ -7,6 +7,7 @@ import pytest
 
 import protocols
 from protocols.services import workflow_history
+from tests.support.library.player import Player
 from tests.support.library.reading import handed_out, histories, sends, state, status
 from tests.support.library.shown import cells_at, headline, status_names
 from tests.support.random_scenarios import random_scenario
@@ -428,3 +429,20 @@ def test_the_view_shows_that_changed_code_fails_the_replay():
     one = preset("changed-code")
     ledger = one.views_at(len(one.events) - 1)["history"].content
     assert ledger.cursor == (10, "Replay of events 1 to 11 failed")
+
+
+@pytest.mark.parametrize(
+    ("faults", "word", "said"),
+    [
+        (
+            "cut:payment~server@0",
+            "Waiting",
+            "cannot learn that “Process payment” of order 1 has finished.",
+        ),
+        ("cut:server~payment@0", "Waiting", "“Process payment” of order 1 cannot finish."),
+    ],
+)
+def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, said):
+    player = Player("durable-execution/?live=1&until=30")
+    assert player.add(*faults.split()).word == word
+    assert said in player.situation["text"]

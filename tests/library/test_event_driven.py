@@ -307,7 +307,7 @@ def test_the_broker_shows_a_redelivery_and_the_result_counts_it():
     one = preset("ack-lost")
     assert status_names(one, "broker") == ["idle", "delivering", "[redelivering]", "idle"]
     assert headline(one) == (
-        "The services store 1 user and no note. Subscribers have ignored 1 duplicate."
+        "The services store 1 user and no notes. Subscribers have ignored 1 duplicate."
     )
 
 
@@ -335,3 +335,24 @@ def test_the_way_out_delivers_a_dead_letter_again():
     player = Player("event-driven/?story=user&live=1&until=100&do=crash:notes@0")
     assert player.word == "Stuck" and "dead-letter queue" in player.situation["text"]
     assert state(player.way_out().wait(3).run, "notes")["known"] == ["ann"]
+
+
+@pytest.mark.parametrize(
+    ("faults", "word", "said"),
+    [
+        (
+            "crash:users@20",
+            "",
+            "no notes. All events are processed. A new sign-up would get no answer.",
+        ),
+        (
+            "cut:users~client@0",
+            "Waiting",
+            "has executed “Create user: ann”, but the Client gets no answer.",
+        ),
+    ],
+)
+def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, said):
+    player = Player("event-driven/?mode=queue&write=outbox&story=user&live=1&until=30")
+    assert player.add(*faults.split()).word == word
+    assert said in player.situation["text"]

@@ -441,12 +441,11 @@ def test_the_view_strikes_out_returned_items_and_refunds():
     ]
 
 
-def test_an_empty_stock_is_named_and_the_way_out_restocks():
+def test_an_empty_stock_is_named_and_a_restock_helps():
     player = Player(f"{SLUG}/?a=2&basket=1A&live=1&until=20")
     assert player.request()
-    assert player.wait(20).word == "Waiting"
-    assert "stock of item A" in player.situation["text"]
-    assert player.way_out().request()
+    assert "would need a restock of item A" in player.wait(20).situation["text"]
+    assert player.do("request:product:restock").request()
     assert state(player.wait(20).run, "order")["status"]["c1-3"] == "confirmed"
     assert player.word == ""
 
@@ -464,3 +463,16 @@ def test_an_order_that_ends_leaves_the_timer_to_an_older_order_of_its_client():
     faults = "do=crash:payment@0&do=request:c1:order@45&do=recover:payment@90"
     one = run(f"asks=1&breaker=0&a=2&{faults}")
     assert state(one, "order")["status"] == {"c1": "cancelled", "c1-2": "rejected"}
+
+
+@pytest.mark.parametrize(
+    ("faults", "word", "said"),
+    [
+        ("crash:gateway@22", "", "A new order would get no result."),
+        ("cut:gateway~c1@0", "Waiting", "is confirmed, but Client 1 gets no result."),
+    ],
+)
+def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, said):
+    player = Player("orders/?live=1&until=24")
+    assert player.add(*faults.split()).word == word
+    assert said in player.situation["text"]

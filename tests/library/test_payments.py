@@ -446,3 +446,20 @@ def test_the_way_out_of_a_double_charge_is_to_turn_on_idempotency_keys():
     assert "charged twice for order 1" in player.situation["text"]
     assert state(player.way_out().run, "p1")["taken"] == {"order-1": 1}
     assert "drop:p1~gateway.Result" in player.scenario.text
+
+
+@pytest.mark.parametrize(
+    ("faults", "word", "said"),
+    [
+        ("crash:gateway@20", "", "has succeeded. A new payment would get no result."),
+        (
+            "cut:gateway~client@0",
+            "Waiting",
+            "The card is charged for order 1, but the Client gets no result.",
+        ),
+    ],
+)
+def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, said):
+    player = Player("payments/?keys=1&live=1&until=30")
+    assert player.add(*faults.split()).word == word
+    assert said in player.situation["text"]

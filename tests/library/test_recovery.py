@@ -67,8 +67,9 @@ def disturbed(slug, seed):
 
 
 def check_waiting(player, progress):
-    """Only the end of a pause ends it by itself, and its buttons end it."""
-    is_over = not player.fork().wait(progress.settles_in).word
+    """Its buttons end it. By itself it ends only with a pause, or when the request is given up."""
+    later = player.fork().wait(progress.settles_in)
+    is_over = not later.word and " would " not in later.situation["text"]  # of a new request
     assert player.run.world.paused or not is_over, f"Waiting ends by itself.\n{player}"
     start = repr(player)
     # A message to a paused node is dropped only when the pause ends, so no situation knows it yet.

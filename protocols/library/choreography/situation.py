@@ -31,15 +31,15 @@ COMPENSATE: Final = WayOut("Turn on “Compensation”", parameters="compensatio
 REDELIVER: Final = WayOut("Turn on “Redelivery”", parameters="redelivery=1")
 # The message that a service has processed -> how far the order is then; the latest step first
 STAGES: Final = {
-    "PaymentRefunded": "Order {} is cancelled, and the Order Service writes to the Customer.",
+    "PaymentRefunded": "Order {} is cancelled, and Order Service writes to the Customer.",
     "PaymentProcessed failed": "The payment for order {} has failed, and the order is cancelled.",
     "OrderShipped failed": "Order {} cannot be shipped, so the services compensate their steps.",
     "InventoryReserved failed": "Order {} has no goods, so the Customer gets a refund.",
-    "OrderShipped ok": "Order {} is shipped, and the Notification Service writes to the Customer.",
-    "InventoryReserved ok": "Order {} has reached the Shipping Service.",
-    "PaymentProcessed ok": "Order {} has reached the Inventory Service.",
-    "OrderCreated": "Order {} has reached the Payment Service.",
-    "PlaceOrder": "The Order Service has accepted order {}.",
+    "OrderShipped ok": "Order {} is shipped, and Notification Service writes to the Customer.",
+    "InventoryReserved ok": "Order {} has reached Shipping Service.",
+    "PaymentProcessed ok": "Order {} has reached Inventory Service.",
+    "OrderCreated": "Order {} has reached Payment Service.",
+    "PlaceOrder": "Order Service has accepted order {}.",
 }
 Hop = tuple[str, str, Message]  # sender, receiver, message
 
@@ -94,7 +94,7 @@ def _contradiction(view: NetworkView, records: View, order: int) -> Problem | No
     is_cancelled = records.get("order", Order).status == CANCELLED
     if not is_cancelled or not (shipped or payment.charged > payment.refunded) or not view.idle:
         return None
-    said = f"Order {order} is cancelled, but a duplicate event has left it"
+    said = f"Order {order} is cancelled, but a duplicate event has left the order"
     return Problem("Inconsistent", f"{said} {'shipped' if shipped else 'paid'}.", DEDUPLICATE)
 
 
@@ -108,7 +108,7 @@ def _stopped(
 
     for service in view.each(Service):
         if any(one.instance == order for _, one in service.to_tell):
-            return view.blocked(f"order {order} cannot go on", service, [])
+            return view.blocked(f"order {order} cannot go on", service, [], kind=service.id)
     flying = [*filter(is_new, (one[:3] for one in view.in_flight(Message)))]
     stored = [*filter(is_new, _outboxes(view))]
     if any(view.reaches(sender, receiver) for sender, receiver, _ in (*flying, *stored)):
@@ -119,10 +119,11 @@ def _stopped(
         return None
     if stored or is_held or (flying and view.idle):
         sender, receiver, message = (stored or flying)[0]
-        is_kept = stored and sender in view.down
-        fate = "stays in the outbox until the restart" if is_kept else "cannot arrive"
+        fate = f"cannot get from {view.name_of(sender)} to {view.name_of(receiver)}"
+        if stored and sender in view.down:
+            fate = f"stays in the outbox until {view.name_of(sender)} restarts"
         consequence = f"“{message_name(message)}” of order {order} {fate}"
-        return view.blocked(consequence, sender, [receiver], kind=subject(message))
+        return view.blocked(consequence, sender, [receiver], kind=consequence)
     return None if flying or view.paused else _dead_end(protocol, view, records, order)
 
 
@@ -146,7 +147,7 @@ def _dead_end(protocol: Choreography, view: NetworkView, records: View, order: i
     lost = [one for one in lost if _is_awaited(protocol, view, records, one[:3])]
     if lost and not protocol.redelivery:
         said = f"“{message_name(lost[-1].message)}” is lost and never repeated, so {effect}."
-        return Problem("Stuck", said, REDELIVER)
+        return Problem("Stuck", said, REDELIVER, said)
     if not protocol.compensation and (protocol.redelivery or _has_failed(records)):
         said = f"A step has failed and no service has subscribed to failures, so {effect}."
         return Problem("Stuck", said, COMPENSATE, "no compensation")

@@ -140,8 +140,9 @@ def client_shown_as(me: Client) -> Status:
 
 
 def _rows_in_words(owner: Owner, noun: str) -> str:
-    """How many of its rows are not deleted: “1 user”, “no note”."""
-    return quantity_or_no(list(owner.rows.values()).count(CREATED), noun)
+    """How many of its rows are not deleted: “1 user”, “no notes”."""
+    count = list(owner.rows.values()).count(CREATED)
+    return quantity(count, noun) if count else f"no {noun}s"
 
 
 def _coloured(subscriber: Subscriber, status: Status) -> Status:

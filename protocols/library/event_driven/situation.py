@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
 from protocols.services.plain_names import plain_name
 from protocols.services.publish_subscribe import QUEUE, SYNC, Deliver
 
-from .rules import POISON, Broker, Client, Owner, Subscriber
+from .rules import POISON, Broker, Client, Owner, Subscriber, event_for
 
 if TYPE_CHECKING:
     from . import EventDriven
@@ -36,16 +36,13 @@ def how_things_stand(protocol: EventDriven, view: NetworkView) -> str | Problem:
     if problem := _last_delivery_failed(protocol, view):
         return problem
     # The kernel repairs all causes at once: the broker gives up on a subscriber that stays away.
-    if problem := _event_waits(protocol, view):
-        return problem._replace(way_out=None)
-    if problem := _no_sign_up(protocol, view) or _no_ack(view):
-        past = "" if _under_way(view) else f"{protocol.result_of(view)} "
-        return problem._replace(sentence=past + problem.sentence, way_out=None)
+    if problem := _event_waits(protocol, view) or _no_answer(protocol, view) or _no_ack(view):
+        return problem._replace(way_out=None, kind=problem.sentence)
     if poisoned := [event for name, event in dead if _is_poison(name, event)]:
         said = f"Notes Service cannot process {_quoted(poisoned[0])}"
         said += ", which is now in the dead-letter queue."
         return Problem("Stuck", said, NO_POISON, "poison") if protocol.story == POISON else said
-    return _under_way(view) or protocol.result_of(view)
+    return _under_way(view) or protocol.result_of(view) + _next_sign_up(protocol, view)
 
 
 def _quoted(name: str) -> str:
@@ -88,8 +85,8 @@ def _dead_letter(view: NetworkView, subscriber: str, event: str) -> Problem:
     repair = view.repair(view.nodes, heal=True)
     label = "Repair and deliver again" if repair else "Deliver the dead letters again"
     way_out = WayOut(label, (*(repair.do if repair else ()), "request:broker:redrive"))
-    said = f"{view.nodes[subscriber].title} has not acknowledged {_quoted(event)}"
-    return Problem("Stuck", f"{said}, so the event is in the dead-letter queue.", way_out)
+    said = f"{_quoted(event)} is in the dead-letter queue: {view.name_of(subscriber)} has not"
+    return Problem("Stuck", f"{said} acknowledged the event.", way_out, f"{subscriber} {event}")
 
 
 def _last_delivery_failed(protocol: EventDriven, view: NetworkView) -> Problem | None:
@@ -100,10 +97,8 @@ def _last_delivery_failed(protocol: EventDriven, view: NetworkView) -> Problem |
                 continue
             on_its_way = {one.message.event for one in view.in_flight(Deliver)}
             if not (event in on_its_way or _is_poison(name, event) or _has_copy(view, name, event)):
-                title = view.nodes[name].title
-                return Problem(
-                    "Stuck", f"The last delivery of {_quoted(event)} to {title} has failed."
-                )
+                said = f"The last delivery of {_quoted(event)} to {view.name_of(name)} has failed."
+                return Problem("Stuck", said, kind=f"{name} {event}")
     return None
 
 
@@ -114,15 +109,18 @@ def _event_waits(protocol: EventDriven, view: NetworkView) -> Problem | None:
         for event in owner.pending()[:1] if protocol.mode == QUEUE else ():
             if event not in broker.log and not view.reaches(owner, broker):
                 return view.blocked(f"{_quoted(event)} cannot be published", owner, [broker])
-            if view.down.isdisjoint((owner.id, broker.id)) and not view.connected(owner, broker):
-                return view.blocked(f"{_quoted(event)} stays in the outbox", owner, [broker])
-    for name, line in broker.queue.items():
-        unprocessed = [event for _, event, _ in line if _is_unprocessed(view, name, event)]
-        if unprocessed:
-            consumers = protocol.consumers_of(name)
-            if not any(_delivers(view, consumer, name) for consumer in consumers):
-                stays = f"{_quoted(unprocessed[0])} stays in the queue"
-                return view.blocked(stays, broker, dict.fromkeys([*consumers, name]), kind="queue")
+            is_up = view.down.isdisjoint((owner.id, broker.id))
+            if is_up and event in broker.log and not view.connected(owner, broker):
+                said = f"{owner.title} cannot learn that the Broker has stored {_quoted(event)}"
+                return view.blocked(said, owner, [broker])
+    waiting: dict[str, list[str]] = {}
+    for name in (one for one in view.nodes if one in broker.queue):
+        unprocessed = [one for _, one, _ in broker.queue[name] if _is_unprocessed(view, name, one)]
+        if unprocessed and not any(_delivers(view, c, name) for c in protocol.consumers_of(name)):
+            waiting.setdefault(unprocessed[0], []).append(name)
+    for event, names in waiting.items():
+        stays = f"{_quoted(event)} stays in the queue for {listed(map(view.name_of, names))}"
+        return Problem("Waiting", f"{stays}.")
     return None
 
 
@@ -131,24 +129,38 @@ def _delivers(view: NetworkView, consumer: str, subscriber: str) -> bool:
     return view.reaches("broker", consumer) and view.reaches(consumer, subscriber)
 
 
-def _no_sign_up(protocol: EventDriven, view: NetworkView) -> Problem | None:
-    """With direct calls, User Service needs every subscriber."""
+def _no_answer(protocol: EventDriven, view: NetworkView) -> Problem | None:
+    """To the command that is open. With direct calls, its service needs every subscriber."""
+    for command in view.get("client", Client).todo[:1]:
+        owner, event = (
+            view.get("users" if "User" in command else "notes", Owner),
+            event_for(command),
+        )
+        said = f"the Client gets no answer to {_quoted(command)}"
+        if event in owner.committed:
+            said = f"{owner.title} has executed {_quoted(command)}, but the Client gets no answer"
+        called = protocol.subscribers_of(event) if protocol.mode == SYNC else []
+        calls = f"{owner.title} cannot complete its calls for {_quoted(command)}"
+        return view.blocked(said, owner, ["client"]) or view.blocked(calls, owner, called)
+    return None
+
+
+def _next_sign_up(protocol: EventDriven, view: NetworkView) -> str:
+    """A sentence with a leading space, if it would not succeed."""
+    callers = [] if "client" in view.down | view.paused else ["client"]
+    if view.blocked("", "users", callers):
+        return " A new sign-up would get no answer."
     called = protocol.subscribers_of("UserCreated") if protocol.mode == SYNC else []
-    client = view.get("client", Client)
-    callers = [client] if client.todo or client.id not in view.down | view.paused else []
-    unanswered = "the Client gets no answer" if client.todo else "a new sign-up would get no answer"
-    return view.blocked(unanswered, "users", callers, kind="no sign-up") or view.blocked(
-        "no new user can sign up", "users", called, kind="no sign-up"
-    )
+    return " A new sign-up would fail." if view.blocked("", "users", called) else ""
 
 
 def _no_ack(view: NetworkView) -> Problem | None:
     """Without Acks, each event holds up its queue until the broker gives up on it."""
-    for name in view.get("broker", Broker).queue if view.partitioned else ():
-        if view.down.isdisjoint((name, "broker")) and not view.reaches(name, "broker"):
-            return view.blocked(
-                f"no Ack from {view.name_of(name)} can arrive", "broker", [name], kind="no Ack"
-            )
+    for name, line in view.get("broker", Broker).queue.items():
+        for _, event, _ in line[:1]:
+            if not (_is_unprocessed(view, name, event) or view.connected(name, "broker")):
+                said = f"{view.name_of(name)} has processed {_quoted(event)}"
+                return view.blocked(f"{said}, but the Broker gets no Ack", "broker", [name])
     return None
 
 
@@ -157,7 +169,7 @@ def _under_way(view: NetworkView) -> str:
     for name, line in broker.queue.items():
         for _, event, made in line:
             if made > 1:
-                subscriber = view.nodes[name].title
+                subscriber = view.name_of(name)
                 missing = f"The Broker has no Ack from {subscriber} for {_quoted(event)}"
                 return f"{missing} and repeats the event."
     if queued := [event for line in broker.queue.values() for _, event, _ in line]:

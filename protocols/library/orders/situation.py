@@ -17,7 +17,6 @@ from .rules import CENTS, GAVE_UP, Client, Order, Payment, Product, Reply
 if TYPE_CHECKING:
     from . import Orders
 
-RESTOCK = WayOut("Restock", ("request:product:restock",))
 USE_CONDITION = WayOut("Turn on “Conditional update”", parameters="conditional=1")
 USE_KEY = WayOut("Turn on “Idempotency key”", parameters="key=1")
 COMPENSATE = WayOut("Turn on “Compensation”", parameters="compensation=1")
@@ -27,11 +26,9 @@ COMPENSATE = WayOut("Turn on “Compensation”", parameters="compensation=1")
 def how_things_stand(protocol: Orders, view: NetworkView) -> str | Problem:
     if view.broken:
         return Problem("Broken", way_out=_missing_precaution(protocol, view))
-    running = _running(protocol, view)
-    problem = _no_result(protocol, view) or _no_service(protocol, view)
-    if problem and not running and (latest := _latest_end(protocol, view)):
-        return problem._replace(sentence=f"{latest}. {problem.sentence}")
-    return problem or running or _settled(protocol, view)
+    if problem := _no_result(protocol, view) or _no_service(protocol, view):
+        return problem
+    return _running(protocol, view) or _settled(protocol, view) + _next_order(protocol, view)
 
 
 def _missing_precaution(protocol: Orders, view: NetworkView) -> WayOut | None:
@@ -44,21 +41,21 @@ def _missing_precaution(protocol: Orders, view: NetworkView) -> WayOut | None:
 
 
 def _no_result(protocol: Orders, view: NetworkView) -> Problem | None:
-    """Whether Order Service, or the way between it and the clients, is out of order."""
-    pending, clients = view.get("order", Order).pending_orders(), list(view.each(Client))
-    waiting = [one for one in clients if not one.told]
-    if pending:
-        resting = f"{order_name(protocol, pending[0])} cannot go on"
-        if problem := view.blocked(resting, "order", [], kind="no result"):
+    """Whether Order Service, or the way between it and a waiting client, is out of order."""
+    orders = view.get("order", Order)
+    for order in orders.pending_orders()[:1]:
+        said = f"{order_name(protocol, order)} cannot go on"
+        if problem := view.blocked(said, orders, [], kind=said):
             return problem
-    new, away = "a new order would get no result", view.down | view.paused
-    callers = waiting or [one for one in clients if one.id not in away]
-    problem = view.blocked(new, "gateway", callers, 1, kind="no result") if callers else None
-    problem = problem or view.blocked(new, "order", ["gateway"], kind="no result")
-    if not problem or not waiting or _will_be_answered(view, waiting[0]):
-        return (_no_service(protocol, view) if problem and pending else None) or problem
-    name = order_name(protocol, waiting[0].key)
-    return problem._replace(sentence=f"{waiting[0].title} gets no result for {name}.")
+    for client in view.each(Client):
+        if client.told or _will_be_answered(view, client):
+            continue
+        said = f"{client.title} gets no result for {order_name(protocol, client.key)}"
+        if orders.status.get(client.key, PENDING) != PENDING:
+            said = f"{_end(protocol, view, client.key)}, but {client.title} gets no result"
+        if problem := view.blocked(said, "gateway", [client, orders], kind=said):
+            return problem
+    return None
 
 
 def _will_be_answered(view: NetworkView, client: Client) -> bool:
@@ -69,42 +66,37 @@ def _will_be_answered(view: NetworkView, client: Client) -> bool:
 
 
 def _no_service(protocol: Orders, view: NetworkView) -> Problem | None:
-    """The first call on the way of an order that cannot be answered."""
-    orders = view.get("order", Order)
-    pending = orders.pending_orders()
-    consequences = {
-        orders.service(orders.step[one]): _held_up(protocol, one, orders.step[one])
-        for one in pending
-        if orders.step[one] in protocol.steadfast
-    }
-    for service in (*consequences, *map(orders.service, protocol.path)):
-        in_doubt = [one for one in pending if service == "payment" and is_in_doubt(view, one)]
-        if in_doubt:
-            name = order_name(protocol, in_doubt[0])
-            unknown = f"Order Service cannot know whether {name} is paid"
-            if problem := view.blocked(unknown, orders, [service], kind=service):
-                first = "It must cancel the payment first."
-                return problem._replace(sentence=f"{problem.sentence} {first}")
-        consequence = consequences.get(service, _unconfirmed(protocol, orders, service))
-        if problem := view.blocked(consequence, orders, [service], kind=service):
-            state = orders.breaker_of(service).state
-            breaker = "" if state == CLOSED else f" The circuit breaker is {state}."
-            return problem._replace(sentence=problem.sentence + breaker)
+    """The first call on the way of a pending order that cannot be answered."""
+    orders, path = view.get("order", Order), protocol.path
+    for order in orders.pending_orders():
+        name, step = order_name(protocol, order), orders.step[order]
+        for service in map(orders.service, path[path.index(step) :] if step in path else [step]):
+            said = f"{name} cannot be confirmed without {view.name_of(service)}"
+            if service == "payment" and is_in_doubt(view, order):
+                said = f"Order Service cannot know whether {name} is paid"
+            elif step not in path:
+                said = f"{name} has failed, and cannot be undone without {view.name_of(service)}"
+            if problem := view.blocked(said, orders, [service], kind=said):
+                state = orders.breaker_of(service).state
+                breaker = "" if state == CLOSED else f" The circuit breaker is {state}."
+                return problem._replace(sentence=problem.sentence + breaker)
     return None
 
 
-def _unconfirmed(protocol: Orders, orders: Order, service: str) -> str:
-    """An order that no longer needs the service can still be confirmed."""
-    for order in orders.pending_orders():
-        path, step = protocol.path, orders.step[order]
-        if step in path and service in map(orders.service, path[path.index(step) :]):
-            return _held_up(protocol, order, step)
-    return "no new order can be confirmed"
-
-
-def _held_up(protocol: Orders, order: str, step: str) -> str:
-    goal = "confirmed" if step in protocol.path else "undone"
-    return f"{order_name(protocol, order)} cannot be {goal}"
+def _next_order(protocol: Orders, view: NetworkView) -> str:
+    """A sentence with a leading space, if it would not be confirmed."""
+    orders = view.get("order", Order)
+    clients = [one for one in view.up(Client) if one.id not in view.paused]
+    is_cut_off = clients and view.blocked("", "gateway", clients, 1)
+    if is_cut_off or not view.connected(orders, "gateway"):
+        return " A new order would get no result."
+    if open_breaker(orders):
+        return " A new order would fail without a call to that service."
+    if not all(view.connected(orders, orders.service(step)) for step in protocol.path):
+        return " A new order would not be confirmed."
+    # A prepared run may end with an empty stock. That matters only to a user who keeps ordering.
+    short = view.get("product", Product).short_items() if view.requested else []
+    return f" A new order would need a restock of item {short[0]}." if short else ""
 
 
 def _running(protocol: Orders, view: NetworkView) -> str:
@@ -139,35 +131,29 @@ def _compensation(view: NetworkView, order: str) -> str:
     return f"At its next attempt, Order Service will ask {asks}."
 
 
-def _settled(protocol: Orders, view: NetworkView) -> str | Problem:
-    if breaker := open_breaker(view.get("order", Order)):
-        return f"{breaker.strip()} New orders fail without a call to that service."
-    short = view.get("product", Product).short_items()
-    # A prepared run may end with an empty stock. It is a problem for a user who keeps ordering.
-    if short and view.requested:
-        said = f"The stock of item {short[0]} is too low, so the next order would be refused."
-        return Problem("Waiting", said, RESTOCK, "no stock")
+def _settled(protocol: Orders, view: NetworkView) -> str:
     statuses = view.get("order", Order).status
     latest = next(reversed(statuses), "")
+    if latest and (breaker := open_breaker(view.get("order", Order))):
+        return f"{_end(protocol, view, latest)}.{breaker}"
     for client in view.each(Client):
         if client.told == GAVE_UP:
             status = statuses.get(client.key)
-            end = f"is {status}" if status and status != FAILED else "has failed"
+            end = "has failed" if status == FAILED else f"is {status or 'unknown to Order Service'}"
             name = order_name(protocol, client.key)
-            said = f"{client.title} has given up without a result: {name} {end}."
+            said = f"{client.title} has given up: {name} {end}."
             return f"{said} {stock_in_words(protocol, view)}"
     if protocol.orders > 1 or not latest or statuses[latest] == CONFIRMED:
         return result_of(protocol, view)
     why = _why_cancelled if statuses[latest] == CANCELLED else _why_stopped
-    said = f"{_latest_end(protocol, view)}: {why(protocol, view, latest)}."
+    said = f"{_end(protocol, view, latest)}: {why(protocol, view, latest)}."
     return f"{said} {stock_in_words(protocol, view)}"
 
 
-def _latest_end(protocol: Orders, view: NetworkView) -> str:
-    """“Order 2 is confirmed”; empty before the first order."""
-    order, status = next(reversed(view.get("order", Order).status.items()), ("", ""))
-    end = "has failed" if status == FAILED else f"is {status}"
-    return order and f"{order_title(protocol, order)} {end}"
+def _end(protocol: Orders, view: NetworkView, order: str) -> str:
+    """“Order 2 is confirmed”."""
+    status = view.get("order", Order).status[order]
+    return f"{order_title(protocol, order)} {'has failed' if status == FAILED else f'is {status}'}"
 
 
 def _why_stopped(protocol: Orders, view: NetworkView, order: str) -> str:

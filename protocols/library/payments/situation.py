@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 from protocols.services.service_calls import GIVEN_UP
-from protocols.services.side_effect_texts import how_often
 
 from .._shared.breaker_texts import open_breaker
 from .constants import CALL
@@ -29,18 +28,26 @@ RECORD_FIRST = WayOut("Turn on “Record first”", parameters="record=1")
 def how_things_stand(protocol: Payments, view: NetworkView) -> str | Problem:
     if view.broken:
         return _missing_precaution(protocol, view)
-    running = _running(view)
     problem = _no_result(protocol, view) or _no_provider(protocol, view)
-    if problem and not running:
-        return problem._replace(sentence=f"{result_of(protocol, view)} {problem.sentence}")
-    return problem or running or _settled(protocol, view)
+    return problem or _running(view) or _settled(protocol, view) + _next_payment(protocol, view)
+
+
+def _name(payer: Payer) -> str:
+    """In the middle of a sentence."""
+    return payer.title if " " in payer.title else f"the {payer.title}"
+
+
+def _subject(payer: Payer) -> str:
+    return _name(payer).replace("the ", "The ")
 
 
 def _missing_precaution(protocol: Payments, view: NetworkView) -> Problem:
     """Without a sentence or a way out, the property's sentence and the usual button are shown."""
     key, times = next(iter(Counter(protocol.made(view)).most_common(1)), ("", 0))
     did = "the refund was paid" if key.startswith(REFUND) else "the card was charged"
-    harm = f"{did} {how_often(times)} for {payment_of(key)}" if times > 1 else ""
+    # The causes are those of the second charge, so the sentence does not count further ones.
+    often = "twice" if times == 2 else "more than once"
+    harm = f"{did} {often} for {payment_of(key)}" if times > 1 else ""
     if harm and not protocol.keys:
         cause = "Without idempotency keys, a repeated request counts as a new one"
         return Problem("Broken", f"{cause}: {harm}.", USE_KEYS)
@@ -53,19 +60,23 @@ def _missing_precaution(protocol: Payments, view: NetworkView) -> Problem:
 
 
 def _no_result(protocol: Payments, view: NetworkView) -> Problem | None:
-    """A payer that is down and has nothing to pay needs no Gateway."""
-    payers = sorted(view.each(Payer), key=lambda one: bool(one.told))
-    payers = [one for one in payers if one.is_busy] or payers
-    running = [one for one in payers if one.id not in view.down | view.paused]
-    payer = (running or payers)[0]
-    if not (running or payer.is_busy):
-        return None
-    new = "a new payment would get no result"
-    problem = view.blocked(new, "gateway", running or payers, 1, kind="no result")
-    if not problem or payer.told or _will_be_answered(view, payer):
-        is_charging = problem and view.get("gateway", Gateway).current
-        return (_no_provider(protocol, view) if is_charging else None) or problem
-    return problem._replace(sentence=f"{payer.title} gets no result for {payment_of(payer.key)}.")
+    """For a payer that has an open request, or cannot make its next one."""
+    for payer in view.each(Payer):
+        if not payer.told and not _will_be_answered(view, payer):
+            payment = payment_of(payer.key)
+            said = f"{_name(payer)} gets no result for {payment}"
+            if payer.key in protocol.made(view):
+                done = (
+                    "the refund is paid" if payer.key.startswith(REFUND) else "the card is charged"
+                )
+                said = f"{done} for {payment}, but {_name(payer)} gets no result"
+            problem = view.blocked(said, "gateway", [payer], kind=said)
+        else:
+            said = f"{_name(payer)} cannot make its next request"
+            problem = view.blocked(said, payer, [], kind=said) if payer.later else None
+        if problem:
+            return problem._replace(way_out=None)
+    return None
 
 
 def _will_be_answered(view: NetworkView, payer: Payer) -> bool:
@@ -75,16 +86,31 @@ def _will_be_answered(view: NetworkView, payer: Payer) -> bool:
     )
 
 
-def _no_provider(protocol: Payments, view: NetworkView) -> Problem | None:
-    gateway, new = view.get("gateway", Gateway), "no new payment can succeed"
+def _providers(protocol: Payments, gateway: Gateway) -> tuple[str, ...]:
+    """Those of which the Gateway needs one."""
     skips_p1 = protocol.failover != "none" and not gateway.may_call("p1")
     provider = gateway.provider or ("p2" if skips_p1 else "p1")
-    providers = ("p1", "p2") if protocol.failover == "naive" else (provider,)
-    problem = view.blocked(new, gateway, providers, 1, kind="no provider")
-    if not problem or not gateway.current or gateway.result or _will_report(view, provider):
-        return problem
-    unknown = f"The Gateway cannot learn whether {view.name_of(provider)} has charged the card."
-    return problem._replace(sentence=unknown)
+    return ("p1", "p2") if protocol.failover == "naive" else (provider,)
+
+
+def _no_provider(protocol: Payments, view: NetworkView) -> Problem | None:
+    gateway = view.get("gateway", Gateway)
+    if not gateway.current:
+        return None
+    if gateway.result or _will_report(view, gateway.provider):
+        said = f"the Gateway cannot store the result for {payment_of(gateway.current)}"
+        return view.blocked(said, gateway, [], kind=said)
+    said = f"the Gateway cannot learn whether {view.name_of(gateway.provider)} has charged the card"
+    return view.blocked(said, gateway, _providers(protocol, gateway), 1, kind=said)
+
+
+def _next_payment(protocol: Payments, view: NetworkView) -> str:
+    """A sentence with a leading space, if it would not succeed."""
+    payers = [one for one in view.up(Payer) if one.id not in view.paused]
+    if view.blocked("", "gateway", payers, min(len(payers), 1)):
+        return " A new payment would get no result."
+    providers = _providers(protocol, view.get("gateway", Gateway))
+    return " A new payment would not succeed." if view.blocked("", "gateway", providers, 1) else ""
 
 
 def _will_report(view: NetworkView, provider: str) -> bool:
@@ -108,7 +134,7 @@ def _running(view: NetworkView) -> str:
     for one in view.up(Payer):
         if not one.told:
             what = "the refund of" if one.key.startswith(REFUND) else "the result for"
-            return f"{one.title} waits for {what} {payment_of(one.key)}."
+            return f"{_subject(one)} waits for {what} {payment_of(one.key)}."
     return ""
 
 
@@ -120,7 +146,7 @@ def _settled(protocol: Payments, view: NetworkView) -> str:
     if protocol.payments(view) > 1 and last.told == FAILED:
         return f"{said} The payment for {payment_of(last.key)} has failed."
     if last.told == GIVEN_UP:
-        return f"{said} {last.title} has given up on {payment_of(last.key)}."
+        return f"{said} {_subject(last)} has given up on {payment_of(last.key)}."
     gateway = view.get("gateway", Gateway)
     return said + (open_breaker(gateway) or _use_of_keys(protocol, view, last.key))
 
@@ -132,7 +158,7 @@ def _use_of_keys(protocol: Payments, view: NetworkView, key: str) -> str:
         return ""
     was_retried = not protocol.webhooks and gateway.book.get(key) == SUCCEEDED
     if was_retried and any(one.message == Result(key, CAPTURED) for one in view.lost(Result)):
-        return " The Gateway's retry had the same key, so it charged nothing."
+        return " The Gateway's retry had the same key and charged nothing."
     repeats = gateway.arrivals - len(gateway.amounts)
     return f" The Gateway knew the key of {quantity(repeats, 'repeated request')}." * (repeats > 0)
 
