@@ -76,7 +76,7 @@ def test_the_page_names_both_causes_and_then_what_the_repaired_fault_did(person)
     stage.after(page.locator("#way-out").click)
     stage.open(f"/{re.sub(r'until=[0-9]+', 'until=120', stage.text())}#e=9999")
     expect(causes).to_have_count(0)
-    expect(page.locator("#narrated")).to_contain_text("rom tick 30 to 61, a partition separated")
+    expect(page.locator("#narrated")).to_contain_text("From tick 30 to 60, a partition separated")
 
 
 def test_a_live_run_at_rest_has_nothing_red_and_its_way_out_is_one_change(person):
