@@ -61,7 +61,7 @@ def answer_json(protocol: Protocol, question: Question, finding: Finding) -> Jso
         "asked": question.asked,
         "tried": finding.tried,
         "faults": [_link_parts(one) for one in finding.causes],
-        "text": _sentence(protocol, finding),
+        "text": _sentence(protocol, finding, question.problem.word),
         "way_out": next(_ways_out(protocol, question, finding), None),
     }
 
@@ -70,7 +70,7 @@ def _link_parts(fault: RunFault) -> list[str]:
     return [fault.key] if isinstance(fault, Setting) else [str(one) for one in fault.parts]
 
 
-def _sentence(protocol: Protocol, finding: Finding) -> str:
+def _sentence(protocol: Protocol, finding: Finding, word: str) -> str:
     causes = finding.causes
     if not causes:
         return NEEDS_NO_FAULT if finding.faults else ""
@@ -86,7 +86,9 @@ def _sentence(protocol: Protocol, finding: Finding) -> str:
     said = _clauses(protocol, finding.sets[0] if are_two else causes)
     heading = "Cause" if finding.tried == "all" else "Latest cause"
     if said[1:]:
-        heading += "s, each enough alone" if is_each_enough else "s"
+        # One fault alone may violate the property at other nodes than the situation names.
+        alone = "for a violation" if word == "Broken" else "alone"
+        heading += f"s, each enough {alone}" if is_each_enough else "s"
     sentence = f"{heading}: {'; '.join(said)}."
     if are_two:
         other = _clauses(protocol, finding.sets[1])

@@ -44,7 +44,8 @@ def nodes_named(protocol: Protocol, ids: Iterable[str]) -> str:
     names = [f"the {name}" if name in COMMON_NOUNS else name for name in names]
     nouns, _, numbers = zip(*(name.partition(" ") for name in names), strict=True)
     if len(names) > 1 and all(numbers) and len(set(nouns)) == 1 and nouns[0] != "the":
-        return f"{nouns[0]}s {listed(numbers)}"
+        in_order = sorted(numbers, key=int) if "".join(numbers).isdecimal() else numbers
+        return f"{nouns[0]}s {listed(in_order)}"
     return listed(names)
 
 
