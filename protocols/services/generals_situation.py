@@ -25,7 +25,7 @@ def situation_of_generals(
     It returns None if the parameters do not go that far.
     """
     if view.broken:
-        return _broken(protocol, view, generals_for)
+        return _broken(protocol, view, generals_for)._replace(sentence=_violation(protocol, view))
     loyal = view.correct(Node)
     if not (loyal and all(one.decision for one in loyal)) and not view.idle:
         if is_relaying:
@@ -64,6 +64,23 @@ def _decisions(view: NetworkView) -> str:
     loyal = {one.decision for one in decided if one.id not in view.faulty}
     exempt = " Agreement does not cover a general who crashed."
     return f"{', and '.join(said)}.{exempt if loyal != {one.decision for one in decided} else ''}"
+
+
+def _violation(protocol: GeneralsProtocol, view: NetworkView) -> str:
+    """Accounts for every lieutenant who is no traitor; empty if the violation is over."""
+    lieutenants: list[Any] = [one for one in view.honest(Node) if one.id != COMMANDER]
+    loyal = [one for one in lieutenants if one.id not in view.faulty and one.decision]
+    sides = {one.decision: [x for x in loyal if x.decision == one.decision] for one in loyal}
+    said = [nodes_with_verb(some, f"{order}s", order) for order, some in sides.items()]
+    if len(said) == 1 and protocol.order not in sides and COMMANDER not in view.faulty:
+        said.insert(0, f"The loyal commander orders {protocol.order}")
+    if len(said) < 2:
+        return ""
+    crashed = [one for one in lieutenants if one.id in view.faulty]
+    exempt = (
+        f" {nodes_with_verb(crashed, 'does', 'do')} not count after a crash." if crashed else ""
+    )
+    return f"{', but '.join(said)}.{exempt}"
 
 
 def _broken(

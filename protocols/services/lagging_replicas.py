@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from protocols.kernel import NetworkView, Problem
+from protocols.services.shortened_lists import named_or_counted
 
 
 def left_behind(view: NetworkView, progress: Mapping[str, int]) -> Problem | None:
@@ -19,9 +20,8 @@ def left_behind(view: NetworkView, progress: Mapping[str, int]) -> Problem | Non
     informed = [one for one in running if progress[one] == most]
     for sender in informed:  # grows, because replicas pass on what they learn
         informed += [one for one in running if one not in informed and view.reaches(sender, one)]
-    behind = next((one for one in running if one not in informed), None)
-    if behind is None:
+    behind = [view.nodes[one] for one in running if one not in informed]
+    if not behind:
         return None
-    return view.blocked(
-        f"{view.name_of(behind)} cannot catch up", behind, informed, 1, kind="behind"
-    )
+    consequence = f"{named_or_counted(behind)} cannot catch up"
+    return view.blocked(consequence, behind[0], informed, 1, kind=f"behind {behind[0].id}")

@@ -58,9 +58,9 @@ def endless_disruption(
     for rival in rivals:
         is_heard = any(view.reaches(rival, one) for one in able)
         if is_heard and not any(view.reaches(one, rival) for one in able):
-            attempts = "so its attempts to lead depose every leader"
-            sentence = f"{view.name_of(rival)} hears no leader, {attempts}."
-            return Problem("Waiting", sentence, kind="disruption")
+            attempts = "so it tries to lead after each timeout, which can depose a working leader"
+            sentence = f"{view.name_of(rival)} cannot hear a leader, {attempts}."
+            return Problem("Waiting", sentence, kind=f"disruption {rival}")
     return None
 
 

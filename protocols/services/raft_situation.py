@@ -72,7 +72,7 @@ class RaftCluster(Generic[S]):
     # The situation
 
     def situation(self) -> str | Problem:
-        """Waiting if no leader can commit and none can be elected."""
+        """Waiting if an entry cannot be committed, or if no leader can be elected."""
         leader = self.leader
         if self.view.partitioned and not self._is_sticky and (disruption := self._disruption()):
             return disruption
@@ -82,10 +82,10 @@ class RaftCluster(Generic[S]):
         if hopeful := [one for one in restless if self._can_win(one, restless)]:
             return self._election(hopeful)
         if leader:
-            return self._blocked(leader, f"{leader.title} cannot commit {self._open(leader)}")
+            return self._without_majority(leader)
         standing = [one for one in self.servers if self.may_stand(one)] or self.servers
         best = max(standing, key=lambda one: (self.log_end(one), len(self._near(one))))
-        return self._blocked(best, "no leader can be elected")
+        return self._blocked(best, "no leader can be elected")._replace(kind="election")
 
     def progress(self, leader: S) -> str:
         """“S4 leads term 2. All 5 servers have committed 3 entries.”"""
@@ -94,7 +94,7 @@ class RaftCluster(Generic[S]):
         if leader.commit < index and term == leader.term:
             return f"{leads} and replicates {self._open(leader)}."
         if leader.commit < index:
-            if any(index in getattr(one, "applied", ()) for one in self.servers):
+            if self._is_committed_elsewhere(leader):
                 return f"{leads}. Only a new command will show it that its whole log is committed."
             return f"{leads}. It can commit {self._open(leader)} only together with a new command."
         if not index:
@@ -104,7 +104,7 @@ class RaftCluster(Generic[S]):
         if len(done) < 2 or any(self.view.connected(leader, s) for s in voters if s not in done):
             return f"{leads} and has {committed}."
         some = f"{len(done)} of {len(voters)} servers have"
-        if all(one in done or one.id in self.view.down for one in voters):
+        if not self.view.paused and all(s in done or s.id in self.view.down for s in voters):
             some = all_or_named(done, len(done), "running server")
         who = some if len(done) < len(voters) else all_or_named(done, len(done), "server")
         return f"{leads}. {who} {committed}."
@@ -132,7 +132,7 @@ class RaftCluster(Generic[S]):
             if leader.id in self.view.paused:
                 return f"{leader.title}, the leader, is paused. {self._timeouts('The others')}"
             lost = f"{leader.title} leads term {leader.term}, but has lost its majority."
-            return f"{lost} The others will elect a new leader."
+            return f"{lost} The others can elect a new leader."
         if any(one.role == CANDIDATE and one.term == term for one in hopeful):
             return f"The servers hold an election for term {term}."
         last = max(self.servers, key=lambda one: one.led[-1:])
@@ -147,6 +147,22 @@ class RaftCluster(Generic[S]):
             return f"{stand}, so far without a majority."
         return f"{waiting} wait for an election timeout."
 
+    def _without_majority(self, leader: S) -> str | Problem:
+        if leader.commit < self.log_end(leader)[1] and not self._is_committed_elsewhere(leader):
+            return self._blocked(leader, f"{leader.title} cannot commit {self._open(leader)}")
+        count = self.log_end(leader)[1]
+        done = f"has {quantity(count, 'committed entry', 'committed entries')}"
+        log = (
+            f"{leader.title}, the leader of term {leader.term}, {done if count else 'has no entry'}"
+        )
+        return f"{log}. A new command would have to wait for a majority."
+
+    def _is_committed_elsewhere(self, leader: S) -> bool:
+        """Whether an earlier leader has committed this leader's whole log."""
+        term, index = self.log_end(leader)
+        applied = (getattr(one, "applied", ()) for one in self.servers)
+        return term < leader.term and any(index in one for one in applied)
+
     def _blocked(self, server: S, consequence: str) -> Problem:
         view = self.view
         for voters, needed in self.majorities(server):
@@ -157,7 +173,7 @@ class RaftCluster(Generic[S]):
     def _open(self, leader: S) -> str:
         """The entries that the leader has not committed."""
         count = self.log_end(leader)[1] - leader.commit
-        return entries_in_words(leader.log[-count:]) if count > 0 else "new entries"
+        return entries_in_words(leader.log[-count:])
 
     def _voters(self, server: S) -> list[S]:
         ids = {one for voters, _ in self.majorities(server) for one in voters}

@@ -9,6 +9,7 @@ import pytest
 import protocols
 from protocols import Run, errors
 from tests.support.library.opening import opened
+from tests.support.library.player import Player
 from tests.support.library.shown import cells_at, headline, statuses
 
 SLUG = "byzantine-generals"
@@ -324,3 +325,14 @@ def test_the_view_marks_the_lies_that_are_outvoted():
     run = protocols.Run(protocols.preset(SLUG, "one-liar")).finish()
     assert cells_at(run)["3"] == ["retreat lie"] * 2
     assert cells_at(run)["Decision"] == ["attack final"] * 2
+
+
+def test_the_situation_names_all_lieutenants_who_disobey():
+    player = Player(
+        "byzantine-generals/?live=1&net=3&until=50&do=crash:2@3&do=hold:0,1,2/3@5&do=recover:2@15"
+    )
+    assert player.word == "Broken"
+    assert player.situation["text"] == (
+        "The loyal commander orders attack, but Lieutenants 1 and 3 retreat. Lieutenant 2 "
+        "does not count after a crash."
+    )

@@ -7,6 +7,7 @@ import pytest
 import protocols
 from protocols.services.replicated_log import term_of
 from tests.support.library.opening import opened
+from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, sent, state, status
 from tests.support.library.shown import cells_at, headline, statuses
 
@@ -180,3 +181,11 @@ def test_the_view_marks_two_committed_branches():
     run = protocols.Run(protocols.preset(SLUG, "two-chain")).finish()
     assert cells_at(run)[("1a",)] == ["1a final broken"]
     assert cells_at(run)[("4a",)] == ["4a final broken"]
+
+
+def test_nobody_waits_without_an_open_command():
+    player = Player("hotstuff/?n=6&endless=1&live=1&until=45&do=cut:0,1,2/3,4,5@40")
+    assert player.word == ""
+    assert player.situation["text"] == (
+        "All 6 replicas have executed command a. A new command would have to wait."
+    )

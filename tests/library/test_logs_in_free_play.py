@@ -56,14 +56,18 @@ def test_raft_says_what_is_committed_and_what_a_lost_majority_blocks():
 )
 def test_heartbeats_keep_a_leader_in_place_that_gets_no_replies(slug, deaf, heard):
     player = after_requests(slug, 1)
-    assert player.fork().do(f"cut:{deaf}").wait(40).word == "Waiting"
+    unanswered = player.fork().do(f"cut:{deaf}").wait(40)
+    assert unanswered.word == ""
+    assert said(unanswered).endswith("would have to wait for a majority.")
+    unanswered.request()
+    assert unanswered.wait(20).word == "Waiting"
     assert player.do(f"cut:{heard}").word == player.wait(40).word == ""
 
 
 @pytest.mark.parametrize(("slug", "cut"), [("raft", "s2,s3,s4,s5~s1"), ("multi-paxos", "r1,r2~r3")])
 def test_a_server_that_sends_but_cannot_receive_deposes_every_leader(slug, cut):
     player = after_requests(slug, 0).do(f"cut:{cut}").wait(60)
-    assert said(player).endswith("hears no leader, so its attempts to lead depose every leader.")
+    assert said(player).endswith("after each timeout, which can depose a working leader.")
     assert player.way_out().wait(40).word == ""
 
 

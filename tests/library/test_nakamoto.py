@@ -8,6 +8,7 @@ import pytest
 import protocols
 from protocols.search.analysis.sweep import theory
 from tests.support.library.opening import opened, ran, red
+from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, state
 from tests.support.library.shown import cells_at, headline, statuses
 
@@ -205,3 +206,10 @@ def test_the_attacks_also_work_when_nodes_fetch_blocks(name):
         protocols.Run(protocols.parse(text + more)).finish() for more in ("", "&fetch=1")
     )
     assert chain(fetched) == chain(whole) and red(fetched).keys() == red(whole).keys()
+
+
+def test_a_fork_that_other_miners_bridge_is_no_cause_of_a_lasting_split():
+    player = Player("nakamoto").add("request:shop:pay@14", "crash:b@18", "cut:c/d@20")
+    player.add("cut:a,b,d,shop/c@20").wait(65 - player.now)
+    assert player.word == "Inconsistent"
+    assert player.causes.startswith("Cause: a partition separates")

@@ -280,3 +280,12 @@ def test_a_learner_whose_votes_are_lost_is_stuck():
     player = Player("paxos/?learners=1&live=1&do=request:p1:propose:value=x@0")
     assert player.add("drop:a1~l1.Accepted", "drop:a2~l1.Accepted").word == "Stuck"
     assert player.do("request:p2:propose:value=y").wait(10).word == ""
+
+
+def test_nobody_waits_before_a_proposal():
+    player = Player(
+        "paxos/?live=1&until=20&do=crash:a1@2&do=crash:a2@2&do=request:p1:propose:value=x@0&"
+        "do=crash:p1@2"
+    )
+    assert player.word == ""
+    assert player.situation["text"] == ("No value is chosen up to ballot 1.")

@@ -7,6 +7,7 @@ import pytest
 import protocols
 from protocols.library.pbft.rules import proposals
 from tests.support.library.opening import opened
+from tests.support.library.player import Player
 from tests.support.library.shown import cells_at, headline, statuses
 
 SLUG = "pbft"
@@ -237,3 +238,13 @@ def test_the_view_shows_that_the_misled_replica_has_only_its_own_vote():
     run = protocols.Run(protocols.preset(SLUG, "equivocate")).finish()
     assert cells_at(run, 4)["3"] == ["b lie", "R3"]
     assert cells_at(run, 4)["1"] == ["a", "R1 final", "R2 final", "R1", "R2"]
+
+
+def test_an_executed_operation_lacks_only_its_result():
+    player = Player(
+        "pbft/?endless=1&live=1&until=60&do=request:client:submit@22&do=cut:0,1,2,3~client@24"
+    )
+    assert player.word == "Waiting"
+    assert player.situation["text"] == (
+        "Replicas 0, 1, 2 and 3 have executed operation b, but the Client gets no result."
+    )

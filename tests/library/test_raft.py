@@ -7,6 +7,7 @@ import pytest
 import protocols
 from tests.support.kernel.campaign import scenarios
 from tests.support.library.opening import opened, ran, red
+from tests.support.library.player import Player
 from tests.support.library.reading import sends
 from tests.support.library.shown import cells_at, headline, statuses
 
@@ -395,3 +396,15 @@ def test_the_view_marks_the_committed_entry_that_figure_8_overwrites():
     assert cells_at(run, 44)["s1"] == ["1a final", "2b final"]
     assert cells_at(run)["s1"] == ["1a final", "2b final broken"]
     assert cells_at(run)["s2"] == ["1a final", "3c final", "5d final"]
+
+
+def test_a_leader_without_a_majority_waits_only_with_an_open_entry():
+    player = Player(
+        "raft/?n=5&t=6&h=3&seed=8&live=1&until=50&do=request:s5:submit:command=a@14&"
+        "do=cut:s1,s2,s3~s5@30"
+    )
+    assert player.word == ""
+    assert player.situation["text"] == (
+        "S5, the leader of term 1, has 1 committed entry. A new command would have to wait "
+        "for a majority."
+    )

@@ -8,6 +8,7 @@ import pytest
 import protocols
 from protocols import Run, errors
 from tests.support.library.opening import ran
+from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, sent, state, status
 
 S1_LEADS = "do=request:s1:campaign@2"
@@ -535,3 +536,12 @@ def test_random_runs_violate_no_safety_property():
 @pytest.mark.parametrize("first", range(0, 10_000, 1_000))
 def test_ten_thousand_random_runs_violate_no_safety_property(first):
     check_random_runs(range(first, first + 1_000))
+
+
+def test_a_write_whose_answer_is_missing_is_said_to_be_applied():
+    player = Player(
+        "raft-kv/?live=1&until=40&do=request:s1:campaign@1&do=request:c1:write:value=a@22&"
+        "do=cut:s1~c1@23"
+    )
+    assert player.word == "Waiting"
+    assert player.situation["text"] == ("S1 has applied the write of a, but C1 gets no answer.")

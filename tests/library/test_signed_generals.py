@@ -420,3 +420,15 @@ def test_the_way_out_counts_rounds_like_the_diagram_and_the_result_names_both_tr
     assert player.way_out().situation["text"] == (
         "Lieutenants 1 and 2 retreat, although the commander and Lieutenant 3 are traitors."
     )
+
+
+def test_a_disagreement_accounts_for_a_lieutenant_who_crashed_later():
+    player = Player(
+        "signed-generals/?check_length=1&live=1&net=3&until=74&do=crash:3@29&"
+        "do=cut:0,2~1,3@3&do=recover:3@32"
+    )
+    assert player.word == "Broken"
+    assert player.situation["text"] == (
+        "Lieutenant 1 retreats, but Lieutenant 2 attacks. Lieutenant 3 does not count after "
+        "a crash."
+    )

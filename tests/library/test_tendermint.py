@@ -6,6 +6,7 @@ import pytest
 
 import protocols
 from tests.support.library.opening import opened
+from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, sent, state, status
 from tests.support.library.shown import cells_at, headline, statuses
 
@@ -196,3 +197,11 @@ def test_the_view_shows_the_only_lock_and_its_prevotes():
     run = protocols.Run(protocols.preset(SLUG, "one-locked")).finish()
     assert cells_at(run, 3)["Locked on"] == ["a", "missing", "missing", "missing"]
     assert cells_at(run, 3, "quorum_votes")["0"] == ["a", "V0 final", "V2 final", "V1 final", "V0"]
+
+
+def test_nobody_waits_without_an_open_height():
+    player = Player("tendermint/?endless=1&live=1&until=30&do=cut:0,1/2,3@20")
+    assert player.word == ""
+    assert player.situation["text"] == (
+        "All 4 validators have decided value a at height 1. A new block would have to wait."
+    )

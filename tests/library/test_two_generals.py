@@ -8,6 +8,7 @@ import pytest
 
 import protocols
 from tests.support.library.opening import opened
+from tests.support.library.player import Player
 from tests.support.library.reading import state, status
 from tests.support.library.shown import cells_at, headline, statuses
 
@@ -454,3 +455,12 @@ def test_the_view_shows_that_the_last_sender_stays_in_doubt():
     run = protocols.Run(protocols.preset(SLUG, "nothing-lost")).finish()
     assert cells_at(run)["Did Ack 1 arrive?"] == ["knows it did"] * 2
     assert cells_at(run)["Did Ack 2 arrive?"] == ["does not know missing", "knows it did"]
+
+
+def test_the_situation_names_the_message_that_did_not_arrive():
+    player = Player("two-generals/?variant=chain&r=3&live=1&until=51&do=drop:a~b.Ack")
+    assert player.word == "Broken"
+    assert player.situation["text"] == (
+        "General A attacks alone: Ack 2 did not reach General B in time. A longer chain has "
+        "a last message too."
+    )

@@ -9,6 +9,7 @@ import pytest
 import protocols
 from tests.support.library.effects import is_ignored
 from tests.support.library.opening import opened, ran, red
+from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, since, state, status
 from tests.support.library.shown import cells_at, headline, statuses
 
@@ -428,3 +429,15 @@ def test_random_runs_are_safe_and_use_every_part_of_the_protocol(count):
         seen.update(reached(one))
     for part in ("commit", "view-change", "truncation", "recovering", "transferring"):
         assert seen[part] >= count // 10, seen
+
+
+def test_nobody_waits_after_all_operations_are_answered():
+    player = Player(
+        "viewstamped-replication/?t=8&h=4&live=1&until=58&do=cut:r1,r2~c1,r0@13&"
+        "do=request:c1:submit:operation=a@1"
+    )
+    assert player.word == ""
+    assert player.situation["text"] == (
+        "R0 is the primary of view 0. All 3 replicas have executed operation a. A new "
+        "operation would have to wait for a majority."
+    )

@@ -9,6 +9,7 @@ import pytest
 import protocols
 from tests.support.library.effects import is_ignored
 from tests.support.library.opening import opened, ran, red
+from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, sent, state
 from tests.support.library.shown import cells_at, headline
 
@@ -427,3 +428,14 @@ def test_random_runs_are_safe(runs):
         reached.update(situations(one))
     assert min(reached["election"], reached["commit"]) >= runs // 3, reached
     assert reached["truncation"] >= runs // 10, reached
+
+
+def test_a_leader_without_a_majority_and_without_a_write_does_not_wait():
+    player = Player(
+        "zab/?live=1&until=31&do=request:z3:submit:value=a@14&do=crash:z1@30&do=crash:z2@30"
+    )
+    assert player.word == ""
+    assert player.situation["text"] == (
+        "Z3 leads epoch 1. Z3 has committed transaction 1.1a. A new write would have to wait "
+        "for a majority."
+    )

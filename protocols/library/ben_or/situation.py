@@ -10,6 +10,7 @@ from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 from .constants import LIES
 from .display import result_of
+from .narration import named
 from .rules import REPORT, Peer
 
 if TYPE_CHECKING:
@@ -22,7 +23,7 @@ NODES_MAX: Final = 9
 @situation
 def how_things_stand(protocol: BenOr, view: NetworkView) -> str | Problem | None:
     if view.broken:
-        return Problem("Broken", way_out=_enough_nodes(protocol, view))
+        return Problem("Broken", _wrong_decisions(protocol, view), _enough_nodes(protocol, view))
     peers = view.correct(Peer)
     waiting = [one for one in peers if one.decision is None]
     if not waiting:
@@ -44,6 +45,16 @@ def how_things_stand(protocol: BenOr, view: NetworkView) -> str | Problem | None
         return Problem("Stuck", f"{lack}: the other nodes send no more messages.")
     sentence = f"{lack}. With f = {protocol.f}, a node waits for all but {protocol.f} of the nodes."
     return Problem("Stuck", sentence, _enough_nodes(protocol, view))
+
+
+def _wrong_decisions(protocol: BenOr, view: NetworkView) -> str:
+    """Names all nodes that violate agreement or validity; empty for another violation."""
+    done = protocol.decided_nodes(view)
+    sides = {one.decision or "": [x for x in done if x.decision == one.decision] for one in done}
+    said = [f"{nodes_with_verb(x, 'decides', 'decide')} {named(v)}" for v, x in sides.items()]
+    if len(said) == 1 and "validity" in view.broken:
+        said.append(f"no honest node began with {named(*sides)}")
+    return f"{', but '.join(said)}." if said[1:] else ""
 
 
 def _progress(protocol: BenOr, peers: list[Peer], waiting: list[Peer]) -> str:

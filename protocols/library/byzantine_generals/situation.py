@@ -27,21 +27,21 @@ def how_things_stand(protocol: ByzantineGenerals, view: NetworkView) -> str | Pr
         generals_for=lambda traitors: 3 * traitors + 1 if traitors <= TRAITORS_MAX else None,
     )
     if isinstance(said, Problem) and view.broken == {"ic2"}:
-        return said._replace(sentence=_outvoted(protocol, view))
+        return said._replace(sentence=_outvoted(protocol, view) or said.sentence)
     return said
 
 
 def _outvoted(protocol: ByzantineGenerals, view: NetworkView) -> str:
-    """The votes of a loyal lieutenant who disobeys the loyal commander; empty if there is none."""
-    for one in view.correct(Lieutenant):
-        if one.decision not in (None, protocol.order) and COMMANDER not in view.faulty:
-            votes = one.votes((COMMANDER,))
-            count = votes.count(protocol.order)
-            tie = ", and a tie means retreat" if 2 * count == len(votes) else ""
-            ordered = f"The loyal commander orders {protocol.order}"
-            counted = f"{protocol.order} has {count} of {quantity(len(votes), 'vote')}{tie}"
-            return f"{ordered}, but {one.title} decides to {one.decision}: {counted}."
-    return ""
+    """The votes of the only loyal lieutenant who disobeys the loyal commander; else empty."""
+    odd = [one for one in view.correct(Lieutenant) if one.decision not in (None, protocol.order)]
+    if len(odd) != 1 or COMMANDER in view.faulty:
+        return ""
+    votes = odd[0].votes((COMMANDER,))
+    count = votes.count(protocol.order)
+    tie = ", and a tie means retreat" if 2 * count == len(votes) else ""
+    ordered = f"The loyal commander orders {protocol.order}"
+    counted = f"{protocol.order} has {count} of {quantity(len(votes), 'vote')}{tie}"
+    return f"{ordered}, but {odd[0].title} decides to {odd[0].decision}: {counted}."
 
 
 @try_this("The commander and a lieutenant lie", "situation=Broken", when="start")

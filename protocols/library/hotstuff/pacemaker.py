@@ -40,7 +40,7 @@ class Status(
     Message,
     label="status report",
     quiet=True,
-    says="I am in view {view}, and have executed {executed} blocks",
+    says="I am in view {view}, and have executed my chain up to height {executed}",
 ):
     """A replica that receives no blocks tells all replicas its view and how far its chain goes."""
 

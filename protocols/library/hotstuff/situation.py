@@ -34,16 +34,18 @@ def how_things_stand(protocol: HotStuff, view: NetworkView) -> str | Problem:
         return blocked or f"{_who_leads(protocol, view, newest)} {result_of(protocol, view)}"
     replicas = view.up(EndlessReplica)
     executed = {one.id: len(one.commands) for one in view.each(EndlessReplica)}
-    problem = _stopped_by_traitors(protocol, view, is_blocked=bool(blocked)) or blocked
-    if problem := problem or left_behind(view, executed):
-        return problem
     ahead = max(replicas, key=lambda one: len(one.executed), default=None)
     if ahead is None:
-        return result_of(protocol, view)
-    waiting = {one: each for each in replicas for one in each.missing_from(ahead.commands)}
+        return blocked or result_of(protocol, view)
+    waiting = {one for each in replicas for one in each.missing_from(ahead.commands)}
+    problem = _stopped_by_traitors(protocol, view, is_blocked=bool(blocked))
+    if problem := problem or (blocked if waiting else None) or left_behind(view, executed):
+        return problem
     if not waiting and any(executed[one.id] < executed[ahead.id] for one in replicas):
         last = ahead.commands[-1]
         return f"Command {last} is committed, but not all replicas have executed it yet."
+    if not waiting and blocked:
+        return f"{result_of(protocol, view)} A new command would have to wait."
     if not waiting:
         return _at_rest(protocol, view, ahead)
     return _while_ordering(protocol, view, ahead, listed_or_counted(sorted(waiting), "command"))
@@ -140,7 +142,7 @@ def _too_few_honest(protocol: HotStuff, view: NetworkView) -> Problem | None:
         or max(one.failed for one in honest) < STALLED_VIEWS
     ):
         return None
-    return view.blocked("too few honest replicas vote", None, honest, protocol.quorum)
+    return view.blocked("too few honest replicas vote", None, honest, protocol.quorum, kind="votes")
 
 
 def _stopped_by_traitors(

@@ -41,8 +41,22 @@ def how_things_stand(protocol: MultiPaxos, view: NetworkView) -> str | Problem |
         return as_far_as_fits(progress, _not_chosen(view, leader), _absent(view, leader))
     if able := successors(view, ids, protocol.majority, loyal):
         return _change_of_leader(protocol, view, [view.get(one, Replica) for one in able])
-    consequence = "no command can be chosen" if leader else "no replica can become the leader"
-    return view.blocked(consequence, leader, ids, protocol.majority)
+    return _without_majority(protocol, view, leader)
+
+
+def _without_majority(
+    protocol: MultiPaxos, view: NetworkView, leader: Replica | None
+) -> str | Problem | None:
+    """A majority may have accepted a command, although the leader does not get the votes."""
+    ids, running = list(view.nodes), view.up(Replica)
+    if leader and (slots := leader.open_slots()):
+        commands = listed_or_counted([leader.asking_for[slot] for slot in slots], "command")
+        consequence = f"{leader.title} cannot collect the votes for {commands}"
+        return view.blocked(consequence, leader, ids, protocol.majority)
+    if leader and not any(one.waiting or one.phase == ASKING for one in running):
+        return f"{result_of(protocol, view)} A new command would have to wait for a majority."
+    consequence = f"no {'other ' if leader else ''}replica can become the leader"
+    return view.blocked(consequence, leader, ids, protocol.majority, kind="election")
 
 
 def _progress(protocol: MultiPaxos, view: NetworkView, leader: Replica) -> str:
@@ -125,7 +139,7 @@ def leader_is_isolated(protocol: MultiPaxos, view: NetworkView) -> list[str] | s
     return [partition_around(view, leader.id)] if leader else "There is no leader."
 
 
-@try_this("A majority crashes during a command", "situation=Waiting", "situation~can be chosen")
+@try_this("A majority crashes during a command", "situation=Waiting", "situation~cannot collect")
 def majority_crashes(protocol: MultiPaxos, view: NetworkView) -> list[str] | str:
     if not view.requested:
         return "Send a command first."

@@ -11,7 +11,19 @@ from protocols.services.shortened_lists import listed_or_counted
 
 from .display import result_of
 from .narration import named
-from .rules import ATTACKER, DOUBLE, NONE, SHOP, Attacker, Block, Follower, GetBlocks, Miner, Shop
+from .rules import (
+    ATTACKER,
+    DOUBLE,
+    NONE,
+    SHOP,
+    STOCKED,
+    Attacker,
+    Block,
+    Follower,
+    GetBlocks,
+    Miner,
+    Shop,
+)
 
 if TYPE_CHECKING:
     from . import Nakamoto
@@ -28,16 +40,18 @@ def how_things_stand(protocol: Nakamoto, view: NetworkView) -> str | Problem:
     honest = [one for one in view.up(Follower) if one.id != ATTACKER]
     forks = [(one, two) for one, two in combinations(honest, 2) if _have_forked(one, two)]
     for one, two in forks:
-        is_apart = not (view.reaches(one, two) or view.reaches(two, one))
-        if is_apart and view.paused.isdisjoint((one.id, two.id)):
+        if _are_apart(view, one.id, two.id) and view.paused.isdisjoint((one.id, two.id)):
             tips = f"{view.name_of(one)} follows block {named(one.chain[-1])}"
             tips = f"{tips}, but {view.name_of(two)} follows block {named(two.chain[-1])}"
             return Problem("Inconsistent", f"The chain has forked: {tips}.", view.repair(heal=True))
     miners = [one for one in view.each(Miner) if protocol.odds(one.id)]
     # Blocks need to travel only towards the shop.
     is_cut_off = miners and not any(view.reaches(one, shop) for one in miners)
-    if blocked := is_cut_off and view.blocked("the shop gets no new confirmation", shop, miners, 1):
-        return blocked
+    if blocked := is_cut_off and view.blocked("the Shop gets no new confirmation", shop, miners, 1):
+        if shop.served < shop.payments or shop.goods == STOCKED:
+            return blocked
+        done = f"The Shop has delivered the goods for payment {shop.served}."
+        return f"{done} A new payment would have to wait."
     if forks:
         return _fork(protocol, view, forks[-1])
     news = _attack(protocol, view)
@@ -48,11 +62,23 @@ def how_things_stand(protocol: Nakamoto, view: NetworkView) -> str | Problem:
     return news or _payments(protocol, view, shop)
 
 
+def _are_apart(view: NetworkView, one: str, two: str) -> bool:
+    """Whether no block can get from either node to the other, not even through further nodes."""
+    for sender, receiver in ((one, two), (two, one)):
+        reached = [sender]
+        for node in reached:  # grows
+            reached += [x for x in view.nodes if x not in reached and view.reaches(node, x)]
+        if receiver in reached:
+            return False
+    return True
+
+
 def _fork(protocol: Nakamoto, view: NetworkView, pair: tuple[Follower, Follower]) -> str:
     behind, ahead = sorted(pair, key=lambda one: protocol.work(one.whole_chain()))
     short, long = named(behind.chain[-1]), named(ahead.chain[-1])
     if protocol.work(behind.whole_chain()) == protocol.work(ahead.whole_chain()):
-        return f"The branches of {short} and {long} have equal work, so no node switches."
+        neither = f"neither {view.name_of(behind)} nor {view.name_of(ahead)}"
+        return f"The branches of {short} and {long} have equal work, so {neither} switches."
     more = f"The branch of {long} has more work than that of {short}"
     if view.partitioned or any(view.in_flight(kind) for kind in (Block, GetBlocks)):
         return f"{more}, but {view.name_of(behind)} has not switched to it yet."

@@ -24,8 +24,7 @@ def how_things_stand(protocol: Paxos, view: NetworkView) -> str | Problem:
         active = [one for one in active if one.phase != PROPOSING]
         if not active and (problem := _learners_without_votes(protocol, view)):
             return problem
-    idle = [one for one in proposers or view.each(Proposer) if one.phase == IDLE]
-    for one in active or ([] if protocol.chosen(view) else idle):
+    for one in active:
         if problem := _without_majority(protocol, view, one):
             return problem
     if len(active) > 1 and not protocol.chosen(view):
@@ -64,7 +63,7 @@ def _without_majority(protocol: Paxos, view: NetworkView, me: Proposer) -> Probl
     consequence = f"{me.title} cannot complete a ballot"
     if chosen := protocol.chosen(view):
         consequence = f"value {chosen[0][1]} is chosen, but {consequence}"
-    return view.blocked(consequence, me, protocol.acceptor_ids, protocol.quorum)
+    return view.blocked(consequence, me, protocol.acceptor_ids, protocol.quorum, kind=me.id)
 
 
 def _learners_without_votes(protocol: Paxos, view: NetworkView) -> Problem | None:

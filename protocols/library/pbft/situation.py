@@ -24,22 +24,22 @@ def how_things_stand(protocol: PBFT, view: NetworkView) -> str | Problem:
     """An operation needs a quorum of replicas, and the client needs f + 1 of them."""
     client, replicas = view.get(CLIENT, Client), list(view.each(Replica))
     op = client.asking.partition(" ")[0]
-    what = f"operation {op} cannot" if op else "no operation can"
-    blocked = view.blocked(f"{what} be committed", None, replicas, protocol.quorum)
-    if blocked and any(op in one.executed for one in view.honest(Replica)):
-        blocked = view.blocked(
-            "no further operation can be committed", None, replicas, protocol.quorum
-        )
+    blocked = _without_quorum(protocol, view, op)
     if not blocked and _has_stalled(view, client) and 0 < len(view.traitors) <= protocol.f:
         blocked = view.blocked(
-            "too few honest replicas vote", None, view.honest(Replica), protocol.quorum
+            "too few honest replicas vote",
+            None,
+            view.honest(Replica),
+            protocol.quorum,
+            kind="votes",
         )
-    blocked = blocked or _client_is_cut_off(protocol, view, client)
+    if not blocked or not any(view.reaches(client, one) for one in replicas):
+        blocked = _client_is_cut_off(protocol, view, op) or blocked
     if op and (client.tries or blocked) and (stuck := _stopped_by_traitors(protocol, view, op)):
         return stuck
     if not protocol.endless and op and view.idle:
         return _nobody_repeats(op, blocked)
-    if blocked and (protocol.endless or not op or "retry" in view.timers(client)):
+    if blocked and op and (protocol.endless or "retry" in view.timers(client)):
         return blocked
     executed = {one.id: len(one.executed) for one in replicas}
     if protocol.endless and (behind := left_behind(view, executed)):
@@ -49,8 +49,10 @@ def how_things_stand(protocol: PBFT, view: NetworkView) -> str | Problem:
     primary = view.get(running[0].primary(entered), Replica)
     if op:
         return _while_ordering(view, op, primary, running)
+    if blocked:
+        return f"{executed_in_words(view)} A new operation would have to wait."
     if protocol.endless and len({executed[one.id] for one in running}) > 1:
-        return "The client has its result. Not all replicas have executed the last operation yet."
+        return "The Client has its result. Not all replicas have executed the last operation yet."
     return _at_rest(view, client, primary, entered)
 
 
@@ -65,14 +67,14 @@ def _at_rest(view: NetworkView, client: Client[PBFT], primary: Replica, entered:
     if not (client.results and primary.executed):
         return f"{primary.title} is the primary of view 0. {executed}"
     results = "results" if len(client.results) > 1 else "result"
-    return f"{executed.removesuffix('.')}, and the client has its {results}."
+    return f"{executed.removesuffix('.')}, and the Client has its {results}."
 
 
 def _while_ordering(view: NetworkView, op: str, primary: Replica, running: list[Replica]) -> str:
     entered = max(one.entered for one in running)
     changing = [one.view for one in running if one.view > entered]
     if any(op in one.executed for one in running):
-        return f"Operation {op} is committed. The client waits for enough equal replies."
+        return f"Operation {op} is committed. The Client waits for enough equal replies."
     if len(changing) > primary.protocol.f:
         successor = view.name_of(primary.primary(min(changing)))
         change = f"the replicas change to view {min(changing)}, with {successor} as the primary"
@@ -85,18 +87,34 @@ def _while_ordering(view: NetworkView, op: str, primary: Replica, running: list[
     return f"{primary.title}, the primary of view {entered}, orders operation {op}."
 
 
-def _client_is_cut_off(protocol: PBFT, view: NetworkView, client: Client[PBFT]) -> Problem | None:
+def _without_quorum(protocol: PBFT, view: NetworkView, op: str) -> Problem | None:
+    """An operation that enough replicas have executed needs no quorum any more."""
+    replicas = view.each(Replica)
+    blocked = view.blocked(f"operation {op} cannot be committed", None, replicas, protocol.quorum)
+    if not (blocked and (done := [one for one in view.honest(Replica) if op in one.executed])):
+        return blocked
+    if sum(view.reaches(one, CLIENT) for one in done) > protocol.f:
+        return None
+    return blocked._replace(sentence=_no_result(view, op), kind="replies")
+
+
+def _client_is_cut_off(protocol: PBFT, view: NetworkView, op: str) -> Problem | None:
     """The request must reach enough replicas to replace a primary, and so must their replies."""
     needed = quorums.one_honest(protocol.f)
-    return view.blocked(
-        "the client can get no new result", client, view.each(Replica), needed, kind="client"
-    )
+    blocked = view.blocked("", CLIENT, view.each(Replica), needed, kind="client")
+    return blocked and blocked._replace(sentence=_no_result(view, op))
+
+
+def _no_result(view: NetworkView, op: str) -> str:
+    if done := [one for one in view.honest(Replica) if op in one.executed]:
+        return f"{nodes_with_verb(done)} executed operation {op}, but the Client gets no result."
+    return f"The Client gets no result for operation {op}."
 
 
 def _stopped_by_traitors(protocol: PBFT, view: NetworkView, op: str) -> Problem | None:
     is_too_many = len(view.traitors) > protocol.f and _has_stalled(view, view.get(CLIENT, Client))
     if CLIENT in view.traitors or is_too_many:
-        return Problem("Stuck", f"The client gets no result for operation {op}.")
+        return Problem("Stuck", _no_result(view, op))
     return None
 
 
@@ -109,7 +127,7 @@ def _nobody_repeats(op: str, blocked: Problem | None) -> Problem:
     """Without “Go on and catch up”, the client stops after two repetitions."""
     if blocked:
         return Problem("Stuck", blocked.sentence)
-    stopped = f"The client has stopped repeating its request, so operation {op} gets no result."
+    stopped = f"The Client has stopped repeating its request, so operation {op} gets no result."
     return Problem("Stuck", stopped, KEEP_RUNNING)
 
 

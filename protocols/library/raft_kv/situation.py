@@ -26,10 +26,18 @@ class _Store(RaftCluster[Server]):
         self.protocol = protocol
 
     def in_service(self, leader: Server) -> str | Problem:
-        clients = self.view.each(Client)
-        no_client = self.view.blocked("no client can write", None, clients, 1, kind="client")
-        problem = self.lost_logs(leader) or self.isolated_client(leader) or no_client
-        return problem or super().in_service(leader)
+        return self.lost_logs(leader) or self.isolated_client(leader) or super().in_service(leader)
+
+    def _without_majority(self, leader: Server) -> str | Problem:
+        said = super()._without_majority(leader)
+        busy = next((one for one in self.view.up(Client) if one.operations), None)
+        if isinstance(said, Problem) or busy is None:
+            return said
+        if problem := self.isolated_client(leader):
+            return problem
+        if _is_applied(busy, leader):
+            return said
+        return self._blocked(leader, f"{leader.title} cannot answer {busy.title}")
 
     def progress(self, leader: Server) -> str:
         leads = f"{leader.title} leads term {leader.term}."
@@ -80,9 +88,11 @@ class _Store(RaftCluster[Server]):
                 continue
             able = self.answering(leader, is_read=client.operations[0] is None)
             if not any(view.connected(client, one) for one in able):
-                leads = f"{leader.title} leads term {leader.term}"
-                sentence = f"{leads}, but {client.title} gets no answer."
-                return Problem("Waiting", sentence, kind="client")
+                done = f"is the leader of term {leader.term}"
+                if _is_applied(client, leader):
+                    done = f"has applied the write of {client.operations[0]}"
+                sentence = f"{leader.title} {done}, but {client.title} gets no answer."
+                return Problem("Waiting", sentence, kind=f"client {client.id}")
         return None
 
     def answering(self, leader: Server, *, is_read: bool) -> list[Server]:
@@ -95,6 +105,11 @@ class _Store(RaftCluster[Server]):
         unchecked = method in ("local", "leader")
         old = (one for one in self.servers if one.has_lease or (unchecked and one.role == LEADER))
         return [leader, *old] if method != "majority" else [leader]
+
+
+def _is_applied(client: Client, server: Server) -> bool:
+    """Whether the server has applied the write that the client waits for."""
+    return bool(client.operations[0]) and server.last_numbers.get(client.id, 0) >= client.number
 
 
 def _operation(client: Client) -> str:

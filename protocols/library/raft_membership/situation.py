@@ -49,7 +49,7 @@ class _Cluster(RaftCluster[Server]):
         for learner in leader.learners():
             name = self.view.name_of(learner)
             consequence = f"{name} cannot catch up, so {leader.title} cannot add it"
-            if problem := self.view.blocked(consequence, leader, [learner], kind="catch-up"):
+            if problem := self.view.blocked(consequence, leader, [learner], kind=f"add {learner}"):
                 return problem
         return super().in_service(leader)
 

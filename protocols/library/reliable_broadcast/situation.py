@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
@@ -20,8 +21,21 @@ FAULTS_MAX: Final = 3
 
 @situation
 def how_things_stand(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | None:
+    said = _stated(protocol, view)
+    if isinstance(said, Problem):
+        return said._replace(sentence=_with_article(said.sentence))
+    return said and _with_article(said)
+
+
+def _with_article(text: str) -> str:
+    """A list of nodes has only the title “Sender”, which a sentence calls “the Sender”."""
+    text = re.sub(r"(the )?\b[Ss]ender\b", "the Sender", text)
+    return re.sub(r"(^|\. )the ", r"\1The ", text)
+
+
+def _stated(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | None:
     if view.broken:
-        return Problem("Broken", way_out=_enough_nodes(protocol, view))
+        return Problem("Broken", _deliveries(view), _enough_nodes(protocol, view))
     peers = view.correct(Peer)
     behind = [one for one in peers if not one.delivered]
     if peers and not behind:
@@ -45,6 +59,14 @@ def how_things_stand(protocol: ReliableBroadcast, view: NetworkView) -> str | Pr
         return problem
     lack = f"{named_or_counted(behind)} cannot collect enough votes to deliver."
     return Problem("Stuck", lack, _enough_nodes(protocol, view))
+
+
+def _deliveries(view: NetworkView) -> str:
+    """Which honest nodes deliver which value; empty if they agree."""
+    done = [one for one in view.honest(Peer) if one.delivered]
+    sides = {one.delivered: [x for x in done if x.delivered == one.delivered] for one in done}
+    said = [f"{nodes_with_verb(x, 'delivers', 'deliver')} value {v}" for v, x in sides.items()]
+    return f"{', but '.join(said)}." if said[1:] else ""
 
 
 def _progress(protocol: ReliableBroadcast, peers: list[Peer]) -> str:

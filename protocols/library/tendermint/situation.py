@@ -28,7 +28,7 @@ def how_things_stand(protocol: Tendermint, view: NetworkView) -> str | Problem:
     has_stalled = bool(undecided) and max(one.round for one in undecided) >= protocol.n
     if has_stalled and not blocked and 0 < len(view.traitors) <= protocol.f:
         too_few = "too few honest validators vote"
-        blocked = view.blocked(too_few, None, view.honest(Validator), protocol.quorum)
+        blocked = view.blocked(too_few, None, view.honest(Validator), protocol.quorum, kind="votes")
     if not protocol.endless:
         if running and not undecided:
             return result_of(protocol, view)
@@ -37,18 +37,20 @@ def how_things_stand(protocol: Tendermint, view: NetworkView) -> str | Problem:
         if len(undecided) < len(running):
             blocked = None
     decided = {one.id: len(one.decisions()) for one in view.each(Validator)}
-    if problem := _stopped_by_traitors(protocol, view, undecided) or blocked:
+    most = max((decided[one.id] for one in running), default=0)
+    voting = [one for one in undecided if decided[one.id] == most]
+    problem = _stopped_by_traitors(protocol, view, undecided)
+    if problem := problem or (blocked if voting or not running else None):
         return problem
     if behind := left_behind(view, decided):
         return behind
-    most = max((decided[one.id] for one in running), default=0)
-    if voting := [one for one in undecided if decided[one.id] == most]:
+    if voting:
         return _in_round(protocol, view, max(voting, key=lambda one: one.round))
     if any(decided[one.id] < most for one in running):
         value = next(one for one in running if decided[one.id] == most).decisions()[-1]
         at = f" at height {most}" if protocol.endless else ""
         return f"Value {value} is decided{at}, but not all validators know the decision yet."
-    return result_of(protocol, view)
+    return result_of(protocol, view) + (" A new block would have to wait." if blocked else "")
 
 
 def _in_round(protocol: Tendermint, view: NetworkView, ahead: Validator) -> str:

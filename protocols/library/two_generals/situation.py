@@ -35,7 +35,7 @@ def _alone(protocol: TwoGenerals, bold: General, timid: General) -> str:
     if isinstance(bold, RandomGeneral):
         level = f"{timid.title} has only level {timid.level}"
         return f"{bold.title} attacks alone: the key is {bold.key}, and {level}."
-    lacks = f"{timid.title} holds without {named(protocol.r)}"
+    lacks = f"{named(protocol.r)} did not reach {timid.title} in time"
     return f"{bold.title} attacks alone: {lacks}. A longer chain has a last message too."
 
 

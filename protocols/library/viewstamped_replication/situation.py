@@ -43,7 +43,29 @@ def how_things_stand(protocol: ViewstampedReplication, view: NetworkView) -> str
         return _isolated_client(view, primary) or _in_service(protocol, view, primary)
     if able := successors(view, ids, protocol.majority, loyal):
         return _view_change(protocol, view, [view.get(one, Replica) for one in able])
-    return view.blocked("no operation can be committed", primary, ids, protocol.majority)
+    return _without_majority(protocol, view, primary, ids)
+
+
+def _without_majority(
+    protocol: ViewstampedReplication, view: NetworkView, primary: Replica | None, intact: list[str]
+) -> str | Problem | None:
+    """Says who waits: a client, or else the replicas."""
+    if client := next((one for one in view.each(Client) if one.pending), None):
+        if primary and not any(view.connected(client, one) for one in intact):
+            return _isolated_client(view, primary)
+        consequence, kind = _no_reply(view, client), f"majority {client.id}"
+    elif primary is None or any(one.status == VIEW_CHANGE for one in view.up(Replica)):
+        consequence, kind = "no view change can finish", "view change"
+    else:
+        return f"{result_of(protocol, view)} A new operation would have to wait for a majority."
+    return view.blocked(consequence, primary, intact, protocol.majority, kind=kind)
+
+
+def _no_reply(view: NetworkView, client: Client) -> str:
+    operation = f"operation {value_of(client.pending[0])}"
+    if any(client.pending[0] in one.executed for one in view.each(Replica)):
+        return f"{operation} is executed, but {client.title} gets no reply"
+    return f"{client.title} gets no reply to {operation}"
 
 
 def _in_service(protocol: ViewstampedReplication, view: NetworkView, primary: Replica) -> str:
@@ -57,13 +79,9 @@ def _in_service(protocol: ViewstampedReplication, view: NetworkView, primary: Re
 
 
 def _isolated_client(view: NetworkView, primary: Replica) -> Problem | None:
-    waiting = (one for one in view.up(Client) if one.pending)
-    found = (
-        view.blocked(f"{one.title} gets no reply", one, [primary], kind="client") for one in waiting
-    )
-    clients = view.each(Client)
-    no_client = view.blocked("no client can send a request", None, clients, 1, kind="client")
-    return next(filter(None, found), no_client)
+    waiting = (one for one in view.each(Client) if one.pending)
+    found = (view.blocked(_no_reply(view, one), one, [primary], kind=one.id) for one in waiting)
+    return next(filter(None, found), None)
 
 
 def _view_change(protocol: ViewstampedReplication, view: NetworkView, able: list[Replica]) -> str:
@@ -85,7 +103,7 @@ def _too_many_crashes(
         if one.status == RECOVERING and _may_recover(protocol, view, one, intact):
             others = [other for other in intact if other.status == NORMAL]
             unheard = [other for other in others if other.id not in one.responses]
-            blocked = view.blocked(f"{one.title} cannot recover", one, unheard)
+            blocked = view.blocked(f"{one.title} cannot recover", one, unheard, kind=one.id)
             return blocked or f"{one.title} is recovering. Until then, there is no majority."
     lost = f"{protocol.n - len(intact)} of {protocol.n} replicas have lost their logs"
     return Problem("Stuck", f"{lost}, and a replica can recover its log only from a majority.")

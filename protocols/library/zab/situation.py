@@ -35,8 +35,7 @@ def how_things_stand(protocol: Zab, view: NetworkView) -> str | Problem | None:
         return as_far_as_fits(_progress(protocol, view, leader), absent, _last_read(view))
     able = [view.get(one, Server) for one in successors(view, protocol.servers, majority)]
     if not able:
-        consequence = f"{leader.title} cannot commit" if leader else "no leader can be elected"
-        return view.blocked(consequence, leader, protocol.servers, majority)
+        return _without_majority(protocol, view, leader)
     for one in able:
         if one.role == LEADER:
             doing = (
@@ -44,6 +43,19 @@ def how_things_stand(protocol: Zab, view: NetworkView) -> str | Problem | None:
             )
             return f"{one.title} is elected and {doing} its followers."
     return _election(view, able)
+
+
+def _without_majority(
+    protocol: Zab, view: NetworkView, leader: Server | None
+) -> str | Problem | None:
+    servers, majority = protocol.servers, protocol.majority
+    if leader and (proposed := leader.history[leader.committed :]):
+        consequence = f"{leader.title} cannot commit {listed_or_counted(proposed, 'transaction')}"
+        return view.blocked(consequence, leader, servers, majority)
+    if leader and not any(one.role == LOOKING for one in view.up(Server)):
+        return f"{result_of(protocol, view)} A new write would have to wait for a majority."
+    consequence = f"no {'new ' if leader else ''}leader can be elected"
+    return view.blocked(consequence, leader, servers, majority, kind="election")
 
 
 def _progress(protocol: Zab, view: NetworkView, leader: Server) -> str:
