@@ -11,6 +11,7 @@ from protocols.search.analysis.sweep import theory
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.reading import inside, sent, since
 from tests.support.library.shown import cells_at, headline, statuses
+from tests.support.library.player import Player
 
 SLUG = "ben-or"
 HALF = Fraction(1, 2)
@@ -227,3 +228,14 @@ def test_the_diagram_and_the_view_show_each_toss_once(query):
         shown = [one for one in (*marks(run, node), *notes) if "coin" in one]
         cells = [one for one in row.cells.values() if one.note == "coin"]
         assert len(shown) == len(cells) == coins(run).count(node)
+
+
+def test_the_situation_names_all_nodes_with_an_invalid_decision():
+    player = Player(
+        "ben-or/?n=3&f=1&ones=1&against=crashes&seed=8&live=1&until=49&"
+        "do=delay:1~0.Proposal:16&do=traitor:2:split@4"
+    )
+    assert player.word == "Broken"
+    assert player.situation["text"] == (
+        "Nodes 0 and 1 decide value 1, but no honest node began with value 1."
+    )
