@@ -9,9 +9,9 @@ import protocols
 from protocols import preset
 from protocols.search.analysis.sweep import theory
 from tests.support.library.opening import opened, ran, red
+from tests.support.library.player import Player
 from tests.support.library.reading import inside, sent, since
 from tests.support.library.shown import cells_at, headline, statuses
-from tests.support.library.player import Player
 
 SLUG = "ben-or"
 HALF = Fraction(1, 2)
