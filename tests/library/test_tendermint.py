@@ -205,3 +205,10 @@ def test_nobody_waits_without_an_open_height():
     assert player.situation["text"] == (
         "All 4 validators have decided value a at height 1. A new block would have to wait."
     )
+
+
+def test_a_request_at_an_isolated_validator_waits():
+    faults = "do=cut:0/1,2,3@23&do=request:0:submit@24"
+    player = Player(f"tendermint/?endless=1&live=1&until=60&{faults}")
+    assert player.word == "Waiting"
+    assert player.situation["text"].startswith("Validator 0 gets too few votes for a new block")

@@ -42,7 +42,7 @@ def how_things_stand(protocol: Tendermint, view: NetworkView) -> str | Problem:
     problem = _stopped_by_traitors(protocol, view, undecided)
     if problem := problem or (blocked if voting or not running else None):
         return problem
-    if behind := left_behind(view, decided):
+    if behind := left_behind(view, decided) or _unheard(protocol, view, voting):
         return behind
     if voting:
         return _in_round(protocol, view, max(voting, key=lambda one: one.round))
@@ -51,6 +51,17 @@ def how_things_stand(protocol: Tendermint, view: NetworkView) -> str | Problem:
         at = f" at height {most}" if protocol.endless else ""
         return f"Value {value} is decided{at}, but not all validators know the decision yet."
     return result_of(protocol, view) + (" A new block would have to wait." if blocked else "")
+
+
+def _unheard(protocol: Tendermint, view: NetworkView, voting: list[Validator]) -> Problem | None:
+    """Too few validators have started a height, and they cannot tell the others."""
+    if not (protocol.endless and view.partitioned and 0 < len(voting) < protocol.quorum):
+        return None
+    others = [one for one in view.each(Validator) if one not in voting]
+    if any(view.reaches(one, other) for one in voting for other in others):
+        return None
+    consequence = f"{nodes_with_verb(voting, 'gets', 'get')} too few votes for a new block"
+    return view.blocked(consequence, voting[0], view.nodes, protocol.quorum, kind="unheard")
 
 
 def _in_round(protocol: Tendermint, view: NetworkView, ahead: Validator) -> str:
