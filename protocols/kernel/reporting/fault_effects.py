@@ -86,7 +86,9 @@ class FaultEffects:
 
     def _read_rare(self, event: Event, usual_request: str) -> None:
         if event.by in FATES or event.kind == "message-duplicated":
-            fault = MessageFault(f"{self._named(event)} {FATES.get(event.by, 'was duplicated')}")
+            fault = MessageFault(
+                f"{self._named(event)} {FATES.get(event.by or '', 'was duplicated')}"
+            )
             self._add(fault)
             self._followed, self._deliveries = (None if event.by == "late" else (event, fault)), 0
         elif event.by or event.honest:
