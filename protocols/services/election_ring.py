@@ -210,8 +210,9 @@ class ElectionRing(Protocol):
             return Problem("Waiting", said, way_out, "leader gone")
         if held:
             node = min(held, key=lambda one: (one not in view.paused, int(one)))
-            step = "takes its next step" if node in view.paused else "receives a message"
-            said = f"Election {latest} cannot go on until {view.name_of(node)} {step}."
+            waits = f"a message to {view.name_of(node)} is held back"
+            waits = f"it waits for {view.name_of(node)}" if node in view.paused else waits
+            said = f"Election {latest} has no winner yet, and {waits}."
             return Problem("Waiting", said, way_out, f"held at {node}")
         return self._stopped(view, current, way_out)
 

@@ -32,6 +32,8 @@ def entry_situation(
     nodes, live = list(view.each(role)), view.up(role)
     waiting = [one for one in live if one.section == WAITING]
     if found := _kept_out(view, waiting, obstacle):
+        if cycle := _deadlocked(view, [one for one in waiting if not obstacle(view, one)]):
+            return _deadlock(cycle)
         why, alike, others = found
         nor = f" Nor can {others}." if others else ""
         return Problem("Stuck", f"{alike} cannot enter, because {why}.{nor}", kind=why + nor)
@@ -43,14 +45,14 @@ def entry_situation(
         return unfinished_requests(live) + pause
     if found := _kept_out(view, live, obstacle):
         why, alike, others = found
-        also = f" So would a request of {others}." if others else ""
-        return f"No node waits. A new request of {alike} would block: {why}.{also}"
+        also = f" So would a request from {others}." if others else ""
+        return f"No node waits. A new request from {alike} would block: {why}.{also}"
     running = [one for one in live if one.id not in view.paused]
     apart = [one for one in running if view.blocked("", one, needs(one))]
     result = str(nodes[0].protocol.result_of(view))
     if not apart:
         return result
-    whose = "" if apart == running else f" of {named_or_counted(apart)}"
+    whose = "" if apart == running else f" from {named_or_counted(apart)}"
     return f"{result} A new request{whose} would have to wait."
 
 
@@ -94,7 +96,21 @@ def _at_rest(view: NetworkView, waiting: list[_R]) -> Problem | None:
         if waits.keys().isdisjoint(awaited.of):
             said = f"{view.name_of(node)} waits for {awaited.what}, but no message is on its way."
             return Problem("Stuck", said, kind=f"no message to {node}")
-    return Problem("Stuck", f"{who} for each other in a deadlock.", kind="deadlock")
+    return _deadlock(waiting)
+
+
+def _deadlocked(view: NetworkView, nodes: list[_R]) -> list[_R]:
+    """At rest, those of the nodes that wait for one of them that can never enter."""
+    if not view.idle or view.in_flight(Message):
+        return []
+    ids = {one.id for one in nodes}
+    left = [one for one in nodes if (found := one.waits_for()) and ids.intersection(found.of)]
+    return nodes if left == nodes else _deadlocked(view, left)
+
+
+def _deadlock(nodes: list[_R]) -> Problem:
+    said = f"{nodes_with_verb(nodes, 'waits', 'wait')} for each other in a deadlock."
+    return Problem("Stuck", said, kind="deadlock")
 
 
 def _named(view: NetworkView, sender: str, receiver: str, message: Message) -> str:

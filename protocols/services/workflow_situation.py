@@ -131,7 +131,7 @@ def _workflow_stopped(view: NetworkView, server: Server) -> Problem | None:
     """Whether the server does not run, or would repeat a task for ever."""
     order = f"order {server.instance}"
     if server.id in view.down | view.paused:
-        return _blocked(view, f"{order} cannot continue", "server")
+        return _blocked(view, f"the workflow of {order} cannot continue", "server")
     if workflow_history.task_open(server.history):
         gets_task = _arrives(view, WorkflowTask, "server", "worker")
         will_answer = gets_task and view.reaches("worker", server)

@@ -70,6 +70,7 @@ def causes_by_oracle(player, faults):
     resumes = [e.at for e in events if e.kind == "node-resumed"]
     first = max([now - TOLERANCE_TICKS, 0, *resumes, *(ticks[text] for text in made)])
     usual = protocols.parse(protocols.describe(scenario.slug)["free_play"]).network
+    usual = scenario.network if scenario.protocol.rounds() else usual  # a round keeps its length
     off = {"mutation": "none", "net": str(usual.hi)}
     start = scenario.doing([])._replace(until=now + TOLERANCE_TICKS).text
 

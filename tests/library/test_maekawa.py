@@ -150,15 +150,15 @@ def test_the_view_shows_each_deadlocked_node_with_one_of_two_locks():
         (
             "request:0:want@0 drop:1~0.Locked",
             "Stuck",
-            "the Locked message from Node 1 to Node 0 was dropped",
+            "has granted its lock to Node 0, but the grant never arrived",
         ),
         (
             "request:0:want@0 crash:0@3 request:1:want@9",
             "Stuck",
             "the lock of Node 1 stays granted to Node 0",
         ),
-        ("request:0:want@0 crash:2@0", "", "A new request of Node 1 would have to wait"),
-        ("request:0:want@0 drop:0~1.Release", "", "A new request of Nodes 0 and 1 would block"),
+        ("request:0:want@0 crash:2@0", "", "A new request from Node 1 would have to wait"),
+        ("request:0:want@0 drop:0~1.Release", "", "A new request from Nodes 0 and 1 would block"),
         ("request:0:want@0 hold:1~0@1", "Waiting", "the Locked message from Node 1"),
     ],
 )

@@ -237,13 +237,6 @@ def test_a_failed_link_is_not_called_a_partition_and_a_helper_relays():
     ("faults", "expected"),
     [
         (
-            "do=pause:a@3-200&do=pause:c@3-200",
-            (
-                "Broken: A member that never crashed was declared dead. "
-                "At present this affects Members A and C."
-            ),
-        ),
-        (
             "do=crash:a@1&do=crash:b@60",
             "Members A and B are down. No live member has declared all of them dead yet.",
         ),

@@ -92,7 +92,7 @@ def _sentence(protocol: Protocol, finding: Finding, word: str) -> str:
     sentence = f"{heading}: {'; '.join(said)}."
     if are_two:
         other = _clauses(protocol, finding.sets[1])
-        sentence += f" Also enough{' together' if other[1:] else ''}: {'; '.join(other)}."
+        sentence += f" Another cause: {', and '.join(other)}."
     return sentence + _too_many(protocol, made)
 
 

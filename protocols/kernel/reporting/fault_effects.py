@@ -7,6 +7,7 @@ from copy import copy
 from functools import lru_cache
 from typing import Any, Final, NamedTuple, Self
 
+from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.wording import capitalised, quantity
 from protocols.kernel.reporting.fault_words import clauses, message_named, nodes_named
@@ -31,8 +32,8 @@ LINE_MAX_CHARACTERS: Final = 170
 _channels = lru_cache(16)(do.channels)  # asked for each message that a partition drops
 
 
-class MessageFault(NamedTuple):
-    """What happened to one message, and the sentence about what followed."""
+class SingleEvent(NamedTuple):
+    """What happened to one message or property, and the sentence about what followed."""
 
     clause: str
     sequel: str = ""
@@ -49,8 +50,8 @@ class FaultEffects:
         self.line = ""
         self._protocol, self._delay_max = protocol, delay_max
         # The latest last, each with the number of messages that it dropped, forged or held back.
-        self._faults: dict[Incident | MessageFault, int] = {}
-        self._followed: tuple[Event, MessageFault] | None = None  # its sequel is still open
+        self._faults: dict[Incident | SingleEvent, int] = {}
+        self._followed: tuple[Event, SingleEvent] | None = None  # its sequel is still open
         self._deliveries = 0  # of the message that was duplicated
         self._is_replaced = False
 
@@ -81,18 +82,23 @@ class FaultEffects:
             is_ignored = not (event.state or _has_effects(events, number))
             sequel = f"{self._receiver(event)} ignored it." if is_ignored else ""
             self._add(
-                MessageFault(f"{self._named(event)} was delayed and took {ticks} ticks", sequel)
+                SingleEvent(f"{self._named(event)} was delayed and took {ticks} ticks", sequel)
             )
 
     def _read_rare(self, event: Event, usual_request: str) -> None:
         if event.by in FATES or event.kind == "message-duplicated":
-            fault = MessageFault(
+            fault = SingleEvent(
                 f"{self._named(event)} {FATES.get(event.by or '', 'was duplicated')}"
             )
             self._add(fault)
             self._followed, self._deliveries = (None if event.by == "late" else (event, fault)), 0
         elif event.by or event.honest:
             self._count(event)
+        elif event.kind == "property-violated":
+            name = dict(event.more)["property"]
+            for one in self._protocol.properties:
+                if one.name == name and one.nature is Nature.SAFETY:
+                    self._add(SingleEvent(f"“{one.title}” was violated at tick {event.at}"))
         elif event.kind == "request-made" and dict(event.more)["request"] == usual_request:
             self._faults = {one: count for one, count in self._faults.items() if _lasts(one)}
             self._followed, self._is_replaced = None, False
@@ -102,7 +108,7 @@ class FaultEffects:
             if (begun := _fault_of(event)) is not None:
                 self._add(Incident((begun,), Onset(0, event.at), None))
 
-    def _add(self, fault: Incident | MessageFault, count: int = 0) -> None:
+    def _add(self, fault: Incident | SingleEvent, count: int = 0) -> None:
         self._faults.pop(fault, None)
         self._faults[fault] = count
         for old in [one for one in self._faults if not _lasts(one)][:-FAULTS_NAMED_MAX]:
@@ -110,20 +116,20 @@ class FaultEffects:
         self._is_replaced = False
         self._write()
 
-    def _follow(self, was: Event, fault: MessageFault, events: Sequence[Event], at: int) -> None:
+    def _follow(self, was: Event, fault: SingleEvent, events: Sequence[Event], at: int) -> None:
         event = events[at]
         if (event.sender, event.receiver, event.body) != (was.sender, was.receiver, was.body):
             return
         has_effects = _has_effects(events, at)
         if was.by:
             # It may be a retry or the next periodic message, so the sentence claims neither.
-            sequel = f"The same message arrived at tick {event.at}."
+            sequel = f"A later one arrived at tick {event.at}."
             sequel = sequel if event.state or has_effects else ""
         else:
             self._deliveries += _original(event) == _original(was)
             if self._deliveries < 2:
                 return
-            did = "answered the copy, and changed nothing" if has_effects else "ignored the copy"
+            did = "reacted to the copy, but kept its state" if has_effects else "ignored the copy"
             sequel = f"{self._receiver(event)} {'handled it twice' if event.state else did}."
         self._followed = None
         if self._faults.pop(fault, None) is not None:
@@ -151,9 +157,11 @@ class FaultEffects:
                 self._add(Incident(parts, fault.onset, event.at), self._faults.pop(fault))
 
     def _write(self) -> None:
-        """Leaves out partitions and pauses that did nothing, unless there is no other fault."""
+        """Partitions and pauses that did nothing come last, and only while they last or alone."""
         faults = self._faults
         named = [one for one, count in faults.items() if count or _always_matters(one)]
+        idle = [one for one in faults if _lasts(one) and one not in named]
+        named += idle[::-1][: max(FAULTS_NAMED_MAX - len(named), 0)]
         groups: dict[object, list[Any]] = {}
         for one in named or [*faults][-1:]:
             is_of_node = isinstance(one, Incident) and _lasts(one) and hasattr(one.parts[0], "node")
@@ -173,12 +181,12 @@ class FaultEffects:
         return capitalised(nodes_named(self._protocol, [event.receiver or ""]))
 
 
-def _lasts(fault: Incident | MessageFault) -> bool:
+def _lasts(fault: Incident | SingleEvent) -> bool:
     return isinstance(fault, Incident) and fault.until is None
 
 
-def _always_matters(fault: Incident | MessageFault) -> bool:
-    if isinstance(fault, MessageFault):
+def _always_matters(fault: Incident | SingleEvent) -> bool:
+    if isinstance(fault, SingleEvent):
         return True
     first = fault.parts[0]
     return _lasts(fault) if isinstance(first, (do.Pause, do.Hold)) else type(first) is not do.Cut
@@ -187,7 +195,7 @@ def _always_matters(fault: Incident | MessageFault) -> bool:
 def _words(protocol: Protocol, group: Sequence[Any], messages: int) -> tuple[str, str]:
     """The clause for one fault, or for lasting ones of one kind, and the rest of the sentence."""
     fault = group[0]
-    if isinstance(fault, MessageFault):
+    if isinstance(fault, SingleEvent):
         return fault.clause, f". {fault.sequel}".rstrip()
     first, clause = fault.parts[0], "; ".join(clauses(protocol, group))
     if _lasts(fault):
@@ -207,15 +215,17 @@ def _lasting_effect(fault: do.Intervention, them: str, messages: int) -> str:
 
 
 def _past_effect(fault: do.Intervention, messages: int) -> str:
-    counted = quantity(messages, "message") if messages else "no message"
+    counted = quantity(messages, "message") if messages else "no messages"
     if isinstance(fault, (do.Crash, do.PowerLoss)):
         return f" and missed {counted}."
     if isinstance(fault, do.Cut):
         return (
-            f", {'so' if messages else 'but'} {counted} {'were' if messages > 1 else 'was'} lost."
+            f", {'so' if messages else 'but'} {counted} {'was' if messages == 1 else 'were'} lost."
         )
+    if not (messages and isinstance(fault, do.Pause)):
+        return "."
     # With random delays, a message that has waited briefly cannot be told from a slow one.
-    return f", so {'messages' if messages > 1 else 'a message'} had to wait." if messages else "."
+    return f", so {'messages' if messages > 1 else 'a message'} had to wait."
 
 
 def _fault_of(event: Event) -> do.Intervention | None:

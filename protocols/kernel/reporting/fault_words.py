@@ -42,7 +42,9 @@ def nodes_named(protocol: Protocol, ids: Iterable[str]) -> str:
         return f"{len(seats)} nodes"
     names = [name_in_sentence(seat.title, seat.role) for seat in seats]
     names = [f"the {name}" if name in COMMON_NOUNS else name for name in names]
-    nouns, _, numbers = zip(*(name.partition(" ") for name in names), strict=True)
+    nouns = [name.partition(" ")[0] for name in names]
+    names = sorted(names, key=lambda name: nouns.index(name.partition(" ")[0]))
+    numbers = [name.partition(" ")[2] for name in names]
     if len(names) > 1 and all(numbers) and len(set(nouns)) == 1 and nouns[0] != "the":
         in_order = sorted(numbers, key=int) if "".join(numbers).isdecimal() else numbers
         return f"{nouns[0]}s {listed(in_order)}"
@@ -130,4 +132,7 @@ def _partition(protocol: Protocol, partition: do.Cut | do.Hold, lasts: bool) -> 
     if oneway:
         return f"the links {way} {'are' if lasts else 'were'} down"
     separated = f"{len(groups)} groups of nodes" if more else f"{one} from {other}"
-    return f"a partition {'separates' if lasts else 'separated'} {separated}"
+    said = f"a partition {'separates' if lasts else 'separated'} {separated}"
+    if isinstance(partition, do.Hold):
+        said += f" and {'holds' if lasts else 'held'} back their messages"
+    return said

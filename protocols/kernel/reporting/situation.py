@@ -164,6 +164,8 @@ class SituationReader:
         if self._declared is None:
             return None
         stated = _checked(self._declared.describe(self._protocol, view), self._protocol)
+        if view.paused and isinstance(stated, Problem) and _only_repairs(stated.way_out):
+            stated = stated._replace(way_out=None)  # only the causes tell whether a pause must end
         return None if _word(stated) == "Broken" and not view.broken else stated
 
     def _general(self, view: NetworkView) -> str | Problem:
@@ -285,6 +287,12 @@ class SituationReader:
 def way_out_json(way_out: WayOut) -> Json:
     """The button as the page gets it."""
     return way_out._asdict() | {"do": list(way_out.do), "remove": []}
+
+
+def _only_repairs(way_out: WayOut | None) -> bool:
+    if way_out is None or way_out.parameters:
+        return False
+    return all(one.startswith(("heal", "recover:")) for one in way_out.do)
 
 
 def _word(stated: object) -> str:

@@ -54,6 +54,7 @@ def _wrong_decisions(protocol: BenOr, view: NetworkView) -> str:
     said = [f"{nodes_with_verb(x, 'decides', 'decide')} {named(v)}" for v, x in sides.items()]
     if len(said) == 1 and "validity" in view.broken:
         said.append(f"no honest node began with {named(*sides)}")
+        said[-1] += ". A traitor's initial value does not count" if view.traitors else ""
     return f"{', but '.join(said)}." if said[1:] else ""
 
 

@@ -86,11 +86,19 @@ def _never_delivered(view: NetworkView, live: list[Peer]) -> Problem | None:
                 ignores = f"{one.title} ignores {quoted(own[-1])} as a copy"
                 cause = f"{author.title} counts its broadcasts from 1 again"
                 return Problem("Stuck", f"{ignores}, because {cause}.", kind="reused number")
-    if not gaps:
-        return None
+    return _lost(view, gaps) if gaps else None
+
+
+def _lost(view: NetworkView, gaps: list[tuple[Peer, Peer]]) -> Problem:
+    """`gaps`: each node that lacks a broadcast, with the author of that."""
     lacks = [(one, _lack(view, one, author)) for one, author in gaps]
-    first = lacks[0][1]
-    said = nodes_with_verb([one for one, lack in lacks if lack == first], *first)
+    if len({lack for _, lack in lacks}) == 1:
+        said = nodes_with_verb([one for one, _ in lacks], *lacks[0][1])
+    else:
+        nodes = list({one.id: one for one, _ in lacks}.values())
+        said = f"{nodes_with_verb(nodes, 'lacks', 'lack')} earlier broadcasts"
+        if all(lack[0].startswith("has forgotten") for _, lack in lacks):
+            said = f"{nodes_with_verb(nodes)} forgotten earlier broadcasts in a crash"
     return Problem("Lost", f"{said}. {NO_REPAIR}", kind=said)
 
 

@@ -45,6 +45,8 @@ def _lock_without_holder(view: NetworkView, owner: Peer) -> str:
     grant, returns = (Locked, owner.id, node), [(kind, node, owner.id) for kind in (Release, Yield)]
     if owner.id in holder.locks or any(is_on_its_way(view, *one) for one in (grant, *returns)):
         return ""
+    if holder.section == WAITING and any(one[:2] == grant[1:] for one in view.lost(Locked)):
+        return f"{owner.title} has granted its lock to {holder.title}, but the grant never arrived"
     return f"the lock of {owner.title} stays granted to {holder.title}, which does not hold it"
 
 

@@ -64,12 +64,12 @@ def _no_result(protocol: Payments, view: NetworkView) -> Problem | None:
     for payer in view.each(Payer):
         if not payer.told and not _will_be_answered(view, payer):
             payment = payment_of(payer.key)
-            said = f"{_name(payer)} gets no result for {payment}"
-            if payer.key in protocol.made(view):
-                done = (
-                    "the refund is paid" if payer.key.startswith(REFUND) else "the card is charged"
-                )
-                said = f"{done} for {payment}, but {_name(payer)} gets no result"
+            is_made = payer.key in protocol.made(view)
+            done = (
+                "the refund is{} paid" if payer.key.startswith(REFUND) else "the card is{} charged"
+            )
+            done = f"{done.format('' if is_made else ' not yet')} for {payment}"
+            said = f"{done}, {'but' if is_made else 'and'} {_name(payer)} gets no result"
             problem = view.blocked(said, "gateway", [payer], kind=said)
         else:
             said = f"{_name(payer)} cannot make its next request"

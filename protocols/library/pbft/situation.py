@@ -95,7 +95,7 @@ def _without_quorum(protocol: PBFT, view: NetworkView, op: str) -> Problem | Non
         return blocked
     if sum(view.reaches(one, CLIENT) for one in done) > protocol.f:
         return None
-    return blocked._replace(sentence=_no_result(view, op), kind="replies")
+    return blocked._replace(sentence=_no_result(view, op), kind="client")
 
 
 def _client_is_cut_off(protocol: PBFT, view: NetworkView, op: str) -> Problem | None:

@@ -148,7 +148,7 @@ def _two_masters(protocol: RedisSentinel, view: NetworkView, master: Server) -> 
             only = f"Only {old.title}{which} has {listed_or_counted(own, 'write')}."
             return Problem("Inconsistent", f"{both}{until}. {only}", repair, "two masters")
         if is_apart and old.id not in view.paused and len(old.replicas) >= protocol.min_replicas:
-            cause = f"no Sentinel can tell {old.title} about the failover"
+            cause = f"no Sentinel can exchange messages with {old.title}"
             return Problem("Inconsistent", f"{both}, because {cause}.", repair, "two masters")
     return None
 

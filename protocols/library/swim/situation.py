@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
+from protocols.services.shortened_lists import nodes_with_verb
 
 from .rules import Ack, Member
 
@@ -23,8 +23,7 @@ def how_things_stand(protocol: Swim, view: NetworkView) -> str | Problem:
     if view.broken:
         # Members that can rejoin correct a wrong declaration when they reach each other again.
         heals = protocol.rejoin and view.broken == {"accuracy"}
-        said = _wrongly_declared(view) if view.broken == {"accuracy"} else ""
-        return Problem("Broken", said, view.repair(heal=True) if heals else None)
+        return Problem("Broken", way_out=view.repair(heal=True) if heals else None)
     if not live:
         return "All members are down."
     if wronged := [one for one in live if any(one.id in other.dead() for other in live)]:
@@ -40,14 +39,6 @@ def how_things_stand(protocol: Swim, view: NetworkView) -> str | Problem:
             return f"{relays} to {view.name_of(asker)}, and no member is suspected."
     state = "up" if view.paused else "running"
     return f"All {len(live)} members are {state}, and no member is suspected."
-
-
-def _wrongly_declared(view: NetworkView) -> str:
-    """Names all such members, because each fault may have hit another one."""
-    buried = {one for judge in view.each(Member) for one in judge.buried} - view.faulty
-    wronged = [one for one in view.each(Member) if one.id in buried]
-    said = "A member that never crashed was declared dead."
-    return f"{said} At present this affects {named_or_counted(wronged)}." if wronged else ""
 
 
 def _declared_dead(

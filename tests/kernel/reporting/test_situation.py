@@ -161,8 +161,14 @@ def test_two_different_sets_of_causes_are_named_apart(play):
     player = play("live=1&do=crash:s@1&do=pause:t@2-99&do=cut:c/s,t@3", either)
     assert player.causes == (
         "Cause: a partition separates the Client from S1 and S2. "
-        "Also enough together: S1 is down; S2 is paused."
+        "Another cause: S1 is down, and S2 is paused."
     )
+
+
+def test_a_repair_is_not_offered_if_a_pause_is_a_cause_too(play):
+    waits = declared('view.blocked("it waits", "c", "s") or "Fine."')
+    player = play("live=1&do=cut:c/s@1&do=pause:s@2-99", waits)
+    assert player.way_out().word == ""
 
 
 def test_a_problem_that_needs_no_fault_blames_none(play):
@@ -218,17 +224,17 @@ def test_the_causes_know_nothing_of_later_faults(play):
 @pytest.mark.parametrize(
     ("faults", "line"),
     [
-        ("drop:c~s.Ask", f"{ASK} was dropped. The same message arrived at tick 6."),
-        ("copy:c~s.Ask", f"{ASK} was duplicated. S1 answered the copy, and changed nothing."),
+        ("drop:c~s.Ask", f"{ASK} was dropped. A later one arrived at tick 6."),
+        ("copy:c~s.Ask", f"{ASK} was duplicated. S1 reacted to the copy, but kept its state."),
         ("copy:s~c.Answer", f"{ANSWER} was duplicated. The Client ignored the copy."),
         ("delay:s~c.Answer:9", f"{ANSWER} was delayed and took 10 ticks. The Client ignored it."),
         ("crash:s@1 recover:s@9", "From tick 1 to 9, S1 was down and missed 2 messages."),
         ("pause:s@1-4", "From tick 1 to 4, S1 was paused, so a message had to wait."),
         ("pause:t@1-4", "From tick 1 to 4, S2 was paused."),
-        ("hold:c/s@0 heal@3",
-         f"From tick 0 to 3, the network held back messages {LINK}, so a message had to wait."),
+        ("hold:c/s@0 heal@3", f"From tick 0 to 3, the network held back messages {LINK}."),
         ("cut:c/s@0 heal@1", f"From tick 0 to 1, the link {LINK} was down, so 1 message was lost."),
-        ("crash:t@1 cut:c/t@2", "S2 is down."),
+        ("crash:t@1 pause:s@8-9", "S2 is down."),
+        ("crash:t@1 cut:c/t@2", "S2 is down. The link between the Client and S2 is down."),
         ("cut:c/s@0 heal@3 pause:t@9-12 crash:t@15",
          f"From tick 0 to 3, the link {LINK} was down, so 1 message was lost. S2 is down."),
         ("crash:t@1 drop:c~s.Ask request:c:ask@20", "S2 is down."),
@@ -254,6 +260,7 @@ def test_a_violation_that_is_over_stays_until_the_user_goes_on(play):
     player = play("live=1&mutation=twice&do=copy:c~s.Ask&do=crash:s@9")
     assert (player.word, player.situation["text"]) == ("Broken", "At tick 2: S1 has served twice.")
     assert player.do("recover:s").word == ""
+    assert "was violated at tick 2." in player.survived
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,28 @@
+"""Situations after several faults, in which a simpler sentence would mislead."""
+
+import pytest
+
+from tests.support.library.player import Player
+
+WANTS = "do=request:0:want@7&do=request:1:want@0&do=request:2:want@1"
+POSTS = "do=request:0:write:text=question@0&do=request:1:write:text=answer@4"
+
+
+@pytest.mark.parametrize(
+    ("link", "words"),
+    [
+        ("ben-or/?n=3&f=1&ones=1&seed=8&do=cut:1~0,2@3&do=traitor:2:split@7",
+         "A traitor's initial value does not count."),
+        (("pbft/?endless=1&patience=8&do=crash:2@9&do=cut:1,3~0,2,client@11&do=pause:client@12-212"
+         "&do=request:client:submit@7"), "each enough alone"),
+        (f"causal-broadcast/?{POSTS}&do=crash:0@24&do=crash:1@24&do=recover:0@36&do=recover:1@54",
+         "Nodes 0 and 1 have forgotten earlier broadcasts"),
+        (f"ricart-agrawala/?keep=0&mutation=no-tie-break&net=1-3&do=cut:0,1/2@8&{WANTS}",
+         "Nodes 1 and 2 wait for each other in a deadlock."),
+        (("bully/?checks=1&net=1-3&do=crash:5@24&do=drop:5~1.Coordinator.10&do=recover:5@27"
+         "&do=request:3:elect@22"), "Node 5 leads, but Node 4 holds an election."),
+    ],
+    ids=lambda value: value.partition("/")[0] if "/?" in value else "",
+)  # fmt: skip
+def test_the_situation_tells_the_whole_reason(link, words):
+    assert words in repr(Player(f"{link}&live=1&until=71"))
