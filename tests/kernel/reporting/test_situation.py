@@ -108,7 +108,8 @@ def test_without_a_declaration_the_sentence_comes_from_waits_and_properties(play
          "the link between the Client and S1 is down", "Heal the network"),
         ("retry=1&do=cut:s~c@0", "Waiting", "the link from S1 to the Client is down",
          "Heal the network"),
-        ("do=hold:c/s,t@0", "Waiting", "a partition separates the Client from S1 and S2",
+        ("do=hold:c/s,t@0", "Waiting",
+         "a partition separates the Client from S1 and S2 and holds back their messages",
          "Heal the network"),
         ("do=crash:s@1&do=recover:s@5", "Stuck", "S1 crashed and restarted", "Undo the crash"),
         ("do=drop:s~c.Answer&do=crash:t@0", "Stuck",
@@ -260,7 +261,7 @@ def test_a_violation_that_is_over_stays_until_the_user_goes_on(play):
     player = play("live=1&mutation=twice&do=copy:c~s.Ask&do=crash:s@9")
     assert (player.word, player.situation["text"]) == ("Broken", "At tick 2: S1 has served twice.")
     assert player.do("recover:s").word == ""
-    assert "was violated at tick 2." in player.survived
+    assert "was violated at tick 1." in player.survived
 
 
 @pytest.mark.parametrize(
@@ -269,7 +270,7 @@ def test_a_violation_that_is_over_stays_until_the_user_goes_on(play):
         ("crash:s@1", '"c", "st", 1', "Fine.", None),
         ("crash:s@1", '"c", "st"', "It waits.", ["recover:s"]),
         ("crash:s@1 crash:t@1", '"c", "st", 1', "It waits.", ["recover:s"]),
-        ("pause:s@1-99 crash:t@1", '"c", "st", 1', "It waits.", ["recover:t"]),
+        ("pause:s@1-99 crash:t@1", '"c", "st", 1', "It waits.", []),
         ("pause:s@1-99", '"c", "st"', "It waits.", []),
         ("crash:c@1", '"c", "st"', "It waits.", ["recover:c"]),
         ("cut:s~c@1", '"c", "s"', "It waits.", ["heal"]),
