@@ -45,7 +45,7 @@ def entry_situation(
         return unfinished_requests(live) + pause
     if found := _kept_out(view, live, obstacle):
         why, alike, others = found
-        also = f" So would a request from {others}." if others else ""
+        also = f" Another obstacle blocks {others}." if others else ""
         return f"No node waits. A new request from {alike} would block: {why}.{also}"
     running = [one for one in live if one.id not in view.paused]
     apart = [one for one in running if view.blocked("", one, needs(one))]

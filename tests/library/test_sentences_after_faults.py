@@ -21,6 +21,12 @@ POSTS = "do=request:0:write:text=question@0&do=request:1:write:text=answer@4"
          "Nodes 1 and 2 wait for each other in a deadlock."),
         (("bully/?checks=1&net=1-3&do=crash:5@24&do=drop:5~1.Coordinator.10&do=recover:5@27"
          "&do=request:3:elect@22"), "Node 5 leads, but Node 4 holds an election."),
+        (("viewstamped-replication/?t=8&h=4&retry=12&saves_view=1&start=empty&do=crash:r2@16"
+         "&do=cut:c1,r1~r0,r2@17&do=cut:c1~r0,r1,r2@17&do=request:c1:submit:operation=b@14"),
+         "Causes: R2 is down; the links from C1 and R1 to R0 and R2 are down."),
+        ("swim/?period=9&patience=1&rejoin=1&do=drop:a~b.Ack&do=drop:d~b.Ack", "At tick 20: "),
+        ("three-phase-commit/?keep_asking=1&do=pause:c@17-217&do=request:c:begin@14",
+         "Sites 1, 2 and 3 have decided. The Coordinator cannot decide."),
     ],
     ids=lambda value: value.partition("/")[0] if "/?" in value else "",
 )  # fmt: skip

@@ -70,6 +70,8 @@ class FaultEffects:
         event = events[number]
         if event.kind == "message-delivered":
             self._read_delivery(events, number, moments.traffic.flights[event.message])
+        elif event.by == "late" and self._count(event, moments.traffic.flights[event.message].at):
+            return
         elif event.by or event.honest or event.kind not in ROUTINE:
             self._read_rare(event, moments.usual_request)
 
@@ -166,7 +168,9 @@ class FaultEffects:
         for one in named or [*faults][-1:]:
             is_of_node = isinstance(one, Incident) and _lasts(one) and hasattr(one.parts[0], "node")
             groups.setdefault(type(one[0][0]) if is_of_node else one, []).append(one)
-        latest = [*groups.values()][-FAULTS_NAMED_MAX:]
+        latest = [*groups.values()]
+        while len(latest) > FAULTS_NAMED_MAX:  # a fault that lasts outranks one that is over
+            latest.remove(next((group for group in latest if not _lasts(group[0])), latest[0]))
         said = [
             _words(self._protocol, group, sum(map(faults.__getitem__, group))) for group in latest
         ]
@@ -207,7 +211,8 @@ def _words(protocol: Protocol, group: Sequence[Any], messages: int) -> tuple[str
 
 def _lasting_effect(fault: do.Intervention, them: str, messages: int) -> str:
     if isinstance(fault, do.Traitor):
-        return ". The others got lies or silence." if messages else ". No message was changed yet."
+        some = "Some messages have" if messages else "No message has"
+        return f". {some} been changed or withheld{'' if messages else ' so far'}."
     if not messages:
         return "."
     to = "" if isinstance(fault, do.Cut) else f" to {them}"
@@ -250,7 +255,7 @@ def _fault_of(event: Event) -> do.Intervention | None:
 
 def _is_due_to(event: Event, sent_at: int, fault: Incident) -> bool:
     """Whether this fault has dropped the event's message, made it a lie, or held it back."""
-    is_late = event.kind == "message-delivered"
+    is_late = event.kind == "message-delivered" or event.by == "late"
     is_released = is_late and fault.until is not None and sent_at <= fault.until <= event.at
     channel = (event.sender, event.receiver)
     match fault.parts[0]:

@@ -76,7 +76,7 @@ class Question(NamedTuple):
 
 
 class Violated(NamedTuple):
-    """A safety property, the last tick at which it was violated, and its sentence then.
+    """A safety property, the last sentence about its violation, and the tick at which that began.
 
     `is_answered`: the user has made a request or repaired something since it began.
     """
@@ -205,7 +205,8 @@ class SituationReader:
             return old._replace(is_over=True)
         # After a repair, old timers and messages can bring a violation back for a moment.
         is_same = self._was_repaired or not old.is_over
-        return Violated(self._moments.now, reason, is_answered=old.is_answered and is_same)
+        since = old.at if reason == old.reason and not old.is_over else self._moments.now
+        return Violated(since, reason, is_answered=old.is_answered and is_same)
 
     def _with_violations(self, stated: str | Problem, broken: dict[str, str]) -> str | Problem:
         if not (broken or self._never_reached):

@@ -75,7 +75,10 @@ def _held_up_by_pause(view: NetworkView, waiting: list[Peer]) -> Problem | None:
     moving = (one for one in view.in_flight(Message) if view.reaches(one.sender, one.receiver))
     if not view.paused or any(moving) or view.paused.issuperset(one.id for one in waiting):
         return None
-    return Problem("Waiting", f"{nodes_with_verb(waiting)} not decided, and no node can go on.")
+    said = f"{named_or_counted(waiting)} cannot decide."
+    if done := [one for one in view.correct(Peer) if one not in waiting]:
+        said = f"{nodes_with_verb(done)} decided, but {said}"
+    return Problem("Waiting", said)
 
 
 def _settled(protocol: BenOr, view: NetworkView) -> str:

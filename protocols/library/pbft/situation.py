@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services import quorums
-from protocols.services.byzantine_replication import CLIENT, Client, executed_in_words
+from protocols.services.byzantine_replication import CLIENT, Client, Reply, executed_in_words
 from protocols.services.lagging_replicas import left_behind
 from protocols.services.shortened_lists import nodes_with_verb
 
@@ -101,6 +101,8 @@ def _without_quorum(protocol: PBFT, view: NetworkView, op: str) -> Problem | Non
 def _client_is_cut_off(protocol: PBFT, view: NetworkView, op: str) -> Problem | None:
     """The request must reach enough replicas to replace a primary, and so must their replies."""
     needed = quorums.one_honest(protocol.f)
+    if sum(view.reaches(one.sender, CLIENT) for one in view.in_flight(Reply)) >= needed:
+        return None
     blocked = view.blocked("", CLIENT, view.each(Replica), needed, kind="client")
     return blocked and blocked._replace(sentence=_no_result(view, op))
 

@@ -40,7 +40,7 @@ def _stated(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | N
     behind = [one for one in peers if not one.delivered]
     if peers and not behind:
         if forgetful := [one for one in view.honest(Peer) if not one.delivered]:
-            erased = f"The crash erased all that {named_or_counted(forgetful)} knew."
+            erased = f"{nodes_with_verb(forgetful)} no delivered value after a crash."
             return f"{result_of(protocol, view)} {erased}"
         return f"{result_of(protocol, view)} {joiners_in_words(protocol, view)}".strip()
     if not view.idle:

@@ -30,7 +30,9 @@ def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Pro
     running = [one for one in undecided if one.id not in view.paused]
     if not running:
         said = f"{_article(undecided)}{named_or_counted(undecided)} cannot decide."
-        return Problem("Waiting", said, kind=said)
+        decided = [one for one in view.up(Leader) if one.decided]
+        others = f"{_article(decided)}{nodes_with_verb(decided)} decided. " if decided else ""
+        return Problem("Waiting", others + said, kind=said)
     if any(one.state != LOST for one in running):
         return _progress(view, running)
     restarted = _article(running) + nodes_with_verb(running)

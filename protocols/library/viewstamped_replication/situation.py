@@ -16,7 +16,7 @@ from protocols.services.verb_agreement import with_verb
 
 from .client import Client
 from .display import result_of
-from .messages import RecoveryResponse
+from .messages import RecoveryResponse, Reply
 from .rules import Replica
 from .states import NORMAL, RECOVERING, VIEW_CHANGE
 
@@ -51,8 +51,9 @@ def _without_majority(
 ) -> str | Problem | None:
     """Says who waits: a client, or else the replicas."""
     if client := next((one for one in view.each(Client) if one.pending), None):
-        if primary and not any(view.connected(client, one) for one in intact):
-            return _isolated_client(view, primary)
+        is_alone = not any(view.connected(client, one) for one in intact)
+        if primary and is_alone and (problem := _isolated_client(view, primary)):
+            return problem
         consequence, kind = _no_reply(view, client), f"majority {client.id}"
     elif primary is None or any(one.status == VIEW_CHANGE for one in view.up(Replica)):
         consequence, kind = "no view change can finish", "view change"
@@ -80,8 +81,17 @@ def _in_service(protocol: ViewstampedReplication, view: NetworkView, primary: Re
 
 def _isolated_client(view: NetworkView, primary: Replica) -> Problem | None:
     waiting = (one for one in view.each(Client) if one.pending)
+    waiting = (one for one in waiting if not _will_be_answered(view, primary, one))
     found = (view.blocked(_no_reply(view, one), one, [primary], kind=one.id) for one in waiting)
     return next(filter(None, found), None)
+
+
+def _will_be_answered(view: NetworkView, primary: Replica, client: Client) -> bool:
+    """Once the primary has the request, the client need not reach it any more."""
+    if client.pending[0] not in primary.log or not view.reaches(primary, client):
+        return False
+    is_executed = client.pending[0] in primary.log[: primary.commit]
+    return not is_executed or any(one.receiver == client.id for one in view.in_flight(Reply))
 
 
 def _view_change(protocol: ViewstampedReplication, view: NetworkView, able: list[Replica]) -> str:

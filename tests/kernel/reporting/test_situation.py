@@ -259,7 +259,7 @@ def test_liveness_is_broken_only_in_a_run_that_has_an_end(play):
 
 def test_a_violation_that_is_over_stays_until_the_user_goes_on(play):
     player = play("live=1&mutation=twice&do=copy:c~s.Ask&do=crash:s@9")
-    assert (player.word, player.situation["text"]) == ("Broken", "At tick 2: S1 has served twice.")
+    assert (player.word, player.situation["text"]) == ("Broken", "At tick 1: S1 has served twice.")
     assert player.do("recover:s").word == ""
     assert "was violated at tick 1." in player.survived
 
