@@ -28,7 +28,7 @@ from protocols.kernel import (
     upon,
     usual_request,
 )
-from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
+from protocols.services.shortened_lists import nodes_with_verb
 
 _P = TypeVar("_P", bound="ElectionRing")
 _TIMEOUT_MIN_TICKS: Final = 3  # longer than a message and its Ack take
@@ -203,7 +203,7 @@ class ElectionRing(Protocol):
             know = f"{nodes_with_verb(astray, 'does', 'do')} not know that {leaders[0].title} leads"
             said = f"{know}." if held else f"{know}, and only an election announces a leader."
             way_out = way_out if view.paused.isdisjoint(one.id for one in astray) else None
-            return Problem("Waiting", said, way_out, f"not announced to {named_or_counted(astray)}")
+            return Problem("Waiting", said, way_out, ("astray", *(one.id for one in astray)))
         if winner := next((one.leader for one in current if one.leader), None):
             won = f"{view.name_of(str(winner))} won election {latest} but no longer leads"
             said = f"{won}. Only a new election chooses another leader."
@@ -223,11 +223,11 @@ class ElectionRing(Protocol):
         said = f"Election {members[0].instance} has stopped, and no running node knows its winner."
         if skip := _needless_skip(view, members):
             # No way out of its own: the Ack may be late in the next election too.
-            return Problem("Stuck", f"{said} {skip}", kind=skip)
+            return Problem("Stuck", f"{said} {skip}", kind=("stopped", skip))
         if any(map(self.mutated, self.mutations)):
             way_out = None
         why = "A new election is needed." if self.skips() else "The numbers must pass every node."
-        return Problem("Stuck", f"{said} {why}", way_out)
+        return Problem("Stuck", f"{said} {why}", way_out, "stopped")
 
     def _next_election(self, view: NetworkView) -> WayOut | None:
         """Also repairs what the election needs. None while all possible starters are paused."""

@@ -44,16 +44,13 @@ def entry_situation(
         pause = f" {nodes_with_verb(paused, 'is', 'are')} paused." if paused else ""
         return unfinished_requests(live) + pause
     if found := _kept_out(view, live, obstacle):
-        why, alike, others = found
-        also = f" Another obstacle blocks {others}." if others else ""
-        return f"No node waits. A new request from {alike} would block: {why}.{also}"
+        return f"No node waits, but not every node could enter now: {found[0]}."
     running = [one for one in live if one.id not in view.paused]
     apart = [one for one in running if view.blocked("", one, needs(one))]
     result = str(nodes[0].protocol.result_of(view))
     if not apart:
         return result
-    whose = "" if apart == running else f" from {named_or_counted(apart)}"
-    return f"{result} A new request{whose} would have to wait."
+    return f"{result} {'No' if apart == running else 'Not every'} node could enter now."
 
 
 def _kept_out(

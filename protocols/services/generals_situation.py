@@ -38,7 +38,9 @@ def situation_of_generals(
         return f"{result.removesuffix('.')}, although the commander {are}."
     crashed: list[Any] = [one for one in view.honest(Node) if one.id in view.faulty - {COMMANDER}]
     if forgetful := [one for one in crashed if not one.decision]:
-        return f"{result} {nodes_with_verb(forgetful)} no decision after a crash."
+        return (
+            f"{result} Whether {named_or_counted(forgetful)} decided before a crash does not count."
+        )
     return result
 
 

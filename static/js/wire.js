@@ -288,7 +288,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {""|"Waiting"|"Stuck"|"Lost"|"Inconsistent"|"Broken"} word
  * @property {string} text
  * @property {WayOut|null} way_out
- * @property {string} [kind]
+ * @property {string[]} [kind]
  * @property {string[]} [broken]
  * @property {number} [asked]
  * @property {ViewStop} [stopped]

@@ -42,9 +42,10 @@ def tick_of_effect(text, events):
 
 
 def is_same(problem, other):
-    if (other["word"], other.get("kind")) != (problem["word"], problem["kind"]):
-        return False
-    return set(problem["broken"][:1]) <= set(other["broken"])
+    if problem["broken"]:
+        return problem["broken"][0] in other.get("broken", ())
+    words = (problem["word"], "Broken") if any(problem["kind"]) else (problem["word"],)
+    return other["word"] in words and set(problem["kind"]) <= set(other["kind"])
 
 
 def shows(link, problem, first):

@@ -1,5 +1,6 @@
 """After random faults in free play, a repair repairs or the situation says why it cannot."""
 
+import re
 from random import Random
 
 import pytest
@@ -69,7 +70,7 @@ def disturbed(slug, seed):
 def check_waiting(player, progress):
     """Its buttons end it. By itself it ends only with a pause, or when the request is given up."""
     later = player.fork().wait(progress.settles_in)
-    is_over = not later.word and " would " not in later.situation["text"]  # of a new request
+    is_over = not later.word and not re.search(" [wc]ould ", later.situation["text"])
     assert player.run.world.paused or not is_over, f"Waiting ends by itself.\n{player}"
     start = repr(player)
     # A message to a paused node is dropped only when the pause ends, so no situation knows it yet.

@@ -27,6 +27,12 @@ POSTS = "do=request:0:write:text=question@0&do=request:1:write:text=answer@4"
         ("swim/?period=9&patience=1&rejoin=1&do=drop:a~b.Ack&do=drop:d~b.Ack", "At tick 20: "),
         ("three-phase-commit/?keep_asking=1&do=pause:c@17-217&do=request:c:begin@14",
          "Sites 1, 2 and 3 have decided. The Coordinator cannot decide."),
+        (("bully/?checks=1&do=crash:1@8&do=cut:1,3/2,4,5@12&do=pause:2@16-216&do=recover:1@38"
+         "&do=request:3:elect@7"), "itself. Cause: a partition separates Nodes 1 and 3 from"),
+        ("chain-replication/?rejoin=1&do=cut:c1,m,s2,s3/s1@20&do=cut:c1,s1,s2,s3~m@24",
+         "S2 cannot rejoin the chain. Cause: the links from"),
+        ("ben-or/?n=3&f=1&ones=1&seed=8&do=crash:1@3&do=cut:0,1/2@4&do=recover:1@6",
+         "Causes: Node 1 crashed and restarted; a partition"),
     ],
     ids=lambda value: value.partition("/")[0] if "/?" in value else "",
 )  # fmt: skip

@@ -152,7 +152,7 @@ class Situation(TypedDict):
     word: Literal["", "Waiting", "Stuck", "Lost", "Inconsistent", "Broken"]
     text: str
     way_out: WayOut | None
-    kind: NotRequired[str]
+    kind: NotRequired[list[str]]
     broken: NotRequired[list[str]]
     asked: NotRequired[int]
     stopped: NotRequired[ViewStop]

@@ -118,7 +118,7 @@ class NetworkView(View):
         others: Iterable[Named],
         needed: int = 0,
         *,
-        kind: str = "",
+        kind: str | tuple[str, ...] = "",
     ) -> Problem | None:
         """The problem if a node does not run, or is connected to too few of `others`; else None.
 

@@ -31,13 +31,14 @@ class Problem(NamedTuple):
 
     Parley finds the faults that cause it by replay, and names them. Without `way_out`, the button
     repairs or removes these. `kind` is any name that tells problems with the same word apart, so
-    that a fault which would lead to another one is not blamed.
+    that a fault which would lead to another one is not blamed. A tuple adds what the sentence
+    claims, such as its nodes: a replay must show at least `("cannot rejoin", "s2")`.
     """
 
     word: Word
     sentence: str = ""
     way_out: WayOut | None = None
-    kind: str = ""
+    kind: str | tuple[str, ...] = ""
 
 
 Describe = Callable[[Any, Any], str | Problem | None]

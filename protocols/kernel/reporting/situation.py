@@ -54,13 +54,19 @@ class ProblemKey(NamedTuple):
     """
 
     word: str
-    kind: str
+    kind: tuple[str, ...]
     broken: tuple[str, ...]
 
     def is_among(self, others: Iterable[ProblemKey | None]) -> bool:
-        """Whether one of them is this problem, perhaps with further violations."""
-        alike = (one for one in others if one and one[:2] == self[:2])
-        return any(set(self.broken[:1]) <= set(one.broken) for one in alike)
+        """Whether one of them is this problem, perhaps at more nodes or with more violations."""
+        return any(one and self._is_part_of(one) for one in others)
+
+    def _is_part_of(self, other: ProblemKey) -> bool:
+        if self.broken:
+            return self.broken[0] in other.broken
+        # The same harm may be a violation in one run, and allowed in another.
+        is_alike = other.word == self.word or (other.word == "Broken" and any(self.kind))
+        return is_alike and set(self.kind) <= set(other.kind)
 
 
 class Question(NamedTuple):
@@ -76,12 +82,13 @@ class Question(NamedTuple):
 
 
 class Violated(NamedTuple):
-    """A safety property, the last sentence about its violation, and the tick at which that began.
+    """A safety property, the tick and sentence with which its violation began, and its last one.
 
     `is_answered`: the user has made a request or repaired something since it began.
     """
 
     at: int
+    first_reason: str
     reason: str
     is_over: bool = False
     is_answered: bool = False
@@ -136,7 +143,7 @@ class SituationReader:
         elif event.kind == "property-violated":
             name, reason = (dict(event.more).get(key, "") for key in ("property", "reason"))
             if any(p.name == name and p.nature is Nature.SAFETY for p in self._protocol.properties):
-                self._violated[name] = Violated(event.at, reason)
+                self._violated[name] = Violated(event.at, reason, reason)
             elif not self._is_live:
                 self._never_reached = self._never_reached or {name: reason}
 
@@ -189,7 +196,7 @@ class SituationReader:
             if old := self._violated.get(one.name):
                 self._violated[one.name] = self._judged(one, old)
         return {
-            name: f"At tick {one.at}: {one.reason}" if one.is_over else str(one.reason)
+            name: f"At tick {one.at}: {one.first_reason}" if one.is_over else str(one.reason)
             for name, one in sorted(self._violated.items(), key=lambda pair: pair[1].is_over)
             if not (self._is_live and one.is_over and one.is_answered)
         }
@@ -205,8 +212,8 @@ class SituationReader:
             return old._replace(is_over=True)
         # After a repair, old timers and messages can bring a violation back for a moment.
         is_same = self._was_repaired or not old.is_over
-        since = old.at if reason == old.reason and not old.is_over else self._moments.now
-        return Violated(since, reason, is_answered=old.is_answered and is_same)
+        began = (self._moments.now, reason) if old.is_over else (old.at, old.first_reason)
+        return Violated(*began, reason, is_answered=old.is_answered and is_same)
 
     def _with_violations(self, stated: str | Problem, broken: dict[str, str]) -> str | Problem:
         if not (broken or self._never_reached):
@@ -252,7 +259,8 @@ class SituationReader:
             self.problem = self.question = None
             return
         names, now = tuple(broken or self._never_reached), self._moments.now
-        problem = ProblemKey(stated.word, "" if names else str(stated.kind), names)
+        kind = stated.kind if isinstance(stated.kind, tuple) else (stated.kind,)
+        problem = ProblemKey(stated.word, tuple(map(str, kind)), names)
         known = self._questions.get(problem)
         if known and now > known.at:
             has_returned = problem != self.problem and now - known.at > TOLERANCE_TICKS
@@ -269,7 +277,7 @@ class SituationReader:
             "word": stated.word,
             "text": str(stated.sentence),
             "way_out": stated.way_out and way_out_json(stated.way_out),
-            "kind": self.question.problem.kind,
+            "kind": list(self.question.problem.kind),
             "broken": list(self.question.problem.broken),
             "asked": self.question.asked,
         }

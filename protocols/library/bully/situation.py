@@ -27,7 +27,7 @@ def how_things_stand(protocol: Bully, view: NetworkView) -> str | Problem:
         who, needed = named_or_counted(apart), "an answer" if protocol.checks else "an announcement"
         said = f"{who} cannot get {needed} from {highest.title}, the highest running node."
         said += " A missing answer starts a new election." if protocol.checks else ""
-        return Problem("Waiting", said, _election(view), f"apart {who}")
+        return Problem("Waiting", said, _election(view), ("apart", *(one.id for one in apart)))
     if progress := _election_progress(protocol, view, running):
         return progress
     if not astray:
@@ -38,7 +38,7 @@ def how_things_stand(protocol: Bully, view: NetworkView) -> str | Problem:
         gone = f"{view.name_of(crashed)} no longer leads"
         said = f"{gone}, but its followers do not notice until a node starts an election."
         return Problem("Waiting", said, _election(view), "unnoticed")
-    result, kind = protocol.result_of(view), f"astray {named_or_counted(astray)}"
+    result, kind = protocol.result_of(view), ("astray", *(one.id for one in astray))
     if view.paused.issuperset(one.id for one in astray):
         return Problem("Waiting", result, kind=kind)
     if view.idle or protocol.elections_have_ended(view):
@@ -56,9 +56,10 @@ def _several_leaders(view: NetworkView, leaders: list[Peer]) -> str | Problem:
         return f"{lead}, until the announcement of {top.title} arrives."
     lower, elected = named_or_counted(leaders[:-1]), "themselves" if leaders[2:] else "itself"
     said = f"{lead}: {lower} heard from no higher node in time and elected {elected}."
+    kind = ("leaders", *(one.id for one in leaders[:-1]))
     if view.broken:
-        return Problem("Broken", said, way_out)
-    return Problem("Inconsistent", said, None if is_ending else way_out, lower)
+        return Problem("Broken", said, way_out, kind)
+    return Problem("Inconsistent", said, None if is_ending else way_out, kind)
 
 
 def _apart(protocol: Bully, view: NetworkView, running: list[Peer]) -> list[Peer]:

@@ -99,7 +99,9 @@ def _lost(view: NetworkView, gaps: list[tuple[Peer, Peer]]) -> Problem:
         said = f"{nodes_with_verb(nodes, 'lacks', 'lack')} earlier broadcasts"
         if all(lack[0].startswith("has forgotten") for _, lack in lacks):
             said = f"{nodes_with_verb(nodes)} forgotten earlier broadcasts in a crash"
-    return Problem("Lost", f"{said}. {NO_REPAIR}", kind=said)
+    return Problem(
+        "Lost", f"{said}. {NO_REPAIR}", kind=tuple(f"{one.id} {author.id}" for one, author in gaps)
+    )
 
 
 def _lack(view: NetworkView, me: Peer, author: Peer) -> tuple[str, str]:

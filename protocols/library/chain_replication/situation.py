@@ -97,16 +97,18 @@ def _blocked(
     clients = [one for one in view.each(Client) if one.doing]
     if not protocol.rejoin and (problem := _not_repeated(view, clients)):
         return problem
-    needs: list[Need] = []
-    if protocol.rejoin:
-        users: list[Client | Server] = [*chain, *clients]
-        empty = [one for one in view.up(Server) if not one.chain]
-        if clients or empty or any(one.sent for one in chain):
-            outdated = (one for one in users if one.chain and one.number < master.latest[0])
-            needs += [(f"{one.title} cannot learn the new chain", one, master) for one in outdated]
-        needs += [(f"{one.title} cannot rejoin the chain", one, master) for one in empty]
-    problems = (view.blocked(said, one, [other], kind=said) for said, one, other in needs)
-    return next(filter(None, problems), None) or _interrupted(view, chain, clients)
+    if not protocol.rejoin:
+        return _interrupted(view, chain, clients)
+    empty = [one for one in view.up(Server) if not one.chain]
+    is_needed = clients or empty or any(one.sent for one in chain)
+    users: list[Client | Server] = [*chain, *clients] if is_needed else []
+    outdated = [one for one in users if one.chain and one.number < master.latest[0]]
+    for goal, nodes in (("learn the new chain", outdated), ("rejoin the chain", empty)):
+        if apart := [one for one in nodes if not view.connected(one, master)]:
+            said = f"{listed(one.title for one in apart)} cannot {goal}"
+            kind = (goal, *(one.id for one in apart))
+            return view.blocked(said, master, apart, kind=kind)
+    return _interrupted(view, chain, clients)
 
 
 def _interrupted(view: NetworkView, chain: list[Server], clients: list[Client]) -> Problem | None:

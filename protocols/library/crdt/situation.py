@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import reduce
+from itertools import combinations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
@@ -24,8 +25,12 @@ def how_things_stand(protocol: Crdt, view: NetworkView) -> str | Problem:
     known = _all_updates(live)
     is_split = view.partitioned and not view.paused
     if is_split and any(_lacks(_all_updates(_sources(view, one)), known) for one in live):
+        pairs = combinations(live, 2)
+        differing = (
+            f"{one.id} {other.id}" for one, other in pairs if _stay_apart(view, one, other)
+        )
         said = as_far_as_fits("Some updates cannot reach every replica.", _values(live))
-        return Problem("Inconsistent", said, view.repair(heal=True), "out of reach")
+        return Problem("Inconsistent", said, view.repair(heal=True), ("out of reach", *differing))
     if any(one.seen != known for one in live):
         return _not_converged(protocol, view, live)
     if ahead := [one for one in view.each(Replica) if _lacks(known, one.seen)]:
@@ -34,6 +39,10 @@ def how_things_stand(protocol: Crdt, view: NetworkView) -> str | Problem:
             f"{result_of(protocol, view)} {nodes_with_verb(ahead, 'is', 'are')} down with {alone}."
         )
     return result_of(protocol, view)
+
+
+def _stay_apart(view: NetworkView, one: Replica, other: Replica) -> bool:
+    return _all_updates(_sources(view, one)) != _all_updates(_sources(view, other))
 
 
 def _values(live: list[Replica]) -> str:

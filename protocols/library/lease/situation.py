@@ -106,7 +106,7 @@ def _out_of_reach(view: NetworkView, busy: list[Client]) -> Problem | None:
 def _unfinished(view: NetworkView, me: Client) -> Problem:
     if (me.token, me.wish) in map(tuple, view.get(STORAGE, Storage).writes):
         said = f"The Storage has stored value {me.wish}, but {me.title} has no confirmation."
-        return Problem("Waiting", said, kind=f"unconfirmed {me.id}")
+        return Problem("Waiting", said, kind=(f"unfinished {me.id}", "stored"))
     return Problem("Waiting", f"{me.title} cannot finish its change.", kind=f"unfinished {me.id}")
 
 

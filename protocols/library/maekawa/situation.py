@@ -47,6 +47,8 @@ def _lock_without_holder(view: NetworkView, owner: Peer) -> str:
         return ""
     if holder.section == WAITING and any(one[:2] == grant[1:] for one in view.lost(Locked)):
         return f"{owner.title} has granted its lock to {holder.title}, but the grant never arrived"
+    if node in view.faulty:
+        return f"the lock of {owner.title} stays granted to {holder.title} after its crash"
     return f"the lock of {owner.title} stays granted to {holder.title}, which does not hold it"
 
 

@@ -57,7 +57,9 @@ def _without_majority(
         return view.blocked(consequence, leader, ids, protocol.majority)
     if leader and not any(one.waiting or one.phase == ASKING for one in running):
         return f"{result_of(protocol, view)} A new command would have to wait for a majority."
-    consequence = f"no {'other ' if leader else ''}replica can become the leader"
+    consequence = (
+        f"no replica can {f'take over from {leader.title}' if leader else 'become the leader'}"
+    )
     return view.blocked(consequence, leader, ids, protocol.majority, kind="election")
 
 

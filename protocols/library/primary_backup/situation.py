@@ -91,8 +91,8 @@ def _left_behind(
     if duties.keys() != {ALONE, BACKUP}:
         return None
     alone, backup = duties[ALONE], duties[BACKUP]
-    said = f"{alone.title} got no Ack in time and went on alone, so {backup.title} misses new "
-    said += "updates although it is up."
+    said = f"{alone.title} got no Ack in time and went on alone, so {backup.title} would miss "
+    said += "further updates although it is up."
     return Problem("Inconsistent", said, _as_backup(protocol, view, backup), "left behind")
 
 

@@ -40,7 +40,9 @@ def _stated(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | N
     behind = [one for one in peers if not one.delivered]
     if peers and not behind:
         if forgetful := [one for one in view.honest(Peer) if not one.delivered]:
-            erased = f"{nodes_with_verb(forgetful)} no delivered value after a crash."
+            erased = (
+                f"Whether {named_or_counted(forgetful)} delivered before a crash does not count."
+            )
             return f"{result_of(protocol, view)} {erased}"
         return f"{result_of(protocol, view)} {joiners_in_words(protocol, view)}".strip()
     if not view.idle:

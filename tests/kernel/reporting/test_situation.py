@@ -172,6 +172,14 @@ def test_a_repair_is_not_offered_if_a_pause_is_a_cause_too(play):
     assert player.way_out().word == ""
 
 
+def test_a_replay_must_show_the_problem_at_all_of_its_nodes(play):
+    lonely = '("alone", *(n for n in "st" if not view.reaches("c", n)))'
+    source = declared(f'Problem("Stuck", "No.", kind={lonely}) if {lonely}[1:] else "Fine."')
+    assert play("live=1&do=crash:s@1&do=crash:t@2", source).causes == "Cause: S1 and S2 are down."
+    healed = play("live=1&do=crash:s@1&do=crash:t@2&do=recover:t@5", source)
+    assert healed.causes == "Cause: S1 is down."
+
+
 def test_a_problem_that_needs_no_fault_blames_none(play):
     always = declared('Problem("Stuck", "It cannot work.")')
     assert play("live=1", always).causes == ""
