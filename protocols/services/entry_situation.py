@@ -36,7 +36,8 @@ def entry_situation(
             return _deadlock(cycle)
         why, alike, others = found
         nor = f" Nor can {others}." if others else ""
-        return Problem("Stuck", f"{alike} cannot enter, because {why}.{nor}", kind=why + nor)
+        kind = tuple(f"{one.id} {clause}" for one in waiting if (clause := obstacle(view, one)))
+        return Problem("Stuck", f"{alike} cannot enter, because {why}.{nor}", kind=kind)
     if waiting and (view.idle or _is_held_up_by_pauses(view)):
         return _at_rest(view, waiting)
     if any(one.section != OUTSIDE for one in live):

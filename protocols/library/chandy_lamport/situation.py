@@ -30,16 +30,17 @@ def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Proble
     if erased := _erased_after_completion(view, banks):
         lost = f"{nodes_with_verb(erased)} since lost a part, which was only in memory"
         said = f"All banks completed {name.lower()}, but {lost}."
-        return Problem("Lost", said, _new_snapshot(view, banks), lost)
+        return Problem("Lost", said, _new_snapshot(view, banks), tuple(one.id for one in erased))
     if missed := [one for one in view.each(Bank) if _has_missed_a_marker(view, one, banks)]:
         why = f"{nodes_with_verb(missed)} missed a Marker, and no bank repeats it"
-        return Problem("Stuck", f"{name} cannot complete: {why}.", _new_snapshot(view, banks), why)
+        kind = ("missed", *(one.id for one in missed))
+        return Problem("Stuck", f"{name} cannot complete: {why}.", _new_snapshot(view, banks), kind)
     held = {one.receiver for one in view.in_flight(Marker)}
     erased = [one for one in view.each(Bank) if _has_forgotten_a_marker(view, one, banks)]
     if (view.paused or held) and not erased:
         receivers = [one for one in view.each(Bank) if one.id in held]
         why = f": a Marker has not reached {named_or_counted(receivers)}" if held else ""
-        return Problem("Waiting", f"{name} cannot complete yet{why}.", kind=why)
+        return Problem("Waiting", f"{name} cannot complete yet{why}.", kind=("held", *sorted(held)))
     # No Marker was dropped, so a bank has forgotten one, or has crashed before it sent all its own.
     erased = erased or [one for one in banks if one.recorded is None and one.id in view.faulty]
     why = "a bank lacks a Marker"

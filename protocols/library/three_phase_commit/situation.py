@@ -32,7 +32,7 @@ def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Pro
         said = f"{_article(undecided)}{named_or_counted(undecided)} cannot decide."
         decided = [one for one in view.up(Leader) if one.decided]
         others = f"{_article(decided)}{nodes_with_verb(decided)} decided. " if decided else ""
-        return Problem("Waiting", others + said, kind=said)
+        return Problem("Waiting", others + said, kind=tuple(one.id for one in undecided))
     if any(one.state != LOST for one in running):
         return _progress(view, running)
     restarted = _article(running) + nodes_with_verb(running)

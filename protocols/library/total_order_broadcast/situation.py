@@ -66,16 +66,16 @@ def _loss(protocol: TotalOrderBroadcast, view: NetworkView, gone: list[Awaited])
     (kind, name, _, _), ids = gone[0], {one.receiver for one in gone}
     receivers = [view.name_of(one) for one in view.nodes if one in ids]
     lack = f"{with_verb(receivers, 'lacks', 'lack')} {in_words(view, gone)}"
-    cause = f"{lack}, and nothing is resent."
+    cause, lacks = f"{lack}, and nothing is resent.", (f"{kind.kind} {name}", *sorted(ids))
     if protocol.ordering == "isis" and kind is not Agreed:
-        return Problem("Stuck", f"No member can ever deliver {name}: {cause}", kind=lack)
+        return Problem("Stuck", f"No member can ever deliver {name}: {cause}", kind=lacks)
     if protocol.ordering == "sequencer" and protocol.sequencer_id in ids:
-        return Problem("Lost", f"{name} never gets a sequence number: {cause}", kind=lack)
+        return Problem("Lost", f"{name} never gets a sequence number: {cause}", kind=lacks)
     never = f"{with_verb(receivers, 'never delivers', 'never deliver')} {name}"
     is_numbered = any(one.has_received(name) for one in view.each(Sequencer))
     if kind is Agreed or (is_numbered and not protocol.mutated("ignores-gaps")):
-        return Problem("Stuck", f"{never} or later broadcasts: {cause}", kind=lack)
-    return Problem("Lost", f"{never}: {cause}", kind=lack)
+        return Problem("Stuck", f"{never} or later broadcasts: {cause}", kind=lacks)
+    return Problem("Lost", f"{never}: {cause}", kind=lacks)
 
 
 def _next_broadcast(protocol: TotalOrderBroadcast, view: NetworkView) -> str:
