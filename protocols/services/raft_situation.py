@@ -152,9 +152,7 @@ class RaftCluster(Generic[S]):
             return self._blocked(leader, f"{leader.title} cannot commit {self._open(leader)}")
         count = self.log_end(leader)[1]
         done = f"has {quantity(count, 'committed entry', 'committed entries')}"
-        log = (
-            f"{leader.title}, the leader of term {leader.term}, {done if count else 'has no entry'}"
-        )
+        log = f"{leader.title}, the leader of term {leader.term}, {done if count else 'has an empty log'}"
         return f"{log}. A new command would have to wait for a majority."
 
     def _is_committed_elsewhere(self, leader: S) -> bool:

@@ -13,6 +13,8 @@ from protocols.kernel.scenario.intervention import Heal
 from tests.support.library.player import Player
 from tests.support.library.random_faults import disturbed, with_keys
 
+pytestmark = pytest.mark.usefixtures("only_situations")
+
 SLUGS = protocols.catalogue()
 PROBLEMS, TRIES_PER_PROBLEM = 2, 20
 TOLERANCE_TICKS = 40

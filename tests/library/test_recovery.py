@@ -12,6 +12,8 @@ from tests.support.library.optional_parts import has_part
 from tests.support.library.player import Player
 from tests.support.library.progress import FAULTS, progress_of
 
+pytestmark = pytest.mark.usefixtures("only_situations")
+
 SLUGS = protocols.catalogue()
 RUNS, RUNS_IN_SOAK = 6, 150
 PRESSES_MAX = 5

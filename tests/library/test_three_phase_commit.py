@@ -307,4 +307,6 @@ def test_the_diagram_tells_precommitted_from_in_doubt_and_says_why_a_site_aborts
 
 def test_the_coordinator_has_its_article():
     player = playing("pause:c@3-200")
-    assert player.situation["text"] == "The Coordinator cannot decide."
+    assert (
+        player.situation["text"] == "Sites 1, 2 and 3 have decided. The Coordinator cannot decide."
+    )

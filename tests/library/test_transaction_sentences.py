@@ -47,7 +47,7 @@ def test_after_a_total_failure_three_phase_commit_ignores_the_logs_as_its_essay_
     [
         ("payments/?keys=1", "crash:gateway@30", "The payment has succeeded."),
         ("payments/?keys=1", "cut:p1~gateway@30", "The payment has succeeded."),
-        (ORDERS, "crash:user@30", "Order 1 is confirmed."),
+        (ORDERS, "crash:user@30", "The order is confirmed."),
         ("event-driven/?story=user", "crash:users@30", "All events are processed."),
     ],
 )

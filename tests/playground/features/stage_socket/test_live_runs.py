@@ -50,7 +50,7 @@ def assert_has_the_run(talk: Conversation) -> None:
 
 
 def test_the_effect_of_a_click_comes_first_and_its_causes_follow() -> None:
-    talk = played(f"{RAFT}&do=crash:s1@20&do=crash:s2@20")
+    talk = played(f"{RAFT}&do=crash:s1@20&do=crash:s2@20&do=request:s4:submit:command=a@95")
     *before, last = traces(talk, add="crash:s3@90")
     assert before[-1]["explaining"]
     assert not any("causes" in frame for frame in before)
