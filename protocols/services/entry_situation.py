@@ -45,13 +45,14 @@ def entry_situation(
         pause = f" {nodes_with_verb(paused, 'is', 'are')} paused." if paused else ""
         return unfinished_requests(live) + pause
     if found := _kept_out(view, live, obstacle):
-        return f"No node waits, but not every node could enter now: {found[0]}."
+        return f"No node waits, but a new request could block: {found[0]}."
     running = [one for one in live if one.id not in view.paused]
     apart = [one for one in running if view.blocked("", one, needs(one))]
     result = str(nodes[0].protocol.result_of(view))
     if not apart:
         return result
-    return f"{result} {'No' if apart == running else 'Not every'} node could enter now."
+    who = "Each node" if apart == running else named_or_counted(apart)
+    return f"{result} {who} would need a node that cannot answer in order to enter."
 
 
 def _kept_out(

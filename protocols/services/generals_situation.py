@@ -25,7 +25,10 @@ def situation_of_generals(
     It returns None if the parameters do not go that far.
     """
     if view.broken:
-        return _broken(protocol, view, generals_for)._replace(sentence=_violation(protocol, view))
+        decided: list[Any] = [one for one in view.correct(Node) if one.decision]
+        kind = tuple(one.id for one in decided if one.decision != protocol.order)
+        problem = _broken(protocol, view, generals_for)
+        return problem._replace(sentence=_violation(protocol, view), kind=kind)
     loyal = view.correct(Node)
     if not (loyal and all(one.decision for one in loyal)) and not view.idle:
         if is_relaying:

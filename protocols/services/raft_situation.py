@@ -149,10 +149,11 @@ class RaftCluster(Generic[S]):
 
     def _without_majority(self, leader: S) -> str | Problem:
         if leader.commit < self.log_end(leader)[1] and not self._is_committed_elsewhere(leader):
-            return self._blocked(leader, f"{leader.title} cannot commit {self._open(leader)}")
+            cannot = f"{leader.title} cannot commit {self._open(leader)}, and nobody can take over"
+            return self._blocked(leader, cannot)
         count = self.log_end(leader)[1]
-        done = f"has {quantity(count, 'committed entry', 'committed entries')}"
-        log = f"{leader.title}, the leader of term {leader.term}, {done if count else 'has an empty log'}"
+        done = quantity(count, "committed entry", "committed entries") if count else "an empty log"
+        log = f"{leader.title}, the leader of term {leader.term}, has {done}"
         return f"{log}. A new command would have to wait for a majority."
 
     def _is_committed_elsewhere(self, leader: S) -> bool:

@@ -45,7 +45,8 @@ def tick_of_effect(text, events):
 
 def is_same(problem, other):
     if problem["broken"]:
-        return problem["broken"][0] in other.get("broken", ())
+        has_parts = {*problem["kind"]} <= {"", *other.get("kind", ())}
+        return problem["broken"][0] in other.get("broken", ()) and has_parts
     words = (problem["word"], "Broken") if any(problem["kind"]) else (problem["word"],)
     return other["word"] in words and set(problem["kind"]) <= set(other["kind"])
 

@@ -39,7 +39,8 @@ def test_raft_says_what_is_committed_and_what_a_lost_majority_blocks():
     player = after_requests("raft", 3)
     assert said(player) == "S5 leads term 1. All 5 servers have committed 3 entries."
     player.do("crash:s1", "crash:s2", "crash:s3").request()
-    assert said(player) == "Waiting: S5 cannot commit entry 1d: 3 of 5 servers are needed."
+    cannot = "S5 cannot commit entry 1d, and nobody can take over"
+    assert said(player) == f"Waiting: {cannot}: 3 of 5 servers are needed."
     assert player.situation["way_out"]["label"] == "Restart S1"
     assert said(player.way_out().wait(10)) == (
         "S5 leads term 1. All 3 running servers have committed 4 entries. S2 and S3 are down."

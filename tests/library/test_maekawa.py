@@ -157,8 +157,8 @@ def test_the_view_shows_each_deadlocked_node_with_one_of_two_locks():
             "Stuck",
             "the lock of Node 1 stays granted to Node 0",
         ),
-        ("request:0:want@0 crash:2@0", "", "Not every node could enter now."),
-        ("request:0:want@0 drop:0~1.Release", "", "not every node could enter now: the lock"),
+        ("request:0:want@0 crash:2@0", "", "Node 1 would need a node that cannot answer"),
+        ("request:0:want@0 drop:0~1.Release", "", "a new request could block: the lock"),
         ("request:0:want@0 hold:1~0@1", "Waiting", "the Locked message from Node 1"),
     ],
 )

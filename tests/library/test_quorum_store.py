@@ -113,7 +113,7 @@ def test_the_way_out_of_a_stale_read_makes_the_quorums_overlap():
         (
             "do=cut:s1,s2,s3~c@1",
             (
-                "Waiting: The Client's write cannot end: it gets no more answers. Value a is "
+                "Waiting: The Client's write of a cannot end: it gets no more answers. Value a is "
                 "on 3 of 3 servers."
             ),
         ),

@@ -33,8 +33,13 @@ POSTS = "do=request:0:write:text=question@0&do=request:1:write:text=answer@4"
          "S2 cannot rejoin the chain. Cause: the links from"),
         ("ben-or/?n=3&f=1&ones=1&seed=8&do=crash:1@3&do=cut:0,1/2@4&do=recover:1@6",
          "Causes: Node 1 crashed and restarted; a partition"),
+        ("byzantine-generals/?net=3&do=crash:2@3&do=crash:3@3&do=cut:0,1~2,3@4",
+         "Cause: Lieutenants 2 and 3 are down."),
+        ("zab/?start=empty&do=delay:z3~z2.Commit:14&do=request:z3:submit:value=a@14",
+         "The Commit message from Z3 to Z2 was delayed"),
     ],
     ids=lambda value: value.partition("/")[0] if "/?" in value else "",
 )  # fmt: skip
 def test_the_situation_tells_the_whole_reason(link, words):
-    assert words in repr(Player(f"{link}&live=1&until=71"))
+    player = Player(f"{link}&live=1&until=71")
+    assert words in f"{player} {player.survived}"

@@ -53,6 +53,7 @@ class FaultEffects:
         self._faults: dict[Incident | SingleEvent, int] = {}
         self._followed: tuple[Event, SingleEvent] | None = None  # its sequel is still open
         self._deliveries = 0  # of the message that was duplicated
+        self._late_arrival: tuple[object, ...] = ()  # channel and tick of the latest late message
         self._is_replaced = False
 
     def copy(self) -> Self:
@@ -81,8 +82,12 @@ class FaultEffects:
             self._follow(*self._followed, events, number)
         ticks = event.at - sending.at
         if ticks > self._delay_max and not self._count(event, sending.at):
+            arrival, before = (event.sender, event.receiver, event.at), self._late_arrival
+            self._late_arrival = arrival
+            if arrival == before:  # on a FIFO channel, it has only waited behind a delayed one
+                return
             is_ignored = not (event.state or _has_effects(events, number))
-            sequel = f"{self._receiver(event)} ignored it." if is_ignored else ""
+            sequel = "It changed nothing." if is_ignored else ""
             self._add(
                 SingleEvent(f"{self._named(event)} was delayed and took {ticks} ticks", sequel)
             )
@@ -131,8 +136,9 @@ class FaultEffects:
             self._deliveries += _original(event) == _original(was)
             if self._deliveries < 2:
                 return
-            did = "reacted to the copy, but kept its state" if has_effects else "ignored the copy"
-            sequel = f"{self._receiver(event)} {'handled it twice' if event.state else did}."
+            did = "handled it twice" if event.state else "reacted to the copy, but kept its state"
+            sequel = f"{self._receiver(event)} {did}."
+            sequel = sequel if event.state or has_effects else "The copy changed nothing."
         self._followed = None
         if self._faults.pop(fault, None) is not None:
             self._add(fault._replace(sequel=sequel))
@@ -179,7 +185,10 @@ class FaultEffects:
             self.line = f"{capitalised('; '.join(clause for clause, _ in said))}."
 
     def _named(self, event: Event) -> str:
-        return message_named(self._protocol, event.message or "")
+        named = message_named(self._protocol, event.message or "")
+        clauses_so_far = (one.clause for one in self._faults if isinstance(one, SingleEvent))
+        is_second = any(one.startswith(named) for one in clauses_so_far)
+        return f"another {named.removeprefix('the ')}" if is_second else named
 
     def _receiver(self, event: Event) -> str:
         return capitalised(nodes_named(self._protocol, [event.receiver or ""]))
@@ -227,6 +236,8 @@ def _past_effect(fault: do.Intervention, messages: int) -> str:
         return (
             f", {'so' if messages else 'but'} {counted} {'was' if messages == 1 else 'were'} lost."
         )
+    if isinstance(fault, do.Hold) and not messages:
+        return ". No message was affected."
     if not (messages and isinstance(fault, do.Pause)):
         return "."
     # With random delays, a message that has waited briefly cannot be told from a slow one.

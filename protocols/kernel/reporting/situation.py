@@ -63,7 +63,7 @@ class ProblemKey(NamedTuple):
 
     def _is_part_of(self, other: ProblemKey) -> bool:
         if self.broken:
-            return self.broken[0] in other.broken
+            return self.broken[0] in other.broken and set(self.kind) - {""} <= set(other.kind)
         # The same harm may be a violation in one run, and allowed in another.
         is_alike = other.word == self.word or (other.word == "Broken" and any(self.kind))
         return is_alike and set(self.kind) <= set(other.kind)

@@ -103,6 +103,7 @@ def _blocked(
     is_needed = clients or empty or any(one.sent for one in chain)
     users: list[Client | Server] = [*chain, *clients] if is_needed else []
     outdated = [one for one in users if one.chain and one.number < master.latest[0]]
+    outdated = [one for one in outdated if one.id not in view.paused]  # its pause is the obstacle
     for goal, nodes in (("learn the new chain", outdated), ("rejoin the chain", empty)):
         if apart := [one for one in nodes if not view.connected(one, master)]:
             said = f"{listed(one.title for one in apart)} cannot {goal}"

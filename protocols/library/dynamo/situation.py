@@ -88,7 +88,7 @@ def _blocked(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | N
         said += f", although the {kind} has reached its quorum"
     elif client.id not in view.paused and any(view.connected(client, one) for one in servers):
         whom = quantity(needed, "server" if protocol.sloppy else "home replica")
-        said += f": the coordinator must hear from {whom}, counting itself"
+        said += f": a retry needs a coordinator that hears from {whom}, counting itself"
     if client.id in view.paused:
         return Problem("Waiting", f"{said}.", kind=name)
     if _has_coordinator(protocol, view, client, kind) or _may_still_end(protocol, view, client):

@@ -58,7 +58,9 @@ def _if_awaited(
     leaders = (one for one in protocol.running_brokers(view) if one.role == LEADER)
     is_uncommitted = any(len(one.log) > one.high_watermark for one in leaders)
     if problem is None or is_uncommitted or view.get(PRODUCER, Producer).waiting:
-        return problem
+        return problem and problem._replace(
+            sentence=as_far_as_fits(problem.sentence, "A record is waiting.")
+        )
     confirmed = result_of(protocol, view).partition(". ")[0]
     return as_far_as_fits(f"{confirmed}.", problem.sentence, "A new record would have to wait.")
 

@@ -69,7 +69,7 @@ def member_crashes(protocol: Maekawa, view: NetworkView) -> list[str]:
 
 @try_this(
     "A node outside the quorum crashes", "everyone_enters", "situation=plain",
-    "situation~could enter now",
+    "situation~would need a node",
     saved="A node crashed. No request needed its lock, because a node asks only its own quorum.",
 )  # fmt: skip
 def outsider_crashes(protocol: Maekawa, view: NetworkView) -> list[str] | str:

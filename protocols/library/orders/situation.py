@@ -75,7 +75,7 @@ def _no_service(protocol: Orders, view: NetworkView) -> Problem | None:
             if service == "payment" and is_in_doubt(view, order):
                 said = f"Order Service cannot know whether {name} is paid"
             elif step not in path:
-                said = f"{name} has failed, and cannot be undone without {view.name_of(service)}"
+                said = f"{name} has failed and cannot be undone without {view.name_of(service)}"
             if problem := view.blocked(said, orders, [service], kind=said):
                 state = orders.breaker_of(service).state
                 breaker = "" if state == CLOSED else f" The circuit breaker is {state}."

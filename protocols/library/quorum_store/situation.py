@@ -71,9 +71,9 @@ def _without_quorum(protocol: QuorumStore, view: NetworkView, client: Client) ->
     if not protocol.retry and len(_may_answer(view, client).intersection(silent)) < missing:
         said = f"The {what} gets too few answers, and the Client never repeats a request."
         return Problem("Stuck", said, _repeat(view, silent))
-    said = (
-        f"The Client's {what} cannot end{quorum_as_reason(view, client, protocol.servers, needed)}."
-    )
+    request = f"write of {client.wish}" if what == "write" else what
+    reason = quorum_as_reason(view, client, protocol.servers, needed)
+    said = f"The Client's {request} cannot end{reason}."
     problem = view.blocked("", client, silent, missing, kind="no quorum")
     stored = result_of(protocol, view).partition(". ")[2] if what == "write" else ""
     return problem and problem._replace(sentence=f"{said} {stored}".strip())

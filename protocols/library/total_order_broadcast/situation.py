@@ -85,7 +85,7 @@ def _next_broadcast(protocol: TotalOrderBroadcast, view: NetworkView) -> str:
         return f" A new broadcast would need a proposal from {down}."
     if protocol.ordering == "sequencer" and protocol.sequencer_id in view.down:
         return " A new broadcast would get no sequence number."
-    return " Some new broadcasts would not be delivered by all members." * view.partitioned
+    return " A new broadcast may never be delivered." * view.partitioned
 
 
 def _consequence(view: NetworkView, delayed: Awaited) -> str:

@@ -54,7 +54,7 @@ def _without_majority(
         is_alone = not any(view.connected(client, one) for one in intact)
         if primary and is_alone and (problem := _isolated_client(view, primary)):
             return problem
-        consequence, kind = _no_reply(view, client), f"majority {client.id}"
+        consequence, kind = f"{_no_reply(view, client)}, and no majority can act", "majority"
     elif primary is None or any(one.status == VIEW_CHANGE for one in view.up(Replica)):
         consequence, kind = "no view change can finish", "view change"
     else:
