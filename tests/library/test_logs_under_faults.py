@@ -70,7 +70,7 @@ def test_a_crashed_leader_is_ticked_only_when_another_one_leads():
 
 def test_multi_paxos_waits_while_its_leader_is_paused_and_the_others_are_apart():
     player = Player(f"{MULTI_PAXOS}&until=60&do=cut:r3~r2@20&do=pause:r1@15-215")
-    assert said(player) == "Waiting: No other replica can become the leader."
+    assert said(player) == "Waiting: No replica can take over from R1."
     assert player.way_out().wait(30).word == ""
 
 
