@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.support.browser.stage import Stage, choose, promised, situation_of
+from tests.support.browser.stage import Stage, choose, large_sentence, promised, situation_of
 from tests.support.variants import in_soak
 
 RUN = (
@@ -23,7 +23,7 @@ def stage(page: Page) -> Stage:
 
 def test_it_opens_paused_where_most_is_to_be_seen(stage: Stage):
     expect(stage.page.locator("#play")).to_have_accessible_name("Replay")
-    expect(stage.page.locator("#situation")).to_have_text(f"Broken: {situation_of(RUN)['text']}")
+    expect(stage.page.locator("#situation")).to_have_text(large_sentence(situation_of(RUN)))
     assert stage.page.evaluate(RUNNING) == 0
 
 
