@@ -63,11 +63,7 @@ urlpatterns = [
     path("embed/<slug:slug>/", embed.embed, name="embed"),
     path("source/<path:path>", source_files.source_file, name="source_file"),
     path("sandbox/frame.html", sandbox_views.frame, name="sandbox_frame"),
-    path(
-        "sandbox/protocols.<slug:digest>.json",
-        sandbox_views.protocols_archive,
-        name="sandbox_archive",
-    ),
+    path("sandbox/<slug:key>.<slug:digest>.bin", sandbox_views.modules, name="sandbox_modules"),
     path("web-page/<slug:name>.txt", web_page_views.piece, name="web_page_piece"),
     path("write/", guide.guide_page, name="guide"),
     path("write/definitions.json", guide.definitions_file, name="definitions"),

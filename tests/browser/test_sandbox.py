@@ -47,6 +47,22 @@ DRIVER = """async () => {
         wires[wire].send(JSON.stringify({ id: "c", ...command }));
     });
 }"""
+ABOUT_MODULES = """
+import fractions, inspect, sys, traceback
+import protocols.frontends as package
+
+files = [str(getattr(one.__spec__, "origin", "")) for one in sys.modules.values()]
+print("from source:", [one for one in files if one.startswith("/lib/") and one.endswith(".py")])
+package.__loader__.source_to_code = None  # so the next line fails if it has to compile
+package.__loader__.get_code(package.__name__)
+for function in (fractions.Fraction, sys.modules["protocols"].parse):
+    try:
+        function("nonsense")
+    except Exception as error:
+        raised = traceback.extract_tb(error.__traceback__)[-1]
+        print(raised.line.split()[0], inspect.getsource(function).split()[0])
+import optparse  # a page without own code lacks it
+"""
 
 
 def without_editor(page: Page) -> Page:
@@ -90,6 +106,14 @@ def test_presets_have_the_digests_of_the_server(sandbox, slugs):
 
 def digest_of(scenario: str) -> str:
     return protocols.Run(protocols.parse(scenario)).finish().digest()
+
+
+def test_modules_come_compiled_and_keep_their_sources(sandbox):
+    loaded = load(sandbox, source_of(TEMPLATE + ABOUT_MODULES))
+    assert "description" in loaded, loaded
+    assert (
+        sandbox.evaluate("heard.onOutput.join('')") == "from source: []\nraise class\nraise def\n"
+    )
 
 
 def test_the_limits_begin_with_the_first_source(sandbox):
@@ -260,7 +284,7 @@ def test_a_failed_download_is_reported_and_tried_again(sandbox, watch):
 
 
 @pytest.mark.parametrize(
-    "name", ["python_stdlib.*zip", pytest.param("pyodide.asm.*wasm", marks=pytest.mark.soak)]
+    "name", ["library.*bin", pytest.param("pyodide.asm.*wasm", marks=pytest.mark.soak)]
 )
 def test_a_download_that_a_filter_replaces_is_named_and_tried_again(sandbox, name):
     sandbox.evaluate("delete Promise.withResolvers")  # as in an older browser

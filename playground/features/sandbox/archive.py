@@ -1,39 +1,49 @@
-"""The files of protocols/ for Python in the browser, as one JSON object: path to text."""
+"""The files of protocols/ for Python in the browser, with their bytecode, as one file."""
 
 from __future__ import annotations
 
-import gzip
 import json
 from functools import cache
-from hashlib import sha256
-from pathlib import Path
-from typing import Final, NamedTuple
+from pathlib import Path, PurePosixPath
+from typing import Final
 
 import protocols
+from playground.features.sandbox.compiled_modules import bytecode
+from playground.features.sandbox.packed import Packed, packed
 
 PACKAGE: Final = Path(protocols.__file__).parent
 SUFFIXES: Final = (".py", ".json")
-LEFT_OUT: Final = ("comparison/", "frontends/cli/", "teaching/homework/")
+LEFT_OUT: Final = ("comparison/", "frontends/cli/", "teaching/homework/", "teaching/lessons/")
 """Only the server and the command line import these, and every saved page would carry them."""
-GZIP_LEVEL: Final = 7
-
-
-class Archive(NamedTuple):
-    """The compressed JSON, the digest that its address carries, and the JSON's size in bytes."""
-
-    gzipped: bytes
-    digest: str
-    size: int
+CACHE_TAG: Final = "cpython-314"
+"""`sys.implementation.cache_tag` in Pyodide"""
 
 
 @cache
-def archive() -> Archive:
-    """Built once: the package does not change while the process runs."""
+def archive() -> Packed:
+    """A line of JSON that lists each file as `[path, size in bytes]`, then all their bytes.
+
+    Built once: the package does not change while the process runs.
+    """
+    sources = package_sources()
+    files = sources | {
+        _cache_path(PurePosixPath(path)): code
+        for path, source in sources.items()
+        if (code := bytecode(f"protocols/{path}", source))
+    }
+    listing = json.dumps([(path, len(content)) for path, content in files.items()])
+    return packed(b"".join((listing.encode(), b"\n", *files.values())))
+
+
+def package_sources() -> dict[str, bytes]:
+    """By their paths in protocols/. Read as text, so that lines end alike on every system."""
     paths = sorted((path.relative_to(PACKAGE) for path in PACKAGE.rglob("*")), key=_alike_together)
-    files = {one.as_posix(): (PACKAGE / one).read_text("utf-8") for one in paths if _is_sent(one)}
-    content = json.dumps(files).encode()
-    digest = sha256(content).hexdigest()[:16]
-    return Archive(gzip.compress(content, GZIP_LEVEL, mtime=0), digest, len(content))
+    sent = filter(_is_sent, paths)
+    return {path.as_posix(): (PACKAGE / path).read_text("utf-8").encode() for path in sent}
+
+
+def _cache_path(source: PurePosixPath) -> str:
+    return str(source.parent / "__pycache__" / f"{source.stem}.{CACHE_TAG}.pyc")
 
 
 def _alike_together(path: Path) -> tuple[str, Path]:

@@ -17,7 +17,6 @@ PYODIDE: Final = {
     "loader": "pyodide.mjs",
     "runtime": "pyodide.asm.mjs",
     "wasm": "pyodide.asm.wasm",
-    "library": "python_stdlib.zip",
 }
 
 

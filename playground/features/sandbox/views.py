@@ -1,4 +1,4 @@
-"""The page of the sandbox's frame, and the archive of protocols/."""
+"""The page of the sandbox's frame, and the modules that its Python imports."""
 
 from __future__ import annotations
 
@@ -22,6 +22,8 @@ from playground.features.sandbox.frame_page import (
     pyodide_folder,
     worker_setup,
 )
+from playground.features.sandbox.packed import Packed
+from playground.features.sandbox.standard_library import standard_library
 
 View = TypeVar("View", bound=Callable[..., Any])
 
@@ -36,7 +38,8 @@ def frame(request: HttpRequest) -> HttpResponse:
     """The frame's page, which has an opaque origin even if it is opened directly."""
     setup = worker_setup()
     addresses = {key: static(f"vendor/pyodide/{name}") for key, name in PYODIDE.items()}
-    addresses["archive"] = reverse("sandbox_archive", args=[archive().digest])
+    for key, file in _modules().items():
+        addresses[key] = reverse("sandbox_modules", args=[key, file.digest])
     version = digest_of(f"{addresses}{setup['worker']}")  # of all that a snapshot depends on
     manifest = {"addresses": addresses, "sizes": _sizes(), "version": version, "setup": setup}
     policy = f"sandbox allow-scripts; {frame_policy()}; frame-ancestors 'self'"
@@ -51,17 +54,22 @@ def frame(request: HttpRequest) -> HttpResponse:
 
 
 @require_safe
-def protocols_archive(request: HttpRequest, digest: str) -> HttpResponse:
-    """The archive, which browsers may keep for good; 404 for that of another release."""
-    if digest != archive().digest:
+def modules(request: HttpRequest, key: str, digest: str) -> HttpResponse:
+    """A file of modules, which browsers may keep for good; 404 for that of another release."""
+    file = _modules().get(key)
+    if file is None or digest != file.digest:
         sentence = "Parley has been updated. Reload the page."
         return HttpResponse(sentence, status=404, content_type="text/plain")
     headers = {"Cache-Control": "public, max-age=31536000, immutable", "Content-Encoding": "gzip"}
-    return HttpResponse(archive().gzipped, content_type="application/json", headers=headers)
+    return HttpResponse(file.gzipped, content_type="application/octet-stream", headers=headers)
+
+
+def _modules() -> dict[str, Packed]:
+    return {"library": standard_library(own_code=True), "archive": archive()}
 
 
 @cache
 def _sizes() -> dict[str, int]:
     """The bytes of each download. A page on plain HTTP has no means to check a digest."""
     sizes = {key: (pyodide_folder() / name).stat().st_size for key, name in PYODIDE.items()}
-    return sizes | {"archive": archive().size}
+    return sizes | {key: file.size for key, file in _modules().items()}

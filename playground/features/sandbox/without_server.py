@@ -8,15 +8,13 @@ directly, it would run its parent's code with the site's origin. It is the `srcd
 from __future__ import annotations
 
 import json
-import zlib
 from base64 import b64encode
 from collections.abc import Callable
 from functools import cache
-from hashlib import sha256
 from html import escape
 from typing import Final, Literal, NamedTuple
 
-from playground.features.sandbox.archive import GZIP_LEVEL, PACKAGE, archive
+from playground.features.sandbox.archive import PACKAGE, archive
 from playground.features.sandbox.frame_page import (
     PYODIDE,
     digest_of,
@@ -25,20 +23,20 @@ from playground.features.sandbox.frame_page import (
     pyodide_folder,
     worker_setup,
 )
+from playground.features.sandbox.packed import Packed, packed
+from playground.features.sandbox.standard_library import standard_library
 
 FOLDER: Final = "python"
 LICENCES_PATH: Final = f"{FOLDER}/LICENSE.txt"
-GZIP_WBITS: Final = 16 + zlib.MAX_WBITS
 WASM_MEMORY_LEVEL: Final = 6
 """of zlib; its shorter blocks suit WebAssembly"""
 
 
 class _Part(NamedTuple):
-    """One file of Python: its key in the manifest, its bytes with gzip, and their size without."""
+    """One file of Python, and its key in the manifest."""
 
     key: str
-    gzipped: bytes
-    size: int
+    file: Packed
 
     @property
     def element_id(self) -> str:
@@ -47,50 +45,56 @@ class _Part(NamedTuple):
     @property
     def path(self) -> str:
         """Not `.gz`, `.wasm` or `.zip`: hosts and filters treat such names specially."""
-        return f"{FOLDER}/{self.key}.{sha256(self.gzipped).hexdigest()[:16]}.bin"
+        return f"{FOLDER}/{self.key}.{self.file.digest}.bin"
 
 
 @cache
-def inline_python() -> str:
-    """HTML for the end of a file: the licences, the frame's template and Python, about 10 MB."""
-    return _end_of_file(lambda part: b64encode(part.gzipped).decode())
+def inline_python(*, own_code: bool) -> str:
+    """HTML for the end of a file: the licences, the frame's template and Python, about 10 MB.
+
+    For a page with a person's `own_code` it is 12 MB; see `standard_library`.
+    """
+    return _end_of_file(
+        _parts(own_code=own_code), lambda part: b64encode(part.file.gzipped).decode()
+    )
 
 
-def inline_python_by_paths() -> str:
+def inline_python_by_paths(*, own_code: bool) -> str:
     """`inline_python` for a published folder, with "@/PATH" in place of each of `python_files`.
 
     static/js/share/web-page-section.js puts them in, so the folder has Python only once.
     """
-    return _end_of_file(lambda part: f"@/{part.path}")
+    return _end_of_file(_parts(own_code=own_code), lambda part: f"@/{part.path}")
 
 
-def _end_of_file(content: Callable[[_Part], str]) -> str:
+def _end_of_file(parts: list[_Part], content: Callable[[_Part], str]) -> str:
     licences = f'<pre id="python-licences" hidden>{escape(_licences(), quote=False)}</pre>'
-    template = _template("page", {part.key: part.element_id for part in _parts()})
-    parts = (
+    scripts = (
         f'<script id="{part.element_id}" type="application/octet-stream">{content(part)}</script>'
-        for part in _parts()
+        for part in parts
     )
-    return "\n".join((licences, template, *parts))
+    return "\n".join((licences, _template("page", parts), *scripts))
 
 
 def python_files() -> dict[str, bytes]:
     """Python and its licences, by their paths in a published folder."""
-    return {part.path: part.gzipped for part in _parts()} | {LICENCES_PATH: _licences().encode()}
+    parts = (*_parts(own_code=True), *_parts(own_code=False))
+    return {part.path: part.file.gzipped for part in parts} | {LICENCES_PATH: _licences().encode()}
 
 
 @cache
 def frame_template() -> str:
     """Replaces _partials/sandbox.html on a page of a published folder, at any depth."""
-    return _template("folder", {part.key: part.path for part in _parts()})
+    return _template("folder", _parts(own_code=True))
 
 
-def _template(packed_in: Literal["page", "folder"], addresses: dict[str, str]) -> str:
+def _template(packed_in: Literal["page", "folder"], parts: list[_Part]) -> str:
+    addresses = {part.key: part.element_id if packed_in == "page" else part.path for part in parts}
     manifest = {
         "packedIn": packed_in,
         "addresses": addresses,
-        "sizes": {part.key: part.size for part in _parts()},
-        "version": digest_of(" ".join(part.path for part in _parts())),
+        "sizes": {part.key: part.file.size for part in parts},
+        "version": digest_of(" ".join(part.path for part in parts)),
     }
     policy = f'<meta http-equiv="Content-Security-Policy" content="{frame_policy()}">'
     page = escape(frame_page(manifest, policy))
@@ -98,18 +102,19 @@ def _template(packed_in: Literal["page", "folder"], addresses: dict[str, str]) -
     return f'<template id="sandbox-frame">{frame}</template>'
 
 
+def _parts(*, own_code: bool) -> list[_Part]:
+    files = _runtime() | {"library": standard_library(own_code=own_code), "archive": archive()}
+    return [_Part(key, file) for key, file in files.items()]
+
+
 @cache
-def _parts() -> tuple[_Part, ...]:
+def _runtime() -> dict[str, Packed]:
     files = {key: (pyodide_folder() / name).read_bytes() for key, name in PYODIDE.items()}
     files["setup"] = json.dumps(worker_setup()).encode()
-    parts = (_Part(key, _gzipped(key, content), len(content)) for key, content in files.items())
-    return (*parts, _Part("archive", archive().gzipped, archive().size))
-
-
-def _gzipped(key: str, content: bytes) -> bytes:
-    memory = WASM_MEMORY_LEVEL if key == "wasm" else zlib.DEF_MEM_LEVEL
-    packer = zlib.compressobj(GZIP_LEVEL, wbits=GZIP_WBITS, memLevel=memory)
-    return packer.compress(content) + packer.flush()
+    return {
+        key: packed(content, WASM_MEMORY_LEVEL) if key == "wasm" else packed(content)
+        for key, content in files.items()
+    }
 
 
 def _licences() -> str:

@@ -21,7 +21,7 @@ from playground.features.static_site.site import Site, inline_parts
 from playground.features.static_site.stages import add_stages
 from playground.features.static_site.table_page import add_table
 from playground.features.static_site.tour_pages import add_tours
-from playground.features.web_page.views import PIECES
+from playground.features.web_page.views import PIECES, PYTHON_PIECES
 from protocols.own_file.loading import Source
 
 
@@ -49,8 +49,10 @@ def site_files(lessons: Sequence[Path], source: Source | None) -> dict[str, byte
     site.add_file("/search.json", search_file([tour.card for tour in tours]))
     for path, content in python_files().items():
         site.add_file(path, content)
-    for name, text in (PIECES | {"python": inline_python_by_paths}).items():
-        site.add_file(f"/web-page/{name}.txt", text().encode())
+    for name, piece in PIECES.items():
+        is_python = name in PYTHON_PIECES
+        text = inline_python_by_paths(own_code=PYTHON_PIECES[name]) if is_python else piece()
+        site.add_file(f"/web-page/{name}.txt", text.encode())
     site.add_file("/licences.txt", licences().encode("utf-8-sig"))  # hosts name no encoding
     site.add_file("/404.html", _not_found().encode())
     site.add_file("/.nojekyll", b"")  # GitHub Pages then serves the files as they are

@@ -79,7 +79,7 @@ def saved_page(subject: Subject, link: str, *, changes: bool, embed: bool) -> st
         f"<title>{escape(title_of(subject, notes.title))} · Parley</title>",
         "picture": _picture(subject, _opening_count(subject, recording, fields.get("e", ""))),
         "run": f'<script id="saved-run" type="application/octet-stream">{_packed(data)}</script>',
-        "python": inline_python() if changes else "",
+        "python": inline_python(own_code="source" in data) if changes else "",
     }
     return MARKER.sub(lambda marker: parts[marker[1]], shell(embed))
 

@@ -14,10 +14,12 @@ from playground.features.sandbox.without_server import inline_python
 from playground.features.web_page.shell import shell
 from playground.infrastructure.body_store import Body, compressed
 
+PYTHON_PIECES: Final = {"python": True, "python-without-own-code": False}
+"""whether each is for a page with a person's own code"""
 PIECES: Final[dict[str, Callable[[], str]]] = {
     "stage": partial(shell, embed=False),
     "embed": partial(shell, embed=True),
-    "python": inline_python,
+    **{name: partial(inline_python, own_code=own) for name, own in PYTHON_PIECES.items()},
 }
 """by the name in /web-page/NAME.txt"""
 GZIP_LEVEL: Final = 6

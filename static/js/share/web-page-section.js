@@ -30,7 +30,7 @@ export function webPageSection(shared) {
   const first = momentOf(shared.state, stage.inRoom.code !== "");
   if (!first) return row("This run cannot be saved as a web page yet", HIDDEN);
   const changes = option(
-    "Readers may change the run (10\u00a0MB)",
+    `Readers may change the run (${own ? 12 : 10}\u00a0MB)`,
     `The file then contains Python${own ? " and the protocol’s code" : ""}, so readers can add faults and set parameters.`,
   );
   const embed = option("Small form for slides", "Only the diagram and its playback, to show in a frame.");
@@ -83,9 +83,11 @@ export function webPageSection(shared) {
 /** @param {string} name */
 const piece = async (name) => (await request(`/web-page/${name}.txt`)).text();
 
-/** A published folder gives only the paths of Python's files, because it has them already. */
-async function pythonPiece() {
-  const textsAndPaths = (await piece("python")).split(/(?<=>)@(\/python\/[\w.]+)(?=<\/script>)/);
+/** A published folder gives only the paths of Python's files, because it has them already.
+ * @param {boolean} hasOwnCode */
+async function pythonPiece(hasOwnCode) {
+  const text = await piece(hasOwnCode ? "python" : "python-without-own-code");
+  const textsAndPaths = text.split(/(?<=>)@(\/python\/[\w.]+)(?=<\/script>)/);
   const filled = textsAndPaths.map(async (one, at) => (at % 2 ? toBase64(await (await request(one)).blob()) : one));
   return (await Promise.all(filled)).join("");
 }
@@ -111,8 +113,9 @@ async function webPage(stage, moment, own, { changes, embed, signal, say }) {
     (file) => file.text(),
     () => "",
   ); // the page plays without it
-  if (changes) say("Adding Python (10 MB)…");
-  return filledShell(shell, moment, { recordings, picture, code, python: changes ? await pythonPiece() : "" });
+  if (changes) say("Adding Python…");
+  const python = changes ? await pythonPiece("source" in code) : "";
+  return filledShell(shell, moment, { recordings, picture, code, python });
 }
 
 /** Only Python needs the code, so a recording does not give it away.

@@ -7,7 +7,15 @@
  * @property {Blob} [snapshot] Python's memory after PRELOAD
  */
 
-const ROOT = "/parley";
+export const ROOT = "/parley";
+/** scripts/compile-in-pyodide.js starts Python with these too. */
+export const PYODIDE_OPTIONS = {
+  packageBaseUrl: "https://sandbox.invalid/",
+  lockFileContents: { info: { abi_version: "2026_0" }, packages: {} },
+  jsglobals: Object.create(null),
+  env: { PYTHONPATH: ROOT, PYTHONDONTWRITEBYTECODE: "1" },
+};
+const NEWLINE = 0x0a;
 const PRELOAD = "import protocols.frontends.browser.requests, protocols.frontends.browser.stage_commands";
 
 /** The cause of an error is `{forbidden}`: a TypeError says that the browser refused to load the module.
@@ -31,16 +39,13 @@ export async function startPython({ files, module, snapshot }, adapt) {
     return { module, instance: await WebAssembly.instantiate(module, imports) };
   };
   const [loader, runtime, archive, memory] = await Promise.all([
-    importFile(files.loader), importFile(files.runtime), files.archive.text(), snapshot?.arrayBuffer(),
+    importFile(files.loader), importFile(files.runtime), files.archive.arrayBuffer(), snapshot?.arrayBuffer(),
   ]);
   const pyodide = await loader.loadPyodide({
+    ...PYODIDE_OPTIONS,
     indexURL: "https://sandbox.invalid/",
-    packageBaseUrl: "https://sandbox.invalid/",
     createPyodideModule: runtime.default,
-    lockFileContents: { info: { abi_version: "2026_0" }, packages: {} },
-    jsglobals: Object.create(null),
-    env: { PYTHONPATH: ROOT, PYTHONDONTWRITEBYTECODE: "1" },
-    fsInit: (/** @type {any} */ disk) => unpack(JSON.parse(archive), disk),
+    fsInit: (/** @type {any} */ disk) => unpack(new Uint8Array(archive), disk),
     _loadSnapshot: memory,
     _makeSnapshot: !memory,
   });
@@ -49,13 +54,14 @@ export async function startPython({ files, module, snapshot }, adapt) {
   return { pyodide, snapshot: new Blob([pyodide.makeMemorySnapshot()]) };
 }
 
-/** A snapshot contains no files, so every start writes them.
- * @param {Record<string, string>} archive @param {any} disk Emscripten's file system */
+/** A snapshot contains no files, so every start writes them. playground/features/sandbox/archive.py packs them.
+ * @param {Uint8Array} archive @param {any} disk Emscripten's file system */
 function unpack(archive, disk) {
-  const encoder = new TextEncoder();
-  for (const [name, text] of Object.entries(archive)) {
+  let at = archive.indexOf(NEWLINE) + 1;
+  for (const [name, size] of JSON.parse(new TextDecoder().decode(archive.subarray(0, at)))) {
     const path = `${ROOT}/protocols/${name}`;
     disk.mkdirTree(path.slice(0, path.lastIndexOf("/")));
-    disk.writeFile(path, encoder.encode(text));
+    disk.writeFile(path, archive.subarray(at, at + size), { canOwn: true });
+    at += size;
   }
 }
