@@ -15,9 +15,10 @@ from django.conf import settings  # noqa: E402
 from playground.infrastructure.long_polling.endpoint import LongPolling  # noqa: E402
 from playground.infrastructure.security.origin import same_origin  # noqa: E402
 from playground.infrastructure.security.proxy import behind_proxies  # noqa: E402
+from playground.infrastructure.static_files.bundle_cache import BundleCache  # noqa: E402
 from playground.urls import sockets  # noqa: E402
 
 consumers = URLRouter(sockets)
-long_polling = LongPolling(consumers, pages)
+long_polling = LongPolling(consumers, BundleCache(pages))
 router = ProtocolTypeRouter({"http": long_polling, "websocket": same_origin(consumers)})
 application = behind_proxies(settings.ENVIRONMENT.proxies, router)

@@ -83,11 +83,16 @@ def log_requests(get_response: Answer) -> Answer:
 
 def _noted(request: HttpRequest, response: HttpResponseBase, began: float) -> HttpResponseBase:
     match = request.resolver_match
+    log_request(request.method, match.route if match else None, response.status_code, began)
+    return response
+
+
+def log_request(method: str | None, route: str | None, status: int, began: float) -> None:
+    """Log an answered request. `began` is a value of `perf_counter`."""
     about = {
-        "method": request.method,
-        "route": match.route if match else "static or nothing",
-        "status": response.status_code,
+        "method": method,
+        "route": "static or nothing" if route is None else route,
+        "status": status,
         "ms": round((perf_counter() - began) * 1_000, 1),
     }
     requests.info("request", extra=about)
-    return response
