@@ -2,6 +2,7 @@
 
 BASELINE=../parley-5b3d9629 ./dev bench benchmarks/stage_compared.py
 It takes about three minutes. TURNS sets how often each first diagram is measured.
+With ONLY_FIRST=1 it measures only the first diagram.
 """
 
 from __future__ import annotations
@@ -27,6 +28,7 @@ from tests.support.chromium import launched
 from tests.support.serving import ROOT, Site, static_root
 
 TURNS = number("TURNS", 7)
+ONLY_FIRST = number("ONLY_FIRST", 0)
 PAGES = (RUN, "raft/", "pbft/", "two-phase-commit/", "payments/")
 LIVE_RUN = "raft/?n=5&live=1&until=120&do=fire:s1.election@2#e=150"
 CLICKS = 16
@@ -119,7 +121,8 @@ def main() -> None:
             stack.callback(sites[-1].stop)
         browser = launched(stack.enter_context(sync_playwright()))
         table(first_load(browser, sites[-1]))
-        for measure in (first_diagrams, clicks, large_run):
+        table(first_diagrams(browser, sites))
+        for measure in () if ONLY_FIRST else (clicks, large_run):
             table(measure(browser, sites))
     print(f"load average {os.getloadavg()[0]:.1f}, CPUs {os.cpu_count()}")
 

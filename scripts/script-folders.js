@@ -77,6 +77,7 @@ export const FOLDERS = {
     "diagram",
     "diagram/layout",
     "diagram/draw",
+    "diagram/input",
     "panels",
     "branches",
     "branches/diff",

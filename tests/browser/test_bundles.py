@@ -10,7 +10,9 @@ from tests.support.browser.stage import Stage
 
 STAGE_SCRIPTS_MAX = 4  # with the page and its style sheet, the six connections of HTTP/1.1
 SIDE_PANEL = "**/stage-fill-side-panel.*.js"
+SIDE_PANEL_STYLES = "**/after-first-diagram.*.css"
 SIDE_PANEL_SCRIPTS_MAX = 2
+PLACES = """all => all.map((one) => JSON.stringify(one.getBoundingClientRect()))"""
 
 
 def requested_scripts(page: Page) -> list[str]:
@@ -42,6 +44,8 @@ def test_the_stage_names_its_few_scripts_in_its_html_except_the_side_panel(
     assert len(later) <= SIDE_PANEL_SCRIPTS_MAX
     assert {
         "../js/branches/diff/diff.js",
+        "../js/diagram/draw/causality.js",
+        "../js/diagram/input/drag.js",
         "../js/interventions/actions.js",
         "../js/panels/node-state.js",
         "../js/state-view/state-views.js",
@@ -61,6 +65,23 @@ def test_a_click_and_a_key_before_the_side_panels_code_are_kept(page: Page):
     stage.after(held[0].continue_)
     assert any(change.startswith("crash:2@") for change in stage.changes())
     expect(page.locator("#what-happened")).to_be_visible()
+
+
+def test_the_side_panel_waits_for_its_styles_and_then_moves_nothing(page: Page):
+    held: list[Route] = []
+    page.route(SIDE_PANEL_STYLES, lambda route: held.append(route))  # noqa: PLW0108 (as above)
+    stage = Stage(page)
+    with page.expect_response(SIDE_PANEL):
+        page.goto("/raft/", wait_until="commit")
+    stage.until(lambda: held)
+    page.keyboard.press("n")
+    parts = page.locator(".dg-node, .dg-paper, #narration, #scrubber, #side-panel, #tab-log")
+    before = parts.evaluate_all(PLACES)
+    expect(page.locator("#why-panel")).to_be_hidden()
+    held[0].continue_()
+    expect(page.locator("#what-happened")).to_be_visible()
+    expect(page.locator(".dg-clock").first).to_be_visible()
+    assert parts.evaluate_all(PLACES) == before
 
 
 def test_the_diagram_works_if_the_side_panels_code_does_not_come(page: Page, watch):

@@ -2,7 +2,7 @@
 // runs, and the panel that says what changed.
 import { createComparison } from "./compare-with-original.js";
 import { loadRun } from "./load-run.js";
-import { createRunList, NO_BRANCHES } from "./compare-menu.js";
+import { createRunList, NO_BRANCHES } from "./run-list.js";
 import { readOther } from "../player/opening-position.js";
 import { joinUntil } from "../text/live-text.js";
 import { byId, set } from "../ui/dom.js";
@@ -64,6 +64,7 @@ export function createBranches({ store, memory, toast, session, showGhosts }, co
     linked,
     startComparing: comparing.start,
     flip: runs.flip,
+    forget: runs.remove,
     toggle: comparing.toggle,
     edited: comparing.edited,
     changing: comparing.changing,

@@ -3,6 +3,7 @@
 import { playheadAt } from "./shared-playhead.js";
 import { createStageSocket } from "../connection/stage-socket.js";
 import { createDiagram } from "../diagram/diagram.js";
+import { drawCausality } from "../diagram/draw/causality.js";
 import { sentenceOf } from "../panels/narration.js";
 import { createSituationLine, writeSentence } from "../panels/situation.js";
 import { takeFrame } from "../player/frame-buffer.js";
@@ -93,6 +94,7 @@ export function createPane(side, scenario, hands) {
     onScrub: (_, y) => hands.scrub(y),
     onGap: (left, _, at, anchor) => hands.take({ type: "gap", side: upTo(left), at }, anchor),
   });
+  diagram.addTools({ drawCausality });
   diagram.update({ description });
   const views = createStateViews(byId(`${side}-views`), { get: () => pane, watch: () => {} }, {
     onSelect: (selection, seq) => {

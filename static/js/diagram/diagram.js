@@ -30,11 +30,15 @@
  * @property {boolean} [alwaysShowControls] even in narrow heads
  * @property {number} [narrowest] distance of two lifelines
  * @property {() => boolean} [led] whether something else scrolls it to the playhead
+ *
+ * @typedef {object} Tools code that a first diagram does not need, and that a page adds if it offers them
+ * @property {typeof import("./draw/causality.js").drawCausality} [drawCausality]
+ * @property {typeof import("./input/drag-handles.js").drawHandles} [drawHandles]
+ * @property {typeof import("./input/drag.js").createDragging} [createDragging]
  */
 
 import { createMessageControls } from "./controls/message-controls.js";
 import { createNodeControls } from "./controls/node-controls.js";
-import { drawCausality } from "./draw/causality.js";
 import { drawView, movingParts } from "./draw/draw.js";
 import { animateEvents } from "./draw/event-animations.js";
 import { foldNotice, listenToFolds } from "./draw/folds.js";
@@ -47,12 +51,10 @@ import { drawPaper, paperHeight, sizePaper } from "./draw/paper.js";
 import { drawPhases } from "./draw/phases.js";
 import { createPlayheadAnimation } from "./draw/playhead-animation.js";
 import { listenToPointer, messageAt } from "./input/click-and-scrub.js";
-import { drawHandles } from "./input/drag-handles.js";
-import { createDragging } from "./input/drag.js";
-import { pointedTick } from "./input/drop-zones.js";
+import { pointedTick } from "./input/pointed-tick.js";
 import { fitOf, UNFITTED } from "./layout/fit.js";
 import { bandOver } from "./layout/folds.js";
-import { layout, nowAt } from "./layout/layout.js";
+import { lanesOf, layout, nowAt } from "./layout/layout.js";
 import { ROUND_PX } from "./layout/time-scale.js";
 import { blankView } from "./layout/view.js";
 import { anchorOf, elementOf, nearest } from "./lookup.js";
@@ -87,6 +89,9 @@ export function createDiagram(root, callbacks = {}) {
   /** Whether the user has asked for the quiet messages that `view.hideQuiet` leaves out. */
   let quietShown = false;
   let fit = UNFITTED;
+  let tools = /** @type {Tools} */ ({});
+  /** @type {ReturnType<NonNullable<Tools["createDragging"]>> | undefined} */
+  let drag;
   const ended = new AbortController();
   const opening = createFoldOpening(view, () => advance(view.count, view.fraction, view.rate, view.spot ?? undefined), ended.signal);
 
@@ -121,11 +126,21 @@ export function createDiagram(root, callbacks = {}) {
       ...view, width, printed, measure, narrowest: callbacks.narrowest, first: printed ? 0 : first, hideQuiet: hidesQuiet(),
       behind: isBehind(), opening: opening.take(),
     };
+    if (marks.nodes.length === 0) prepareHeads(settings);
     // While a changed run arrives, its length is not known.
     if (view.trace.done || printed) fit = settings.behind ? UNFITTED : fitOf(view.trace, settings, eye.height());
     marks = layout(view.trace, view.story, { ...settings, spread: fit.spread }, marks);
     keepPace(marks.scale.times, view.trace.done ? fit.paces : null);
     makeRoomInHeads();
+  }
+
+  /** The heads get their height before the free height is measured, or the first run would be laid out and drawn twice.
+   * @param {Marks["settings"]} settings */
+  function prepareHeads(settings) {
+    if (!view.trace.header) return;
+    const lanes = lanesOf(view.trace, settings);
+    setAttributes(root, { "data-heads": lanes.heads });
+    makeRoomInHeads({ lanes, nodes: view.trace.header.nodes, settings });
   }
 
   /** The run is the same, so only the diagram can tell that its events have moved. */
@@ -178,8 +193,8 @@ export function createDiagram(root, callbacks = {}) {
       focused: messageOf(focusing) ?? focused(), current: marks.events[currentEvent(view)]?.message ?? null,
       jumping: eye.isJumping(), sight: { ...sight, left: sight.left + marks.lanes.axis },
     }, nodeControls.legend());
-    if (callbacks.onAim) drawHandles(frame, marks, view, range);
-    drawCausality(frame, marks, view, view.hovered, range);
+    if (callbacks.onAim) tools.drawHandles?.(frame, marks, view, range);
+    tools.drawCausality?.(frame, marks, view, view.hovered, range);
     drawNotice(frame.quiet, hiddenNotice(marks.hiddenLabel, view.hideQuiet && quietShown) ?? foldNotice(marks, view));
     move(at);
     messageControls.draw();
@@ -195,10 +210,11 @@ export function createDiagram(root, callbacks = {}) {
     nodeControls.draw(state, (overlay, id) => placeOnHead(overlay, id, marks.lanes));
   }
 
-  /** The controls can make the heads taller, so this comes before any scrolling. */
-  function makeRoomInHeads() {
+  /** The controls can make the heads taller, so this comes before any scrolling.
+   * @param {Pick<Marks, "lanes" | "nodes" | "settings">} [heads] */
+  function makeRoomInHeads(heads = marks) {
     const hasControls = Boolean(callbacks.onChange) && hasNodeControls(view);
-    const { rings, controls } = roomInHeads(marks, {
+    const { rings, controls } = roomInHeads(heads, {
       low: lowWindow.matches, always: callbacks.alwaysShowControls || !lowWithAnyPointer.matches,
       ringAndSwitch: hasRingAndSwitch(view), hasControls,
     });
@@ -214,7 +230,7 @@ export function createDiagram(root, callbacks = {}) {
       pinned: null, cause: null, hovered: null, focused: null, current: null, now: at,
       sight: { ...range, left: marks.lanes.axis, right: marks.lanes.width },
     });
-    drawCausality(frame, marks, view, null, range);
+    tools.drawCausality?.(frame, marks, view, null, range);
   }
 
   /** @param {number} at */
@@ -310,7 +326,12 @@ export function createDiagram(root, callbacks = {}) {
     callbacks.onHover?.(name);
   }
 
-  const drag = createDragging(frame, dragCallbacks(callbacks, () => marks), ended.signal);
+  /** @param {Tools} added */
+  function addTools(added) {
+    tools = added;
+    drag ??= tools.createDragging?.(frame, dragCallbacks(callbacks, () => marks), ended.signal);
+    if (view.trace.header) draw();
+  }
 
   frame.quiet.children[1].addEventListener("click", (event) => {
     event.stopPropagation();
@@ -321,7 +342,7 @@ export function createDiagram(root, callbacks = {}) {
   listenToFolds(frame.folds, (from) => callbacks.onFold?.(from), ended.signal);
   listenToMomentNumbers(frame, (count) => callbacks.onScrub?.(count, marks.scale.times[count - 1]), ended.signal);
   listenToPointer(frame, {
-    drag, anchor, rove, selectTick,
+    drag: () => drag, anchor, rove, selectTick,
     selectViolation: (seq) => callbacks.onSelect?.({ type: "property", name: marks.events[seq].property ?? "" }),
     movesFocus: () => focusing !== null,
     band: (seq, rect) => callbacks.onBand?.(seq, rect),
@@ -333,7 +354,7 @@ export function createDiagram(root, callbacks = {}) {
   }, ended.signal);
 
   return {
-    update,
+    update, addTools,
     move: advance,
     times: () => marks.scale.times,
     focus, anchor,

@@ -93,7 +93,7 @@ export function createDiagramAndMap(callbacks) {
   void showMinimap(recallInTab(MINIMAP_KEY, "hidden") === "shown");
   byId("view-minimap").addEventListener("click", () => showMinimap(!roots.diagram.hasAttribute("data-minimap")));
   return {
-    update, move, turn: choose,
+    update, move, turn: choose, addTools: diagram.addTools,
     followMoves: (/** @type {typeof move} */ tell) => void (follower = tell),
     times: diagram.times, showEvent: diagram.showEvent, showLifeline: diagram.showLifeline,
     focus: (/** @type {Selection} */ selection) => (front && map ? map : diagram).focus(selection),

@@ -1,6 +1,6 @@
 // The keyboard shortcuts: one table of what each key does, for the keyboard and for the help dialog.
-import { nextClock } from "../diagram/draw/clock-labels.js";
 import { SPEEDS } from "../player/playback.js";
+import { nextClock } from "../run/clocks.js";
 import { keyEvents } from "../run/key-events.js";
 import { keyName } from "../ui/keyboard-layouts.js";
 import { isSpaceAfterClick } from "../ui/pointer-focus.js";

@@ -1,8 +1,8 @@
 // The options of the view: ticks or causal steps on the time axis, one line per tick or per event,
 // raw fields, causes and clocks, and which quiet stretches of the run are folded.
-import { nextClock } from "../diagram/draw/clock-labels.js";
 import { playbackOptions } from "../player/live.js";
 import { clockWords } from "../run/causal-steps.js";
+import { nextClock } from "../run/clocks.js";
 import { ALL_FOLDS, closedFolds } from "../run/folds.js";
 import { byId, recallInTab, rememberInTab, set, setText } from "../ui/dom.js";
 

@@ -9,7 +9,7 @@
  *   edge: how the step before it, the later one, hangs on it
  */
 
-import { conflictingEvents } from "./causal-cone.js";
+import { conflictingEvents } from "./conflicting-events.js";
 
 /** What makes a node act; the rest is what came of it. */
 const STIMULI = new Set(["node-started", "node-recovered", "message-delivered", "timer-fired",

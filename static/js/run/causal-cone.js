@@ -16,6 +16,8 @@
  * @property {number[]} future on each lifeline the first event of the future; Infinity: none
  */
 
+import { conflictingEvents } from "./conflicting-events.js";
+
 /** @param {Clocks} clocks @param {Focus} focus @returns {Cone} */
 export function coneOf(clocks, focus) {
   const heads = focus.heads.filter((seq) => clocks.lane[seq] >= 0);
@@ -119,11 +121,6 @@ function ofEvent(story, seq) {
   if (clash.length > 0) return { heads: clash, tails: [] };
   return event?.node ? { heads: [seq], tails: [seq] } : null;
 }
-
-/** The events that a violation sets against each other, in order. @param {Story} story
- * @param {number} seq @returns {number[]} */
-export const conflictingEvents = ({ events, causes }, seq) => (events[seq]?.between ?? [])
-  .flatMap((name) => causes.get(name) ?? []).filter((at) => at < seq).sort((a, b) => a - b);
 
 /** @param {Story} story @param {string} node @param {number} count */
 function lastOf({ events }, node, count) {

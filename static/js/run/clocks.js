@@ -98,3 +98,9 @@ function take({ rows, ids, lamport }, seq, other) {
 /** One entry for each node. @param {Clocks} clocks @param {number} seq @returns {number[]} */
 export const vectorOf = ({ rows, ids }, seq) =>
   [...rows.subarray(seq * ids.length, (seq + 1) * ids.length)];
+
+/** @type {ClockKind[]} */
+const TURN = ["none", "lamport", "vector"];
+
+/** @param {ClockKind} which @returns {ClockKind} */
+export const nextClock = (which) => TURN[(TURN.indexOf(which) + 1) % TURN.length];

@@ -6,7 +6,6 @@ import { followMoments } from "../panels/moments/follow.js";
 import { createNarration } from "../panels/narration.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createPresenting } from "../panels/presenting.js";
-import { createPrintedParameters } from "../panels/printed-parameters.js";
 import { createReplay } from "../panels/replay-and-clear.js";
 import { createRequestButton } from "../panels/request-button.js";
 import { createScenarioList } from "../panels/scenario-list.js";
@@ -68,7 +67,6 @@ export function connectPanels(parts, selection, options) {
   store.watch(["trace"], ({ trace }) => set(document.body, { "data-live": isLive(trace) }));
   store.watch(["aim"], ({ aim }) => set(document.body, { "data-challenge": aim !== "" }));
   createScenarioList(store, openers.open);
-  createPrintedParameters(store);
   followMoments(store, diagram.update);
   createNextStep(store, { perform: openers.openChanged, show: session.flip, dismiss: branches.dismiss });
   createUndoButtons(store, { undo: history.undo, redo: history.redo });

@@ -1,12 +1,17 @@
 // Creates what the side panel shows at first: the state views, the overview, the comparison with the original, and
-// the selection with its actions. It also prepares printing. The first diagram needs none of it, so
-// load-side-panel.js loads this file.
+// the selection with its actions. It also adds dragging, causes and clocks to the diagram, and prepares printing.
+// The first diagram needs none of it, so load-side-panel.js loads this file.
+import { createCompareMenu } from "../branches/compare-menu.js";
 import { compareRuns } from "../branches/diff/diff.js";
+import { drawCausality } from "../diagram/draw/causality.js";
 import { drawGhosts } from "../diagram/draw/ghosts.js";
+import { createDragging } from "../diagram/input/drag.js";
+import { drawHandles } from "../diagram/input/drag-handles.js";
 import { layoutGhosts } from "../diagram/layout/ghosts.js";
 import { printPages } from "../diagram/print-pages.js";
 import { createOverview } from "../panels/explanation/overview.js";
 import { createWhatHappened } from "../panels/moments/what-happened.js";
+import { createPrintedParameters } from "../panels/printed-parameters.js";
 import { createTryThis } from "../panels/try-this.js";
 import { connectGuilt } from "./connect-guilt.js";
 import { connectSees } from "./connect-sees.js";
@@ -32,8 +37,11 @@ export function fillSidePanel(parts, { actions, explain }, loadWholeView) {
   });
   createWhatHappened(store, { seek: session.seek, remove: (texts) => session.act({ add: null, remove: texts }) });
   diagram.update({ ghostCode: { layoutGhosts, drawGhosts } });
+  diagram.addTools({ createDragging, drawHandles, drawCausality });
   branches.startComparing(compareRuns);
+  createCompareMenu(store, { go: session.flip, forget: branches.forget });
   connectViews(store, diagram, loadWholeView);
+  createPrintedParameters(store);
   printPages(window, () => diagram.update({ trace: store.get().trace }), parts.link, store.get);
   connectSees(parts);
   connectGuilt(parts, selection.take);

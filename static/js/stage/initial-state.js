@@ -1,5 +1,5 @@
 // The state of the stage and of the embed page before the first event has arrived.
-import { NO_BRANCHES } from "../branches/compare-menu.js";
+import { NO_BRANCHES } from "../branches/run-list.js";
 import { NO_COMPARISON } from "../branches/compare-with-original.js";
 import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";

@@ -1,6 +1,7 @@
 // Loads fill-side-panel.js right after the first diagram, and keeps what the user does to the selection until then.
 import { frameAfter } from "../player/playback.js";
 import { byId, set } from "../ui/dom.js";
+import { loadSheet } from "../ui/style-sheet.js";
 
 /** @typedef {import("./selection.js").SelectionActions} SelectionActions */
 /** @typedef {Omit<SelectionActions, "perform" | "visit">} Selecting */
@@ -22,7 +23,11 @@ export function loadSidePanel(store, toast, fill) {
 
   async function load() {
     await firstDiagram(store);
-    const code = await import("./fill-side-panel.js").catch(() => null);
+    const [code] = await Promise.all([
+      import("./fill-side-panel.js").catch(() => null),
+      // Directly after stage.css, because the sheets of tours, rooms and tools override both.
+      loadSheet(byId("why-panel").dataset.sheet ?? "", document.querySelector('head > link[rel="stylesheet"]')),
+    ]);
     if (!code) return toast("The side panel could not be loaded.", { hint: "Reload the page.", bad: true });
     set(byId("why-panel"), { "aria-busy": null });
     loaded = fill(code);
@@ -45,7 +50,7 @@ export function loadSidePanel(store, toast, fill) {
       if (!loaded) store.set({ selection: held });
       whenLoaded((actions) => actions.take(held));
     },
-    aim: (grip, want) => loaded?.aim(grip, want) ?? null, // no drag begins without its preview
+    aim: (grip, want) => loaded?.aim(grip, want) ?? null,
     drop: (aim) => loaded?.drop(aim),
     byKey: (key) => whenLoaded((actions) => actions.byKey(key)),
     offerPartition: (...place) => whenLoaded((actions) => actions.offerPartition(...place)),

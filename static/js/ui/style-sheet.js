@@ -2,14 +2,15 @@
 import { byId, el } from "./dom.js";
 
 /** Resolves when the sheet applies, or has failed to load.
- * @param {string} href empty in a saved web page, which has all styles inline */
-export async function loadSheet(href) {
+ * @param {string} href empty in a saved web page, which has all styles inline
+ * @param {Element | null} [after] the sheet that it follows in the cascade; by default all others */
+export async function loadSheet(href, after) {
   if (!href) return;
   /** @type {HTMLLinkElement | null} */
   const known = document.querySelector(`link[href="${href}"]`);
   if (known?.sheet) return;
   // Another part may have asked for the same sheet a moment ago.
-  const link = known ?? document.head.appendChild(el("link", { rel: "stylesheet", href }));
+  const link = known ?? document.head.insertBefore(el("link", { rel: "stylesheet", href }), after?.nextSibling ?? null);
   await new Promise((resolve) => {
     link.addEventListener("load", resolve);
     link.addEventListener("error", () => resolve(link.remove()));

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { clockText, endsOf, nextClock } from "../../../static/js/diagram/draw/clock-labels.js";
+import { clockText, endsOf } from "../../../static/js/diagram/draw/clock-labels.js";
 import { layout } from "../../../static/js/diagram/layout/layout.js";
 import { causalChain, FAR, foldChain, NEAR } from "../../../static/js/run/causal-chain.js";
 import {
   coneOf, coneSizes, focusOf, sideOfEvent, sideOfMessage,
 } from "../../../static/js/run/causal-cone.js";
-import { clocksOf, vectorOf } from "../../../static/js/run/clocks.js";
+import { clocksOf, nextClock, vectorOf } from "../../../static/js/run/clocks.js";
 import { readStory } from "../../../static/js/run/messages-and-faults.js";
 import { counted, crowd, delivered, dropped, load, NAMES, sent, traceOf } from "../runs.js";
 

@@ -4,9 +4,10 @@ import { piecesOf } from "../layout/arrows.js";
 import { drawClocks } from "./clock-labels.js";
 import { laneEnd } from "../layout/rounds-and-faults.js";
 import {
-  coneOf, coneSizes, conflictingEvents, focusOf, sideOfEvent, sideOfMessage,
+  coneOf, coneSizes, focusOf, sideOfEvent, sideOfMessage,
 } from "../../run/causal-cone.js";
 import { clocksOf } from "../../run/clocks.js";
+import { conflictingEvents } from "../../run/conflicting-events.js";
 import { isSecondCopy } from "../../run/twins.js";
 import { elementByKey, html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 

@@ -16,12 +16,6 @@ import { reconcile, setAttributes, svg } from "../../ui/svg.js";
 const AWAY = 9;
 const LETTER = 7.3;
 
-/** @type {Which[]} */
-const TURN = ["none", "lamport", "vector"];
-
-/** @param {Which} which @returns {Which} */
-export const nextClock = (which) => TURN[(TURN.indexOf(which) + 1) % TURN.length];
-
 /** A clock in words: `5`, `3–5` for several events, `[2 0 1]`.
  * @param {Clocks} clocks @param {Which} which @param {number[]} seqs of one node, in order */
 export function clockText(clocks, which, seqs) {

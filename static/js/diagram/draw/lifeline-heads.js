@@ -56,7 +56,7 @@ export function placeOnHead(element, id, lanes) {
 }
 
 /** Where the heads have room for their controls, and for which rings.
- * @param {import("../layout/layout-types.js").Marks} marks
+ * @param {Pick<import("../layout/layout-types.js").Marks, "lanes" | "nodes" | "settings">} marks
  * @param {{low: boolean, always: boolean, ringAndSwitch: boolean, hasControls: boolean}} needs `low`: the window is low;
  *   `always`: even narrow heads show their controls */
 export function roomInHeads({ lanes, nodes, settings }, { low, always, ringAndSwitch, hasControls }) {

@@ -16,7 +16,7 @@
  * @property {(selection: Selection) => DOMRect|null} anchor where a menu for it belongs
  * @property {(step: number) => void} rove to the next or the previous message
  * @property {(seq: number, anchor: DOMRect) => void} band
- * @property {ReturnType<typeof import("./drag.js").createDragging>} drag
+ * @property {() => ReturnType<typeof import("./drag.js").createDragging> | undefined} drag if its code is there
  */
 
 import { paperPoint } from "./paper-point.js";
@@ -75,20 +75,20 @@ export function listenToPointer({ root, paper }, hands, signal) {
   const { drag } = hands;
   const isPlainClick = watchPlainClicks(root, signal);
   on("click", (event) => {
-    if (press.used() || drag.used()) return;
+    if (press.used() || drag()?.used()) return;
     const gap = isPlainClick(event) && gapAt(event, root);
     if (gap) part(gap, hands, point(event), paperPoint(paper, event).y);
     else click(event, paper, hands);
   });
   on("pointerdown", (event) => {
-    const taken = drag.down(event);
+    const taken = drag()?.down(event) ?? false;
     press.start(event, taken);
     if (!taken) startScrub(event, root, paper, hands);
   });
   on("pointermove", press.move);
   on("pointerup", press.stop);
   on("pointercancel", press.stop);
-  on("contextmenu", (event) => (press.used() || drag.busy()) && event.preventDefault());
+  on("contextmenu", (event) => (press.used() || drag()?.busy()) && event.preventDefault());
   on("keydown", (event) => key(event, hands));
   // An element keeps the focus while its window is in the background; the return selects nothing.
   let kept = /** @type {Element|null} */ (null);
@@ -165,7 +165,7 @@ function longPress(paper, hands) {
       from = { x: event.clientX, y: event.clientY };
       const anchor = selection && anchorFor(selection, event);
       timer = setTimeout(() => {
-        if (hands.drag.hold() || !selection || !anchor) return;
+        if (hands.drag()?.hold() || !selection || !anchor) return;
         used = true;
         hands.select(selection);
         hands.open(selection, anchor);

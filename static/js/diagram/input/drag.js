@@ -5,7 +5,8 @@
 import { paperPoint, scaleOf } from "./paper-point.js";
 import { arrowEnd, handleAt, handlesAt, nearestHandle, receiverX } from "./drag-handles.js";
 import { IDLE, step } from "./drag-state.js";
-import { aboveOrBelow, dropStrips, isLost, scrollSpeed, tickAt } from "./drop-zones.js";
+import { aboveOrBelow, dropStrips, isLost, scrollSpeed } from "./drop-zones.js";
+import { tickAt } from "./pointed-tick.js";
 import { createPreview, previewOf } from "./drag-preview.js";
 
 /**

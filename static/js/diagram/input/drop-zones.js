@@ -1,5 +1,5 @@
 /**
- * Where a drag can end: converts between heights and ticks, places the strips in which a message
+ * Where a drag can end: finds the height of a tick, places the strips in which a message
  * is dropped, and says how fast the diagram scrolls while the pointer is near its edge.
  *
  * @typedef {import("../layout/scale-types.js").Scale} Scale
@@ -9,12 +9,10 @@
  */
 
 import { AXIS_PX } from "../layout/lifelines.js";
-import { countAt } from "../../player/playback.js";
+import { PACE } from "./pointed-tick.js";
 
 /** What is nearer than this to a height is at it. */
 const CLEAR = 12;
-/** Room for a tick below all that happens. */
-const PACE = 14;
 /** How far a strip keeps from what is being dragged, and how wide it may be. */
 const AWAY = 20;
 const SLIMMEST = 24;
@@ -22,23 +20,6 @@ const WIDEST = 72;
 /** From so near an edge on the paper moves, at most so far at a time. */
 const NEAR = 44;
 const FASTEST = 16;
-
-/** The tick at a height on the paper. @param {Scale} scale @param {number} y */
-export function tickAt({ events, times: places }, y) {
-  const last = countAt(places, y) - 1;
-  if (last < 0) return events[0]?.at ?? 0;
-  const { at } = events[last];
-  const next = events[last + 1];
-  if (!next) return at + Math.max(Math.round((y - places[last]) / PACE), 0);
-  const way = places[last + 1] - places[last];
-  return at + (way > 0 ? Math.round(((y - places[last]) / way) * (next.at - at)) : 0);
-}
-
-/** The tick of a click on the paper. There is none in a hidden future, or below the end of the run.
- * @param {Scale} scale @param {{count: number, spoilers: boolean}} view @param {number} [y] */
-export function pointedTick(scale, { count, spoilers }, y = Infinity) {
-  return countAt(scale.times, y) < (spoilers ? scale.times.length : count) ? tickAt(scale, y) : undefined;
-}
 
 /** The height at which a tick stands: of all that it takes, what is nearest.
  * @param {Scale} scale @param {number} tick @param {number} near */

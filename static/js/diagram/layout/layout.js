@@ -129,13 +129,17 @@ function nameRoomOf({ events, header }) {
 /** @param {Trace} trace */
 const idsOf = (trace) => (trace.header?.nodes ?? []).map(({ id }) => id);
 
+/** @param {Trace} trace @param {Settings} settings */
+export function lanesOf(trace, { measure, width, narrowest }) {
+  const titles = (trace.header?.nodes ?? []).map(({ title }) => measure(title ?? ""));
+  return placeLanes(idsOf(trace), width, Math.max(...titles, 40), narrowest, nameRoomOf(trace));
+}
+
 /** @param {Trace} trace @param {Settings} settings @param {import("./folds.js").Folds} folds
  * @param {Marks} [previous] @returns {Marks} */
 function blank(trace, settings, folds, previous) {
-  const titles = (trace.header?.nodes ?? []).map(({ title }) => settings.measure(title ?? ""));
-  const widest = Math.max(...titles, 40);
   const nameRoom = nameRoomOf(trace);
-  const lanes = placeLanes(idsOf(trace), settings.width, widest, settings.narrowest, nameRoom);
+  const lanes = lanesOf(trace, settings);
   /** @type {Marks["shelves"]} */
   const shelves = createHeightIndex();
   /** @type {import("./height-index.js").Shelves<Way>} */

@@ -18,7 +18,7 @@ import { occupy, SMALLER } from "./label-placement.js";
 import { lifelinesOf } from "./lifelines.js";
 import { copyButtons, sideCaptions } from "./twins.js";
 import { linkEnds, sidesOf, wallsOf, wallTexts } from "./walls.js";
-import { conflictingEvents } from "../../run/causal-cone.js";
+import { conflictingEvents } from "../../run/conflicting-events.js";
 import { bandAt, phasesOf } from "../../run/phases.js";
 import { shorten } from "../../text/format.js";
 import { violationTitle } from "../../text/titles.js";

@@ -7,7 +7,7 @@ import { verdictAt } from "./selected-texts.js";
 import { latestNews } from "../narration.js";
 import { isLive } from "../../player/live.js";
 import { isAtEnd } from "../../player/session.js";
-import { conflictingEvents } from "../../run/causal-cone.js";
+import { conflictingEvents } from "../../run/conflicting-events.js";
 import { faultsWord, nodeTitle, plural } from "../../text/format.js";
 import { button, byId, el, fill, icon, set, setText, show } from "../../ui/dom.js";
 

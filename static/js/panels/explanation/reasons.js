@@ -1,7 +1,8 @@
 // Why an event happened: its reason with the source, and the chain of causes before it.
-import { coneOf, coneSizes, conflictingEvents } from "../../run/causal-cone.js";
+import { coneOf, coneSizes } from "../../run/causal-cone.js";
 import { causalChain, foldChain } from "../../run/causal-chain.js";
 import { clocksOf } from "../../run/clocks.js";
+import { conflictingEvents } from "../../run/conflicting-events.js";
 import { button, el } from "../../ui/dom.js";
 import { withoutTag } from "../narration.js";
 

@@ -3,8 +3,9 @@ import { test } from "node:test";
 
 import { IDLE, step } from "../../../../static/js/diagram/input/drag-state.js";
 import {
-  aboveOrBelow, dropStrips, heightOfTick, isLost, pointedTick, scrollSpeed, tickAt,
+  aboveOrBelow, dropStrips, heightOfTick, isLost, scrollSpeed,
 } from "../../../../static/js/diagram/input/drop-zones.js";
+import { pointedTick, tickAt } from "../../../../static/js/diagram/input/pointed-tick.js";
 import { dragAction } from "../../../../static/js/interventions/drag-actions.js";
 import { bandActions } from "../../../../static/js/interventions/partition-actions.js";
 import { readStory } from "../../../../static/js/run/messages-and-faults.js";
