@@ -1,6 +1,7 @@
 """Parley installed outside the checkout: from a wheel, and from a Git repository."""
 
 import asyncio
+import gzip
 import json
 import re
 import tarfile
@@ -87,9 +88,12 @@ def assert_serves_stage_editor_and_tour(url: str) -> None:
 
     assert "library/bully/rules.py" in page_with_files(url, "bully/edit/")
     manifest = re.search(r'id="manifest".*?>(.*?)</script>', read(f"{url}sandbox/frame.html"))
-    for address in json.loads(manifest[1])["addresses"].values():  # Python and protocols/
+    for key, address in json.loads(manifest[1])["addresses"].items():  # Python and protocols/
         with urllib.request.urlopen(url + address[1:], timeout=30) as answer:
-            assert answer.read()
+            content = answer.read()
+        assert content
+        if key in ("archive", "library"):  # the compiled modules are installed too
+            assert re.search(rb"/(scanner|__init__\.cpython-\d+)\.pyc", gzip.decompress(content))
 
     assert "bundles/pages-tour." in page_with_files(url, "learn/two-generals/1")
 

@@ -39,7 +39,7 @@ def standard_library(*, own_code: bool) -> Packed:
         for path, source in sources.items()
         if (code := bytecode(f"stdlib/{path}", source))
     }
-    if not own_code:
+    if compiled and not own_code:  # without bytecode, Pyodide itself needs some of UNUSED
         sources = {
             path: source
             for path, source in sources.items()

@@ -12,6 +12,11 @@ export const gzipped = (text) => new Blob([text]).stream().pipeThrough(new Compr
 
 /** Throws if it is not base64. Not `fetch` of a data address, which a host's policy may forbid. @param {string} base64 */
 export function fromBase64(base64) {
+  // Newer browsers decode the megabytes of Python much faster by themselves.
+  const decoded = /** @type {{fromBase64?: (text: string) => Uint8Array<ArrayBuffer>}} */ (Uint8Array).fromBase64?.(
+    base64,
+  );
+  if (decoded) return decoded;
   const text = atob(base64);
   const bytes = new Uint8Array(text.length);
   for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);

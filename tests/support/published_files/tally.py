@@ -1,5 +1,7 @@
 """Each client asks a server to add 1 to a counter, and repeats its request until it is answered."""
 
+import optparse  # noqa: F401 (a saved page has this module only for own code)
+
 from protocols.kernel import (
     FINAL, MISSING, Budget, Cell, Fault, Grid, Message, Moment, Node, Preset, Problem, Protocol,
     Scene, Seat, View, faults, liveness, param, safety, situation, started, state_view, timeout,
