@@ -6,6 +6,7 @@ from bisect import bisect_left
 from collections import Counter
 from collections.abc import Callable, Hashable, Sequence
 from itertools import product
+from operator import attrgetter
 from typing import Any, ClassVar, Final, TypeVar
 
 from protocols.kernel import (
@@ -34,6 +35,7 @@ from protocols.kernel import (
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 P = TypeVar("P", bound="MutualExclusionProtocol")
+_TICK = attrgetter("at")
 M = TypeVar("M", bound=Message)
 OUTSIDE: Final = "outside"
 WAITING: Final = "waits"
@@ -69,9 +71,10 @@ def undelivered(view: Scene, node: str, kind: type[M]) -> tuple[str, M] | None:
     for sent in reversed(view.sent(node)):
         if isinstance(sent.message, kind):
             received = view.received(sent.receiver)
-            since = received[bisect_left(received, sent.at, key=lambda one: one.at) :]
-            arrived = any(one.sender == node and one.message == sent.message for one in since)
-            return None if arrived else (sent.receiver, sent.message)
+            for one in received[bisect_left(received, sent.at, key=_TICK) :]:
+                if one.sender == node and one.message == sent.message:
+                    return None
+            return sent.receiver, sent.message
     return None
 
 

@@ -82,12 +82,12 @@ class View(NamedTuple):
 
     def each(self, role: type[N]) -> Iterator[N]:
         """All nodes of a role, in order."""
-        return (node for node in self.nodes.values() if isinstance(node, role))
+        return iter([node for node in self.nodes.values() if isinstance(node, role)])
 
     def up(self, role: type[N]) -> list[N]:
         """The nodes of a role that are running and not traitors."""
         away = self.down | self.traitors
-        return [node for node in self.each(role) if node.id not in away]
+        return [one for one in self.nodes.values() if isinstance(one, role) and one.id not in away]
 
     def honest(self, role: type[N]) -> list[N]:
         """The nodes of a role that are not traitors, also those that have crashed."""

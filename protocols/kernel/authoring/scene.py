@@ -22,27 +22,41 @@ class Transfer(NamedTuple):
 
 Transfers = Callable[[str, str], Sequence[Transfer]]
 """Gives the messages of a kind of event (“message-sent”) at a node."""
+SentOfKind = Callable[[str, type[Message]], Sequence[Transfer]]
 
 
 class Scene(View):
     """A View that also knows the messages so far. `quiet` and `idle` are always false."""
 
     _transfers: Transfers
+    _sent_of_kind: SentOfKind | None
     _results: dict[str, dict[Any, Any]]
 
-    def __new__(cls, view: View, transfers: Transfers, results: dict[str, dict[Any, Any]]) -> Self:
+    def __new__(
+        cls,
+        view: View,
+        transfers: Transfers,
+        results: dict[str, dict[Any, Any]],
+        sent_of_kind: SentOfKind | None = None,
+    ) -> Self:
         """`results` is the cache of `by_node`; the caller removes a node that has changed."""
         made = super().__new__(cls, *view)
-        made._transfers, made._results = transfers, results
+        made._transfers, made._results, made._sent_of_kind = transfers, results, sent_of_kind
         return made
 
     def received(self, node: str) -> Sequence[Transfer]:
         """The messages that were delivered to the node, in order, also before a crash."""
         return self._transfers("message-delivered", node)
 
-    def sent(self, node: str) -> Sequence[Transfer]:
-        """The messages that the node has sent, in order."""
-        return self._transfers("message-sent", node)
+    def sent(self, node: str, kind: type[Message] | None = None) -> Sequence[Transfer]:
+        """The messages that the node has sent, in order; with `kind`, only those of that class.
+
+        Other messages, such as heartbeats, then do not make Parley call the view again.
+        """
+        if kind and self._sent_of_kind:
+            return self._sent_of_kind(node, kind)
+        sent = self._transfers("message-sent", node)
+        return [one for one in sent if isinstance(one.message, kind)] if kind else sent
 
     def dropped(self, node: str) -> Sequence[Transfer]:
         """The messages to the node that were dropped, in order."""

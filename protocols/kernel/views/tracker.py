@@ -7,7 +7,7 @@ from copy import copy
 from dataclasses import replace
 from typing import Any, Final, NamedTuple, Self
 
-from protocols.kernel.authoring.message import tint_name
+from protocols.kernel.authoring.message import Message, tint_name
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.property import Violation
 from protocols.kernel.authoring.scene import Scene, Transfer
@@ -71,12 +71,16 @@ class ViewTracker:
         self._nodes = {one: self._thawed(one) for one in past.states}
         self._results: dict[str, dict[Any, Any]] = {}
         self._transfers_read: set[tuple[str, str | None]] = set()
+        self._kinds_read: tuple[type[Message], ...] = ()
+        # By sender and class: how many of the sender's messages were looked at, and those found.
+        self._sent: dict[tuple[str, type[Message]], tuple[int, list[Transfer]]] = {}
         self._updated = 0  # the number of the event of the last update
 
     def copy(self, past: Past) -> Self:
         """A copy that follows a copy of the past."""
         made = copy(self)
         made.past, made._results, made._transfers_read = past, {}, set(self._transfers_read)
+        made._sent = {}
         made._nodes = {one: made._thawed(one) for one in self._nodes}
         for one, node in made._nodes.items():
             node.__dict__.update(self._nodes[one].__dict__)
@@ -98,6 +102,7 @@ class ViewTracker:
             reason = dict(event.more).get("reason")
             return self._mark(reason.cells) if isinstance(reason, Violation) else None
         outdated = concerns_node(event) and self._refresh(event.node or "", event)
+        outdated |= isinstance(event.body, self._kinds_read) and event.kind == "message-sent"
         if not (outdated or number == 0 or (event.kind, event.node) in self._transfers_read):
             return None
         content = self.returned = self._call()
@@ -130,7 +135,8 @@ class ViewTracker:
     def _call(self) -> Content | None:
         past = self.past
         if not past.twins:
-            return self._content(Scene(past.view_of(self._nodes), self._transfers, self._results))
+            view = past.view_of(self._nodes)
+            return self._content(Scene(view, self._transfers, self._results, self._sent_of_kind))
         if self.node is not None:
             return self._content(self._scene_of(second=is_second_copy(self.node)))
         first, second = (self._content(self._scene_of(second=one)) for one in (False, True))
@@ -144,6 +150,7 @@ class ViewTracker:
             self.past.view_of({node: self._nodes[one] for node, one in shown.items()}),
             lambda kind, node: self._transfers(kind, shown.get(node, node)),
             {node: self._results.setdefault(one, {}) for node, one in shown.items()},
+            lambda node, kind: self._sent_of_kind(shown.get(node, node), kind),
         )
 
     def _content(self, scene: Scene) -> Content | None:
@@ -154,10 +161,20 @@ class ViewTracker:
         self._transfers_read.add((kind, node))
         return self.past.transfers(kind, node)
 
+    def _sent_of_kind(self, node: str, kind: type[Message]) -> Sequence[Transfer]:
+        if kind not in self._kinds_read:
+            self._kinds_read += (kind,)
+        sent = self.past.transfers("message-sent", node)
+        seen, found = self._sent.get((node, kind), (0, []))
+        found += [one for one in sent[seen:] if isinstance(one.message, kind)]
+        self._sent[node, kind] = (len(sent), found)
+        return found
+
     def _note(self, content: Content, key: Any) -> str:
         status = self.past.statuses.get(key)
         lasting = status.name if status and status.lasts else ""
-        return self.past.fault_of(key) or str(content.notes.get(key, lasting))
+        fault = (self.past.faulty or self.past.paused) and self.past.fault_of(key)
+        return fault or str(content.notes.get(key, lasting))
 
     def _show(self, content: Content, number: int, event: Event) -> Update:
         old, titles = self.state, self.past.titles

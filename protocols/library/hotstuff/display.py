@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping
 from itertools import islice, pairwise
 from typing import TYPE_CHECKING, Any
 
@@ -35,7 +35,6 @@ from protocols.services.replicated_log import last_term as view_of
 from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
 from .pacemaker import Blocks, Command, EndlessReplica, commands_in
-from .pacemaker import Status as StatusReport
 from .rules import COMMANDS, EMPTY, Chain, NewView, Proposal, Replica, Vote, below
 
 if TYPE_CHECKING:
@@ -299,25 +298,9 @@ def _after_timeout(
     return f"View {failed}, led by {leader}, timed out{result}.{also}"
 
 
-def _newest_first(sent: Sequence[Any]) -> Iterator[Message]:
-    """Skips the equal status reports of an idle replica, in growing steps.
-
-    No proposal lies between two of them, because a leader enters the next view as it proposes.
-    """
-    at = len(sent) - 1
-    while at >= 0:
-        message, step = sent[at].message, 1
-        yield message
-        while (
-            isinstance(message, StatusReport) and step <= at and sent[at - step].message == message
-        ):
-            at, step = at - step, 2 * step
-        at -= 1
-
-
 def _last_proposals(protocol: HotStuff, view: Scene, leader: Replica) -> list[Proposal]:
     """Those of the last views that the replica has led; a traitor's may differ."""
-    sent = _newest_first(view.sent(leader.id))
+    sent = (one.message for one in reversed(view.sent(leader.id, Proposal)))
     proposals = (one for one in sent if isinstance(one, Proposal))
     count = TREE_TURNS * (protocol.size - 1)
     return list(dict.fromkeys(islice(proposals, count))) if leader.led else []

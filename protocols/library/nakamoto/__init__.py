@@ -176,10 +176,14 @@ class Nakamoto(Protocol, parts=(display, situation)):
 
     def odds(self, miner: str) -> int:
         """A miner finds a block in one of this many ticks, on average; 0 for never."""
+        honest, attacker = self._odds
+        return attacker if miner == ATTACKER else honest
+
+    @cached_property
+    def _odds(self) -> list[int]:
         power = Fraction(self.q) if self.attack != NONE else Fraction(1, self.n)
-        share = power if miner == ATTACKER else (1 - power) / (self.n - 1)
-        times = self.hard if miner == ATTACKER else 1
-        return round(self.interval / share / times) if share else 0
+        shares = ((1 - power) / (self.n - 1), power * self.hard)
+        return [round(self.interval / share) if share else 0 for share in shares]
 
     @property
     def hard(self) -> int:

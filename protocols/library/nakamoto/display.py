@@ -214,7 +214,7 @@ def newest_blocks(protocol: Nakamoto, view: Scene) -> Tree | None:
     if not _shows_only_newest(protocol):
         return None
     whole = {one.title: [GENESIS, *one.whole_chain()] for one in view.each(Follower)}
-    shared = min(common_prefix(whole[view.get(SHOP, Shop).title], one) for one in whole.values())
+    shared = common_prefix(min(whole.values()), max(whole.values()))  # these two differ first
     first = max(0, min(shared - 1, min(map(len, whole.values())) - TREE_BLOCKS))
     chains = {title: chain[first:] for title, chain in whole.items()}
     rows = _followed_blocks(protocol, view, chains)
@@ -222,7 +222,8 @@ def newest_blocks(protocol: Nakamoto, view: Scene) -> Tree | None:
     for miner in view.each(Miner):
         # Each block of a miner is higher than its previous one, so older ones are out of view.
         recent = {f"{miner.id}{miner.found - age}" for age in range(levels)}
-        for tip in sorted(one for one in miner.parents.keys() - rows if named(one) in recent):
+        abandoned = miner.parents.keys() - miner.chain - rows.keys()
+        for tip in sorted(one for one in abandoned if named(one) in recent):
             for parent, block in pairwise([None, *miner.known_chain(tip)[first:]]):
                 if block and block not in rows:
                     note = _payment_in(protocol, block, parent)

@@ -160,12 +160,14 @@ def _is_lost(view: Scene, receiver: str, token: Token) -> bool:
     return any(one.message == token for one in reversed(view.dropped(receiver)))
 
 
-def _token_interval(view: Scene, station: Station) -> tuple[str, Cell] | None:
+def _token_interval(
+    view: Scene, station: Station, sent: tuple[str, Token] | None
+) -> tuple[str, Cell] | None:
     """A node without a request passes the token on at once, so only its message shows the token."""
     if station.section == INSIDE:
         number = station.entries[-1]
         return number, Cell("inside", _colour(number), FINAL)
-    if (sent := undelivered(view, station.id, Token)) and not _is_lost(view, *sent):
+    if sent and not _is_lost(view, *sent):
         receiver, token = sent
         return repr(token), Cell(f"→{receiver}", _colour(token.generation))
     return _WAITS if station.section == WAITING else None
@@ -189,12 +191,12 @@ def result_of(protocol: TokenRing, view: View) -> str:
 @state_view("Who holds a token?", final="holds a token")
 def tokens(protocol: TokenRing, view: Scene) -> Intervals:
     """Under the nodes stands the latest write that the resource has accepted."""
-    rows = {one.id: _token_interval(view, one) for one in view.each(Station)}
+    sent = {one.id: undelivered(view, one.id, Token) for one in view.each(Station)}
+    rows = {one.id: _token_interval(view, one, sent[one.id]) for one in view.each(Station)}
+    is_empty = {*rows.values()} <= {None, _WAITS}
     rows |= view.by_node(Resource, _latest_write)
     caption = "“→2” means that the token is on its way to Node 2."
-    sent = filter(None, (undelivered(view, one.id, Token) for one in view.each(Station)))
-    is_empty = all(rows[one.id] in (None, _WAITS) for one in view.each(Station))
-    if is_empty and any(_is_lost(view, *one) for one in sent):
+    if is_empty and any(_is_lost(view, *one) for one in sent.values() if one):
         caption = "No node holds a token, and no token is on its way."
     notes = section_notes(view, Station) | {"resource": "written by"}
     return Intervals(rows, notes=notes, caption=caption)

@@ -56,12 +56,13 @@ def _state_of_the_ring(protocol: TokenRing, view: NetworkView) -> str | Problem:
         )
     if _may_be_dropped(protocol, view):
         return "The token is on its way into a network partition."
-    if gap := _gap_in_the_ring(protocol, view):
+    has_fault = view.down or view.paused or view.partitioned
+    if has_fault and (gap := _gap_in_the_ring(protocol, view)):
         return gap
     if not places:
         return "The token is lost. The first node that times out will create a new one."
     progress = _rival_tokens(view) or _progress(protocol, view, places)
-    return f"{progress} {_resource_out_of_reach(view)}".strip()
+    return f"{progress} {_resource_out_of_reach(view)}".strip() if has_fault else progress
 
 
 def _rival_tokens(view: NetworkView) -> str:
