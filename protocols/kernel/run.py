@@ -285,6 +285,18 @@ def causes_of(run: Run) -> CauseFinder:
     return run._causes
 
 
+def annotations_of(run: Run) -> Annotations:
+    """For the front ends and pictures, as `causes_of`."""
+    return run._annotations
+
+
+def omit_layouts(run: Run, count: int) -> None:
+    """In a live run, `beside` omits the shapes of views for those of the first `count` events that
+    nobody has asked about yet. `views_at` stays the same.
+    """
+    run._annotations.first_laid_out = count
+
+
 def changed_interventions(old: Scenario, new: Scenario) -> list[do.Intervention]:
     """Those that only one of the two has."""
     before, after = ({str(one): one for one in each.do} for each in (old, new))

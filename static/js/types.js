@@ -17,6 +17,7 @@
  * @property {WireEvent[]} former the list at the end of the revision before
  * @property {string} digest
  * @property {boolean} done
+ * @property {boolean} [partial] it is done only as far as the playhead needs it
  * @property {Report|null} report
  * @property {import("./wire.js").Causes[]} causes of the problems, as far as they have come
  * @property {boolean} explaining more causes are still to come

@@ -5,6 +5,12 @@
 
 /** The version of the wire that this file describes. */
 export const WIRE_VERSION = 1;
+/** No run has more events. */
+export const COUNT_MAX = 280000;
+/** A run with more ticks may come in parts. */
+export const LONG_TICKS = 1000;
+/** The events whose views one `views` command brings. */
+export const WINDOW_EVENTS = 128;
 /** Every kind of event. */
 export const KINDS = /** @type {readonly string[]} */ ([
   "node-started",
@@ -46,6 +52,8 @@ export const COMMANDS = /** @type {readonly string[]} */ ([
   "add",
   "remove",
   "extend",
+  "move",
+  "views",
   "ping",
 ]);
 /** What a frame down may be: exactly one of these keys. */
@@ -187,7 +195,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * What an event changes in a view. A null group is removed, and a view of size 0 is hidden.
  *
- * `written`: a cell came, went, or changed its text or state.
+ * `written`: a cell came, went, or changed its text or state. `omitted`: the change is not sent,
+ * so the view is unknown until it comes `whole`. `stopped` holds until the next change.
  *
  * @typedef {object} ViewChange
  * @property {string} [question]
@@ -195,6 +204,16 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Record<string, ViewGroup|null>} [groups]
  * @property {boolean} [written]
  * @property {ViewStop} [stopped]
+ * @property {boolean} [omitted]
+ * @property {boolean} [whole]
+ */
+
+/**
+ * Replaces the `views` of the events from the number `start` on, one item for each.
+ *
+ * @typedef {object} LaterViews
+ * @property {number} start
+ * @property {Record<string, ViewChange>[]} changes
  */
 
 /**
@@ -1133,7 +1152,10 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * What a client asks for: an id that it chose, and exactly one of the rest.
+ * What a client asks for: an id that it chose, and exactly one of the rest but `near`.
+ *
+ * `near` goes with `open`, `add` and `remove`: the playhead, in events. The client then gets only
+ * what it shows there. It asks for later events with `move`, and for omitted views with `views`.
  *
  * @typedef {object} Command
  * @property {string} id
@@ -1141,7 +1163,10 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} [add]
  * @property {string} [remove]
  * @property {number} [extend]
+ * @property {number} [move]
+ * @property {number} [views]
  * @property {boolean} [ping]
+ * @property {number|null} [near]
  */
 
 /**
@@ -1159,7 +1184,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `digest` is that of the whole list so far. The first frame of a revision has a header. The last
  * one is `done` and has a report. Each frame of a live run has its `until`; after `extend`, more
  * frames of the same revision follow. `causes` come in further frames without events, after those
- * of their problems. `explaining`: some are still to come.
+ * of their problems. `explaining`: some are still to come. `partial`: the run is `done` only as
+ * far as the playhead needs it.
  *
  * @typedef {object} FrameTrace
  * @property {number} revision
@@ -1172,6 +1198,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} [until]
  * @property {Causes[]} [causes]
  * @property {boolean} [explaining]
+ * @property {boolean} [partial]
+ * @property {LaterViews} [views]
  */
 
 /**

@@ -13,7 +13,7 @@ from playwright.sync_api import FrameLocator, Locator, Page, expect
 
 from protocols import describe
 from tests.browser.conftest import Watch
-from tests.support.browser.stage import choose
+from tests.support.browser.stage import Stage, choose
 from tests.support.serving import Site
 
 Host = Callable[..., FrameLocator]
@@ -73,6 +73,23 @@ def test_another_origin_shows_pictures(page: Page, site: Site, host: Host):
     images = (f'<img src="{site.url}two-phase-commit/run.{kind}">' for kind in ("svg", "png"))
     host(f"embed/{RUN}", above="".join(images))
     assert page.evaluate("[...document.images].map((one) => one.naturalWidth > 0)") == [True, True]
+
+
+def test_a_long_run_waits_until_it_is_in_sight_and_then_comes_in_parts(page: Page, host: Host):
+    sockets = []
+    page.on("websocket", lambda socket: sockets.append(socket))  # noqa: PLW0108 (needs a function)
+    frame = host("embed/nakamoto/?live=1&until=1000000#e=5", above='<hr size="5000">')
+    expect(frame.locator("#place")).to_have_text("Tick 0")
+    assert sockets == []
+    page.locator("iframe").scroll_into_view_if_needed()
+    slider = frame.get_by_role("slider")
+    expect(slider).to_have_value("5")
+    Stage(page).until(sockets[0].is_closed)
+    length = int(slider.get_attribute("max"))
+    assert length < 400
+    slider.fill(str(length - 1))
+    expect(slider).not_to_have_attribute("max", str(length))
+    Stage(page).until(sockets[1].is_closed)
 
 
 def test_an_embedded_run_plays_and_leaves_its_host_alone(page: Page, host: Host):

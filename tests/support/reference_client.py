@@ -53,7 +53,8 @@ class TraceClient:
         self.header: dict[str, Any] | None = None
         self.report: dict[str, Any] | None = None
         self.digest = sha256(b"").hexdigest()
-        self.done = False
+        self.done = self.partial = False
+        self.later_views: dict[int, dict[str, Any]] = {}  # by the seq of their event
         self.causes: dict[int, dict[str, Any]] = {}  # by the seq of the question
         self._lines: dict[int, tuple[dict[str, Any], str]] = {}  # by the event's id
 
@@ -76,6 +77,10 @@ class TraceClient:
             else:
                 self.events.append(entry)
         self.revision, self.digest, self.done = trace["revision"], trace["digest"], trace["done"]
+        self.partial = trace.get("partial", False)
+        self.later_views = {at: one for at, one in self.later_views.items() if at < trace["keep"]}
+        if later := trace.get("views"):
+            self.later_views |= dict(enumerate(later["changes"], later["start"]))
         self.report = trace.get("report")
         assert (self.report is not None) == self.done
         assert self.digest == self._computed_digest()

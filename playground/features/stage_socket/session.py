@@ -99,13 +99,19 @@ class Session(Revisions):
         if command.ping is not UNSET:
             return Down(pong=Pong(command.id))
         if command.open is not UNSET:
-            self.open(parse(command.open.scenario), command.open.have, command.open.digest)
+            self.open(
+                parse(command.open.scenario), command.open.have, command.open.digest, command.near
+            )
         elif command.add is not UNSET:
-            self.add(command.add)
+            self.add(command.add, command.near)
         elif command.remove is not UNSET:
-            self.remove(command.remove)
+            self.remove(command.remove, command.near)
         elif command.extend is not UNSET:
             self.extend(command.extend)
+        elif command.move is not UNSET:
+            self.move(command.move)
+        elif command.views is not UNSET:
+            self.lay_out(command.views)
         return Down(ack=Ack(command.id, self.revision))
 
     def _broken(self, stream: RunStream, error: Exception) -> Down:

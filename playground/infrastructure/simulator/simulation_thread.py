@@ -13,7 +13,7 @@ import sys
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from time import perf_counter
+from time import perf_counter, thread_time
 from typing import ParamSpec, TypeVar
 
 from playground.infrastructure.monitoring import metrics
@@ -44,7 +44,7 @@ class Pace:
 
 
 async def perform(work: Callable[P, R], *args: P.args, **named: P.kwargs) -> tuple[R, float]:
-    """Do any work on runs on the thread; its result, and the seconds that it took."""
+    """Do any work on runs on the thread; its result, and its seconds of processor time."""
     job = partial(_timed, work, *args, **named)
     return await asyncio.get_running_loop().run_in_executor(_thread, job)
 
@@ -58,8 +58,7 @@ def simulate(run: Run, count: int) -> bool:
 
 
 def _timed(work: Callable[P, R], *args: P.args, **named: P.kwargs) -> tuple[R, float]:
-    began = perf_counter()
+    began, used = perf_counter(), thread_time()
     outcome = work(*args, **named)
-    took = perf_counter() - began
-    metrics.TURNS.observe(took)
-    return outcome, took
+    metrics.TURNS.observe(perf_counter() - began)
+    return outcome, thread_time() - used  # by the clock, a busy machine would make frames small

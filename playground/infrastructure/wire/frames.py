@@ -15,7 +15,7 @@ from msgspec import UNSET, Meta, Raw, Struct, UnsetType
 from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.wire import socket_limits
 from playground.infrastructure.wire.run_shapes import WIRE_VERSION, Header, WireEvent
-from playground.infrastructure.wire.view_shapes import Causes
+from playground.infrastructure.wire.view_shapes import Causes, LaterViews
 from protocols import errors, limits, report_shapes
 from protocols.frontends.stage import LIVE_EVENTS_MAX, Frame
 
@@ -40,8 +40,9 @@ Id = Annotated[
 ]
 Text = Annotated[str, Meta(max_length=limits.text_max_chars)]
 HexDigest = Annotated[str, Meta(pattern=r"^([0-9a-f]{64})?$")]
-Count = Annotated[int, Meta(ge=0, le=LIVE_EVENTS_MAX + limits.events_max)]
+COUNT_MAX: Final = LIVE_EVENTS_MAX + limits.events_max
 """A run that reaches the limit still completes its step, so it has some more events."""
+Count = Annotated[int, Meta(ge=0, le=COUNT_MAX)]
 Reference = tuple[int, int]
 
 
@@ -54,14 +55,21 @@ class Opening(Struct, forbid_unknown_fields=True, frozen=True):
 
 
 class Command(Struct, forbid_unknown_fields=True, frozen=True):
-    """What a client asks for: an id that it chose, and exactly one of the rest."""
+    """What a client asks for: an id that it chose, and exactly one of the rest but `near`.
+
+    `near` goes with `open`, `add` and `remove`: the playhead, in events. The client then gets only
+    what it shows there. It asks for later events with `move`, and for omitted views with `views`.
+    """
 
     id: Id
     open: Opening | UnsetType = UNSET
     add: Text | UnsetType = UNSET
     remove: Text | UnsetType = UNSET
     extend: Annotated[int, Meta(ge=1)] | UnsetType = UNSET
+    move: Count | UnsetType = UNSET
+    views: Count | UnsetType = UNSET
     ping: bool | UnsetType = UNSET
+    near: Count | None = None
 
 
 class _OnlyId(Struct, frozen=True):
@@ -84,7 +92,8 @@ class FrameTrace(Struct, frozen=True):
     `digest` is that of the whole list so far. The first frame of a revision has a header. The last
     one is `done` and has a report. Each frame of a live run has its `until`; after `extend`, more
     frames of the same revision follow. `causes` come in further frames without events, after those
-    of their problems. `explaining`: some are still to come.
+    of their problems. `explaining`: some are still to come. `partial`: the run is `done` only as
+    far as the playhead needs it.
     """
 
     revision: int
@@ -97,6 +106,8 @@ class FrameTrace(Struct, frozen=True):
     until: int | UnsetType = UNSET
     causes: list[Causes] | UnsetType = UNSET
     explaining: bool | UnsetType = UNSET
+    partial: bool | UnsetType = UNSET
+    views: LaterViews | UnsetType = UNSET
 
 
 def trace_frame(frame: Frame) -> FrameTrace:
@@ -112,6 +123,8 @@ def trace_frame(frame: Frame) -> FrameTrace:
         until=frame.until or UNSET,
         causes=cast(Any, frame.causes or UNSET),
         explaining=frame.explaining or UNSET,
+        partial=frame.partial or UNSET,
+        views=cast(Any, frame.views or UNSET),
     )
 
 
@@ -160,7 +173,7 @@ class Down(Struct, frozen=True):
     error: ServerFault | UnsetType = UNSET
 
 
-COMMANDS: Final = ("open", "add", "remove", "extend", "ping")
+COMMANDS: Final = ("open", "add", "remove", "extend", "move", "views", "ping")
 FRAMES: Final = tuple(Down.__struct_fields__)
 
 _commands = msgspec.json.Decoder(Command)

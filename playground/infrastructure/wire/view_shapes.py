@@ -53,7 +53,8 @@ class ViewStop(TypedDict):
 class ViewChange(TypedDict):
     """What an event changes in a view. A null group is removed, and a view of size 0 is hidden.
 
-    `written`: a cell came, went, or changed its text or state.
+    `written`: a cell came, went, or changed its text or state. `omitted`: the change is not sent,
+    so the view is unknown until it comes `whole`. `stopped` holds until the next change.
     """
 
     question: NotRequired[str]
@@ -61,6 +62,15 @@ class ViewChange(TypedDict):
     groups: NotRequired[dict[str, ViewGroup | None]]
     written: NotRequired[bool]
     stopped: NotRequired[ViewStop]
+    omitted: NotRequired[bool]
+    whole: NotRequired[bool]
+
+
+class LaterViews(TypedDict):
+    """Replaces the `views` of the events from the number `start` on, one item for each."""
+
+    start: int
+    changes: list[dict[str, ViewChange]]
 
 
 class Phase(TypedDict):

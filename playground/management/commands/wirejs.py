@@ -20,6 +20,8 @@ from playground.infrastructure.wire import frames, protocol_shapes, run_shapes, 
 from playground.infrastructure.wire.close_codes import CloseCode
 from playground.management.generated_file import GeneratesFile
 from protocols import KINDS, report_shapes
+from protocols.frontends.stage.stream import LONG_TICKS
+from protocols.frontends.stage.view_windows import WINDOW_EVENTS
 from protocols.teaching.lessons import shapes as lesson_shapes
 from protocols.tools.diagram import shapes as diagram_shapes
 
@@ -51,6 +53,9 @@ class Command(GeneratesFile):
                 run_shapes.WIRE_VERSION,
                 "The version of the wire that this file describes.",
             ),
+            "COUNT_MAX": (frames.COUNT_MAX, "No run has more events."),
+            "LONG_TICKS": (LONG_TICKS, "A run with more ticks may come in parts."),
+            "WINDOW_EVENTS": (WINDOW_EVENTS, "The events whose views one `views` command brings."),
             "KINDS": (KINDS, "Every kind of event."),
             "CODES": (run_shapes.CODES, "Every code of a refusal."),
             "COMMANDS": (frames.COMMANDS, "What a command may ask for: exactly one of these keys."),

@@ -46,21 +46,27 @@ def command(connection: int, asked: dict[str, Any], revision: int, scenario: str
     """
     revisions = _connections.setdefault(connection, Revisions())
     revisions.revision = revision
+    # The page checks the limits of a visitor's code, and lists its mistakes, in the whole run.
+    near = None if own_slugs() else asked.get("near")
     if "open" in asked:
         opening = asked["open"]
         # Events of other code are not reused: it may give the same digest but other reasons.
         is_other_code = revisions.run is None and bool(own_slugs())
         have = 0 if is_other_code else opening.get("have", 0)
-        revisions.open(parse(opening["scenario"]), have, opening.get("digest", ""))
+        revisions.open(parse(opening["scenario"]), have, opening.get("digest", ""), near)
     else:
         if revisions.scenario is None and scenario:
             revisions.scenario = parse(scenario)
         if "add" in asked:
-            revisions.add(asked["add"])
+            revisions.add(asked["add"], near)
         elif "extend" in asked:
             revisions.extend(asked["extend"])
+        elif "move" in asked:
+            revisions.move(asked["move"])
+        elif "views" in asked:
+            revisions.lay_out(asked["views"])
         else:
-            revisions.remove(asked["remove"])
+            revisions.remove(asked["remove"], near)
     assert revisions.scenario is not None
     return {"revision": revisions.revision, "scenario": revisions.scenario.text}
 
@@ -79,8 +85,9 @@ def turn(connection: int, count: int) -> dict[str, Any] | str | None:
     if frame is None:
         return DELAYED
     fields = {name: value for name, value in frame._asdict().items() if value is not None}
-    if not frame.explaining:
-        del fields["explaining"]
+    for flag in ("explaining", "partial"):
+        if not fields[flag]:
+            del fields[flag]
     events = [json.loads(one) if isinstance(one, bytes) else one for one in frame.events]
     return fields | {"events": events}
 

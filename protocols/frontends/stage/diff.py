@@ -10,6 +10,7 @@ import json
 from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
+from protocols.kernel.reporting.moments import ends_step
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.scenario import Scenario
 
@@ -65,9 +66,11 @@ class RunDiff:
         old, new = self.base.run, self.run
         end = min(self.base.length, len(new.events))
         lines, others = old.lines, new.lines
-        keep = end if old is new else min(self.common, end)
+        keep = certain = end if old is new else min(self.common, end)
         while keep < end and lines[keep] == others[keep] and _same_text(old, keep, new, keep):
             keep += 1
+        if keep > certain and ends_step(old.events, keep - 1) != ends_step(new.events, keep - 1):
+            keep -= not _same_asides(old, keep - 1, new, keep - 1)  # only one may have a situation
         later = range(max(keep, old.forgotten), self.base.length)
         self._places = {lines[place]: place for place in later}
         self.shared = keep
@@ -114,8 +117,13 @@ def _same_text(old: Run, place: int, new: Run, seq: int) -> bool:
 
 
 def _same_asides(old: Run, place: int, new: Run, seq: int) -> bool:
-    """Whether all that is shown with the event is equal too."""
-    return _same_text(old, place, new, seq) and old.beside(place) == new.beside(seq)
+    """Whether all that is shown with the event is equal too.
+
+    Where views are omitted, the client may have those of the old run from an earlier connection.
+    """
+    beside = new.beside(seq)
+    is_equal = _same_text(old, place, new, seq) and old.beside(place) == beside
+    return is_equal and not any("omitted" in one for one in beside.get("views", {}).values())
 
 
 def _asides(beside: dict[str, Any], sentence: str) -> bytes:

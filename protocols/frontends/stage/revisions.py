@@ -7,20 +7,21 @@ from collections.abc import Callable
 from protocols.frontends.stage.diff import Claim, Held
 from protocols.frontends.stage.rolling_run import KEPT_EVENTS, RollingRun
 from protocols.frontends.stage.stream import FIRST_EVENTS, RunStream, StartedRun
+from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out
 from protocols.kernel.common.errors import NotEnabled
-from protocols.kernel.run import Run
+from protocols.kernel.run import Run, omit_layouts
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.scenario import Scenario
 
 
-def branch_or_start(scenario: Scenario, near: Run | None) -> StartedRun:
-    """A branch of `near`, or a new run if there is none."""
-    return StartedRun(*near.branch(scenario)) if near else StartedRun(Run(scenario), 0)
+def branch_or_start(scenario: Scenario, before: Run | None) -> StartedRun:
+    """A branch of `before`, or a new run if there is none."""
+    return StartedRun(*before.branch(scenario)) if before else StartedRun(Run(scenario), 0)
 
 
-def _start_live(scenario: Scenario, near: Run | None) -> StartedRun:
-    if isinstance(near, RollingRun):
-        return StartedRun(*near.branch(scenario))
+def _start_live(scenario: Scenario, before: Run | None) -> StartedRun:
+    if isinstance(before, RollingRun):
+        return StartedRun(*before.branch(scenario))
     return StartedRun(RollingRun(scenario), 0)
 
 
@@ -30,6 +31,7 @@ class Revisions:
     No method simulates. The caller makes the turns of `stream` and reports each with `advanced` or
     `failed`. A server that shares or times runs brings its own `start` and `simulate`.
     A live run grows in place, so it is never shared and does not come from `start`.
+    `near` is the client's playhead; see RunStream.
     """
 
     def __init__(
@@ -44,44 +46,51 @@ class Revisions:
         self.stream: RunStream | None = None
         self._latest: RunStream | None = None  # stays when it is done, for `extend`
         self._received: Claim | None = None  # of a run that was forgotten
+        self._follows_playhead = False
         self._start = start
         self._simulate = simulate
 
-    def open(self, scenario: Scenario, have: int = 0, digest: str = "") -> None:
+    def open(
+        self, scenario: Scenario, have: int = 0, digest: str = "", near: int | None = None
+    ) -> None:
         """Begin a revision for a client that says it has `have` events with that digest."""
         base, self.held = self.held, None  # unknown until the claim is checked
         if have:
-            self._begin(scenario, base, Claim(have, digest))
+            self._begin(scenario, base, Claim(have, digest), near)
         else:
-            self._begin(scenario, None, None)
+            self._begin(scenario, None, None, near)
 
-    def add(self, intervention: str) -> None:
+    def add(self, intervention: str, near: int | None = None) -> None:
         """Add an intervention, given as in a link. Raises Refused."""
         before = self.revision
-        self._edit(scenario := self._opened().add(intervention))
+        self._edit(scenario := self._opened().add(intervention), near)
         if scenario.live and self.stream and self.revision > before:
             self.stream.effect_at = getattr(parse_intervention(intervention), "at", None)
 
-    def remove(self, intervention: str) -> None:
+    def remove(self, intervention: str, near: int | None = None) -> None:
         """Remove an intervention, given as in a link. Raises Refused."""
-        self._edit(self._opened().remove(intervention))
+        self._edit(self._opened().remove(intervention), near)
 
     def extend(self, until: int) -> None:
         """Let a live run go on up to this tick, in the same revision. Raises Refused."""
         before = self._opened()
         self.scenario = before.extended(until)
-        if until <= before.until:
-            return
-        if self._latest is None:
-            self._begin(self.scenario, self.held, self._received)
-        else:
-            self._latest.until = until
-            self.stream = self._latest
+        if until > before.until:
+            self._resume().until = until
+
+    def move(self, near: int) -> None:
+        """The client needs the run up to a little after so many events. Raises Refused."""
+        self._resume().move(near)
+
+    def lay_out(self, number: int) -> None:
+        """Send the state views around the event with this number. Raises Refused."""
+        stream = self._resume()
+        stream.window = ViewWindow(number, stream.window)
 
     def advanced(self, stream: RunStream) -> None:
         """The stream has made a turn, and the client gets its frame."""
         self.run, self.held = stream.run, stream.held
-        if stream.done and not stream.extending:
+        if stream.is_finished:
             self.stream = None
 
     def failed(self, stream: RunStream) -> None:
@@ -100,17 +109,30 @@ class Revisions:
             raise NotEnabled("No scenario is open on this socket.", "Open one first.")
         return self.scenario
 
-    def _edit(self, scenario: Scenario) -> None:
+    def _resume(self) -> RunStream:
+        if self._latest is None:
+            claim = self._received
+            near = (claim.have if claim else 0) if self._follows_playhead else None
+            self._begin(self._opened(), self.held, claim, near)
+        assert self._latest
+        self.stream = self._latest
+        return self.stream
+
+    def _edit(self, scenario: Scenario, near: int | None) -> None:
         """An edit that changes nothing makes no new revision: it was made before."""
         if scenario != self.scenario:
-            self._begin(scenario, self.held, None)
+            self._begin(scenario, self.held, None, near)
 
-    def _begin(self, scenario: Scenario, base: Held | None, claim: Claim | None) -> None:
+    def _begin(
+        self, scenario: Scenario, base: Held | None, claim: Claim | None, near: int | None
+    ) -> None:
         before, start = self.run, _start_live if scenario.live else self._start
 
         def started() -> StartedRun:
             if before is not None and before.scenario == scenario:
                 return StartedRun(before, len(before.events))
+            if isinstance(before, RollingRun):  # its branch inherits this
+                omit_layouts(before, first_laid_out(near))
             return start(scenario, before)
 
         self.scenario = scenario
@@ -118,4 +140,5 @@ class Revisions:
         # The playhead of a live run may be anywhere after the change, and must not jump back.
         first = KEPT_EVENTS if scenario.live and base else FIRST_EVENTS
         self.stream = RunStream(self.revision, started, base, claim, first, self._simulate)
+        self.stream.near, self._follows_playhead = near, near is not None
         self._latest, self._received = self.stream, None

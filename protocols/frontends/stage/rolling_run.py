@@ -12,8 +12,10 @@ from operator import eq
 from typing import Any, Final
 
 from protocols.frontends.stage.digests import Hash, continued_digest
+from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
+from protocols.kernel.reporting.moments import ends_step
 from protocols.kernel.reporting.run_report import counts, end, report_basis
-from protocols.kernel.run import Run, changed_interventions
+from protocols.kernel.run import Run, changed_interventions, omit_layouts
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.common_past import is_ahead
 from protocols.kernel.simulation.event import Event
@@ -25,6 +27,8 @@ KEPT_EVENTS: Final = 256
 """events that stay at least, which is more than a page has ahead of its playhead"""
 RECENT_SPACING: Final = 96
 """events between two snapshots"""
+FAR_SPACING: Final = 512
+"""the same far before the playhead, where a change is unlikely"""
 TICKS_AFTER_CHANGE: Final = 4
 """ticks after a change that each get a snapshot, because the next change often comes soon"""
 FORGOTTEN_SPACING: Final = 4_096
@@ -49,7 +53,7 @@ class RollingRun(Run):
 
     def hash_of(self, count: int) -> Hash:
         """Goes on from the nearest known digest; `count` must not be below `forgotten`."""
-        start = max(at for at in self._hashes if at <= count)
+        start = self.snapshot_before(count)
         known = self._last_hash
         if not start <= known[0] <= count:
             known = (start, self._hashes[start])
@@ -66,7 +70,7 @@ class RollingRun(Run):
     def forget(self, received: int) -> None:
         """Forgets all but the latest of the first `received` events."""
         start = self.forgotten
-        stop = max(at for at in self._hashes if at <= max(start, received - KEPT_EVENTS))
+        stop = self.snapshot_before(max(start, received - KEPT_EVENTS))
         if stop == start:
             return
         kept = self._snapshots[:1]
@@ -96,14 +100,16 @@ class RollingRun(Run):
             if world.now <= other.until and all(is_ahead(one, world) for one in changed):
                 break
             stop = count
-        made = self._resumed(other, [one for one in self._snapshots if one[0] <= count])
-        made._hashes = {at: self._hashes[at] for at, _ in made._snapshots}
-        made.forgotten = min(self.forgotten, count)
+        made = self._resumed_at(other, count)
         old, common = self._events_between(count, stop, world), count
         while common == len(made.events) < stop and not made.done:
             made.extend(1)
             theirs = old[common - count : len(made.events) - count]
             common += sum(takewhile(bool, map(eq, theirs, made.events[common:])))
+        if common > count and ends_step(old, common - count - 1) != ends_step(
+            made.events, common - 1
+        ):
+            common -= 1  # the situation stands beside the last event of a step
         # A request comes last in its tick, so the state views of that tick need no new layout.
         if self.forgotten <= count == made._snapshots[-1][0]:
             made._adopt(self, common)
@@ -111,6 +117,22 @@ class RollingRun(Run):
         if made._snapshots[-1][0] < len(made.events) and not made.done:
             made._remember()
         return made, common
+
+    def snapshot_before(self, number: int) -> int:
+        """How many events the last snapshot before the event with this number has."""
+        return max(at for at in self._hashes if at <= number)
+
+    def rewound(self, number: int) -> RollingRun:
+        """The same run at its last snapshot before that event. It omits all layouts."""
+        made = self._resumed_at(self.scenario, self.snapshot_before(number))
+        omit_layouts(made, LIVE_EVENTS_MAX)
+        return made
+
+    def _resumed_at(self, scenario: Scenario, count: int) -> RollingRun:
+        made = self._resumed(scenario, [one for one in self._snapshots if one[0] <= count])
+        made._hashes = {at: self._hashes[at] for at, _ in made._snapshots}
+        made.forgotten = min(self.forgotten, count)
+        return made
 
     def _events_between(self, start: int, stop: int, world: World) -> list[Event]:
         """`world` is the snapshot at `start`."""
@@ -130,7 +152,8 @@ class RollingRun(Run):
         self._hashes[count] = self.hash_of(count)
         self._snapshots.append((count, self._simulation.snapshot()))
         soon = self.world.now < self._changed_at + TICKS_AFTER_CHANGE
-        self._snapshot_due = count + (1 if soon else RECENT_SPACING)
+        is_far = count + FAR_SPACING < self._annotations.first_laid_out
+        self._snapshot_due = count + (1 if soon else FAR_SPACING if is_far else RECENT_SPACING)
 
 
 def _thin_out(events: list[Event], start: int, stop: int) -> None:

@@ -12,12 +12,17 @@ from typing import Any, Final, NamedTuple
 from protocols.frontends.stage.diff import Claim, Entry, Held, RunDiff
 from protocols.frontends.stage.digests import continued_digest
 from protocols.frontends.stage.rolling_run import RollingRun
+from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out, whole_views
 from protocols.kernel.reporting.fault_moments import fault_moments
 from protocols.kernel.reporting.protocol_json import header
-from protocols.kernel.run import Run, causes_of
+from protocols.kernel.run import Run, annotations_of, causes_of, omit_layouts
 
 FIRST_EVENTS: Final = 64
 """events in the first frame of a run, few so that it is shown soon"""
+AHEAD_TICKS: Final = 60
+"""ticks beyond the client's playhead at which a long run stops for now"""
+LONG_TICKS: Final = 1_000
+"""a run that has no more ticks left is sent to its end"""
 
 
 class StartedRun(NamedTuple):
@@ -36,6 +41,9 @@ class Frame(NamedTuple):
     one is done and has a report. Each frame of a live run has its `until`, and more frames follow
     when that is raised. The causes of problems take replays, so they come in frames of their own
     after all events; `explaining` says that some are still to come.
+
+    `partial`: the run is done only as far as the client's playhead needs it. `views` has the state
+    views of events that came without them.
     """
 
     revision: int
@@ -48,6 +56,8 @@ class Frame(NamedTuple):
     until: int | None = None
     causes: list[dict[str, Any]] | None = None
     explaining: bool = False
+    partial: bool = False
+    views: dict[str, Any] | None = None
 
 
 def final_report(run: Run) -> dict[str, Any]:
@@ -61,6 +71,10 @@ class RunStream:
 
     `first`: the most events in the first frame. `simulate(run, count)` extends a run by about so
     many events: a server that counts or times them brings its own.
+
+    `near` is the client's playhead, in events. The events far before it come without their state
+    views, and those far after it only after `move`. With None, the client gets everything.
+    Another thread may call `move` and set `until` and `window` during a turn.
     """
 
     def __init__(
@@ -84,7 +98,12 @@ class RunStream:
         self.opened = False
         self.done = False  # whether all events and all causes have been sent
         self.explained = 0  # events whose causes have been sent
-        self._last: Frame | None = None  # if it ended with the last event
+        self._last: Frame | None = None  # the latest frame, without what is sent only once
+        self.near: int | None = None
+        self._moves = self._moves_seen = 0
+        self._has_ended = False  # what an extension adds is all near the playhead
+        self._near_tick: int | None = None  # once the run has got there
+        self.window: ViewWindow | None = None  # the latest that the client has asked for
         self.until = 0  # the tick to which the next turn extends a live run
         self.effect_at: int | None = None  # the tick at which the user waits to see a change
         self.volume = 0  # bytes of the events of `held` that its run keeps
@@ -101,9 +120,14 @@ class RunStream:
         return Claim(self.sent, self._digest.hexdigest())
 
     @property
-    def extending(self) -> bool:
-        """Whether `until` was raised since the last turn began, which another thread may do."""
-        return self.run is not None and self.until > self.run.scenario.until
+    def is_finished(self) -> bool:
+        """Whether the client has all that it has asked for."""
+        return self.done and not self._must_go_on() and (self.window is None or self.window.done)
+
+    def move(self, near: int) -> None:
+        """The playhead is elsewhere. A frame follows, even if the client lacks nothing."""
+        self.near = near
+        self._moves += 1
 
     def turn(self, count: int) -> Frame | None:
         """Simulate about `count` events at most; the next frame, if there is one yet."""
@@ -112,12 +136,18 @@ class RunStream:
             self.run, common = self.begin()
             self.begin = None  # it holds the old run
             self._settle_base(self.run, common)
+        last, window = self._last, self.window
+        rests = last is not None and last.done and not self._must_go_on()
+        if last and window and not window.done and (rests or window.stop <= self.sent):
+            # A client that waits for a frame takes silence for a lost connection.
+            is_awaited = not (window.has_begun and last.done)
+            views = window.turn(self.run, self.sent, count)
+            return last._replace(views=views) if views or is_awaited else None
         if isinstance(self.run, RollingRun):
             self._forget_received(self.run)
-        if self.extending:
-            self.run.raise_until(self.until)
-        elif self._last:
-            return self._causes(self.run, self._last, count)
+        if last and rests:
+            return self._causes(self.run, last, count)
+        self._follow_client(self.run)
         if not self.opened and not self.claim:
             count = min(count, self.first)
         self._simulate(self.run, count)
@@ -129,6 +159,29 @@ class RunStream:
             self._differ(self.run, 0)
             return self.turn(count)
         return self._frame(self.run, count)
+
+    def _must_go_on(self) -> bool:
+        is_extended = self.run is not None and self.until > self.run.scenario.until
+        return is_extended or self._moves != self._moves_seen
+
+    def _follow_client(self, run: Run) -> None:
+        if self.until > run.scenario.until:
+            run.raise_until(self.until)
+        if (moves := self._moves) != self._moves_seen:
+            self._moves_seen, self._near_tick = moves, None
+        near = None if self._has_ended else self.near
+        if near is not None and self.claim:
+            near = self.claim.have
+        if isinstance(run, RollingRun):
+            omit_layouts(run, first_laid_out(near))
+
+    def _is_far_enough(self, run: Run) -> bool:
+        near = None if self._has_ended else self.near
+        if near is None or self.claim or run.done or len(run.events) <= near:
+            return False
+        if self._near_tick is None:
+            self._near_tick = run.events[near].at
+        return self._near_tick + AHEAD_TICKS <= run.world.now < run.scenario.until - LONG_TICKS
 
     def _forget_received(self, run: RollingRun) -> None:
         """Before a turn, not after it: its frame is lost if a newer command replaces the stream."""
@@ -157,7 +210,7 @@ class RunStream:
         waiting = len(run.events) - known
         if not self.opened and waiting > 0 and run.events[-1].at == self.effect_at:
             return  # the consequences take longer, and follow in the next frame
-        if waiting < count and not run.done:
+        if waiting < count and not run.done and not self._is_far_enough(run):
             self.simulate(run, count - waiting)
 
     def _claim_settled(self, run: Run) -> bool:
@@ -178,11 +231,14 @@ class RunStream:
         entries, upto = self.diff.entries(keep, min(len(run.events), keep + count))
         self._hash(run, upto)
         self.opened, self.sent = True, upto
-        is_last = run.done and upto == len(run.events)
+        partial = self._is_far_enough(run) and upto == len(run.events)
+        is_last = partial or (run.done and upto == len(run.events))
         if is_last:
+            self._has_ended = not partial
             self.base, self.diff = None, RunDiff(None, run)  # the old run may be freed
         if upto:  # questions are found with the annotations, also of events that the client has
             run.beside(upto - 1)
+        laid_out = annotations_of(run).first_laid_out
         frame = Frame(
             revision=self.number,
             keep=keep,
@@ -193,8 +249,10 @@ class RunStream:
             report=final_report(run) if is_last else None,
             until=run.scenario.until if run.scenario.live else None,
             explaining=bool(causes_of(run).asked(self.explained, upto)),
+            partial=partial,
+            views=whole_views(run, laid_out) if max(keep, 1) <= laid_out < upto else None,
         )
-        self._last = frame._replace(keep=upto, events=[], header=None) if is_last else None
+        self._last = frame._replace(keep=upto, events=[], header=None, views=None)
         self.done = is_last and not frame.explaining
         return frame
 
@@ -205,7 +263,8 @@ class RunStream:
         if not found:
             return None
         self.explained = found[-1]["asked"] + 1
-        return last._replace(causes=found, explaining=not self.done)
+        self._last = last._replace(explaining=not self.done)
+        return self._last._replace(causes=found)
 
     def _hash(self, run: Run, upto: int) -> None:
         """Continue the digest, frame by frame: `run.digest` would begin anew each time."""

@@ -32,7 +32,7 @@ class Sent(NamedTuple, Generic[M]):
 class Traffic(typing.Protocol):
     """The messages, timers and partitions up to the moment."""
 
-    def sent(self, *, lost: bool) -> Iterable[Sent[Any]]: ...
+    def sent(self, kind: type[Message], *, lost: bool) -> Iterable[Sent[Any]]: ...
     def timers_of(self, node: str) -> Iterable[str]: ...
     @property
     def blocked(self) -> frozenset[tuple[str, str]]: ...
@@ -83,11 +83,11 @@ class NetworkView(View):
 
     def in_flight(self, kind: type[M]) -> list[Sent[M]]:
         """The messages of this class that are on their way or held back, the oldest first."""
-        return [one for one in self._traffic.sent(lost=False) if isinstance(one.message, kind)]
+        return list(self._traffic.sent(kind, lost=False))
 
     def lost(self, kind: type[M]) -> list[Sent[M]]:
         """For each channel, the latest message of this class that was dropped; the oldest first."""
-        return [one for one in self._traffic.sent(lost=True) if isinstance(one.message, kind)]
+        return list(self._traffic.sent(kind, lost=True))
 
     def timers(self, node: Named) -> set[str]:
         """The names of the node's timers that are set."""

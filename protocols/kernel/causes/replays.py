@@ -10,7 +10,7 @@ from typing import Final, NamedTuple, Self
 from protocols.kernel.common.errors import Interrupted
 from protocols.kernel.common.limits import memo_values_max, ticks_max
 from protocols.kernel.execution.state_machine import StateMachine
-from protocols.kernel.reporting.moments import HEARTBEAT, Moments
+from protocols.kernel.reporting.moments import Moments
 from protocols.kernel.reporting.muted import muted
 from protocols.kernel.reporting.situation import ProblemKey, SituationReader
 from protocols.kernel.reporting.violations import is_only_pending
@@ -66,8 +66,7 @@ class ProblemReader:
         event, moments = events[number], self._moments
         if not moments.past.skip(event):
             moments.past.read(event)
-        if moments.is_settled and event.kind in HEARTBEAT and not event.state:
-            moments.traffic.read(event)
+        if moments.skip(event):
             return
         if event.by or event.kind not in ROUTINE:
             self._situation.note(event)

@@ -24,13 +24,13 @@ from protocols.kernel.authoring.message import Message, Sending, instance_of
 from protocols.kernel.authoring.node import Node, Reason
 from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import Violation
-from protocols.kernel.authoring.state_view import MISSING
+from protocols.kernel.authoring.state_view import MISSING, StateView
 from protocols.kernel.common.twins import identity, is_second_copy
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.reporting.fault_effects import FaultEffects
 from protocols.kernel.reporting.guilt import GuiltReader
-from protocols.kernel.reporting.moments import HEARTBEAT, Moments
+from protocols.kernel.reporting.moments import Moments
 from protocols.kernel.reporting.outcomes import Outcomes
 from protocols.kernel.reporting.quiet import QuietTicks
 from protocols.kernel.reporting.request_button import FurtherButtons, request_button
@@ -57,7 +57,11 @@ NOTHING: Final[Shown] = {"waits": None, "status": None}
 
 
 class Annotations:
-    """Reads the events of one run, from the first one to the last that was asked for."""
+    """Reads the events of one run, from the first one to the last that was asked for.
+
+    In a live run, events below `first_laid_out` that have yet to be read say only that they change
+    a state view, and not how. Nothing else depends on that.
+    """
 
     def __init__(
         self,
@@ -75,6 +79,7 @@ class Annotations:
         self._first_reader = partial(_Reader, machine, is_live=bool(replay), delay_max=delay_max)
         self._effective = {} if effective is None else effective
         self.questions: list[Question] = []  # of the events that have been read
+        self.first_laid_out = 0
         self._replay = replay
         self._events = events
         self._news: list[Shown] = []
@@ -91,7 +96,7 @@ class Annotations:
             self._reader = None  # if reading raises, the next call starts from a checkpoint
             if count % CHECKPOINT_EVENTS == 0:
                 self._checkpoints[count] = reader.copy()
-            self._news.append(reader.read(self._events, count))
+            self._news.append(reader.read(self._events, count, omits=count < self.first_laid_out))
             self._reader = reader
             if (question := reader.situation.question) and question.asked == count:
                 self.questions.append(question)
@@ -102,11 +107,20 @@ class Annotations:
         count = range(len(self._events))[number] + 1
         current = self._reader if count == len(self._news) else None
         views = (current or self._reader_after(count)).views
-        return {one.id: one.tracker.state for one in views if one.tracker.state and not one.stopped}
+        return {one.id: one.state for one in views if one.state}
+
+    def laid_out(self, start: int, stop: int) -> Iterator[Shown]:
+        """What each of these events changes in the views. The first one has them whole."""
+        if start >= stop:
+            return
+        reader = self._reader_after(start + 1)
+        yield {one.id: one.whole() for one in reader.views}
+        for number in range(start + 1, stop):
+            yield reader.read(self._events, number, omits=False).get("views", {})
 
     def adopt(self, other: Annotations, count: int) -> None:
         """Takes over what another run knows about the first `count` events, which both share."""
-        self._news = other._news[:count]
+        self._news, self.first_laid_out = other._news[:count], other.first_laid_out
         self.questions = [one for one in other.questions if one.asked < count]
         self._checkpoints = {at: one for at, one in other._checkpoints.items() if at <= count}
 
@@ -125,7 +139,7 @@ class Annotations:
         reader = self._checkpoints[start].copy() if start else self._first_reader()
         reader.follow(self._replay, self._effective)
         for number in range(start, count):
-            reader.read(self._events, number)
+            reader.read(self._events, number, omits=True)
         return reader
 
 
@@ -162,7 +176,7 @@ class _Reader:
             not k.tint and k.drawn_as is Message.drawn_as for k in protocol.messages
         )
         self.views = [
-            ViewChanges(ViewTracker(view, node, self._past))
+            self._view(view, node)
             for view in views_of(type(protocol))
             for node in _subjects(machine, view.per)
         ]
@@ -186,7 +200,7 @@ class _Reader:
         """A checkpoint may come from another run with the same beginning."""
         self._past.replay, self._effective = replay, effective
 
-    def read(self, events: Sequence[Event], number: int) -> Shown:
+    def read(self, events: Sequence[Event], number: int, *, omits: bool) -> Shown:
         event = events[number]
         kind, node = event.kind, event.node
         before = self._past.states[node] if node and self._labels.concerns(event) else None
@@ -211,7 +225,7 @@ class _Reader:
         self._add_story(news, event)
         protocol = self._past.machine.protocol
         if not (skipped or is_only_pending(protocol, event, is_live=self._is_live)):
-            self._add_views(news, events, number)
+            self._add_views(news, events, number, omits=omits and self._is_live)
         self._effects.read(events, number, self._moments)
         self._add_situation(news, events, number)
         if self._effects.line != self._survived:
@@ -229,9 +243,8 @@ class _Reader:
     def _add_situation(self, news: Shown, events: Sequence[Event], number: int) -> None:
         event = events[number]
         kind, moments = event.kind, self._moments
-        if moments.is_settled and kind in HEARTBEAT and not (event.state or self._noun):
-            moments.traffic.read(event)  # nearly every event of a long run
-            return
+        if not self._noun and moments.skip(event):
+            return  # nearly every event of a long run
         if event.by or kind not in ROUTINE:
             self.situation.note(event)
         if kind == "request-made" and self._tries:
@@ -251,11 +264,11 @@ class _Reader:
             if tries := self._tries.read(instance):
                 news["tries"] = tries
 
-    def _add_views(self, news: Shown, events: Sequence[Event], number: int) -> None:
+    def _add_views(self, news: Shown, events: Sequence[Event], number: int, *, omits: bool) -> None:
         if self._past.twins and events[number].kind == "node-started":
             self._copy_views(events[number].node or "")
         for view in self.views:
-            if found := view.read(number, events[number]):
+            if found := view.read(number, events[number], omits=omits):
                 change, cells = found
                 if change:
                     news.setdefault("views", {})[view.id] = change
@@ -263,11 +276,14 @@ class _Reader:
                 if cells and (marks := list(_marks(cells, events, number, between))):
                     news.setdefault("marks", []).extend(marks)
 
+    def _view(self, declared: StateView, node: str | None) -> ViewChanges:
+        return ViewChanges(ViewTracker(declared, node, self._past), is_live=self._is_live)
+
     def _copy_views(self, node: str) -> None:
         """A second copy gets the views that each node of its role has."""
         if is_second_copy(node):
             own = [one.tracker.declared for one in self.views if one.tracker.node == identity(node)]
-            self.views += [ViewChanges(ViewTracker(one, node, self._past)) for one in own]
+            self.views += [self._view(one, node) for one in own]
 
     def _changes(self, event: Event) -> Shown:
         """What has changed of the event's node, and of the buttons for the usual requests."""

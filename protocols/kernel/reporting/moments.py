@@ -29,7 +29,6 @@ class Moments:
     """Reads each event after the past has read it.
 
     `pending` has the names of the liveness properties that the last check did not find reached.
-    While `is_settled`, an event of HEARTBEAT that changes no field concerns only the traffic.
     """
 
     def __init__(self, past: Past) -> None:
@@ -47,7 +46,7 @@ class Moments:
         # A node thaws a field when it is first read, so these know which fields the protocol uses.
         self._nodes = {one: self._thawed(one) for one in past.states}
         self._outdated = True
-        self._was_idle = self.is_settled = False
+        self._was_idle = self._is_settled = False
 
     def copy(self, past: Past) -> Self:
         """A copy that follows a copy of the past."""
@@ -57,6 +56,19 @@ class Moments:
         for one, node in made._nodes.items():
             node.__dict__.update(self._nodes[one].__dict__)
         return made
+
+    def skip(self, event: Event) -> bool:
+        """Reads the event if it changes nothing that the protocol has read; else returns False."""
+        traffic = self.traffic
+        if (
+            not self._is_settled
+            or event.state
+            or event.kind not in HEARTBEAT
+            or traffic.is_read(event)
+        ):
+            return False
+        traffic.read(event)
+        return True
 
     def read(self, events: Sequence[Event], number: int) -> bool:
         """Whether the event ends a step after which the protocol may see another NetworkView.
@@ -69,13 +81,12 @@ class Moments:
             self._refresh(event)
         if event.kind not in ROUTINE:
             self._read_rare(event)
-        self.is_settled = bool(traffic.timers) and not (
-            self._outdated or traffic.was_read or self._was_idle
-        )
-        if self.is_settled or not _ends_step(events, number):
+        self._outdated = self._outdated or traffic.is_read(event)
+        self._is_settled = bool(traffic.timers) and not (self._outdated or self._was_idle)
+        if self._is_settled or not ends_step(events, number):
             return False
         idle = self._is_idle()
-        changed = self._outdated or traffic.was_read or idle != self._was_idle
+        changed = self._outdated or idle != self._was_idle
         self.now, self._outdated, self._was_idle = event.at, False, idle
         return changed
 
@@ -148,7 +159,7 @@ class Moments:
         return self.past.machine.places[node].thawed(self.past.states[node], None)
 
 
-def _ends_step(events: Sequence[Event], number: int) -> bool:
+def ends_step(events: Sequence[Event], number: int) -> bool:
     """A run has whole ticks. A crash right after a send is a part of the sender's step."""
     event = events[number]
     if number + 1 == len(events):

@@ -7,8 +7,9 @@ from copy import copy
 from itertools import combinations, permutations, product
 from typing import Any, Final, Self
 
+from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.network_view import Sent
-from protocols.kernel.common.twins import identity
+from protocols.kernel.common.twins import identity, second_copy
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.kernel.simulation.live_run import name_parts
 from protocols.kernel.simulation.world_state import Pair
@@ -30,7 +31,9 @@ class Traffic:
         self.flights: dict[str | None, Event] = {}  # the sending, by the message's name
         self.timers: dict[tuple[str | None, str], Event] = {}  # the setting, by node and name
         self.cut = self.held = self.blocked = frozenset[Pair]()
-        self.was_read = False  # whether a protocol has asked for messages or timers
+        self._kinds_read: tuple[type[Message], ...] = ()
+        self._timers_read = frozenset[str | None]()  # their nodes
+        self._is_loss_read = False
         self._dropped: dict[tuple[Any, ...], Event] = {}
         self._latest: dict[tuple[Any, ...], Any] = {}  # name, for each channel, timer and choice
 
@@ -57,6 +60,12 @@ class Traffic:
             del self.timers[event.node, event.more[0][1].split(".")[1]]
         else:
             self._read_rare(event)
+
+    def is_read(self, event: Event) -> bool:
+        """Whether the event may change messages or timers that a protocol has asked for."""
+        if event.body is None:
+            return event.node in self._timers_read
+        return isinstance(event.body, self._kinds_read) or bool(event.by and self._is_loss_read)
 
     def _read_rare(self, event: Event) -> None:
         match event.kind:
@@ -93,17 +102,22 @@ class Traffic:
         parts = map(name_parts, self._latest.values())
         return {f"{owner}.{kind}": number for owner, kind, number in parts}
 
-    def sent(self, *, lost: bool) -> Iterator[Sent[Any]]:
-        """The messages in flight, or the latest dropped one of each kind on each channel."""
-        self.was_read = True
+    def sent(self, kind: type[Message], *, lost: bool) -> Iterator[Sent[Any]]:
+        """Those of this class in flight, or the latest dropped one of each kind on each channel."""
+        if lost:
+            self._is_loss_read = True
+        elif kind not in self._kinds_read:
+            self._kinds_read += (kind,)
         for one in (self._dropped if lost else self.flights).values():
+            if not isinstance(one.body, kind):
+                continue
             sender, receiver = channel_of(one)
             cause = CAUSES[one.by].format(receiver=self._titles[receiver]) if one.by else ""
             yield Sent[Any](sender, receiver, one.body, cause)
 
     def timers_of(self, node: str) -> Iterable[str]:
         """The names of the node's timers that are set."""
-        self.was_read = True
+        self._timers_read |= {node, second_copy(node)}
         return (name for owner, name in self.timers if identity(owner or "") == node)
 
 

@@ -20,6 +20,7 @@
  */
 
 import { isLive, sameSettings } from "../player/live.js";
+import { isComplete } from "../run/trace.js";
 import { realNodes } from "../run/twins.js";
 import { joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
 
@@ -59,7 +60,7 @@ export function createComparison(parts) {
     const text = trace.header?.text;
     if (text === undefined) return;
     if (text !== shown) turned(text);
-    if (trace.done && !isLive(trace)) memory.keep(text, { trace, story });
+    if (isComplete(trace) && !isLive(trace)) memory.keep(text, { trace, story });
     if (pending) return;
     pending = true;
     queueMicrotask(settle);
@@ -94,11 +95,11 @@ export function createComparison(parts) {
     const { whatif, trace, story, description, sees } = store.get();
     const { other } = whatif;
     // A class's run stops at its question, where a node's view still needs the other run.
-    if (!trace.done && !sees) return draw();
+    if (!isComplete(trace) && !sees) return draw();
     const past = other === null ? beforeEdit?.past : memory.get(other);
     if (!past) return other === null ? draw() : seekOut(other);
     if (!sameNodes(past.trace, trace)) return change({ other: null, past: null, result: null });
-    if (!trace.done) return change({ past });
+    if (!isComplete(trace)) return change({ past });
     if (compareRuns && (whatif.past !== past || judged !== trace.events || !whatif.result)) {
       judged = trace.events;
       put({ past, result: compareRuns({ trace, story }, past, description) });

@@ -6,7 +6,7 @@ import { openConnection } from "./transport.js";
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
 /** @typedef {{code: string, sentence: string, hint: string, full?: boolean}} Refusal */
 /** @typedef {{revision: number, sentence: string, scenario: string}} ServerFault */
-/** @typedef {{scenario: string, have: number, digest: string}} Opening */
+/** @typedef {{scenario: string, have: number, digest: string, near?: number}} Opening */
 /** @typedef {import("./reconnecting-socket.js").Command} Command */
 /** @typedef {import("./reconnecting-socket.js").Line} Line */
 /** @typedef {import("./reconnecting-socket.js").Wire} Wire */
@@ -32,6 +32,9 @@ export { backoff, withCommand as queued } from "./reconnecting-socket.js";
 /** @param {string} origin */
 const stageWire = (origin) => openConnection(origin, "");
 
+/** @param {Opening} opening */
+const openCommand = ({ near, ...open }) => ({ open, near });
+
 /** @param {SocketOptions} options */
 export function createStageSocket(options) {
   const line = createReconnectingSocket({
@@ -40,14 +43,18 @@ export function createStageSocket(options) {
     onSilence: options.onSilence, isFollowed: ({ ack, trace }) => Boolean(ack || (trace && !trace.done)),
     random: options.random, idle: options.idle,
     greet: (pending, number) => (pending[0] && "open" in pending[0] ? pending
-      : [number(line.client, { open: options.opening() }), ...pending]),
+      : [number(line.client, openCommand(options.opening())), ...pending]),
   });
   return {
-    open: (/** @type {Opening} */ open) => line.command({ open }),
-    reopen: () => line.command({ open: options.opening() }),
-    add: (/** @type {string} */ add) => line.command({ add }),
-    remove: (/** @type {string} */ remove) => line.command({ remove }),
+    open: (/** @type {Opening} */ open) => line.command(openCommand(open)),
+    reopen: () => line.command(openCommand(options.opening())),
+    /** @param {string} add @param {number} [near] */
+    add: (add, near) => line.command({ add, near }),
+    /** @param {string} remove @param {number} [near] */
+    remove: (remove, near) => line.command({ remove, near }),
     extend: (/** @type {number} */ extend) => line.command({ extend }),
+    move: (/** @type {number} */ move) => line.command({ move }),
+    views: (/** @type {number} */ views) => line.command({ views }),
     retry: line.retry,
     rest: line.rest,
     pending: () => line.client.pending.length,

@@ -66,7 +66,7 @@ export function whyNoSuchFault(description, fault) {
  * @param {View} view */
 function isLate({ trace, next }) {
   const last = trace.events.findLast((event) => event.kind !== "run-ended")?.at ?? 0;
-  return trace.done && !trace.header?.live && next > last;
+  return trace.done && !trace.partial && !trace.header?.live && next > last;
 }
 
 /** Whether a limit stops the run before a change at the playhead would take effect.

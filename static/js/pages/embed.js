@@ -10,6 +10,7 @@ import { connectViews } from "../stage/connect-views.js";
 import { placeViews } from "../stage/place-views.js";
 import { offerWatch } from "../stage/connect-watch.js";
 import { initialState } from "../stage/initial-state.js";
+import { createLoadingNotice } from "../panels/loading-notice.js";
 import { followMoments } from "../panels/moments/follow.js";
 import { createNarration } from "../panels/narration.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
@@ -20,11 +21,13 @@ import { createFoldOption } from "../panels/view-options.js";
 import { createWayOut } from "../panels/way-out.js";
 import { afterFirstFrame } from "../player/first-frame.js";
 import { goesOn, isLive } from "../player/live.js";
+import { isLong } from "../player/long-run.js";
 import { createPlayback } from "../player/playback.js";
 import { createRunCache } from "../player/run-cache.js";
 import { createSession, viewOf } from "../player/session.js";
 import { followSharedRun } from "../player/shared-run.js";
 import { addressOf, createHistory, memoryHistory } from "../player/undo-history.js";
+import { linkDigest } from "../run/trace.js";
 import { createStore } from "../store.js";
 import { fragmentOf } from "../text/link-text.js";
 import { joinUntil } from "../text/live-text.js";
@@ -104,6 +107,7 @@ const session = createSession({
   // A frame shares the browser's history with the page around it, so this history is in memory.
   history: createHistory(memoryHistory(() => false, () => {}), original, () => {}),
   isHidden: pageHidden,
+  inParts: () => "any",
   changed: () => toast("The protocol has changed since this run was embedded.", { bad: true }),
 }, fragment);
 document.addEventListener("visibilitychange", session.visibilityChanged);
@@ -137,12 +141,15 @@ if (!description.drawn) {
 
 // A worker accepts a limited number of sockets. Readers who only watch must not use them up.
 function connectIfNeeded() {
-  const { trace, playing } = store.get();
+  const { trace, playing, arrived, missingViews } = store.get();
+  // A new connection simulates from the start, so a reader who browses a long run keeps this one.
+  if (missingViews !== null && trace.done && inSight) connected();
   if (hasActed) return;
-  if (!trace.done || trace.explaining || (playing && inSight && goesOn(trace))) socket.retry();
+  const isIncomplete = !trace.done || trace.explaining || arrived !== null;
+  if (isIncomplete ? inSight || !isLong(original) : playing && inSight && goesOn(trace)) socket.retry();
   else socket.rest();
 }
-store.watch(["trace", "playing"], connectIfNeeded);
+store.watch(["trace", "playing", "arrived", "missingViews"], connectIfNeeded);
 const sight = new IntersectionObserver((entries) => {
   inSight = Boolean(entries.at(-1)?.isIntersecting);
   if (inSight && resumesInSight) playback.play();
@@ -150,6 +157,7 @@ const sight = new IntersectionObserver((entries) => {
   if (resumesInSight) playback.pause();
   connectIfNeeded();
 });
+sight.observe(byId("embed"));
 // Playback may also start out of sight. An observer reports at once when it begins.
 store.watch(["playing"], ({ playing }) => {
   if (!playing) return;
@@ -159,9 +167,10 @@ store.watch(["playing"], ({ playing }) => {
 });
 store.watch(["trace"], ({ trace, watchEnd }) => store.set({ spoilers: !isLive(trace) && watchEnd === null }));
 status.follow(store);
+createLoadingNotice(store, session.stopLoading);
 store.watch(["selection", "spoilers"], ({ selection, spoilers }) => diagram.update({ selection, spoilers }));
 store.watch(["scenario", "trace", "count", "title", "notes"], ({ scenario, until, trace, count, watchEnd, title, notes }) => {
-  const digest = trace.done ? trace.digest : "";
+  const digest = linkDigest(trace);
   const href = addressOf(joinUntil({ scenario, until }), watchEnd ?? count, digest, null, "", { title, notes });
   if (trace.header) set(byId("open-stage"), { href });
 });

@@ -1,6 +1,7 @@
 // The playback controls: buttons, speed, and the slider.
 import { isLive } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
+import { isComplete } from "../run/trace.js";
 import { positionText } from "../text/format.js";
 import { byId, inputById, set, setText } from "../ui/dom.js";
 import { createSliderMarks } from "./moments/slider-marks.js";
@@ -47,7 +48,7 @@ function drawPlace({ trace, count, tick, playing, link, sees }) {
   const waits = isAtEnd({ trace, count }) || (trace.done && count >= trace.events.length);
   const activity = !playing ? "paused" : link === "lost" ? "reconnecting" : waits ? "waiting" : "running";
   const text = isLive(trace) ? `Tick ${tick}, ${activity}`
-    : `Tick ${trace.events[count - 1]?.at ?? 0}${trace.done ? ` of ${last}` : ""}`;
+    : `Tick ${trace.events[count - 1]?.at ?? 0}${isComplete(trace) ? ` of ${last}` : ""}`;
   drawPosition({ count, length: trace.events.length }, text, sees ? text : positionText(trace, count));
 }
 

@@ -84,10 +84,7 @@ export function countToShow(wanted, events, asked) {
   if (wanted === "best") return bestCount(events, asked);
   if (typeof wanted === "number") return Math.min(wanted, events.length);
   if ("added" in wanted) return countAfterAction(wanted, events, wanted.added);
-  if ("message" in wanted) {
-    const seq = events.findIndex(({ message, kind }) => message === wanted.message && (!wanted.arrived || /delivered|dropped/.test(kind)));
-    return seq + 1 || bestCount(events, asked);
-  }
+  if ("message" in wanted) return countAtMessage(wanted, events) || bestCount(events, asked);
   const { count, events: before, unless } = wanted;
   if (unless && events.some(isViolation)) return bestCount(events);
   const last = before[count - 1]?.at ?? 0;
@@ -95,6 +92,18 @@ export function countToShow(wanted, events, asked) {
   if (before.length > 0 && tick === last && before.slice(0, count).every((event, seq) => same(event, events[seq]))) return count;
   const later = events.findIndex((event) => event.at > tick);
   return later < 0 ? events.length : later;
+}
+
+/** 0 if it is not among the events. @param {{message: string, arrived?: string}} wanted @param {WireEvent[]} events */
+const countAtMessage = (wanted, events) =>
+  events.findIndex(({ message, kind }) => message === wanted.message && (!wanted.arrived || /delivered|dropped/.test(kind))) + 1;
+
+/** Whether the beginning of a run has the wanted position. @param {Wanted} wanted @param {WireEvent[]} events */
+export function isAmong(wanted, events) {
+  if (wanted === "best") return false;
+  if (typeof wanted === "number") return wanted <= events.length;
+  if ("message" in wanted) return countAtMessage(wanted, events) > 0;
+  return (wanted.tick ?? wanted.events[wanted.count - 1]?.at ?? 0) < (events.at(-1)?.at ?? 0);
 }
 
 /** The same moment of another run: after the same events, else as far into the same tick.

@@ -5,15 +5,17 @@ import { hasEffectArrived, tickOf } from "./after-change.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import { createIdlePause } from "./idle-pause.js";
 import { AHEAD_TICKS, goesOn, isLive, playbackOptions, sameSettings, untilNeeded } from "./live.js";
+import { createLongRun, isFarFromWanted } from "./long-run.js";
 import { scenariosBetween, takeArrived, withSent } from "./sent-changes.js";
 import { withChanges } from "./undo-history.js";
 import {
-  countAfterChange, countToShow, countWhenUntouched, presetTick, readAim, readFragment,
+  countAfterChange, countToShow, countWhenUntouched, isAmong, presetTick, readAim, readFragment,
   sameMomentIn,
 } from "./opening-position.js";
 import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 import { fractionAtTick, tickNow } from "../run/ticks.js";
+import { isComplete, linkDigest } from "../run/trace.js";
 import { joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
@@ -38,6 +40,7 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {(text: string) => void} [returning] told before Undo or Redo shows this run
  * @property {() => boolean} isHidden whether the page is in a background tab, where a live run is not extended
  * @property {() => boolean} [hasTask] the run is judged, so an action shows its result and keeps `until`
+ * @property {import("./long-run.js").Parts["inParts"]} [inParts]
  * @property {(tick: number) => void} [replayed] told when an action has moved the playhead of a live run back
  * @property {() => void} [acted] told when a person has asked for a change
  * @property {() => void} changed told once, when the link's digest is not this run's
@@ -55,6 +58,7 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {SentChange[]} sent
  * @property {boolean} plays playback is to start when the run is drawn
  * @property {number} extendsAfter the time in milliseconds before which no extension is asked for
+ * @property {ReturnType<typeof createLongRun>} long
  * @property {() => void} draw
  */
 /** @typedef {Pick<FrameTrace, "keep">} Beginning of another list of events */
@@ -67,12 +71,13 @@ export function createSession(parts, fragment) {
   const session = {
     parts, wanted, untouched: wanted === "best", digest, timer: undefined,
     trace: parts.store.get().trace, cost: 0, soon: undefined,
-    sent: [], plays: false, extendsAfter: 0,
+    sent: [], plays: false, extendsAfter: 0, long: createLongRun(parts, () => session),
     follows: false, ignoresUntil: "", draw: () => drawNow(session, () => showEverywhere(session, session.trace)),
   };
   // If playback went on until the server answers, an action would take effect in the past.
   parts.playback.holdAt(() => Math.min(...session.sent.map(({ tick = Infinity }) => tick)));
   parts.store.watch(["playing"], () => writeAddressSoon(session));
+  parts.store.watch(["missingViews", "whatif"], session.long.askForMissing);
   const idle = createIdlePause(parts.store, {
     // A hidden page does not play. If a hidden host paused, the class would go back to the host's old playhead.
     mayPause: () => isLive(session.trace) && !isAtEnd(parts.store.get()) && !session.follows && !parts.isHidden(),
@@ -84,6 +89,7 @@ export function createSession(parts, fragment) {
     moved: (/** @type {number} */ count, fraction = 0) => playheadMoved(session, count, fraction),
     seek: (/** @type {number} */ count) => seek(session, count),
     step: (/** @type {number} */ by) => seek(session, parts.store.get().count + by),
+    stopLoading: () => stopLoading(session),
     toggle: () => toggle(session),
     act: (/** @type {Change} */ change) => act(session, change),
     open: (/** @type {string} */ text, atResult = false) => open(session, text, atResult),
@@ -124,6 +130,7 @@ function visibilityChanged({ trace, follows, parts: { playback } }) {
 function connected(session) {
   session.trace = { ...session.trace, revision: 0 };
   session.extendsAfter = 0;
+  session.long.askAgain();
   for (const change of session.sent) change.revision &&= 0;
 }
 
@@ -135,10 +142,18 @@ function takeFrames(session, frame) {
   takeFrame(session, frame, {
     gap: () => request(session, withSent(joinUntil(session.parts.store.get()), [...changes, ...session.sent])),
     began: (next) => startRun(session, next, frame, changes),
-    draw: () => showEverywhere(session, session.trace),
+    draw: () => (frame.header || !isFarFromWanted(session)) && showEverywhere(session, session.trace),
   });
   // “Start a new run” may bring the run that is here already, which `takeFrame` does not draw.
   if (frame.done && session.wanted !== null && isLive(session.trace)) session.draw();
+  session.long.heard();
+}
+
+/** The playhead goes to the last event that has come. @param {Session} session */
+function stopLoading(session) {
+  session.long.cancel();
+  expect(session, session.trace.events.length);
+  session.draw();
 }
 
 /** Another's run, as far as it has come.
@@ -181,7 +196,7 @@ function showEverywhere(session, trace) {
     session.plays = false;
     if (!prefersLessMotion() && (isLive(trace) || !isAtEnd(store.get()))) playback.play();
   }
-  if (trace.done) compareDigest(session, trace);
+  if (isComplete(trace)) compareDigest(session, trace);
   writeAddressSoon(session);
 }
 
@@ -253,7 +268,7 @@ function placeIn(session, trace, count) {
   const action = typeof wanted === "object" && "added" in wanted ? wanted : null;
   const arrived = typeof wanted === "number" ? trace.events.length >= wanted
     : action && hasEffectArrived(action, trace.events, action.added);
-  if (arrived || trace.done) session.wanted = null;
+  if (arrived || (trace.partial ? isAmong(wanted, trace.events) : trace.done)) session.wanted = null;
   const { description } = session.parts.store.get();
   const shown = countToShow(wanted, trace.events, presetTick(description, trace.header?.text));
   const before = typeof wanted === "object" && "events" in wanted ? wanted.tick : undefined;
@@ -279,6 +294,7 @@ function playheadMoved(session, count, fraction = 0) {
   extendAhead(session, count);
   if (count === store.get().count) return store.set({ tick });
   store.set({ count, tick, now: stateAt(trace, count) });
+  session.long.askForMissing();
   writeAddressSoon(session);
 }
 
@@ -307,12 +323,14 @@ export function viewOf(store) {
  * @param {Session} session @param {number} count Infinity: the end of the run, also if it has yet to arrive */
 function seek(session, count) {
   const { playback, store } = session.parts;
-  const arriving = !session.follows && (!store.get().trace.done || session.sent.length > 0);
-  session.wanted = count === Infinity && arriving ? count : null;
+  const { trace } = store.get();
+  const arriving = !session.follows && (!isComplete(trace) || session.sent.length > 0);
+  session.wanted = (count === Infinity && arriving) || (trace.partial && count > trace.events.length) ? count : null;
   session.untouched = false;
   session.plays = false;
   playback.pause();
-  playback.seek(Math.min(Math.max(count, 0), store.get().trace.events.length));
+  playback.seek(Math.min(Math.max(count, 0), trace.events.length));
+  session.long.sought();
   writeAddressSoon(session);
 }
 
@@ -324,6 +342,7 @@ function toggle(session) {
   session.untouched = false;
   session.wanted = null;
   playback.toggle();
+  session.long.sought();
 }
 
 /** @param {Session} session @param {Change} change */
@@ -336,7 +355,8 @@ function act(session, { add, remove, also = [], plays = false }) {
   const until = untilForAction(session, Math.max(...added.map(tickOf)));
   const change = { added, removed: remove, tick: store.get().tick };
   if (until === 0 && added.length + remove.length === 1) {
-    session.sent.push({ ...change, id: added.length ? socket.add(added[0]) : socket.remove(remove[0]) });
+    const near = session.long.nearIn(joinUntil(store.get()));
+    session.sent.push({ ...change, id: added.length ? socket.add(added[0], near) : socket.remove(remove[0], near) });
   } else {
     const changed = withChanges(withSent(joinUntil(store.get()), session.sent), [...remove, ...added], added);
     const text = joinUntil({ scenario: changed, until });
@@ -425,7 +445,7 @@ function back(session, state, hash) {
   const target = splitUntil(text ?? "");
   const isLonger = target.until > until;
   if (text === null || (target.scenario === scenario && !isLonger && !isReplaced(session))) {
-    if (wanted !== "best") seek(session, countToShow(wanted, trace.events));
+    if (wanted !== "best") seek(session, typeof wanted === "number" ? wanted : countToShow(wanted, trace.events));
     return;
   }
   // In a live run only the change is taken back, not the time. A longer run is from before “Start a new run”.
@@ -438,8 +458,9 @@ function back(session, state, hash) {
 const AGAIN_MS = 1_000;
 
 /** What to open, and how much of it is here. @param {Session} session @param {string} scenario */
-function opening({ trace }, scenario) {
-  return { scenario, have: trace.events.length, digest: trace.digest };
+function opening({ trace, long }, scenario) {
+  const near = long.nearIn(scenario);
+  return { scenario, have: trace.events.length, digest: trace.digest, ...(near !== undefined && { near }) };
 }
 
 /** Shows a run: from memory where it is there, else as the server brings it. Until the server has
@@ -494,6 +515,7 @@ export function refused(session, refusal, command) {
   session.wanted = null;
   session.sent = session.sent.filter(({ id }) => command && id !== command.id);
   session.extendsAfter = performance.now() + AGAIN_MS;
+  session.long.askAgain();
   if (refusal?.full && isLive(session.trace)) {
     playback.pause();
     store.set({ full: true });
@@ -517,9 +539,9 @@ function writeAddress(session) {
   const { history, store } = session.parts;
   const { trace, count, whatif, aim, title, notes, sees } = store.get();
   clearTimeout(session.timer);
-  if (!trace.header || !sameRun(trace.header.text, history.current())) return;
+  if (!trace.header || !sameRun(trace.header.text, history.current()) || isFarFromWanted(session)) return;
   history.settle(joinUntil(runOf(trace)));
-  const digest = trace.done ? trace.digest : "";
+  const digest = linkDigest(trace);
   const written = history.write(session.untouched ? null : count, digest, whatif.other, aim, { title, notes, sees });
   if (!written) writeAddressSoon(session);
 }

@@ -1,5 +1,6 @@
 // The run of the link that was opened, and the titles and notes of runs. Keeps `title` and `notes`
 // in the store: a changed run hides the title and the notes after the change, and they return with their run.
+import { isComplete } from "../run/trace.js";
 import { NO_NOTES, readNotes, tickOfKey } from "../text/link-notes.js";
 import { joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
 import { countToShow, presetTick, readAim, readFragment, same } from "./opening-position.js";
@@ -64,7 +65,7 @@ export function followSharedRun({ store, session, open, toast }, fragment, isOwn
     while (count < source.events.length && same(source.events[count], events[count])) count += 1;
     common = { events, count };
     const next = [source.events[count], events[count]];
-    const isKnown = next[0] && (next[1] || store.get().trace.done);
+    const isKnown = next[0] && (next[1] || isComplete(store.get().trace));
     const tick = isKnown ? Math.min(...next.map((event) => event?.at ?? Infinity)) : Infinity;
     const notes = new Map([...source.notes.notes].filter(([key]) => tickOfKey(key) < tick));
     return { title: "", notes };
@@ -111,7 +112,9 @@ export function followSharedRun({ store, session, open, toast }, fragment, isOwn
     const { wanted } = readFragment(opened.fragment);
     store.set({ aim: readAim(opened.fragment), selection: null });
     if (isShown()) {
-      return session.seek(countToShow(wanted, trace.events, presetTick(description, opened.text)));
+      return session.seek(
+        typeof wanted === "number" ? wanted : countToShow(wanted, trace.events, presetTick(description, opened.text)),
+      );
     }
     open(opened.text);
     if (wanted !== "best") session.expect(wanted);

@@ -1,6 +1,7 @@
 // The key moments of a run up to a place in it, and what followed from each. Python finds them, and
 // protocols/kernel/reporting/key_moments.py chooses the same ones for pictures and previews.
 import { annotatedBefore, annotatedSeqs, situationAt, latestAnnotation } from "./latest-annotation.js";
+import { isComplete } from "./trace.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
 /** @typedef {import("../types.js").WireEvent} WireEvent */
@@ -82,7 +83,7 @@ export function keyMoments(trace, count, notes = new Map()) {
     .map((key) => ({ key, tick: Number.parseInt(key, 10) }))
     .map((one) => ({ ...one, seq: endOf(one.tick) - 1, sort: "added", text: "", changes: [] }));
   const reached = added.filter(
-    ({ seq, tick }) => seq >= 0 && seq < count && (trace.done || tick < (events.at(-1)?.at ?? 0)),
+    ({ seq, tick }) => seq >= 0 && seq < count && (isComplete(trace) || tick < (events.at(-1)?.at ?? 0)),
   );
   const inOrder = [...found.values(), ...reached].sort((a, b) => a.seq - b.seq);
   return chosen(inOrder, notes).map((one, place) => {

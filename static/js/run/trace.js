@@ -7,6 +7,7 @@
  * @typedef {import("../types.js").WireEvent} WireEvent
  */
 
+import { addLaterViews, inheritLaterViews } from "./later-views.js";
 import { asPending, unreachedLiveness } from "./unreached-liveness.js";
 import { splitUntil } from "../text/live-text.js";
 
@@ -17,6 +18,12 @@ export function emptyTrace() {
     causes: [], explaining: false, faults: [],
   };
 }
+
+/** Whether the run has arrived up to the end that its text names. @param {Trace} trace */
+export const isComplete = ({ done, partial }) => done && !partial;
+
+/** The digest that a link to the run promises; empty while that is unknown. @param {Trace} trace */
+export const linkDigest = (trace) => (isComplete(trace) ? trace.digest : "");
 
 /** An entry [from, count] stands for a stretch of the list of the revision before.
  * @param {FrameTrace["events"]} entries @param {WireEvent[]} former @returns {WireEvent[]} */
@@ -43,6 +50,7 @@ function extended(events, keep, added) {
   const cut = events.slice(0, keep).concat(added);
   origins.delete(events); // or each list would keep all earlier ones in memory
   if (keep > 0) origins.set(cut, { events, keep });
+  inheritLaterViews(cut, events, keep);
   return cut;
 }
 
@@ -63,7 +71,9 @@ export function applyTrace(trace, frame) {
     return { trace, gap: true };
   }
   const { keep, added } = withPendingLiveness(trace, frame, expand(frame.events, former));
-  return { trace: next(trace, frame, extended(trace.events, keep, added), former), gap: false };
+  const events = extended(trace.events, keep, added);
+  if (frame.views) addLaterViews(events, frame.views);
+  return { trace: next(trace, frame, events, former), gap: false };
 }
 
 /** Only the report tells the type of a property, so an event of an earlier frame may have to be replaced.
@@ -94,6 +104,7 @@ function next(trace, frame, events, former) {
     former: frame.done ? [] : former,
     digest: frame.digest,
     done: frame.done,
+    ...(frame.partial && { partial: true }),
     report: frame.report ?? (frame.revision > trace.revision ? null : trace.report),
     causes: nextCauses(trace, frame),
     explaining: Boolean(frame.explaining),

@@ -43,6 +43,7 @@ export function continuedTrace(before, frame, revision) {
     && (first ? frame.keep >= 0 : frame.keep === before.events.length && (!before.done || before.explaining || Boolean(before.header?.live)))
     && frame.events.every((entry) => !Array.isArray(entry) || Math.min(...entry) >= 0);
   if (!inOrder) throw invalid("its frames are out of order");
+  if (frame.partial || frame.views) throw invalid("the page did not ask for it");
   const most = (frame.header ?? before.header)?.live ? LIVE_EVENTS_MAX : EVENTS_MAX;
   // Before references are expanded: a few bytes can stand for many events.
   if (counts.reduce((sum, count) => sum + count, frame.keep) > most) throw stoppedFor("size");

@@ -69,7 +69,7 @@ export function stageWire(call, connection, isLimited) {
   async function turn() {
     try {
       const trace = await call("turn", { connection, count: EVENTS_PER_FRAME }, { check });
-      running = trace !== null && (!trace.done || trace.explaining);
+      running = trace !== null && (!trace.done || trace.explaining || !isLimited()); // views may follow
       if (trace && trace !== DELAYED) emit({ trace });
     } catch (error) {
       running = false;

@@ -1,5 +1,6 @@
 // Connects the state views with the diagram, on the stage and on the embed page.
 import { createStateViews } from "../state-view/state-views.js";
+import { missingViews } from "../state-view/views-at.js";
 import { byId } from "../ui/dom.js";
 
 /** What the tabs, “Try this” and the folded rows need of the side panel. */
@@ -44,6 +45,7 @@ export function connectViews(store, diagram, loadWhole) {
     views.draw();
   });
   for (const box of document.querySelectorAll("#side-panel, #view-dock")) sizes.observe(box);
+  store.watch(["trace", "count"], ({ trace, count }) => store.set({ missingViews: missingViews(trace.events, count) }));
   store.watch(["hovered"], ({ hovered }) => {
     diagram.update({ hovered });
     views.highlight(hovered);

@@ -4,12 +4,14 @@ import { createStatus } from "../connection/status.js";
 import { openConnection } from "../connection/transport.js";
 import { loadGlossary } from "../glossary/lazy-loading.js";
 import { listenForImports } from "../import/drop-and-paste.js";
+import { createLoadingNotice } from "../panels/loading-notice.js";
 import { readAim, readSees } from "../player/opening-position.js";
 import { createRunCache } from "../player/run-cache.js";
 import { createSession } from "../player/session.js";
 import { followSharedRun } from "../player/shared-run.js";
 import { addressOf, createHistory, entryOf } from "../player/undo-history.js";
 import { createStageInRoom } from "../room/stage-in-room.js";
+import { linkDigest } from "../run/trace.js";
 import { createStore } from "../store.js";
 import { fragmentOf } from "../text/link-text.js";
 import { joinUntil } from "../text/live-text.js";
@@ -83,6 +85,7 @@ export function createStage(options = {}) {
     options.address ?? inRoom.address,
   );
   const memory = createRunCache();
+  const hasTask = () => store.get().aim !== "" || document.body.matches(".tour, [data-lesson]");
   const unguardedSession = createSession(
     {
       store,
@@ -92,7 +95,8 @@ export function createStage(options = {}) {
       memory,
       history,
       isHidden: pageHidden,
-      hasTask: () => store.get().aim !== "" || document.body.matches(".tour, [data-lesson]"),
+      hasTask,
+      inParts: () => !(inRoom.code || hasTask()) && "live",
       returning: (text) => branches.returning(text),
       replayed: (tick) => toast(`This changes the past, so the run goes back to tick ${tick}.`),
       acted: closeSheet,
@@ -136,6 +140,10 @@ export function createStage(options = {}) {
   if (forerun) unguardedSession.hear(JSON.parse(forerun));
 
   status.follow(store);
+  createLoadingNotice(store, () => {
+    branches.dismiss(); // a comparison needs the whole run
+    session.stopLoading();
+  });
   store.watch(["selection"], ({ selection }) => diagram.update({ selection }));
   store.watch(["trace"], ({ trace: { header } }) => header && loadGlossary([header.slug]));
   window.addEventListener("popstate", ({ state }) => {
@@ -171,7 +179,7 @@ export function createStage(options = {}) {
   function link() {
     const { count, trace, whatif, aim, title, notes, sees } = store.get();
     const text = joinUntil(store.get());
-    const digest = trace.done ? trace.digest : "";
+    const digest = linkDigest(trace);
     const path = (options.address ?? addressOf)(text, count, digest, whatif.other, aim, { title, notes, sees });
     return lacks("pages") ? path.slice(1) : siteOrigin() + path;
   }

@@ -96,7 +96,7 @@ export function recordedWire(find, connectPython, pythonReady) {
   async function handOver(started) {
     if (!isOpen()) return started.close();
     python = started;
-    const hidden = shown ? await catchUp(started, textOf(shown)) : [];
+    const hidden = shown ? await catchUp(started, shown) : [];
     const isSame = shown !== undefined && hidden.at(-1)?.trace?.digest === shown.end.digest;
     const offset = isSame ? revision - 1 : revision;
     const forward = (/** @type {any} */ frame) => emit(withRevisionRaised(frame, offset));
@@ -113,8 +113,9 @@ export function recordedWire(find, connectPython, pythonReady) {
 /** @param {Event} event */
 const frameOf = (event) => JSON.parse(/** @type {MessageEvent} */ (event).data);
 
-/** Opens a run, and returns its frames. @param {Wire} python @param {string} scenario @returns {Promise<any[]>} */
-function catchUp(python, scenario) {
+/** Opens a run, and returns its frames. @param {Wire} python @param {Shown} shown @returns {Promise<any[]>} */
+function catchUp(python, shown) {
+  const open = { scenario: textOf(shown), have: 0, digest: "" };
   return new Promise((resolve) => {
     /** @type {any[]} */
     const frames = [];
@@ -126,7 +127,7 @@ function catchUp(python, scenario) {
       resolve(frames);
     };
     python.addEventListener("message", hear);
-    python.send(JSON.stringify({ id: CATCH_UP, open: { scenario, have: 0, digest: "" } }));
+    python.send(JSON.stringify({ id: CATCH_UP, open, near: shown.end.count }));
   });
 }
 

@@ -20,8 +20,9 @@ export function viewsAtSameTick(events, count, other) {
 const countBefore = (events, tick) => events.findLastIndex(({ at }) => at < tick) + 1;
 
 /** The keys of the cells that match none of the other versions, also of those that `view` lacks.
- * @param {StateView} view @param {(StateView | undefined)[]} others */
+ * @param {StateView} view @param {(StateView | undefined)[]} others @returns {Set<string>} */
 export function differingCells(view, others) {
+  if ([view, ...others].some((one) => one?.omitted)) return new Set();
   const keys = new Set([...view.groups.keys(), ...(others[0]?.groups.keys() ?? [])]);
   const partial = isPartial(view);
   for (const other of others) {

@@ -3,13 +3,14 @@ import { DIRECTIONS, neighbour } from "./arrow-keys.js";
 import { chooseViews, nameOf } from "./choose-views.js";
 import { differingCells, emptyPlaces, viewsAtSameTick } from "./differences.js";
 import { drawGroups } from "./draw-groups.js";
-import { viewsAt } from "./views-at.js";
+import { isOutdated, viewsAt } from "./views-at.js";
 import { fetchView } from "../connection/view-file.js";
 import { plural } from "../text/format.js";
 import { joinUntil, runOf } from "../text/live-text.js";
 import { el, set, show } from "../ui/dom.js";
 import { lacks } from "../ui/site.js";
 import { elementByKey, reconcile, svg, write } from "../ui/svg.js";
+import { LONG_TICKS } from "../wire.js";
 
 /** @typedef {import("./views-at.js").StateView} StateView */
 /** @typedef {import("../types.js").Selection} Selection */
@@ -44,8 +45,11 @@ export function createStateViews(container, store, options = {}) {
   function draw() {
     const { description, trace, count, selection } = store.get();
     if (picked?.selection !== selection) picked = null;
+    const views = viewsAt(trace.events, shownCount(count));
+    set(container, { "aria-busy": isOutdated(views) ? "true" : null });
+    if (isOutdated(views)) return;
     const hadFocus = container.contains(container.ownerDocument.activeElement);
-    ({ shown, next } = chooseViews(viewsAt(trace.events, shownCount(count)), description.views, {
+    ({ shown, next } = chooseViews(sized(views, trace), description.views, {
       node: selection?.type === "node" ? selection.id : undefined,
       inUse: picked?.id,
       wanted,
@@ -209,6 +213,13 @@ export function createStateViews(container, store, options = {}) {
 
 /** The first event brings the views, so they are also shown before it. @param {number} count */
 const shownCount = (count) => Math.max(count, 1);
+
+/** In a long live run, the size must not depend on which earlier views the page happens to have.
+ * @param {import("./views-at.js").Views} views @param {import("../types.js").Trace} trace */
+const sized = (views, trace) =>
+  runOf(trace).until > LONG_TICKS
+    ? new Map([...views].map(([id, one]) => [id, { ...one, tallest: one.lately }]))
+    : views;
 
 /** @param {Element | null} [element] */
 const focus = (element) => /** @type {SVGElement | null} */ (element)?.focus();

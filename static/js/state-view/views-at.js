@@ -8,50 +8,83 @@
  * @property {string} question
  * @property {[width: number, height: number]} size 0 while the view is hidden
  * @property {number} tallest its greatest height so far; a view that is scaled by this keeps its size
+ * @property {number} lately the same within the present window of events; a long run may lack earlier ones
+ * @property {boolean} [omitted] a change has not been sent, so the rest is outdated
  * @property {Map<string, ViewGroup>} groups
  * @property {import("../wire.js").ViewStop} [stopped]
  * @typedef {ReadonlyMap<string, StateView>} Views by their ids
  */
 
+import { laterViews } from "../run/later-views.js";
 import { originOf } from "../run/trace.js";
+import { WINDOW_EVENTS } from "../wire.js";
 
-const CHECKPOINT_EVENTS = 128;
+/** Events that a user can step back without waiting. */
+const STEPS_BACK = 16;
 
-/** A streamed run grows in place, and a changed run is a new list. @type {WeakMap<WireEvent[], Views[]>} */
+/** A streamed run grows in place, and a changed run is a new list. `known` has the views before each window,
+ * given so many `parts` of later views. @type {WeakMap<WireEvent[], {known: Views[], parts: number}>} */
 const checkpoints = new WeakMap();
+
+/** @param {number} seq */
+const windowOf = (seq) => Math.floor(seq / WINDOW_EVENTS);
 
 /** The views after the first `count` events. @param {WireEvent[]} events @param {number} count */
 export function viewsAt(events, count) {
-  const known = checkpoints.get(events) ?? inheritedCheckpoints(events);
-  checkpoints.set(events, known);
-  const last = Math.floor(Math.min(count, events.length) / CHECKPOINT_EVENTS);
+  const [known, stop] = [validCheckpoints(events), Math.min(count, events.length)];
+  const last = windowOf(stop);
   for (let at = known.length; at <= last; at += 1) {
-    known.push(after(known[at - 1], events.slice((at - 1) * CHECKPOINT_EVENTS, at * CHECKPOINT_EVENTS)));
+    known.push(after(known[at - 1], events, (at - 1) * WINDOW_EVENTS, at * WINDOW_EVENTS));
   }
-  return after(known[last], events.slice(last * CHECKPOINT_EVENTS, count));
+  return after(known[last], events, last * WINDOW_EVENTS, stop);
+}
+
+/** @param {Views} views */
+export const isOutdated = (views) => [...views.values()].some(({ omitted }) => omitted);
+
+/** The last event of the playhead's window, or else of a neighbouring one, if its views have not been sent.
+ * @param {WireEvent[]} events @param {number} count */
+export function missingViews(events, count) {
+  const ends = [0, WINDOW_EVENTS, -STEPS_BACK].map((offset) =>
+    Math.min((windowOf(Math.max(count - 1 + offset, 0)) + 1) * WINDOW_EVENTS, events.length),
+  );
+  const end = ends.find((one) => isOutdated(viewsAt(events, one)));
+  return end === undefined ? null : end - 1;
+}
+
+/** @param {WireEvent[]} events @returns {Views[]} */
+function validCheckpoints(events) {
+  const { known, parts } = checkpoints.get(events) ?? { known: inheritedCheckpoints(events), parts: 0 };
+  const starts = laterViews(events)?.starts ?? [];
+  known.length = Math.min(known.length, ...starts.slice(parts).map((start) => windowOf(start) + 1));
+  checkpoints.set(events, { known, parts: starts.length });
+  return known;
 }
 
 /** @param {WireEvent[]} events @returns {Views[]} */
 function inheritedCheckpoints(events) {
   const origin = originOf(events);
-  const kept = origin && checkpoints.get(origin.events)?.slice(0, Math.floor(origin.keep / CHECKPOINT_EVENTS) + 1);
-  return kept ?? [new Map()];
+  return origin ? validCheckpoints(origin.events).slice(0, windowOf(origin.keep) + 1) : [new Map()];
 }
 
-/** Copies only the views that change. @param {Views} before @param {WireEvent[]} events @returns {Views} */
-function after(before, events) {
-  const views = new Map(before);
-  for (const event of events) {
-    for (const [id, change] of Object.entries(event.views ?? {})) {
-      const old = views.get(id);
-      const groups = old && old !== before.get(id) ? old.groups : new Map(old?.groups);
+/** Copies only the groups of views that change.
+ * @param {Views} before @param {WireEvent[]} events @param {number} start of a window @param {number} stop
+ * @returns {Views} */
+function after(before, events, start, stop) {
+  const [views, later] = [new Map(before), laterViews(events)?.bySeq];
+  for (let seq = start; seq < stop; seq += 1) {
+    for (const [id, { whole, written: _, ...change }] of Object.entries(later?.get(seq) ?? events[seq].views ?? {})) {
+      if (whole && !(views.has(id) || change.size || change.stopped)) continue; // it has not appeared yet
+      const old = whole ? undefined : views.get(id);
+      const groups = old && old.groups !== before.get(id)?.groups ? old.groups : new Map(old?.groups);
       for (const [key, group] of Object.entries(change.groups ?? {})) {
         if (group === null) groups.delete(key);
         else groups.set(key, group.shapes ? group : { ...groups.get(key), at: group.at });
       }
-      const tallest = Math.max(old?.tallest ?? 0, change.size?.[1] ?? 0);
-      views.set(id, { question: "", size: [0, 0], ...old, ...change, id, groups, tallest });
+      const [tallest, lately] = [old?.tallest, old?.lately].map((one = 0) => Math.max(one, change.size?.[1] ?? 0));
+      views.set(id, { question: "", size: [0, 0], ...old, stopped: undefined, ...change, id, groups, tallest, lately });
     }
+    if (seq === start) for (const [id, view] of views) views.set(id, { ...view, lately: view.size[1] });
   }
   return views;
 }

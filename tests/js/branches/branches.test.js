@@ -6,6 +6,7 @@ import {
 } from "../../../static/js/branches/remembered-runs.js";
 import { presetToCompare } from "../../../static/js/branches/start.js";
 import { loadRun } from "../../../static/js/branches/load-run.js";
+import { createLongRun } from "../../../static/js/player/long-run.js";
 import { addressOf } from "../../../static/js/player/undo-history.js";
 import { readOther, sameMomentIn, writeFragment } from "../../../static/js/player/opening-position.js";
 import { acknowledged, flip, refused } from "../../../static/js/player/session.js";
@@ -177,7 +178,7 @@ function stage(remembered) {
   };
   const session = /** @type {any} */ ({
     trace, ignoresUntil: "", untouched: true, draw: note("draw"), parts: {
-      store: { get: () => ({ trace, story, count: 4, whatif: { other: null } }), set: note("set") },
+      store: { get: () => ({ trace, story, count: 4, missingViews: null, whatif: { other: null } }), set: note("set") },
       memory: { get: () => (remembered ? past : undefined) },
       history: { push: note("push"), write: note("write"), current: () => "", canUndo: () => true,
         canRedo: () => false },
@@ -185,6 +186,7 @@ function stage(remembered) {
       socket: { open: note("open"), reopen: note("reopen") },
     },
   });
+  session.long = createLongRun(session.parts, () => session);
   return { session, past, told, words: () => told.map(([word]) => word) };
 }
 

@@ -13,16 +13,17 @@ FRAME_EVENTS = 1_000
 class HourOfPlay:
     """The action is the main button. Without one, the last node crashes and restarts in turn."""
 
-    def __init__(self, slug: str) -> None:
+    def __init__(self, slug: str, minutes: int = 60) -> None:
         self.stopped_views: list[dict] = []
         self.bytes = 0
         self._requests: list[str] = []
         self._revisions = Revisions()
         self._revisions.open(protocols.parse(protocols.describe(slug)["free_play"]))
-        for tick in range(MINUTE_TICKS, HOUR_TICKS + 1, MINUTE_TICKS):
+        last = minutes * MINUTE_TICKS
+        for tick in range(MINUTE_TICKS, last + 1, MINUTE_TICKS):
             self._revisions.extend(tick)
             self._receive()
-            if tick < HOUR_TICKS and (action := self._action()):
+            if tick < last and (action := self._action()):
                 self._revisions.add(f"{action}@{tick + 1}")
         self.scenario = self._revisions.scenario
         self.event_count = len(self._revisions.run.events)

@@ -57,6 +57,9 @@ def test_commands_are_read(frame: str) -> None:
         '{"id":"c1","ping":false}',
         '{"id":"c1","ping":1}',
         '{"id":"c1","extend":0}',
+        '{"id":"c1","near":5}',
+        '{"id":"c1","move":-1}',
+        '{"id":"c1","views":1e9}',
         '{"id":"c1","ping":true,"add":"x"}',
         '{"id":"c1","ping":true,"more":1}',
         '{"id":"","ping":true}',
@@ -165,6 +168,8 @@ def recorded() -> dict[str, Any]:
         {"id": "c4", "remove": "drop:1~2.Order"},
         {"id": "c5", "ping": True},
         {"id": "c6", "extend": 60},
+        {"id": "c7", "move": 5},
+        {"id": "c8", "views": 500},
     ]
     for command in commands:
         talk.frames.append(talk.send(command))

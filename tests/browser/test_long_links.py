@@ -1,0 +1,85 @@
+"""A long link costs only what is shown, and looks the same however a reader gets to a tick."""
+
+import json
+import re
+from random import Random
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.support.browser.live import reach_tick, tick
+from tests.support.browser.stage import Stage, promised
+from tests.support.library.long_play import free_play
+
+ENDLESS = free_play("token-ring").extended(1_000_000).text
+KEEP_SOCKET = """{
+    const send = WebSocket.prototype.send;
+    WebSocket.prototype.send = function (text) {
+        window.socket = this;
+        const withoutPlayhead = JSON.stringify({ ...JSON.parse(text), near: undefined });
+        send.call(this, window.getsAll ? withoutPlayhead : text);
+    };
+}"""
+PICTURE = """() => [
+    ...[...document.querySelectorAll("#state-views svg")].map((one) => one.getAttribute("viewBox")),
+    ...[...document.querySelectorAll("#state-views [data-group]")]
+        .map((one) => [one.ariaLabel, one.getAttribute("transform"), one.innerHTML].join()).sort(),
+    ...["situation", "what-happened"].map((id) => document.getElementById(id).textContent),
+]"""
+
+
+def picture_at(page: Page, count: int):
+    expect(page.locator("#scrubber")).to_have_value(str(count))
+    expect(page.locator("#state-views svg").first).to_be_visible()
+    return page.evaluate(PICTURE)
+
+
+@pytest.mark.parametrize(
+    "slug",
+    [
+        pytest.param("nakamoto", marks=pytest.mark.journey),
+        *(pytest.param(one, marks=pytest.mark.soak) for one in ("hotstuff", "token-ring", "raft")),
+    ],
+)
+def test_jumps_a_reconnect_and_a_change_give_the_picture_of_a_straight_run(page: Page, slug):
+    scenario = free_play(slug).extended(1_100)
+    length = len(promised(scenario.text).events)
+    page.context.add_init_script(KEEP_SOCKET)
+    stage = Stage(page)
+    page.goto(f"/{scenario.text}#e={length - 20}")
+    picture_at(page, length - 20)
+    assert '"omitted"' in json.dumps(stage.traces())
+    page.locator("#scrubber").fill(str(length // 2))
+    picture_at(page, length // 2)
+    stage.after(page.locator("#usual-request").click)
+    stage.until(lambda: "request:" in page.url)
+    straight = page.context.new_page()
+    straight.add_init_script("window.getsAll = true")
+    straight.goto(f"{page.url.partition('#')[0]}#e={length - 99}")
+    picture_at(straight, length - 99)
+    for number, count in enumerate(Random(1).sample(range(1, length - 99), 6)):
+        if number == 3:
+            page.evaluate("socket.close()")
+        for one in (page, straight):
+            one.locator("#scrubber").fill(str(count))
+        assert picture_at(page, count) == picture_at(straight, count)
+
+
+def test_an_endless_link_plays_on_and_the_way_to_its_end_can_be_stopped(page: Page):
+    stage = Stage(page)
+    page.goto(f"/{ENDLESS}#e=5&b=00000000")
+    stage.until(lambda: stage.traces() and stage.last().get("partial"))
+    first = stage.last()["report"]["end"]["at"]
+    assert first < 150
+    page.locator("#scrubber").fill(str(int(page.locator("#scrubber").get_attribute("max")) - 30))
+    page.locator("#play").click()
+    page.keyboard.type(">>>")
+    reach_tick(page, first + 2)
+
+    page.keyboard.press("End")
+    expect(page.locator(".toast")).to_contain_text(re.compile(r"Simulating a long run: tick \d"))
+    page.get_by_role("button", name="Stop here").click()
+    expect(page.locator(".toast")).to_have_count(0)
+    expect(page.locator("#state-views svg")).to_be_visible()
+    assert stage.last()["partial"] and first < tick(page) < 20_000
+    stage.until(lambda: stage.place() == (ENDLESS, f"e={stage.at()}"))

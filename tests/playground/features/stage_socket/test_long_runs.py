@@ -1,0 +1,187 @@
+"""A client that names its playhead gets only what it shows, and that equals a straight run's."""
+
+import json
+from random import Random
+
+import pytest
+
+import protocols
+from playground.features.stage_socket.session import Session
+from protocols import Run, parse
+from protocols.frontends.stage import rolling_run, stream, view_windows
+from protocols.frontends.stage.stream import final_report
+from protocols.kernel.reporting import view_changes
+from tests.support.library.long_play import free_play
+from tests.support.random_scenarios import Occurring, edited, makers
+from tests.support.reference_client import Conversation, whole, wire_causes, wire_events
+
+RING = free_play("token-ring")
+
+
+def views_after(events, count, later):
+    """The views as a page adds them up; None if a change is omitted."""
+    views = {}
+    for seq, event in enumerate(events[:count]):
+        for name, change in later.get(seq, event.get("views", {})).items():
+            old = {} if "whole" in change else views.get(name, {})
+            groups = dict(old.get("groups", {}))
+            for key, group in change.get("groups", {}).items():
+                is_moved = group and "shapes" not in group
+                groups[key] = groups.get(key, {}) | group if is_moved else group
+            groups = {key: group for key, group in groups.items() if group}
+            views[name] = old | {"stopped": None} | change | {"groups": groups}
+    if any("omitted" in one for one in views.values()):
+        return None
+    shown = {name: one for name, one in views.items() if one["groups"] or one["stopped"]}
+    return {
+        name: (one["groups"] and one["size"], one["groups"], one["stopped"])
+        for name, one in shown.items()
+    }
+
+
+def shown_at(talk, count):
+    """Asks for what is missing, as a page does."""
+    page = talk.finish().page
+    if page.partial and count > len(page.events):
+        talk.say(move=count)
+    if views_after(talk.finish().page.events, count, page.later_views) is None:
+        talk.say(views=min(count, len(page.events)) - 1)
+    return views_after(talk.finish().page.events, count, page.later_views)
+
+
+def assert_as_in_a_straight_run(talk, count):
+    views, page = shown_at(talk, count), talk.page
+    run = whole(talk.session.scenario.text)
+    straight = json.loads(json.dumps(wire_events(run)))
+    assert views == views_after(straight, count, {})
+    length = len(page.events)
+    assert length >= count if page.partial else length == len(straight)
+    for got, expected in zip(page.events, straight, strict=False):
+        assert got | {"views": None} == expected | {"views": None}
+    assert page.causes == {at: one for at, one in wire_causes(run).items() if at < length}
+    faults = [one for one in final_report(run)["faults"] if one["seq"] < length]
+    assert page.report["faults"] == faults
+
+
+@pytest.fixture
+def small_distances(monkeypatch):
+    """A run of some hundred events then has far parts, and forgets them."""
+    sizes = {
+        rolling_run: {
+            "KEPT_EVENTS": 24,
+            "RECENT_SPACING": 12,
+            "FAR_SPACING": 30,
+            "FORGOTTEN_SPACING": 90,
+        },
+        view_windows: {"WINDOW_EVENTS": 16, "BEHIND_EVENTS": 4},
+        stream: {"AHEAD_TICKS": 3, "LONG_TICKS": 10},
+    }
+    for module, values in sizes.items():
+        for name, value in values.items():
+            monkeypatch.setattr(module, name, value)
+
+
+def act(talk, here, near):
+    scenario, page, dice = talk.session.scenario, talk.page, here.rng
+    kinds = makers(type(scenario.protocol))
+    match dice.choice(("move", "views", "add", "add", "remove", "extend", "reconnect", "forget")):
+        case "move" | "views" as command:
+            talk.say(**{command: near})
+        case "add":
+            for one in set(map(str, edited(scenario, here, kinds, 1).do)) - set(
+                map(str, scenario.do)
+            ):
+                talk.say(add=one, near=near)
+        case "remove" if scenario.do:
+            talk.say(remove=str(dice.choice(scenario.do)), near=near)
+        case "extend":
+            talk.say(extend=scenario.until + 9)
+        case "reconnect":
+            talk.session, page.revision = Session(), 0
+            claim = {"have": len(page.events), "digest": page.digest}
+            talk.say(open={"scenario": scenario.text, **claim}, near=near)
+        case "forget":
+            talk.finish().session.forget()
+
+
+def wander(slug, seed, steps):
+    dice = Random(f"{slug} {seed}")
+    scenario = free_play(slug)._replace(seed=seed, until=70)
+    here = Occurring(scenario, run := Run(scenario).finish(), dice)
+    kinds, talk = makers(type(scenario.protocol)), Conversation()
+    near = dice.randint(1, len(run.events))
+    talk.say(open={"scenario": edited(scenario, here, kinds, 2).text}, near=near)
+    for step in range(steps):
+        for _ in range(dice.choice((0, 1, 3, 30))):  # the next command may interrupt the answer
+            talk.pump(dice.randint(5, 60))
+        act(talk, here, dice.randint(1, len(run.events)))
+        if step % 4 == 3:
+            assert_as_in_a_straight_run(talk, dice.randint(1, len(run.events)))
+    assert not any("error" in frame for frame in talk.frames)
+
+
+@pytest.mark.usefixtures("small_distances")
+@pytest.mark.parametrize("slug", protocols.catalogue())
+def test_jumps_reconnects_and_changes_lead_to_the_picture_of_a_straight_run(slug):
+    wander(slug, seed=1, steps=8)
+
+
+@pytest.mark.soak
+@pytest.mark.usefixtures("small_distances")
+@pytest.mark.parametrize("slug", protocols.catalogue())
+def test_the_same_after_many_more_steps(slug):
+    for seed in range(2, 8):
+        wander(slug, seed, steps=24)
+
+
+def opened(scenario, near):
+    talk = Conversation()
+    talk.say(open={"scenario": scenario.text}, near=near)
+    while talk.session.busy:
+        talk.pump(64)
+    return talk
+
+
+@pytest.mark.parametrize(
+    "scenario", [RING.extended(1_000_000), parse("raft/?until=1000000&do=heal@999999")]
+)
+def test_a_long_run_stops_soon_after_the_playhead_until_that_moves(scenario):
+    talk = opened(scenario, near=5)
+    assert talk.page.partial and talk.page.header["until"] == 1_000_000
+    assert 50 < talk.page.events[-1]["at"] == talk.session.run.world.now < 120
+    talk.say(move=(length := len(talk.page.events)))
+    assert len(talk.finish().page.events) > length and talk.page.partial
+
+
+def test_views_are_laid_out_only_near_the_playhead(monkeypatch):
+    states, lay_out = [], view_changes.lay_out
+    monkeypatch.setattr(
+        view_changes, "lay_out", lambda state: states.append(state) or lay_out(state)
+    )
+    page = opened(RING.extended(300), near=590).page
+    assert len(states) < 128 < 590 < len(page.events)
+    assert views_after(page.events, 590, page.later_views)["tokens"]
+    assert views_after(page.events, 100, page.later_views) is None
+
+
+@pytest.mark.usefixtures("small_distances")
+def test_a_view_that_was_too_large_to_draw_is_the_same_for_everybody(monkeypatch):
+    scenario = free_play("nakamoto").extended(150)
+    events = wire_events(Run(scenario).finish())
+    counts = range(1, len(events))
+    sizes = {count: len(views_after(events, count, {})["newest_blocks"][1]) for count in counts}
+    largest = max(sizes, key=sizes.get)
+    later = next(count for count in counts[largest + 30 :] if sizes[count] < sizes[largest])
+    monkeypatch.setattr(view_changes, "view_groups_max", sizes[largest] - 1)
+    talk = opened(scenario, near=later)
+    for count in (later, largest):
+        assert_as_in_a_straight_run(talk, count)
+    assert "can be drawn" in shown_at(talk, largest)["newest_blocks"][2]["sentence"]
+
+
+@pytest.mark.parametrize("command", ["move", "views"])
+def test_a_frame_follows_each_request_so_that_the_page_does_not_reconnect(command):
+    assert "No scenario is open" in Conversation().say(**{command: 5})["refusal"]["sentence"]
+    talk = opened(RING, near=0)
+    talk.say(**{command: 9_000})
+    assert talk.pump()["trace"]["done"] and not talk.session.busy
