@@ -3,7 +3,7 @@
 Chromium opens free play with one action a minute at its last event, and waits for the story and the
 state view. The server's processor time is divided by that of the bare simulation in a new process.
 `--embed` instead compares an embed at event 5 with `until=1000000` and with `until=100`.
-`--other FOLDER` measures another checkout in turn with this one. Needs Linux.
+The checkout in the folder `BASELINE`, if that is set, is measured in turn. Needs Linux.
 """
 
 from __future__ import annotations
@@ -113,13 +113,12 @@ def main() -> int:
     parser.add_argument("--minutes", type=int, default=10)
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--embed", action="store_true")
-    parser.add_argument("--other", nargs="+", default=[], metavar="FOLDER")
     parser.add_argument("--measure", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
     if options.measure:
         print(json.dumps(measure(json.load(sys.stdin))))
         return 0
-    links, checkouts = list(links_of(options)), [".", *options.other]
+    links, checkouts = list(links_of(options)), [".", *filter(None, [os.environ.get("BASELINE")])]
     rounds = [{one: measure_in(one, links) for one in checkouts} for _ in range(options.rounds)]
     for checkout in checkouts:
         print(f"In {checkout}")

@@ -74,7 +74,7 @@ class Session(Revisions):
         if isinstance(outcome, Exception):
             return self._broken(stream, outcome)
         self.advanced(stream)
-        self.weight = stream.volume
+        self.weight = stream.volume + (stream.window.volume if stream.window else 0)
         return Down(trace=outcome) if outcome else None
 
     def forget(self) -> None:

@@ -16,6 +16,7 @@ from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out, w
 from protocols.kernel.reporting.fault_moments import fault_moments
 from protocols.kernel.reporting.protocol_json import header
 from protocols.kernel.run import Run, annotations_of, causes_of, omit_layouts
+from protocols.kernel.simulation.common_past import is_ahead
 
 FIRST_EVENTS: Final = 64
 """events in the first frame of a run, few so that it is shown soon"""
@@ -62,7 +63,11 @@ class Frame(NamedTuple):
 
 def final_report(run: Run) -> dict[str, Any]:
     """The report with the key moments of the faults, which the events alone do not give."""
-    return run.report() | {"faults": fault_moments(run.scenario, run.world.effective)}
+    report = run.report() | {"faults": fault_moments(run.scenario, run.world.effective)}
+    if not run.done:
+        later = {str(one) for one in run.scenario.do if is_ahead(one, run.world)}
+        report["ineffective"] = [one for one in report["ineffective"] if one["text"] not in later]
+    return report
 
 
 class RunStream:
@@ -181,7 +186,9 @@ class RunStream:
             return False
         if self._near_tick is None:
             self._near_tick = run.events[near].at
-        return self._near_tick + AHEAD_TICKS <= run.world.now < run.scenario.until - LONG_TICKS
+        # Whether a moved timer is a key moment is open until its original tick has passed.
+        needed = max([self._near_tick + AHEAD_TICKS, *run.world.moved.values()])
+        return needed <= run.world.now < run.scenario.until - LONG_TICKS
 
     def _forget_received(self, run: RollingRun) -> None:
         """Before a turn, not after it: its frame is lost if a newer command replaces the stream."""

@@ -44,6 +44,7 @@ class ViewWindow:
         self.stop = self.start + WINDOW_EVENTS
         self.has_begun = self.done = False
         self._again: RollingRun | None = before._again if before else None
+        self.volume: int = before.volume if before else 0  # bytes of the events in `_again`
         self._changes: Iterator[Json] | None = None
 
     def turn(self, run: Run, sent: int, count: int) -> Json | None:
@@ -55,6 +56,7 @@ class ViewWindow:
                 run = self._simulated_again(run)
                 if len(run.events) < stop:
                     run.extend(min(count, stop - len(run.events)))
+                    self.volume = sum(map(len, run.lines[run.forgotten :]))
                     return None
             self.stop, self._changes = stop, annotations_of(run).laid_out(self.start, stop)
         part: list[Json] = []

@@ -4,6 +4,7 @@ import { isAtEnd } from "../player/session.js";
 import { isComplete } from "../run/trace.js";
 import { positionText } from "../text/format.js";
 import { byId, inputById, set, setText } from "../ui/dom.js";
+import { LONG_TICKS } from "../wire.js";
 import { createSliderMarks } from "./moments/slider-marks.js";
 
 /** @typedef {import("../store.js").Store} Store */
@@ -47,7 +48,10 @@ function drawPlace({ trace, count, tick, playing, link, sees }) {
   const last = trace.events.at(-1)?.at ?? 0;
   const waits = isAtEnd({ trace, count }) || (trace.done && count >= trace.events.length);
   const activity = !playing ? "paused" : link === "lost" ? "reconnecting" : waits ? "waiting" : "running";
-  const text = isLive(trace) ? `Tick ${tick}, ${activity}`
+  // The slider of a long link covers only what has come, so the text says how far the link goes.
+  const { until = 0 } = trace.header ?? {};
+  const rest = until - last > LONG_TICKS && !isComplete(trace) && link !== "lost" ? ` of ${until}` : `, ${activity}`;
+  const text = isLive(trace) ? `Tick ${tick}${rest}`
     : `Tick ${trace.events[count - 1]?.at ?? 0}${isComplete(trace) ? ` of ${last}` : ""}`;
   drawPosition({ count, length: trace.events.length }, text, sees ? text : positionText(trace, count));
 }

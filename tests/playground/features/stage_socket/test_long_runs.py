@@ -149,6 +149,7 @@ def test_a_long_run_stops_soon_after_the_playhead_until_that_moves(scenario):
     talk = opened(scenario, near=5)
     assert talk.page.partial and talk.page.header["until"] == 1_000_000
     assert 50 < talk.page.events[-1]["at"] == talk.session.run.world.now < 120
+    assert talk.page.report["ineffective"] == []
     talk.say(move=(length := len(talk.page.events)))
     assert len(talk.finish().page.events) > length and talk.page.partial
 
