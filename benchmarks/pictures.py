@@ -3,15 +3,19 @@
 One worker draws the previews of ten protocols, then sends them from its cache. Then a crawler asks
 for LINKS unknown links, page and picture, over CONNECTIONS connections. Meanwhile a visitor edits a
 run on the stage and asks for new pictures from another address.
+
+First it compares the processor time that the renderer needs for a link with until=1000000 and with
+until=100, for the free play of every protocol. With SERVER=0 it measures only that.
 """
 
 from __future__ import annotations
 
 import asyncio
+import gc
 import tempfile
 import time
 from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
-from contextlib import closing
+from contextlib import closing, suppress
 from http.client import HTTPConnection
 from itertools import cycle, islice
 from multiprocessing import get_context
@@ -22,13 +26,23 @@ from benchmarks.pages import new_scenario
 from benchmarks.searching import steps
 from benchmarks.support.school import Measure, judge, number, percentile
 from playground.features.pages.link_preview import preview_path
-from playground.infrastructure.render_pool import render_limits
-from protocols import catalogue
+from playground.infrastructure.render_pool import child, render_limits
+from playground.infrastructure.render_pool.job import Job
+from protocols import Refused, catalogue, describe, parse
+from protocols.pictures import PictureOptions
 from tests.support.serving import Site, static_root
 from tests.support.socket_client import SMALL, page_on
 
 LINKS = number("LINKS", 1_000)
 CONNECTIONS = number("CONNECTIONS", 16)
+SERVER = number("SERVER", 1)
+ROUNDS = number("ROUNDS", 3)
+LONG_RATIO_MAX = 2
+LONG_JOBS = {
+    "preview.png": PictureOptions(),
+    "story.json": PictureOptions(),
+    "run.svg": PictureOptions(ticks=(0, 50)),
+}
 FIRST_MS, CACHED_MS, STEP_MS = 300, 5, 100
 VISITOR, CRAWLER = "127.0.0.1", "127.0.0.2"
 HEADERS = {"Accept-Encoding": "gzip", "User-Agent": "Slackbot-LinkExpanding 1.0"}
@@ -36,16 +50,47 @@ HEADERS = {"Accept-Encoding": "gzip", "User-Agent": "Slackbot-LinkExpanding 1.0"
 
 async def main() -> list[Measure]:
     """Previews on an idle server, and a stage on a busy one."""
+    measures = [one for kind in LONG_JOBS for one in long_links(kind)]
+    if not SERVER:
+        return measures
     with tempfile.TemporaryDirectory() as folder:
         site = Site(static_root(Path(folder, "static")), Path(folder, "log"))
         try:
             milliseconds(site, "/")  # imports the protocols
             await asyncio.sleep(render_limits.warm_up_after_seconds + 2)
-            measures = previews(site) + beside_a_crawler(site)
+            measures += previews(site) + beside_a_crawler(site)
         finally:
             site.stop()
         complaints = len(site.complaints().splitlines())
     return [*measures, Measure("lines of complaint in the log", complaints, most=0)]
+
+
+def long_links(kind: str) -> list[Measure]:
+    """Each link has a crash at tick 30 and a restart at tick 49. The two lengths take turns."""
+    spent: dict[str, list[float]] = {}
+    for slug in catalogue():
+        scenario = parse(describe(slug)["free_play"])
+        node = list(scenario.protocol.places)[-1]
+        with suppress(Refused):  # the protocol has no such faults
+            scenario = scenario.add(f"crash:{node}@30").add(f"recover:{node}@49")
+        links = [scenario._replace(until=until).text for until in (100, 1_000_000)]
+        jobs = [Job(kind, link, LONG_JOBS[kind]) for link in links]
+        rounds = [list(map(rendering_seconds, jobs)) for _ in range(ROUNDS)]
+        spent[slug] = [median(column) for column in zip(*rounds, strict=True)]
+    short, long = map(sum, zip(*spent.values(), strict=True))
+    ratio, worst = max((times[1] / times[0], slug) for slug, times in spent.items())
+    return [
+        Measure(f"{kind}, long to short, all protocols", long / short, "×", LONG_RATIO_MAX),
+        Measure(f"{kind}, long to short, worst ({worst})", ratio, "×", LONG_RATIO_MAX),
+    ]
+
+
+def rendering_seconds(job: Job) -> float:
+    """The processor time of a job, which must succeed."""
+    gc.collect()
+    began = time.process_time()
+    assert not isinstance(child.answer(job), Exception), job
+    return time.process_time() - began
 
 
 def previews(site: Site) -> list[Measure]:

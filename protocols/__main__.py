@@ -31,6 +31,7 @@ from protocols.frontends.cli.measure_output import (
     semicolon_separated,
     table,
 )
+from protocols.frontends.cli.output_file import STANDARD_OUTPUT, check_writable, write_output
 from protocols.frontends.cli.text_pages import catalogue_page, protocol_page, summary
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.kernel.scenario.link_text import escape_markup, split_link
@@ -213,11 +214,12 @@ def _run(options: argparse.Namespace, plain: list[str]) -> int:
     if options.format == "url":
         _write([Row(escape_markup(picture.link(scenario)))])
         return 0
-    run = protocols.Run(scenario).finish()
-    report = run.report()
-    if options.output != run_output.STANDARD_OUTPUT or options.format not in ("text", "json"):
+    check_writable(options.output)
+    run = run_output.prepared_run(scenario, options.format, picture)
+    is_violated = run_output.violates_safety(run)
+    if options.output != STANDARD_OUTPUT or options.format not in ("text", "json"):
         content = run_output.exported(run, options.format, picture, options.width)
-        run_output.write_output(content, options.output)
+        write_output(content, options.output)
     elif options.format == "json":
         _print_as(options, pictures.run_json(run, picture), ())
     else:
@@ -225,10 +227,10 @@ def _run(options: argparse.Namespace, plain: list[str]) -> int:
         if picture.ticks is None and picture.events is None:  # or it would reveal later events
             rows += summary(run, options.width, options.run_command)
         _write(rows)
-    for sentence in run_output.display_mistakes(run):
-        _complain(sentence, 0)
-    broken = [one for one in report["properties"] if one["status"] == "violated"]
-    return int(any(one["type"] == "safety" for one in broken))
+    if scenario.slug in protocols.own_slugs():
+        for sentence in run_output.display_mistakes(run):
+            _complain(sentence, 0)
+    return int(is_violated)
 
 
 def _measure(options: argparse.Namespace, plain: list[str]) -> int:

@@ -1,6 +1,6 @@
 """Pictures and other exports of a run: `from protocols import pictures`.
 
-Each function simulates the run to its end if necessary, and each file carries the link of its run.
+Each function simulates the run as far as it needs it, and each file carries the link of its run.
 PNG needs the package resvg-py, and GIF also Pillow; without them these functions raise Refused.
 They issue a MissingFontWarning if no installed font has one of the picture's characters.
 """
@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from protocols.kernel.authoring.message import label as arrow_label
 from protocols.kernel.run import Run
-from protocols.pictures import raster
+from protocols.pictures import preview_card, raster
 from protocols.pictures.json_export import run_json
 from protocols.pictures.mermaid_diagram import mermaid
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, parse_panels, parse_ticks
-from protocols.pictures.preview_card import neutral_preview_svg, preview_headline, preview_svg
+from protocols.pictures.preview_card import neutral_preview_svg, preview_headline
 from protocols.pictures.raster import MissingFontWarning
 from protocols.pictures.slide import slide_svg
 from protocols.pictures.storyboard import storyboard_svg
@@ -68,8 +68,11 @@ def storyboard_png(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> bytes
 
 
 def preview_png(run: Run) -> bytes:
-    """The 1200×630 picture of a link preview, with the result of the run."""
-    return raster.with_link(raster.rasterize(preview_svg(run)), DEFAULT_OPTIONS.link(run.scenario))
+    """The 1200×630 picture of a link preview, with the result of the run.
+
+    Of a run that goes on long after its last intervention, it shows the beginning.
+    """
+    return preview_card.preview_file(preview_card.previewed(run), run.scenario)
 
 
 def neutral_preview_png(title: str) -> bytes:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from math import ceil
 from typing import Final
 
@@ -15,6 +15,7 @@ from protocols.kernel.run import Run
 from protocols.pictures import lifeline_shapes, story_shapes
 from protocols.pictures.arrow_shapes import draw_arrows, draw_labels, route
 from protocols.pictures.arrow_styles import ArrowStyle, arrow_styles
+from protocols.pictures.beginning import DRAWN_EVENTS_MAX, first_part
 from protocols.pictures.event_labels import caption_of
 from protocols.pictures.label_space import LabelSpace
 from protocols.pictures.layout import MARGIN_PX, NUMBER_PX, Layout, place_events, place_lanes
@@ -27,12 +28,12 @@ from protocols.pictures.selection import (
     selected_events,
     selected_ticks,
     tick_range,
+    wanted_ticks,
 )
 from protocols.pictures.story import Story, read_story
 from protocols.pictures.themes import THEMES, Theme
 from protocols.pictures.timeline import ARROWS_MAX, SENDS, Timeline, read_timeline
 
-EVENTS_MAX: Final = 2_000
 DIAGRAM_HEIGHT_MAX_PX: Final = 6_000
 TITLE_PX: Final = 21
 HEADLINE_PX: Final = 17
@@ -50,6 +51,7 @@ class Drawing:
 
     title: str
     description: str
+    shown: range
     layout: Layout
     height: int
     fixed: list[Shape]
@@ -59,7 +61,21 @@ class Drawing:
 
 
 def draw(run: Run, options: PictureOptions) -> Drawing:
-    """Draws the selected events, or as many of the first ones as the limits allow."""
+    """Draws the selected events, or as many of the first ones as the limits allow.
+
+    The headline and the remarks are about the end of the selection. If that is far away, they are
+    about the end of what is drawn.
+    """
+    part = first_part(run, options)
+    if part is options:
+        return _draw(run, options, selected_ticks(run, options)[1])
+    last = wanted_ticks(run, options)[1]
+    fitting = _draw(run, part, last).shown  # only the layout shows how much fits
+    return _draw(run, replace(options, events=fitting.stop), last, is_cut=True)
+
+
+def _draw(run: Run, options: PictureOptions, last: int, *, is_cut: bool = False) -> Drawing:
+    """`last` is the last tick that was asked for. `is_cut`: the options select less than that."""
     theme, protocol = THEMES[options.theme], run.scenario.protocol
     situation = headline(run, options)
     story = read_story(run, options)
@@ -89,11 +105,12 @@ def draw(run: Run, options: PictureOptions) -> Drawing:
     moments = [one for one in story.moments if one.seq in timeline.shown or one.note]
     result += story_shapes.draw_list(moments, (MARGIN_PX, y + 12), room, LIST_PX, theme)
     y = max(y, _lowest(result) + 4)
-    guilt = read_guilt(run, selected_events(run, options).stop)
+    stop = selected_events(run, options).stop
+    guilt = read_guilt(run, stop)
     remarks = [
         *_violations(run, options, situation.sentence),
         *guilt.sentences,
-        *_omissions(timeline, options),
+        *_omissions(timeline, last, is_cut=is_cut or timeline.shown.stop < stop),
     ]
     if mutation := protocol.mutations.get(protocol.mutation):
         remarks.insert(0, f"{mutation.plate()}.")
@@ -104,6 +121,7 @@ def draw(run: Run, options: PictureOptions) -> Drawing:
     return Drawing(
         title=story.title or situation.text,
         description=" ".join([_summary(timeline), *(one.words for one in moments), *remarks]),
+        shown=timeline.shown,
         layout=layout,
         height=ceil(_lowest(fixed) + 18),
         fixed=[*backdrop, *fixed],
@@ -118,8 +136,8 @@ def draw(run: Run, options: PictureOptions) -> Drawing:
 
 def _within_limits(run: Run, selected: range, story: Story) -> range:
     drawn = story.unfolded(selected)
-    sends = [number for number in drawn[:EVENTS_MAX] if run.events[number].kind in SENDS]
-    excess = sends[ARROWS_MAX:] or drawn[EVENTS_MAX:]
+    sends = [number for number in drawn[:DRAWN_EVENTS_MAX] if run.events[number].kind in SENDS]
+    excess = sends[ARROWS_MAX:] or drawn[DRAWN_EVENTS_MAX:]
     return _ending_before(run, selected, excess[0]) if excess else selected
 
 
@@ -166,15 +184,15 @@ def _violations(run: Run, options: PictureOptions, title: str) -> Iterator[str]:
             yield f"{caption_of(protocol, event)}, at tick {event.at}.{reason} {required}"
 
 
-def _omissions(timeline: Timeline, options: PictureOptions) -> Iterator[str]:
+def _omissions(timeline: Timeline, last: int, *, is_cut: bool) -> Iterator[str]:
     run, shown = timeline.run, timeline.shown
     if earlier := sum(arrow.sent < shown.start for arrow in timeline.arrows):
         yield "Arrows that begin at the top edge were sent earlier."
     if timeline.omitted:
         yield f"Only {earlier} of these {earlier + timeline.omitted} messages are drawn."
-    if shown.stop == selected_events(run, options).stop:
+    if not is_cut:
         return
-    first, last = run.events[shown.stop].at, selected_ticks(run, options)[1]
+    first = run.events[shown.stop].at
     if not shown or run.events[shown.stop - 1].at == first:
         yield f"Tick {first} has too many events for one picture. Only its beginning is drawn."
         first += 1

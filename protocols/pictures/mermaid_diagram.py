@@ -16,6 +16,7 @@ from protocols.kernel.reporting.fault_words import nodes_named
 from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.kernel.simulation.event import Event, sides_of
+from protocols.pictures.beginning import first_part
 from protocols.pictures.drawn_exports import drawn_figure, drawn_mermaid
 from protocols.pictures.event_labels import action_note, honest_values, mark_notes
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
@@ -53,12 +54,12 @@ def mermaid(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     head = ["sequenceDiagram", f"%% {options.link(run.scenario)}"]
     if figure := drawn_figure(run):
         return _joined([*head, *drawn_mermaid(figure)]) + "\n"
-    selected = selected_events(run, options)
-    story = read_story(run, options)
+    part = first_part(run, options)
+    selected, story = selected_events(run, part), read_story(run, part)
     writer = _Writer(run, selected, story)
     title = [f"title {_escaped(story.title)}"] if story.title else []
     lines = [*head, *title, *writer.participants()]
-    situation = headline(run, options)
+    situation = headline(run, part)
     result = situation.text
     ending = (
         [writer.note(result if situation.word else f"Result: {result}")]
@@ -67,12 +68,15 @@ def mermaid(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     )
     ending += map(writer.note, writer.guilt.sentences)
     room = CHARACTERS_MAX - OMISSION_CHARACTERS - _length(_joined([*lines, *ending]))
+    omitted = None if part is options else run.events[selected.stop].at
     for tick, line in writer.statements():
         room -= _length(_joined(["", line]))
         if room < 0:
-            lines.append(writer.note(f"Too long for Mermaid: events from tick {tick} are omitted."))
+            omitted = tick
             break
         lines.append(line)
+    if omitted is not None:
+        lines.append(writer.note(f"Too long for Mermaid: events from tick {omitted} are omitted."))
     standing = (f"w{gap}" for gap in writer.gaps)
     lines += [
         f"deactivate {wall}"

@@ -15,6 +15,9 @@ from protocols.kernel.graphics.shapes import element, xml_text
 from protocols.kernel.graphics.text_width import FONT_FAMILY, shorten, text_width
 from protocols.kernel.reporting.key_moments import story_summary, story_title
 from protocols.kernel.run import Run
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.pictures import raster
+from protocols.pictures.beginning import shortened
 from protocols.pictures.options import DEFAULT_OPTIONS
 from protocols.pictures.preview_faults import fault_map
 from protocols.pictures.preview_map import draw_map, fitted
@@ -47,9 +50,28 @@ FLAG: Final = (
 )
 
 
+def previewed(run: Run) -> Run:
+    """The run itself, or the beginning that its preview shows."""
+    scenario = shortened(run.scenario)
+    return run if scenario is run.scenario else Run(scenario)
+
+
+def preview_file(shown: Run, linked: Scenario) -> bytes:
+    """The PNG for a link. `shown` is the run of `shortened(linked)`."""
+    card = preview_svg(shown, is_beginning=shown.scenario != linked)
+    return raster.with_link(raster.rasterize(card), DEFAULT_OPTIONS.link(linked))
+
+
+def preview_words(shown: Run, linked: Scenario) -> list[str]:
+    """The title, the summary and the result for the same link. Each may be empty."""
+    title, summary = preview_story(shown)
+    part = "" if shown.scenario == linked else f"Up to tick {shown.scenario.until}: "
+    return [title, *(text and part + text for text in (summary, shown.report()["result"]["text"]))]
+
+
 def preview_headline(run: Run) -> str:
-    """The situation at the end of the run. Its causes would not fit on the card."""
-    return headline(run, DEFAULT_OPTIONS, with_causes=False).text
+    """The situation at the end of the preview. Its causes would not fit on the card."""
+    return headline(previewed(run), DEFAULT_OPTIONS, with_causes=False).text
 
 
 def preview_story(run: Run) -> tuple[str, str]:
@@ -58,7 +80,7 @@ def preview_story(run: Run) -> tuple[str, str]:
     return ("", "") if preset_title(run) else (story_title(run, count), story_summary(run, count))
 
 
-def preview_svg(run: Run) -> str:
+def preview_svg(run: Run, *, is_beginning: bool = False) -> str:
     """The card of a run: its story above a map, or else its result above a small diagram."""
     situation = headline(run, DEFAULT_OPTIONS, with_causes=False)
     if title := preview_story(run)[0]:
@@ -73,6 +95,8 @@ def preview_svg(run: Run) -> str:
         picture = _diagram(summary)
     protocol = run.scenario.protocol
     caption = protocol.title
+    if is_beginning:
+        caption += f" · tick {run.scenario.until}"
     if shown < len(protocol.places):
         caption += f" · {shown} of {len(protocol.places)} nodes"
     return _card([*_brand(), *_caption(caption), *lines, *picture])

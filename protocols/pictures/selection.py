@@ -1,13 +1,18 @@
-"""The events that the options select, and the headline for them. Both finish the run first."""
+"""The events that the options select, and the headline for them.
+
+A run is simulated up to the first event after the selected ones, which shows that it goes on.
+"""
 
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from functools import lru_cache
+from math import inf
 from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import Malformed
+from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.reporting.violations import is_only_pending
 from protocols.kernel.run import Run, causes_of
 from protocols.kernel.scenario.link_parser import parse_scenario
@@ -35,9 +40,29 @@ class Headline(NamedTuple):
         return {"": theme.text, "Broken": theme.bad}.get(self.word, theme.warn)
 
 
+def count_until(run: Run, tick: int, events_max: int | None = None) -> int:
+    """How many events the run has up to the end of a tick, but at most `events_max`."""
+    events, most = run.events, inf if events_max is None else events_max
+    with collecting_rarely():
+        while not run.done and len(events) <= most and not (events and events[-1].at > tick):
+            run.extend(1)
+    return int(min(bisect_right(events, tick, key=lambda event: event.at), most))
+
+
+def wanted_ticks(run: Run, options: PictureOptions) -> tuple[int, int]:
+    """The first and the last tick that the link and the options allow. It simulates nothing."""
+    first, last = options.ticks or (0, run.scenario.until)
+    return first, min(last, run.scenario.until)
+
+
+def _simulated(run: Run, options: PictureOptions) -> list[Event]:
+    count_until(run, wanted_ticks(run, options)[1], options.events)
+    return run.events[: options.events]
+
+
 def selected_events(run: Run, options: PictureOptions) -> range:
     """The numbers of the selected events. Raises Malformed if the ticks begin after them."""
-    events = run.finish().events[: options.events]
+    events = _simulated(run, options)
     if options.ticks is None:
         return range(len(events))
     first, last = options.ticks
@@ -84,7 +109,7 @@ def _preset_titles(protocol: type[Protocol]) -> dict[str, str]:
 
 def selected_ticks(run: Run, options: PictureOptions) -> tuple[int, int]:
     """The first and the last selected tick."""
-    events = run.finish().events[: options.events]
+    events = _simulated(run, options)
     end = events[-1].at if events else 0
     first, last = options.ticks or (0, end)
     return first, min(last, end)

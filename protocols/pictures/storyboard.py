@@ -26,6 +26,7 @@ from protocols.kernel.views.layout.parts import (
 from protocols.kernel.views.layout.view_layout import lay_out_body, legend_items
 from protocols.kernel.views.palette import HUES
 from protocols.kernel.views.view_state import ShownCell
+from protocols.pictures.beginning import until_last_panel
 from protocols.pictures.drawn_exports import drawn_figure
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, sender_notes
 from protocols.pictures.selection import headline, preset_title
@@ -81,6 +82,7 @@ def storyboard_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     if drawn_figure(run):
         raise Malformed("A drawn diagram has no storyboard.", "Choose the diagram or the slide.")
     theme = THEMES[options.theme]
+    options = until_last_panel(run, options)
     panels, remark = _without_common_remark(read_panels(run, options))
     bodies = list(_bodies(panels))
     arrangement = max(_arrangements(panels, bodies), key=partial(_rank, panels))

@@ -18,7 +18,7 @@ FRAME_STEP_MIN_PX: Final = 10
 
 
 def svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
-    """The picture of a run, which it finishes first. The same input gives the same text.
+    """The picture of a run. The same input gives the same text.
 
     Of a very long run it draws the beginning and says which ticks are missing. Raises Malformed if
     `options.ticks` begins after the run.

@@ -56,7 +56,7 @@ class Drawing:
     """The rows of one run."""
 
     def __init__(self, run: Run, width: int, story: Story, selected: range) -> None:
-        """The run has ended. `selected` has the numbers of the events to draw."""
+        """`selected` has the numbers of the events to draw."""
         self.run = run
         self.story = story
         self.selected = selected
@@ -64,7 +64,7 @@ class Drawing:
         self.places = lifelines_until(run, selected.stop)
         self.partners = partner_changes(run, selected.stop)
         self.proofs = read_guilt(run, selected.stop).marks
-        end = run.events[-1].at if run.events else 0
+        end = run.events[selected.stop - 1].at if selected.stop else 0
         self.canvas = TextCanvas(tuple(self.places), max(6, 2 * len(str(end)) + 1) + 2, width)
         self.canvas.lines |= dict.fromkeys(filter(is_second_copy, self.places), DOWN)
         self.sent: dict[str, Event] = {}

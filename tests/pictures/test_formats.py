@@ -77,7 +77,7 @@ def test_mermaid_names_faults_and_the_result(scenario, pattern):
 
 @pytest.mark.slow
 def test_a_long_run_is_cut_at_the_limit_of_mermaid():
-    text = pictures.mermaid(run_of("byzantine-generals/?n=9&m=3"))
+    text = pictures.mermaid(run_of("byzantine-generals/?n=8&m=3"))
     assert len(text) <= mermaid_diagram.CHARACTERS_MAX
     assert "are omitted" in text and "Result: " in text
     assert mermaid_errors([text]) == [""]

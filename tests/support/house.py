@@ -29,7 +29,11 @@ NONDETERMINISTIC = {
 SYSTEM_IMPORTS = (
     ("protocols/__main__.py", "time"),
     ("protocols/frontends/browser/lab_jobs.py", "time"),
+    ("protocols/frontends/browser/exports.py", "time"),
     ("protocols/frontends/cli/check_command.py", "pathlib"),
+    ("protocols/frontends/cli/output_file.py", "os"),
+    ("protocols/frontends/cli/output_file.py", "pathlib"),
+    ("protocols/frontends/cli/progress.py", "time"),
     ("protocols/teaching/homework/marking.py", "time"),
     ("protocols/teaching/lessons/tasks.py", "time"),
     ("protocols/teaching/lessons/checker.py", "pathlib"),

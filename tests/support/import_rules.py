@@ -172,6 +172,8 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
 SERVER_MAY_IMPORT = (
     "protocols.__main__",
     "protocols.frontends.browser",
+    "protocols.frontends.cli.output_file",
+    "protocols.frontends.cli.progress",
     "protocols.search.bug_parameters",
     "protocols.cards",
     "protocols.comparison",
@@ -210,7 +212,7 @@ INFRASTRUCTURE: dict[str, tuple[str, ...]] = {
     "playground.infrastructure.child_processes": (),
     "playground.infrastructure.config": (),
     "playground.infrastructure.monitoring": (),
-    "playground.infrastructure.static_files": infrastructure("config"),
+    "playground.infrastructure.static_files": BASE,
     "playground.infrastructure.database": BASE,
     "playground.infrastructure.security": BASE,
     "playground.infrastructure.wire": BASE,

@@ -165,8 +165,9 @@ REPLIES: Final[dict[str, Any]] = {
     "check result": None,
     "example result": ExampleRun,
     **{
-        f"{name} result": File
+        f"{name} {key}": shape
         for name in ("svg", "mermaid", "text", "json", "view", "slide", "storyboard")
+        for key, shape in (("line", int), ("result", File))
     },
 }
 """by the reply's key; before `line` and `result` stands the name of the function that was called"""

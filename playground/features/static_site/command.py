@@ -13,6 +13,7 @@ from typing import Final
 
 from playground.features.static_site.folder import own_files, write_folder
 from protocols import Refused, errors, own_slugs, own_warnings, use_source
+from protocols.frontends.cli.progress import progress_line
 from protocols.own_file.commands import run_command
 from protocols.own_file.loading import Source, existing_file, names_file, names_folder, read_source
 from protocols.own_file.watchdog import start_watchdog
@@ -134,4 +135,5 @@ def _site_files(lessons: list[Path], source: Source | None) -> dict[str, bytes]:
         # Teach and “Which protocol?” leave their address to an own protocol.
         if resolve(f"/{slug}/").url_name not in ("stage", "teach", "which_protocol"):
             raise Refused(f"/{slug}/ is one of Parley's pages.", "Rename your protocol's file.")
-    return site_files(lessons, source)
+    with progress_line() as show:  # a log needs no line for work of a known length
+        return site_files(lessons, source, show if sys.stderr.isatty() else lambda _: None)

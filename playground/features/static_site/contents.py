@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from django.template.loader import render_to_string
@@ -25,7 +25,9 @@ from playground.features.web_page.views import PIECES, PYTHON_PIECES
 from protocols.own_file.loading import Source
 
 
-def site_files(lessons: Sequence[Path], source: Source | None) -> dict[str, bytes]:
+def site_files(
+    lessons: Sequence[Path], source: Source | None, progress: Callable[[str], None]
+) -> dict[str, bytes]:
     """By their paths in the folder. `source` is that of the own protocol, which is loaded.
 
     Writes the warnings about lessons to standard error.
@@ -33,7 +35,7 @@ def site_files(lessons: Sequence[Path], source: Source | None) -> dict[str, byte
     """
     tours = read_tours(lessons)
     sys.stderr.writelines(f"Warning: {one}\n" for tour in tours for one in tour.warnings)
-    site = Site(source)
+    site = Site(source, progress)
     add_stages(site)
     add_tours(site, tours)
     add_code_pages(site)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import gzip
 import json
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import cache
 from hashlib import sha256
 from typing import Any, Final
@@ -59,7 +59,8 @@ def with_entry(html: str, server_entry: str, entry: str, *, blocking: bool = Tru
 class Site:
     """Paths are those of the server, such as "/raft/" or "/learn/raft/3"."""
 
-    def __init__(self, source: Source | None = None) -> None:
+    def __init__(self, source: Source | None, progress: Callable[[str], None]) -> None:
+        self._progress = progress
         self.source = source
         """of the teacher's own protocol, which is already loaded"""
         self._files: dict[str, bytes] = {}
@@ -104,6 +105,7 @@ class Site:
         html = html.replace(_CHARSET, _CHARSET + _policy() + _check_script(), 1)
         html = html.replace("</head>", f"{_inline_style()}</head>", 1)
         self._pages[file] = _compact(html.replace("</body>", f"{end}</body>", 1))
+        self._progress(f"{len(self._pages)} pages and {len(self._recorded)} runs are ready.")
 
     def files(self) -> dict[str, bytes]:
         """The whole folder, by relative paths. A file comes after all files that it loads."""

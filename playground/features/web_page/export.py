@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import sys
-from pathlib import Path
-from secrets import token_hex
-from shutil import copymode
 
 from playground.features.web_page.saved_page import saved_page, subject_of
-from protocols import Refused, Scenario
+from protocols import Scenario
+from protocols.frontends.cli.output_file import write_output
 from protocols.teaching.link_fragment import read_notes
 
 
@@ -20,26 +18,5 @@ def export(scenario: Scenario, link: str, output: str, *, changes: bool, embed: 
     for problem in read_notes(link).problems:
         sys.stderr.write(f"Left out: {problem}\n")
     content = saved_page(subject_of(scenario), link, changes=changes, embed=embed).encode()
-    try:
-        if output == "-":
-            sys.stdout.buffer.write(content)
-            sys.stdout.flush()
-        elif (path := Path(output)).exists() and not path.is_file():
-            path.write_bytes(content)  # a pipe or a device; a folder raises
-        else:
-            _replace(path.resolve(), content)
-    except OSError as error:
-        raise Refused(f"Cannot write “{output}”: {error.strerror}.") from error
+    write_output(content, output)
     return len(content)
-
-
-def _replace(path: Path, content: bytes) -> None:
-    """Readers see the old file or the whole new one, also if the disk is full."""
-    draft = path.with_name(f".parley-{token_hex(8)}")
-    try:
-        draft.write_bytes(content)
-        if path.exists():
-            copymode(path, draft)
-        draft.replace(path)
-    finally:
-        draft.unlink(missing_ok=True)

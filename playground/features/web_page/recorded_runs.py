@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any, Final
 
 from protocols import Scenario, limits, parse
+from protocols.frontends.cli.progress import tick_progress
 from protocols.frontends.stage import Recording, record
 from protocols.frontends.stage.recording import EXTENSION_TICKS
 
@@ -31,11 +32,15 @@ def runs_to_record(
 
 
 def recordings(scenarios: Iterable[Scenario]) -> dict[str, Recording]:
-    """By `recording_key`; of the runs with one key, the first counts. Raises like `record`."""
+    """By `recording_key`; of the runs with one key, the first counts. Raises like `record`.
+
+    A long run shows its progress on standard error.
+    """
     found: dict[str, Recording] = {}
     for scenario in scenarios:
         if (key := recording_key(scenario)) not in found:
-            found[key] = record(scenario, _last_tick(scenario))
+            with tick_progress("Recording") as reached:
+                found[key] = record(scenario, _last_tick(scenario), reached)
     return found
 
 

@@ -18,9 +18,11 @@ import protocols
 from playground.features.sandbox.without_server import inline_python
 from playground.features.web_page.recorded_runs import recording_key, recordings, runs_to_record
 from playground.features.web_page.shell import shell
-from protocols import Refused, Run, Scenario, pictures
+from protocols import Refused, Scenario, pictures
+from protocols.frontends.cli.progress import follow
 from protocols.frontends.stage import Recording
 from protocols.own_file.loading import Source, loaded_source
+from protocols.pictures.preparation import prepare, run_for_export
 from protocols.teaching.link_fragment import Notes, fragment_fields, read_notes
 
 MARKER: Final = re.compile(r"<!--parley:(head|picture|run|python)-->")
@@ -131,7 +133,9 @@ def _opening_count(subject: Subject, recording: Recording, position: str) -> int
 
 def _picture(subject: Subject, events: int | None) -> str:
     """A slide, because it shows one moment and so does not grow with the run."""
-    run, options = Run(subject.scenario), pictures.PictureOptions(events=events)
+    run = run_for_export(subject.scenario, "slide.svg")
+    options = pictures.PictureOptions(events=events)
+    follow(prepare(run, "slide.svg", options), "Drawing a still picture", opening="")
     address = b64encode(pictures.slide_svg(run, options).encode()).decode()
     words = escape(f"A still picture of the run: {title_of(subject)}")
     return f'<img src="data:image/svg+xml;base64,{address}" alt="{words}">'

@@ -13,6 +13,7 @@ import warnings
 from collections.abc import Callable
 from contextlib import suppress
 from multiprocessing.connection import Connection
+from time import process_time
 from typing import Final
 
 from playground.infrastructure.body_store import Body, compressed
@@ -21,13 +22,17 @@ from playground.infrastructure.child_processes.child_limits import limit_this_pr
 from playground.infrastructure.render_pool import render_limits
 from playground.infrastructure.render_pool.job import Job, RenderBug
 from playground.infrastructure.render_pool.qr_code import qr_file
-from protocols import Refused, Run, errors, parse, pictures
-from protocols.pictures.preview_card import preview_story
+from protocols import Refused, Run, Scenario, errors, parse, pictures
+from protocols.pictures.beginning import shortened
+from protocols.pictures.preparation import STEADY_TICKS, prepare, run_for_export, within
+from protocols.pictures.preview_card import preview_file, preview_words
 from protocols.teaching.lessons.reader import read_lesson
 from protocols.teaching.lessons.tasks import solution_steps
 from protocols.tools.history.answer import answer as history_answer
 
 GZIP_LEVEL: Final = 6
+SIZE_SAMPLE_EVENTS: Final = 2_000
+"""from which the size of a JSON file is estimated"""
 FROM_RUN: Final[dict[str, Callable[[Run, pictures.PictureOptions], str | bytes]]] = {
     "run.svg": pictures.svg,
     "run.png": pictures.png,
@@ -40,9 +45,8 @@ FROM_RUN: Final[dict[str, Callable[[Run, pictures.PictureOptions], str | bytes]]
     "slide.png": pictures.slide_png,
     "storyboard.svg": pictures.storyboard_svg,
     "storyboard.png": pictures.storyboard_png,
-    "preview.png": lambda run, _: pictures.preview_png(run),
-    "story.json": lambda run, _: json.dumps([*preview_story(run), run.report()["result"]["text"]]),
 }
+PREVIEWS: Final = ("preview.png", "story.json")
 FROM_TEXT: Final[dict[str, Callable[[str], bytes]]] = {
     "neutral.png": pictures.neutral_preview_png,
     "qr.svg": lambda link: qr_file(link, "svg"),
@@ -83,13 +87,43 @@ def answer(job: Job) -> Body | Refused | RenderBug:
 def _render(job: Job) -> bytes:
     if job.kind in FROM_TEXT:
         made: str | bytes = FROM_TEXT[job.kind](job.subject)
+    elif job.kind in PREVIEWS:
+        made = _preview(job)
     else:
-        made = FROM_RUN[job.kind](Run(parse(job.subject)).finish(), job.options)
+        made = FROM_RUN[job.kind](_prepared(parse(job.subject), job), job.options)
     content = made.encode() if isinstance(made, str) else made
     if len(content) > (most := render_limits.file_max_bytes):
         sentence = f"This file has {len(content):,} bytes; the server sends at most {most:,}."
         raise errors.LimitReached(sentence, job.advice)
     return content
+
+
+def _preview(job: Job) -> str | bytes:
+    """A chat program shows no refusal, so a run that is too long gets a neutral preview."""
+    linked, is_picture = parse(job.subject), job.kind == "preview.png"
+    try:
+        shown = _prepared(shortened(linked), job)
+    except errors.LimitReached:
+        return pictures.neutral_preview_png(linked.protocol.title) if is_picture else "[]"
+    return preview_file(shown, linked) if is_picture else json.dumps(preview_words(shown, linked))
+
+
+def _prepared(scenario: Scenario, job: Job) -> Run:
+    """Raises LimitReached as soon as it is clear that the job would pass a limit.
+
+    It counts processor time, so that a busy server does not call a run too long.
+    """
+    name, advice = job.kind.removeprefix("run."), job.advice
+    run = run_for_export(scenario, name)
+    steps = prepare(run, name, job.options)
+    size, counted, most = 0, 0, render_limits.file_max_bytes
+    for step in within(steps, render_limits.slow_seconds, process_time, advice):
+        if job.kind == "run.json" and step.ready >= SIZE_SAMPLE_EVENTS:
+            size, counted = size + sum(map(len, run.lines[counted : step.ready])), step.ready
+            if size * (step.expected / counted if step.tick >= STEADY_TICKS else 1) > most:
+                said = f"This file would be too large; the server sends at most {most:,} bytes."
+                raise errors.LimitReached(said, advice)
+    return run
 
 
 if __name__ == "__main__":

@@ -16,7 +16,7 @@ KINDS_WITH_TICKS: Final = frozenset(
 class Job(NamedTuple):
     """Equal jobs give the same bytes.
 
-    `kind` is a key of a table in child.py. `subject` is a canonical scenario, or the link of a QR
+    `kind` is listed in child.py. `subject` is a canonical scenario, or the link of a QR
     code or of a task, the title of a neutral preview, or the text of a lesson or a history.
     """
 
@@ -30,6 +30,8 @@ class Job(NamedTuple):
         """How to ask for less, after the job has reached a limit."""
         if self.kind in KINDS_WITH_TICKS:
             return "Choose a shorter run, or a part of it, for example with ticks=0-50."
+        if self.kind.startswith("slide."):
+            return "Choose an earlier moment, for example with ticks=0-50."
         return "Choose a shorter run with a smaller “until”, for example until=50."
 
 

@@ -9,7 +9,7 @@ from typing import Any, Final, NoReturn
 from urllib.parse import quote
 
 import protocols
-from protocols.frontends.cli.run_output import STANDARD_OUTPUT
+from protocols.frontends.cli.output_file import STANDARD_OUTPUT
 from protocols.kernel.authoring.free_play import free_play_of
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 from protocols.kernel.scenario.link_parser import protocol_and_pieces

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from protocols import Refused
-from protocols.frontends.cli.run_output import STANDARD_OUTPUT, write_output
+from protocols.frontends.cli.output_file import STANDARD_OUTPUT, write_output
 from protocols.own_file.loading import existing_file, read_source, use_file
 from protocols.teaching.homework.assignment import caution, read_assignment
 from protocols.teaching.homework.linked_code import comparable

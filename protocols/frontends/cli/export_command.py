@@ -12,8 +12,10 @@ import protocols
 from protocols import Refused, Scenario
 from protocols.frontends.cli import run_output
 from protocols.frontends.cli.arguments import scenario_text
+from protocols.frontends.cli.output_file import STANDARD_OUTPUT, check_writable, write_output
 from protocols.kernel.scenario.link_parser import protocol_and_pieces
 from protocols.kernel.scenario.link_text import split_link
+from protocols.pictures.options import DEFAULT_OPTIONS
 
 PAGE_OPTIONS: Final = ("changes", "embed")
 PICTURE_OPTIONS: Final = (
@@ -50,6 +52,7 @@ def export(options: argparse.Namespace, plain: list[str], save: SaveWebPage | No
     if options.output is None:
         raise Refused("Which file?", "Add --output run.html.")
     name = run_output.chosen_format(options.format, options.output, with_web_page=True)
+    check_writable(options.output)
     if name != run_output.WEB_PAGE:
         return _write_picture(scenario, options, plain)
     if given := _first_given(options, PICTURE_OPTIONS):
@@ -60,7 +63,8 @@ def export(options: argparse.Namespace, plain: list[str], save: SaveWebPage | No
     link = next(word for word in plain if not re.match(r"[^\W\d]\w*=", word))
     size = save(scenario, link, options)
     if scenario.slug in protocols.own_slugs():  # the page tells its readers of these mistakes
-        mistakes = run_output.display_mistakes(protocols.Run(scenario).finish())
+        run = run_output.prepared_run(scenario, name, DEFAULT_OPTIONS)
+        mistakes = run_output.display_mistakes(run)
         sys.stderr.writelines(f"Warning: {one}\n" for one in mistakes)
     return _written(options.output, size)
 
@@ -103,12 +107,13 @@ def _write_picture(scenario: Scenario, options: argparse.Namespace, plain: list[
         raise Refused(f"--{given} is only for a web page.", hint)
     options.theme = options.theme or "light"
     name, picture = run_output.export_name(options), run_output.picture_options(options, plain)
-    content = run_output.exported(protocols.Run(scenario).finish(), name, picture, options.width)
-    run_output.write_output(content, options.output)
+    run = run_output.prepared_run(scenario, name, picture)
+    content = run_output.exported(run, name, picture, options.width)
+    write_output(content, options.output)
     return _written(options.output, len(content))
 
 
 def _written(output: str, size: int) -> str:
     """The line about a file of so many bytes; empty for standard output."""
     amount = f"{size / 1e6:.1f} MB" if size >= 1e6 else f"{max(round(size / 1e3), 1)} kB"
-    return "" if output == run_output.STANDARD_OUTPUT else f"Wrote {output} ({amount})."
+    return "" if output == STANDARD_OUTPUT else f"Wrote {output} ({amount})."

@@ -1,22 +1,25 @@
-"""Writes a run as a picture or another export, to a file or to standard output."""
+"""Makes a picture or another export of a run, as the options of a command ask for it."""
 
 from __future__ import annotations
 
 import argparse
-import io
 import json
 import re
 import sys
 import warnings
 from typing import Final
 
-from protocols import Refused, Run, errors, pictures
+from protocols import Refused, Run, Scenario, errors, own_slugs, pictures
+from protocols.frontends.cli.output_file import STANDARD_OUTPUT
+from protocols.frontends.cli.progress import follow, tick_progress
 from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.evidence import DeclaredEvidence
 from protocols.kernel.authoring.free_play import usual_requests_of
 from protocols.kernel.authoring.situation import DeclaredSituation
 from protocols.kernel.authoring.try_this import tries_of
 from protocols.kernel.scenario.link_notes import read_notes
+from protocols.pictures.beginning import shortened
+from protocols.pictures.preparation import prepare, run_for_export
 
 FORMAT_OF_SUFFIX: Final = {
     "svg": "svg",
@@ -30,7 +33,6 @@ FORMAT_OF_SUFFIX: Final = {
     "htm": "html",
 }
 BINARY_FORMATS: Final = ("png", "gif")
-STANDARD_OUTPUT: Final = "-"
 WEB_PAGE: Final = "html"
 WEB_PAGE_HINT: Final = "Use `parley export`, or in a checkout `python -m playground export`."
 
@@ -100,6 +102,32 @@ def export_name(options: argparse.Namespace) -> str:
     return f"{kind}.{name}"
 
 
+def prepared_run(scenario: Scenario, name: str, options: pictures.PictureOptions) -> Run:
+    """The run, as far as that format needs it. A long run shows its progress."""
+    # An author also learns of the mistakes that only the layout of a view shows.
+    run = Run(scenario) if scenario.slug in own_slugs() else run_for_export(scenario, name)
+    follow(prepare(run, name, options))
+    return run
+
+
+def violates_safety(run: Run) -> bool:
+    """Also after the part that was drawn. Of a run that goes on long after its last intervention,
+    only the beginning counts, and standard error says so.
+    """
+    last = run.scenario.until if run.done else shortened(run.scenario).until
+    with tick_progress("Checking the properties") as reached:
+        while run.world.now <= last and run.extend(1):
+            reached(run.world.now, last)
+    rows = run.report()["properties"]
+    is_violated = any((one["type"], one["status"]) == ("safety", "violated") for one in rows)
+    if not (run.done or is_violated):
+        sys.stderr.write(
+            f"The properties were checked up to tick {run.world.now}. "
+            "To check the whole run, use --format json.\n"
+        )
+    return is_violated
+
+
 def display_mistakes(run: Run) -> list[str]:
     """Why state views, the situation, the evidence or buttons have stopped, with file and line.
 
@@ -167,18 +195,3 @@ def _content(run: Run, name: str, options: pictures.PictureOptions, width: int) 
         case _:
             text = pictures.text(run, options, width)
     return text.encode()
-
-
-def write_output(content: bytes, output: str) -> None:
-    """Replaces the file, or writes to standard output. Raises Refused if the system cannot."""
-    try:
-        if output == STANDARD_OUTPUT:
-            sys.stdout.buffer.write(content)
-            sys.stdout.flush()
-        else:
-            with open(output, "wb") as file:  # noqa: PTH123 (the simulation does not import pathlib)
-                file.write(content)
-    except BrokenPipeError:
-        sys.stdout = io.StringIO()  # otherwise Python flushes again when it exits, and complains
-    except OSError as error:
-        raise Refused(f"Cannot write “{output}”: {error.strerror}.") from error

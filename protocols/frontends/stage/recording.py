@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Callable
 from typing import Any, Final, TypedDict
 
 from protocols.frontends.stage.revisions import Revisions
@@ -31,9 +32,12 @@ class Recording(TypedDict):
     ends: list[End]
 
 
-def record(scenario: Scenario, until: int = 0) -> Recording:
+def record(
+    scenario: Scenario, until: int = 0, progress: Callable[[int, int], None] | None = None
+) -> Recording:
     """Simulate the run. A live run is then extended as the page would, at least to tick `until`.
 
+    `progress` gets the tick of each frame, and the last tick.
     Raises Refused if a live run cannot be that long, and whatever the protocol raises.
     """
     revisions = Revisions()
@@ -47,6 +51,8 @@ def record(scenario: Scenario, until: int = 0) -> Recording:
             continue
         recording["header"] = frame.header or recording["header"]
         recording["events"] += [json.loads(one) for one in frame.events if isinstance(one, bytes)]
+        if progress and recording["events"]:
+            progress(recording["events"][-1]["at"], max(scenario.until, until))
         if frame.report is None:
             continue
         reached, count = frame.until or 0, len(recording["events"])

@@ -259,10 +259,10 @@ def test_a_reader_who_leaves_early_is_no_error() -> None:
 def test_our_own_bug_is_not_mistaken_for_a_verdict(
     say: Say, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def break_down(run: protocols.Run) -> protocols.Run:
+    def break_down(run: protocols.Run, _events: int) -> bool:
         raise protocols.errors.ProtocolBug("something broke", run.scenario.text)
 
-    monkeypatch.setattr(protocols.Run, "finish", break_down)
+    monkeypatch.setattr(protocols.Run, "extend", break_down)
     status, _, err = say("run", LIAR)
     assert status == 4
     assert err.endswith(f"python -m protocols run '{LIAR}'\n")
