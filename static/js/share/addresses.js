@@ -12,9 +12,14 @@ import { currentPath, siteOrigin } from "../ui/site.js";
  * @property {string} [panels] the ticks of a storyboard as typed, or empty for the default
  */
 /**
+ * @typedef {object} Watcher of work that may take long
+ * @property {AbortSignal} signal cancels the work
+ * @property {(tick: number) => void} [onTick] the tick that it has reached, where that is known
+ */
+/**
  * @typedef {object} Files the run as files; both reject with a sentence for the user
- * @property {(suffix: string, options: PictureOptions) => Promise<Blob>} load
- * @property {(options: PictureOptions) => Promise<string>} preview the address of an image
+ * @property {(suffix: string, options: PictureOptions, watcher: Watcher) => Promise<Blob>} load
+ * @property {(options: PictureOptions, watcher: Watcher) => Promise<string>} preview the address of an image
  */
 /** @typedef {import("../text/link-notes.js").Notes} Notes */
 

@@ -2,11 +2,13 @@
 import { copyWhenLoaded } from "../ui/clipboard.js";
 import { button, el, fill, set } from "../ui/dom.js";
 import { saveAs } from "../ui/save-file.js";
+import { withProgress } from "./progress.js";
 
 const CONFIRMATION_MS = 2_000;
 
-/** @param {HTMLElement} notice where errors appear, and texts to copy by hand */
-export function createButtons(notice) {
+/** @param {HTMLElement} notice where errors and progress appear, and texts to copy by hand
+ * @param {AbortSignal} closed */
+export function createButtons(notice, closed) {
   /** @param {string} label @param {string} name for screen readers; it contains the label
    * @param {() => Promise<string>} act resolves to the confirmation, or to nothing */
   function action(label, name, act) {
@@ -53,5 +55,8 @@ export function createButtons(notice) {
     return "";
   }
 
-  return { action, save, copyPicture, copy };
+  /** @param {(watcher: import("./addresses.js").Watcher) => Promise<Blob>} load */
+  const watched = (load) => withProgress(notice, closed, load);
+
+  return { action, watched, save, copyPicture, copy };
 }

@@ -52,7 +52,7 @@ export async function openShareDialog(stage, options = {}) {
     files: () => (ownFiles ?? filesOf)(shared.link(), joinUntil(state)),
     // While the stage hides the future, the picture must not show it.
     options: { kind: "run", theme: "light", part: state.spoilers ? "" : `events=${state.count}` },
-    buttons: createButtons(notice),
+    buttons: createButtons(notice, closing.signal),
     closed: closing.signal,
     close: () => dialog.close(),
     showTab: (name) => tabs.choose(name, true),

@@ -14,8 +14,9 @@ const NOT_OFFERED =
 
 /** @param {Shared} shared @param {import("../ui/dom.js").Child} webPage @returns {Tab} */
 export function fileTab(shared, webPage) {
-  const { action, save, copy } = shared.buttons;
-  const file = (/** @type {string} */ suffix) => shared.files().load(suffix, shared.options);
+  const { action, watched, save, copy } = shared.buttons;
+  const file = (/** @type {string} */ suffix) =>
+    watched((watcher) => shared.files().load(suffix, shared.options, watcher));
   const copyFile = (/** @type {string} */ suffix) => copy(file(suffix).then((content) => content.text()));
   const gif = action("Save GIF", "Save GIF animation", () => save(`${shared.state.description.slug}.gif`, file("gif")));
   const rows = [

@@ -12,8 +12,8 @@ import { dataAddress } from "./svg-to-png.js";
 export const download = async (address, options) => (await request(address, options)).blob();
 
 /** An image element cannot read why the server refuses, so a request comes first; the browser caches it.
- * @param {string} address */
-export const checked = (address) => download(address).then(() => address);
+ * @param {string} address @param {AbortSignal} [signal] */
+export const checked = (address, signal) => download(address, { signal }).then(() => address);
 
 /** @param {string} link that the files carry @param {string} scenario of the link @returns {Files} */
 export function filesOf(link, scenario) {
@@ -22,13 +22,13 @@ export function filesOf(link, scenario) {
   // The title and the notes are posted, so that no address on the server repeats them.
   const body = notesIn(link);
   /** @type {Files["load"]} */
-  const load = (suffix, options) =>
-    download(fileAddress(new URL(link), suffix, options), body ? { method: "POST", body } : {});
+  const load = (suffix, options, { signal }) =>
+    download(fileAddress(new URL(link), suffix, options), body ? { method: "POST", body, signal } : { signal });
   return {
     load,
-    preview: async (options) =>
+    preview: async (options, watcher) =>
       body
-        ? dataAddress(await (await load("svg", options)).text())
-        : checked(fileAddress(new URL(link), "svg", options)),
+        ? dataAddress(await (await load("svg", options, watcher)).text())
+        : checked(fileAddress(new URL(link), "svg", options), watcher.signal),
   };
 }

@@ -5,6 +5,7 @@ import { lacks } from "../ui/site.js";
 import { qrAddress } from "./addresses.js";
 import { checked, download } from "./files.js";
 import { imageOrReason, option, row } from "./pieces.js";
+import { withProgress } from "./progress.js";
 
 /** @typedef {import("../store.js").State} State */
 /** @typedef {import("./addresses.js").PictureOptions} PictureOptions */
@@ -16,9 +17,11 @@ const DRAWN_KINDS = { Slide: "slide", Diagram: "run" };
 /** @param {Shared} shared @returns {import("./types.js").Tab} */
 export function pictureTab(shared) {
   const { state, options, files } = shared;
-  const { action, save, copyPicture } = shared.buttons;
+  const { action, watched, save, copyPicture } = shared.buttons;
   const waiting = lacks("server") ? "Python starts, and then draws the picture…" : "Drawing…";
   const preview = imageOrReason("The picture of this run", waiting);
+  let drawing = new AbortController();
+  shared.closed.addEventListener("abort", () => drawing.abort());
   /** What the other kinds of picture have instead of the diagram's options. */
   const kinds = { slide: { part: `events=${state.count}` }, run: {}, storyboard: { part: options.part, panels: "" } };
   /** @type {PictureOptions["kind"]} */
@@ -29,7 +32,7 @@ export function pictureTab(shared) {
     Object.assign(settings, changed);
     draw();
   };
-  const file = (/** @type {string} */ suffix) => files().load(suffix, chosen());
+  const file = (/** @type {string} */ suffix) => watched((watcher) => files().load(suffix, chosen(), watcher));
   const name = (/** @type {string} */ suffix) => `${slug}${kind === "run" ? "" : `-${kind}`}.${suffix}`;
   const unfolded = option("Show all ticks", "also those with only heartbeats and retries");
   unfolded.input.addEventListener("change", () => change(options, { showsAll: unfolded.input.checked }));
@@ -80,7 +83,9 @@ export function pictureTab(shared) {
   function draw() {
     show(parts, kind === "run" && !drawn);
     show(ticks, kind === "storyboard");
-    void preview.load(files().preview(chosen()));
+    drawing.abort();
+    drawing = new AbortController();
+    void preview.load(withProgress(frame, drawing.signal, (watcher) => files().preview(chosen(), watcher)));
   }
 }
 
@@ -113,8 +118,8 @@ function panelsField(onInput) {
 
 /** The choice of the part of the run, and the fields for a range of ticks.
  * @param {State} state @param {string} chosen @param {(part: string) => void} onChoice */
-function partChoice({ trace, count }, chosen, onChoice) {
-  const max = trace.events[trace.events.length - 1]?.at ?? 0;
+function partChoice({ trace, count, until }, chosen, onChoice) {
+  const max = trace.partial ? until : (trace.events[trace.events.length - 1]?.at ?? 0);
   const [first, last] = [0, max].map(
     (value) => /** @type {HTMLInputElement} */ (el("input", { class: "field", type: "number", min: 0, max, value })),
   );

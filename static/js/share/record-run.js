@@ -22,10 +22,11 @@ function lastTick({ header, ends }) {
  * Rejects with a sentence for the user. It closes the connection.
  * @param {import("../connection/reconnecting-socket.js").Wire} wire a new one, which is not open yet
  * @param {string} scenario
- * @param {{signal: AbortSignal, extend: boolean}} options `extend`: whether a live run goes on beyond its `until`
+ * @param {{signal: AbortSignal, extend: boolean, onTick?: (tick: number, last: number) => void}} options
+ *   `extend`: whether a live run goes on beyond its `until`
  * @returns {Promise<Recording>}
  */
-export function recordRun(wire, scenario, { signal, extend }) {
+export function recordRun(wire, scenario, { signal, extend, onTick }) {
   const recording = /** @type {Recording} */ (
     /** @type {unknown} */ ({ header: null, events: [], causes: [], ends: [] })
   );
@@ -41,6 +42,7 @@ export function recordRun(wire, scenario, { signal, extend }) {
     // The first run on a connection has no earlier one to refer to.
     for (const event of /** @type {Recording["events"]} */ (events)) recording.events.push(event);
     recording.causes.push(...causes);
+    onTick?.(recording.events.at(-1)?.at ?? 0, until || recording.header.until);
     if (!report || explaining) return false;
     recording.ends.push({ until, count: recording.events.length, digest, report });
     if (!(extend && until > 0 && report.end?.reason === "horizon" && until < lastTick(recording))) return true;

@@ -2,11 +2,13 @@
 import { localSource } from "../connection/local-source.js";
 import { request } from "../connection/request.js";
 import { recordingKey } from "../standalone/recording.js";
+import { splitUntil } from "../text/live-text.js";
 import { button, el, fill, set, setText } from "../ui/dom.js";
 import { toBase64 } from "../ui/packing.js";
 import { saveAs } from "../ui/save-file.js";
 import { filesOf } from "./files.js";
 import { option, row } from "./pieces.js";
+import { withProgress } from "./progress.js";
 import { recordRun } from "./record-run.js";
 import { sandboxFiles } from "./sandbox-files.js";
 import { filledShell, linkOfPage, momentOf, runsToRecord } from "./web-page.js";
@@ -14,9 +16,12 @@ import { filledShell, linkOfPage, momentOf, runsToRecord } from "./web-page.js";
 /** @typedef {import("./web-page.js").Moment} Moment */
 /** @typedef {import("./types.js").Stage} Stage */
 /** @typedef {import("./types.js").OwnCode} OwnCode */
-/** @typedef {{changes: boolean, embed: boolean, signal: AbortSignal, say: (sentence: string) => void}} Order */
+/** @typedef {{changes: boolean, embed: boolean, signal: AbortSignal, say: (sentence: string) => void,
+ *   onTick: (tick: number, last?: number) => void}} Order */
 
 const SAVE = "Save as a web page";
+const LONG_TICKS = 3_000;
+const LONG = "This run is long. For a shorter one, write a smaller number after “until=” in the address.";
 const HIDDEN =
   "The class does not see all of this run, and a web page would show it. " +
   "Save a picture of this moment, or wait until the teacher shows the future and no question or game is open.";
@@ -35,6 +40,7 @@ export function webPageSection(shared) {
   );
   const embed = option("Small form for slides", "Only the diagram and its playback, to show in a frame.");
   const status = el("p", { class: "small", role: "status" });
+  const progress = el("div");
   const save = button({ class: "button button-main", id: "save-page" }, onSave, SAVE);
   const opens = first.endsHere
     ? "It ends at this moment, because the class does not see the future."
@@ -46,22 +52,23 @@ export function webPageSection(shared) {
     !first.endsHere && changes.node,
     embed.node,
     status,
+    progress,
   );
 
   async function onSave() {
     if (save.hasAttribute("aria-disabled")) return;
     const say = (/** @type {string} */ sentence) => fill(status, sentence);
-    const order = { changes: changes.input.checked, embed: embed.input.checked, signal: closed, say };
+    const order = { changes: changes.input.checked, embed: embed.input.checked, say };
     setBusy(true);
     try {
       if (own?.loaded) say("Running your code…");
       await own?.loaded?.();
       // A live run plays on behind the dialog, but an edit may have replaced the run.
       const moment = /** @type {Moment} */ (own?.loaded && now()?.description !== first?.description ? now() : first);
+      const noted = { ...moment, notes: { ...shared.notes, sees: stage.store.get().sees } };
       const page = new Blob([
-        await webPage(stage, { ...moment, notes: { ...shared.notes, sees: stage.store.get().sees } }, own, order),
+        await withProgress(progress, closed, (watcher) => webPage(stage, noted, own, { ...order, ...watcher })),
       ]);
-      if (closed.aborted) return;
       const name = `${moment.description.slug}${order.embed ? "-embed" : ""}.html`;
       saveAs(name, page, "text/html");
       shared.close();
@@ -75,6 +82,7 @@ export function webPageSection(shared) {
   /** @param {boolean} isBusy */
   function setBusy(isBusy) {
     set(save, { "aria-disabled": isBusy && "true" });
+    save.classList.toggle("button-main", !isBusy);
     setText(save, isBusy ? "Wait…" : SAVE);
     for (const { input } of [changes, embed]) input.disabled = isBusy;
   }
@@ -93,8 +101,8 @@ async function pythonPiece(hasOwnCode) {
 }
 
 /** @param {Stage} stage @param {Moment} moment @param {OwnCode | undefined} own @param {Order} order */
-async function webPage(stage, moment, own, { changes, embed, signal, say }) {
-  say("Recording the run…");
+async function webPage(stage, moment, own, { changes, embed, signal, say, onTick }) {
+  say(`Recording the run…${splitUntil(moment.scenario).until > LONG_TICKS ? ` ${LONG}` : ""}`);
   const shell = await piece(embed ? "embed" : "stage");
   const code = await codeOf(own, changes);
   /** @type {import("./web-page.js").Contents["recordings"]} */
@@ -102,17 +110,20 @@ async function webPage(stage, moment, own, { changes, embed, signal, say }) {
   for (const text of runsToRecord(moment)) {
     // A connection that is "busy" does not change from polling to a WebSocket.
     const wire = stage.connect("", () => true);
-    recordings[recordingKey(text)] = await recordRun(wire, text, { signal, extend: !moment.endsHere });
+    recordings[recordingKey(text)] = await recordRun(wire, text, { signal, onTick, extend: !moment.endsHere });
   }
   say("Drawing a picture for readers without JavaScript…");
   const link = linkOfPage(moment, recordings);
   const files = own?.call
     ? sandboxFiles(own.call, link, async () => moment.scenario)
     : filesOf(stage.origin + link, moment.scenario);
-  const picture = await files.load("svg", { kind: "slide", theme: "light", part: `events=${moment.count}` }).then(
-    (file) => file.text(),
-    () => "",
-  ); // the page plays without it
+  const picture = await files
+    .load("svg", { kind: "slide", theme: "light", part: `events=${moment.count}` }, { signal, onTick })
+    .then(
+      (file) => file.text(),
+      () => "",
+    ); // the page plays without it
+  signal.throwIfAborted();
   if (changes) say("Adding Python…");
   const python = changes ? await pythonPiece("source" in code) : "";
   return filledShell(shell, moment, { recordings, picture, code, python });
