@@ -105,7 +105,7 @@ class Site:
         html = html.replace(_CHARSET, _CHARSET + _policy() + _check_script(), 1)
         html = html.replace("</head>", f"{_inline_style()}</head>", 1)
         self._pages[file] = _compact(html.replace("</body>", f"{end}</body>", 1))
-        self._progress(f"{len(self._pages)} pages and {len(self._recorded)} runs are ready.")
+        self._progress(f"Pages: {len(self._pages)}. Recorded runs: {len(self._recorded)}.")
 
     def files(self) -> dict[str, bytes]:
         """The whole folder, by relative paths. A file comes after all files that it loads."""
