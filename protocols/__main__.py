@@ -216,7 +216,7 @@ def _run(options: argparse.Namespace, plain: list[str]) -> int:
         return 0
     check_writable(options.output)
     run = run_output.prepared_run(scenario, options.format, picture)
-    is_violated = run_output.violates_safety(run)
+    is_violated = run_output.violates_safety(run, picture)
     if options.output != STANDARD_OUTPUT or options.format not in ("text", "json"):
         content = run_output.exported(run, options.format, picture, options.width)
         write_output(content, options.output)

@@ -1,6 +1,7 @@
 """Pictures and other exports of a run: `from protocols import pictures`.
 
-Each function simulates the run as far as it needs it, and each file carries the link of its run.
+Each function simulates the run to its end; with more than 3,000 ticks, only as far as it shows it.
+Each file carries the link of its run.
 PNG needs the package resvg-py, and GIF also Pillow; without them these functions raise Refused.
 They issue a MissingFontWarning if no installed font has one of the picture's characters.
 """

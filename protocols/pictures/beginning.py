@@ -14,10 +14,8 @@ from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Delay, Intervention, Lag, Pause
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.pictures.options import PictureOptions
-from protocols.pictures.selection import count_until, is_violation, wanted_ticks
+from protocols.pictures.selection import LONG_TICKS, count_until, is_violation, wanted_ticks
 
-LONG_TICKS: Final = 3_000
-"""the largest default `until` in the library; 12 minutes of free play at normal speed"""
 PREVIEW_MIN_TICKS: Final = 100
 EFFECT_TICKS: Final = 80
 """after the last intervention, in which a preview expects its effect"""

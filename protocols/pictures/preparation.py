@@ -14,14 +14,13 @@ from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX, LIVE_TICKS
 from protocols.kernel.run import Run, omit_layouts
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.pictures.beginning import (
-    LONG_TICKS,
     growing_parts,
     is_long,
     named_tick,
     until_last_panel,
 )
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
-from protocols.pictures.selection import count_until, wanted_ticks
+from protocols.pictures.selection import LONG_TICKS, ExportRun, count_until, wanted_ticks
 
 DIAGRAMS: Final = frozenset({"svg", "png", "gif", "mermaid", "mmd"})
 """the formats that show only the beginning of a long run"""
@@ -44,7 +43,7 @@ class Step(NamedTuple):
 
 def run_for_export(scenario: Scenario, name: str) -> Run:
     """A run that lays out only those state views that the format of that name draws."""
-    run = Run(scenario)
+    run = ExportRun(scenario)
     # A storyboard says why a view has stopped, which only its layouts may show.
     if not name.startswith("storyboard") or scenario.until > LONG_TICKS:
         omit_layouts(run, LIVE_EVENTS_MAX)

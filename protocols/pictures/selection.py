@@ -21,6 +21,14 @@ from protocols.pictures.options import PictureOptions
 from protocols.pictures.themes import Theme
 
 PROTOCOLS_KEPT: Final = 64  # with their parsed presets; each edit of an own protocol is another
+LONG_TICKS: Final = 3_000
+"""the largest default `until` in the library; 12 minutes of free play at normal speed"""
+
+
+class ExportRun(Run):
+    """A run that nobody reads after its export. Any other run of up to LONG_TICKS is finished,
+    because programs rely on that when they ask for its report afterwards.
+    """
 
 
 class Headline(NamedTuple):
@@ -56,6 +64,8 @@ def wanted_ticks(run: Run, options: PictureOptions) -> tuple[int, int]:
 
 
 def _simulated(run: Run, options: PictureOptions) -> list[Event]:
+    if run.scenario.until <= LONG_TICKS and not isinstance(run, ExportRun):
+        run.finish()
     count_until(run, wanted_ticks(run, options)[1], options.events)
     return run.events[: options.events]
 

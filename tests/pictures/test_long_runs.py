@@ -15,6 +15,7 @@ from protocols.__main__ import main
 from protocols.frontends.cli import progress
 from protocols.pictures import PictureOptions
 from protocols.pictures.beginning import shortened
+from protocols.pictures.preparation import run_for_export
 
 RAFT = "raft/?n=3&live=1&until=1000000"
 SWIM = "swim/?live=1&until=1000000"
@@ -32,9 +33,9 @@ FORMATS = [
 @pytest.mark.parametrize("options", [PictureOptions(ticks=(5, 20)), PictureOptions(events=30)])
 def test_a_part_is_simulated_alone_and_looks_as_in_the_finished_run(write, options):
     scenario = parse("raft/?n=3&live=1&until=120&do=crash:s1@12&do=recover:s1@60")
-    run = Run(scenario)
-    assert write(run, options) == write(Run(scenario).finish(), options)
-    assert run.world.now < 30
+    run, callers = run_for_export(scenario, "svg"), Run(scenario)
+    assert write(run, options) == write(callers, options)
+    assert run.world.now < 30 and callers.done
 
 
 def test_a_storyboard_ends_with_its_last_panel():

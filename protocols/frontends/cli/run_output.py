@@ -20,6 +20,7 @@ from protocols.kernel.authoring.try_this import tries_of
 from protocols.kernel.scenario.link_notes import read_notes
 from protocols.pictures.beginning import shortened
 from protocols.pictures.preparation import prepare, run_for_export
+from protocols.pictures.selection import ExportRun
 
 FORMAT_OF_SUFFIX: Final = {
     "svg": "svg",
@@ -105,16 +106,17 @@ def export_name(options: argparse.Namespace) -> str:
 def prepared_run(scenario: Scenario, name: str, options: pictures.PictureOptions) -> Run:
     """The run, as far as that format needs it. A long run shows its progress."""
     # An author also learns of the mistakes that only the layout of a view shows.
-    run = Run(scenario) if scenario.slug in own_slugs() else run_for_export(scenario, name)
+    run = ExportRun(scenario) if scenario.slug in own_slugs() else run_for_export(scenario, name)
     follow(prepare(run, name, options))
     return run
 
 
-def violates_safety(run: Run) -> bool:
-    """Also after the part that was drawn. Of a run that goes on long after its last intervention,
-    only the beginning counts, and standard error says so.
+def violates_safety(run: Run, options: pictures.PictureOptions) -> bool:
+    """Also after the part that was drawn. If the options select a part of a live run that goes on
+    long after its last intervention, only the beginning counts, and standard error says so.
     """
-    last = run.scenario.until if run.done else shortened(run.scenario).until
+    is_part = run.scenario.live and not run.done and (options.ticks or options.events is not None)
+    last = (shortened(run.scenario) if is_part else run.scenario).until
     with tick_progress("Checking the properties") as reached:
         while run.world.now <= last and run.extend(1):
             reached(run.world.now, last)
