@@ -1,7 +1,5 @@
 """Which answers the server repeats from memory."""
 
-import asyncio
-from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
@@ -28,15 +26,13 @@ class Server:
         if self.ends:
             await send({})
 
-    def get(self, **changes: Any) -> bytes:
+    async def get(self, **changes: Any) -> bytes:
         sent = []
 
         async def send(message: dict[str, Any]) -> None:
             sent.append(message)
 
-        # In a thread, because Playwright may have a running loop in this one.
-        with ThreadPoolExecutor() as pool:
-            pool.submit(asyncio.run, self.cache(REQUEST | changes, None, send)).result()
+        await self.cache(REQUEST | changes, None, send)
         assert sent[0] == self.start
         return b"".join(message.get("body", b"") for message in sent)
 
@@ -49,9 +45,9 @@ class Server:
         {"headers": [(b"accept-encoding", b"br")]},
     ],
 )
-def test_each_variant_of_a_bundle_is_read_once(other: dict[str, Any]):
+async def test_each_variant_of_a_bundle_is_read_once(other: dict[str, Any]):
     server = Server()
-    assert [server.get(**one) for one in ({}, other) * 2] == [b"answer 1", b"answer 2"] * 2
+    assert [await server.get(**one) for one in ({}, other) * 2] == [b"answer 1", b"answer 2"] * 2
 
 
 @pytest.mark.parametrize(
@@ -64,22 +60,22 @@ def test_each_variant_of_a_bundle_is_read_once(other: dict[str, Any]):
         {"headers": [(b"if-none-match", b'"1"')]},
     ],
 )
-def test_other_requests_always_reach_django(other: dict[str, Any]):
+async def test_other_requests_always_reach_django(other: dict[str, Any]):
     server = Server()
-    server.get()
-    assert [server.get(**other), server.get(**other)] == [b"answer 2", b"answer 3"]
+    await server.get()
+    assert [await server.get(**other), await server.get(**other)] == [b"answer 2", b"answer 3"]
 
 
 @pytest.mark.parametrize("answer", [{"status": 404}, {"caching": b"max-age=0"}, {"ends": False}])
-def test_an_error_a_changing_file_or_half_a_file_is_not_kept(answer: dict[str, Any]):
+async def test_an_error_a_changing_file_or_half_a_file_is_not_kept(answer: dict[str, Any]):
     server = Server(**answer)
-    assert [server.get(), server.get()] == [b"answer 1", b"answer 2"]
+    assert [await server.get(), await server.get()] == [b"answer 1", b"answer 2"]
 
 
-def test_the_least_recently_used_answer_makes_room():
+async def test_the_least_recently_used_answer_makes_room():
     server = Server()
     for number in range(ANSWERS_MAX):
-        assert server.get() == b"answer 1"
-        server.get(path=f"/static/bundles/{number}.js")
-    assert server.get() == b"answer 1"
-    assert server.get(path="/static/bundles/0.js") != b"answer 2"
+        assert await server.get() == b"answer 1"
+        await server.get(path=f"/static/bundles/{number}.js")
+    assert await server.get() == b"answer 1"
+    assert await server.get(path="/static/bundles/0.js") != b"answer 2"
