@@ -1,3 +1,3 @@
 //# allFunctionsCalledOnLoad
-import{p as t,s as o}from"./shared-72bdcfc6.content-hash.js";var i=()=>o(t("new-tab"),{href:location.href});i();window.addEventListener("hashchange",i);
+import{s as t,v as o}from"./shared-72bdcfc6.content-hash.js";var i=()=>o(t("new-tab"),{href:location.href});i();window.addEventListener("hashchange",i);
 //# sourceMappingURL=pages-framed.content-hash.js.map

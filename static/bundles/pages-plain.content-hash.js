@@ -1,3 +1,3 @@
 //# allFunctionsCalledOnLoad
-import{jb as o}from"./shared-72bdcfc6.content-hash.js";o(document);
+import{nb as o}from"./shared-72bdcfc6.content-hash.js";o(document);
 //# sourceMappingURL=pages-plain.content-hash.js.map
