@@ -87,7 +87,7 @@ class RunSocket(SocketConsumer):
                 if stream.run is None:  # a new revision; an extension keeps its pace
                     self.pace = Pace(stream.first)
                 outcome, seconds = await perform(attempt, stream, self.pace.count)
-                self.pace.took(seconds)
+                self.pace.took(seconds, is_unseen=stream.is_catching_up)
                 frame = self.session.settle(stream, outcome)
                 await self._make_room()
                 if frame:

@@ -14,7 +14,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from time import perf_counter, thread_time
-from typing import ParamSpec, TypeVar
+from typing import Final, ParamSpec, TypeVar
 
 from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.wire import socket_limits
@@ -23,6 +23,8 @@ from protocols.frontends.stage.stream import FIRST_EVENTS
 
 P = ParamSpec("P")
 R = TypeVar("R")
+UNSEEN_TURN_FACTOR: Final = 5
+_jobs = 0  # that have been given to the thread
 _thread = ThreadPoolExecutor(max_workers=1, thread_name_prefix="simulation")
 sys.setswitchinterval(socket_limits.switch_seconds)
 
@@ -34,17 +36,26 @@ class Pace:
 
     def __init__(self, count: int = FIRST_EVENTS) -> None:
         self.count = count
+        self._jobs_before = _jobs
 
-    def took(self, seconds: float) -> None:
-        """Learn from the turn that has just ended."""
-        if seconds > socket_limits.turn_seconds:
+    def took(self, seconds: float, *, is_unseen: bool = False) -> None:
+        """Learn from the turn that has just ended.
+
+        `is_unseen`: nobody looks at its events yet. Such turns may be longer, which is cheaper, as
+        long as no other job comes between them.
+        """
+        is_alone, self._jobs_before = _jobs == self._jobs_before + 1, _jobs
+        most = socket_limits.turn_seconds * (UNSEEN_TURN_FACTOR if is_unseen and is_alone else 1)
+        if seconds > most:
             self.count = max(socket_limits.chunk_events_min, self.count // 2)
-        elif seconds < socket_limits.turn_seconds / 2:
+        elif seconds < most / 2:
             self.count = min(socket_limits.chunk_events_max, self.count * 2)
 
 
 async def perform(work: Callable[P, R], *args: P.args, **named: P.kwargs) -> tuple[R, float]:
     """Do any work on runs on the thread; its result, and its seconds of processor time."""
+    global _jobs  # noqa: PLW0603 (there is one thread, and so one count)
+    _jobs += 1
     job = partial(_timed, work, *args, **named)
     return await asyncio.get_running_loop().run_in_executor(_thread, job)
 

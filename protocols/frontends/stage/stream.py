@@ -129,6 +129,12 @@ class RunStream:
         """Whether the client has all that it has asked for."""
         return self.done and not self._must_go_on() and (self.window is None or self.window.done)
 
+    @property
+    def is_catching_up(self) -> bool:
+        """Whether the run has yet to reach the events that the client shows."""
+        run = self.run
+        return run is not None and len(run.events) < annotations_of(run).first_laid_out
+
     def move(self, near: int) -> None:
         """The playhead is elsewhere. A frame follows, even if the client lacks nothing."""
         self.near = near

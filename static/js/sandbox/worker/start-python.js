@@ -57,10 +57,13 @@ export async function startPython({ files, module, snapshot }, adapt) {
 /** A snapshot contains no files, so every start writes them. playground/features/sandbox/archive.py packs them.
  * @param {Uint8Array} archive @param {any} disk Emscripten's file system */
 function unpack(archive, disk) {
+  const made = new Set();
   let at = archive.indexOf(NEWLINE) + 1;
   for (const [name, size] of JSON.parse(new TextDecoder().decode(archive.subarray(0, at)))) {
     const path = `${ROOT}/protocols/${name}`;
-    disk.mkdirTree(path.slice(0, path.lastIndexOf("/")));
+    const folder = path.slice(0, path.lastIndexOf("/"));
+    if (!made.has(folder)) disk.mkdirTree(folder); // slow: it catches an exception for each existing parent
+    made.add(folder);
     disk.writeFile(path, archive.subarray(at, at + size), { canOwn: true });
     at += size;
   }
