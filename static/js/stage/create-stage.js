@@ -69,8 +69,11 @@ export function createStage(options = {}) {
   store.watch(["sees"], ({ sees }) => set(document.body, { "data-sees": sees !== "" }));
   const status = createStatus(toast, () => socket.retry());
 
-  // First of all: the answer travels while the rest of the page is put together.
-  const socket = connectSocket({ store, toast, status, connect, idle, onFault: options.onFault }, () => session);
+  // First of all: the answer travels while the rest of the page is put together. If the run is here
+  // already, connecting would only compete with the first diagram.
+  const waits = Boolean(forerun) && !(idle || options.connect || inRoom.code);
+  if (waits) afterFirstFrame(() => socket.retry());
+  const socket = connectSocket({ store, toast, status, connect, idle: idle || waits, onFault: options.onFault }, () => session);
   const { diagram, playback, setSpeed } = connectDiagram(store, () => ({
     session,
     selection,
