@@ -160,6 +160,8 @@ def plain(value: Any) -> Any:
     if kind in ATOMS:
         return value
     if kind is FrozenDict:
+        if set(map(type, chain.from_iterable(value))) <= {str}:
+            return dict(value)
         return {text(key): plain(item) for key, item in value}
     if kind is frozenset:
         return [plain(item) for item in sorted(value, key=order)]

@@ -26,7 +26,7 @@ from protocols.kernel.reporting.request_trials import RequestTrials, combination
 from protocols.kernel.scenario.intervention import Args, Request
 from protocols.kernel.scenario.validation import choices
 from protocols.kernel.simulation.event import Event
-from protocols.kernel.views.past import Past, concerns_node
+from protocols.kernel.views.past import ROUTINE, Past, concerns_node
 
 CLICKS_AHEAD: Final = 10  # that the page can make before it gets the next button
 BUTTONS_MAX: Final = 3  # the main button and the further ones
@@ -79,6 +79,7 @@ class RequestButton:
         self._made = 0
         self._inputs: tuple[object, int] | None = None
         self._stopped = False
+        self._found: list[str] | str | None = None  # the recipients, until they may have changed
 
     def copy(self) -> Self:
         """A copy that can read other events."""
@@ -95,15 +96,27 @@ class RequestButton:
             self._turns = sorted(self._turns, key=lambda node: node == event.node)
         elif self._inputs and not concerns_node(event):
             return None
-        if (node := event.node or "") in self._nodes:
-            self._nodes[node] = self._protocol.places[node].thawed(past.states[node], None)
+        if self._refresh(event, past) or event.kind not in ROUTINE:
+            self._found = None
         try:
-            return self._offer(self._recipients(past), past)
+            self._found = self._found or self._recipients(past)
+            return self._offer(self._found, past)
         except (Exception, SystemExit) as error:
             if is_too_early(error, past):
                 return self._change_to(STARTING)
             self._stopped = True
             return self._shown(STOPPED) | {"stopped": stop_json(self._mistake(error, event, past))}
+
+    def _refresh(self, event: Event, past: Past) -> bool:
+        """Gives the node its new state, and says whether a field that was read has changed."""
+        if (node := event.node or "") not in self._nodes:
+            return False
+        read = self._nodes[node].__dict__  # a node thaws a field when it is first read
+        thawed = self._nodes[node] = self._protocol.places[node].thawed(past.states[node], None)
+        if any(name in read for name, _ in event.state):
+            return True
+        thawed.__dict__.update(read, frozen=past.states[node])
+        return False
 
     def _offer(self, recipients: list[str] | str, _past: Past, /) -> dict[str, Any] | None:
         return self._change_to(recipients)

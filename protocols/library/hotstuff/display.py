@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
+from functools import lru_cache
 from itertools import islice, pairwise
 from typing import TYPE_CHECKING, Any
 
@@ -262,7 +263,7 @@ def _recent_blocks(protocol: HotStuff, view: Scene) -> Tree:
             if proposal.parent < oldest:
                 continue
             certified = (leader.whole_chain(proposal.certified) or ())[-KEY_BLOCKS - TREE_BLOCKS :]
-            under = below(proposal.but(certified=certified))
+            under = _extended_by(proposal, certified)
             if under is not None and (under := under[-KEY_BLOCKS:]) in rows:
                 block = (*under, f"{proposal.view}{proposal.command}")[-KEY_BLOCKS:]
                 state = GONE if proposal.view <= view_of(newest) else MISSING
@@ -270,6 +271,11 @@ def _recent_blocks(protocol: HotStuff, view: Scene) -> Tree:
     abandoned = [(under, key[-1]) for key, (under, cell, _) in rows.items() if cell.state == GONE]
     names = f"1a means view 1, command a. Empty blocks ({EMPTY}) follow until it is committed."
     return Tree(rows, caption=_after_timeout(protocol, view, newest, abandoned) or names)
+
+
+@lru_cache(64)
+def _extended_by(proposal: Proposal, certified: Chain) -> Chain | None:
+    return below(proposal.but(certified=certified))
 
 
 def in_tree(protocol: HotStuff, cells: Mapping[Any, str]) -> dict[Any, str]:
