@@ -15,13 +15,14 @@ import protocols.exercises.page_calls, protocols.own_file.lint.all_checks
 const COMPILE = `
 import ast, base64, importlib.util, json, marshal, os, sys
 
-CHECKED_HASH = (0b11).to_bytes(4, "little")  # PEP 552: an import compares the source's hash
+# PEP 552: an import does not read the source. compiled_modules.py has compared it already.
+UNCHECKED_HASH = (0b01).to_bytes(4, "little")
 FOLDERS = {"${ROOT}/protocols/": "protocols/", os.path.dirname(ast.__file__) + "/": "stdlib/"}
 
 def pyc(spec):
     source = spec.loader.get_data(spec.origin)
     code = compile(source, spec.origin, "exec", dont_inherit=True)
-    header = importlib.util.MAGIC_NUMBER + CHECKED_HASH + importlib.util.source_hash(source)
+    header = importlib.util.MAGIC_NUMBER + UNCHECKED_HASH + importlib.util.source_hash(source)
     return base64.b64encode(header + marshal.dumps(code)).decode()
 
 specs = [vars(module).get("__spec__") for module in sys.modules.values() if type(module) is type(sys)]

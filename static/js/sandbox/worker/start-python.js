@@ -16,7 +16,12 @@ export const PYODIDE_OPTIONS = {
   env: { PYTHONPATH: ROOT, PYTHONDONTWRITEBYTECODE: "1" },
 };
 const NEWLINE = 0x0a;
-const PRELOAD = "import protocols.frontends.browser.requests, protocols.frontends.browser.stage_commands";
+/** Modules stay for good, so the collector would visit them in vain. */
+const PRELOAD = `import gc
+gc.disable()
+import protocols.frontends.browser.requests, protocols.frontends.browser.stage_commands
+gc.freeze()
+gc.enable()`;
 
 /** The cause of an error is `{forbidden}`: a TypeError says that the browser refused to load the module.
  * @param {Blob} file */
