@@ -1,0 +1,109 @@
+"""Which of the generated one-line bugs does the widened search find, starting from free play?
+
+    python -m benchmarks.generated_bugs [HALF or SLUG or NUMBER …] [--seconds 10] [--seed 1]
+
+The bugs are the output of `generate_bugs.py`. Tune the search only on the half `tuning`, and read
+only the total of `held-out`. A find counts if its link is safe without the change. Seconds are
+processor time. With --witnesses, the stored link of each bug is checked instead.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+from collections import Counter, defaultdict
+from functools import partial
+from pathlib import Path
+from time import process_time
+from typing import Final, NamedTuple
+
+import protocols
+from benchmarks.support.forked import forked
+from benchmarks.support.line_changes import Change, applied
+from benchmarks.support.witnesses import violated_in
+from protocols.kernel.common.errors import ProtocolBug
+from protocols.kernel.reporting.free_play import free_play_scenario
+from protocols.search.jobs import Find, run_job
+
+STORED: Final = Path(__file__).parent / "support" / "generated_bugs.jsonl"
+SPARE_SECONDS: Final = 10
+"""after its time, a search is taken for an endless loop"""
+
+
+class Bug(NamedTuple):
+    """`witness` is the link of a run that violates safety only with the change."""
+
+    half: str
+    change: Change
+    witness: str
+
+
+EXAM_QUESTION: Final = Bug(
+    "exam",
+    Change(
+        "protocols.services.paxos_acceptors:Acceptor.come_back",
+        "pass",
+        "self.accepted = self.accepted and (self.promised, self.accepted[1])",
+    ),
+    "paxos/?do=request:p1:propose:value=y@0&do=drop:p1~a2.Accept&do=drop:p1~a3.Accept"
+    "&do=request:p2:propose:value=x@4&do=drop:a1~p2.Promise&do=drop:p2~a1.Accept"
+    "&do=crash:a1@10&do=recover:a1@11&do=drop:p1~a2.Prepare.2",
+)
+"""not generated: an acceptor saves one ballot number to disk instead of two"""
+
+
+def stored_bugs() -> list[Bug]:
+    """Each has the number of its line, and the exam question has 0."""
+    rows = map(json.loads, STORED.read_text().splitlines())
+    bugs = (Bug(one["half"], Change(*map(one.get, Change._fields)), one["link"]) for one in rows)
+    return [EXAM_QUESTION, *bugs]
+
+
+def shows(link: str, change: Change) -> bool:
+    """Whether the run violates safety with the change, and only with it."""
+    with applied(change):
+        is_violated = bool(violated_in(protocols.parse(link)))
+    return is_violated and not violated_in(protocols.parse(link))
+
+
+def search(change: Change, start: protocols.Scenario, seconds: float) -> tuple[str, float]:
+    """The verdict and its seconds. `raises`: the search has reported an exception in a handler."""
+    began, job = process_time(), Find(start.text, seconds=seconds, first=True, widen=True)
+    try:
+        with applied(change):
+            *_, last = run_job(job, process_time)
+    except ProtocolBug:
+        return "raises", process_time() - began
+    took, found = process_time() - began, last["finding"]["found"]
+    if found is None:
+        return "MISSED", took
+    return "found" if shows(found["scenario"], change) else "WRONG", took
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("wanted", nargs="*")
+    parser.add_argument("--seconds", type=float, default=10)
+    parser.add_argument("--seed", type=int, help="instead of that of free play")
+    parser.add_argument("--witnesses", action="store_true")
+    asked = parser.parse_args()
+    totals: defaultdict[str, Counter[str]] = defaultdict(Counter)
+    for number, (half, change, witness) in enumerate(stored_bugs()):
+        start = free_play_scenario(type(protocols.parse(witness).protocol))
+        if asked.wanted and {half, start.slug, str(number)}.isdisjoint(asked.wanted):
+            continue
+        if asked.witnesses:
+            verdict, took = "shown" if shows(witness, change) else "WRONG", 0.0
+        else:
+            start = start if asked.seed is None else start._replace(seed=asked.seed)
+            work = partial(search, change, start, asked.seconds)
+            verdict, took = forked(work, asked.seconds + SPARE_SECONDS) or ("FAILED", 0.0)
+        totals[half][verdict] += 1
+        said = f"{start.slug} {change.method.partition(':')[2]}: {change.old} → {change.new}"
+        print(f"{number:3} {verdict:6} {took:4.1f} s {said}", flush=True)
+    for half, counts in totals.items():
+        print(f"{half}: of {counts.total()},", ", ".join(f"{n} {v}" for v, n in counts.items()))
+
+
+if __name__ == "__main__":
+    main()
