@@ -128,7 +128,7 @@ class AbdRegister(Protocol, parts=(display, situation)):
     many: bool = switch(False, label="Several writers",
         help="Every client may write; if this is off, only C1 may write.",
         varied=(True,))  # fmt: skip
-    fast: bool = switch(False, label="Skip needless write-backs",
+    fast: bool = switch(False, varied=(True,), label="Skip needless write-backs",
         help="A read returns without a write-back if a majority has sent equal answers."
     )  # fmt: skip
     wait: int = param(20, lo=3, hi=90, label="Retry timeout",

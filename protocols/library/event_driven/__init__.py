@@ -186,6 +186,7 @@ class EventDriven(Protocol, parts=(display, situation)):
     )
     partitioned: bool = switch(
         False,
+        varied=(True,),
         label="Partition by user",
         help="Workers never process two events about the same user at the same time.",
     )
@@ -201,6 +202,7 @@ class EventDriven(Protocol, parts=(display, situation)):
         "user",
         "delete",
         "null",
+        varied=("note", "delete"),
         label="Client's commands",
         help="With “user”, the client creates a user; with “note”, the client creates a user and a "
         "note; with “delete”, the client creates a user and a note, and deletes the user. With "

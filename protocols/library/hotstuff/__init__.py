@@ -183,11 +183,11 @@ class HotStuff(Protocol, parts=(display, situation)):
         help="A replica waits this many ticks for a block; each failed view doubles the wait.",
     )  # fmt: skip
     votes: str = choice(
-        NEXT, SAME, label="Votes go to",
+        NEXT, SAME, varied=("same",), label="Votes go to",
         help="The leader of the next view or of the same view collects the votes.",
     )  # fmt: skip
     rule: str = choice(
-        RELAXED, STRICT, label="Commit rule",
+        RELAXED, STRICT, varied=("strict",), label="Commit rule",
         help="A block is executed after three successful views in a row, or after four with "
             "“strict”.",
     )  # fmt: skip

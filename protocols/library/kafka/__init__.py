@@ -191,7 +191,7 @@ class Kafka(Protocol, parts=(display, situation)):
         help="If no broker of the ISR or the ELR is left, the controller elects any other broker.",
     )  # fmt: skip
     fsync: bool = switch(
-        False, label="Flush every record (flush.messages=1)",
+        False, varied=(True,), label="Flush every record (flush.messages=1)",
         help="Brokers write each record to disk with fsync, so that it survives a power loss.",
     )  # fmt: skip
     lag: int = param(

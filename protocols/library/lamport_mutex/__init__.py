@@ -91,7 +91,7 @@ class LamportMutex(MutualExclusionWithN, parts=(display, situation)):
     compare = ("ricart-agrawala",)
 
     spare: bool = switch(
-        False, label="Skip needless acknowledgements",
+        False, varied=(True,), label="Skip needless acknowledgements",
         help="A node does not acknowledge a request if it has already sent the requesting node a "
              "message with a later timestamp.",
     )  # fmt: skip

@@ -145,6 +145,7 @@ class Orders(Protocol, parts=(display, situation)):
     basket: str = choice(
         "2A-1B",
         "1A",
+        varied=("2A-1B",),
         label="Basket",
         help="What each client orders; “2A-1B” means two of item A and one of item B.",
     )
@@ -204,7 +205,9 @@ class Orders(Protocol, parts=(display, situation)):
         label="Payment",
         help="The order also includes a payment and an email to the customer.",
     )
-    declined: bool = switch(False, label="Card declined", help="The bank declines every card.")
+    declined: bool = switch(
+        False, varied=(True,), label="Card declined", help="The bank declines every card."
+    )
     inactive: bool = switch(
         False,
         label="Customer inactive",
@@ -221,6 +224,7 @@ class Orders(Protocol, parts=(display, situation)):
         2,
         lo=1,
         hi=5,
+        varied=(1,),
         label="Calls per step",
         help="Order Service sends the request for a step at most this many times; without "
         "idempotency keys it sends each request only once.",

@@ -154,7 +154,7 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
         "acceptors. 0 is no value. A higher promise follows a dot: 1x.3 or 0.3.",
     )  # fmt: skip
     learners: int = param(
-        0, lo=0, hi=3, label="Learners",
+        0, lo=0, hi=3, varied=(1,), label="Learners",
         help=
             "The number of nodes that only count the votes; without learners, the proposers count"
             " the votes.",

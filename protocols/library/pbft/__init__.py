@@ -164,7 +164,7 @@ class PBFT(byzantine_replication.ReplicatedService, parts=(display, situation)):
     own_strategies = (equivocate, mislead)
 
     endless: bool = switch(
-        False, label="Go on and catch up", added=True,
+        False, varied=(False, True), label="Go on and catch up", added=True,
         help="The client repeats its request until it has a result, and replicas catch up.",
     )  # fmt: skip
     too_few: bool = too_few_nodes.parameter("replicas")

@@ -123,7 +123,7 @@ class PrimaryBackup(Protocol, parts=(display, situation)):
     patience: int = param(10, lo=10, hi=60, label="Client timeout",
         help="A client that gets no reply for this many ticks asks the other server. The primary "
         "waits half as long for an Ack.")  # fmt: skip
-    rejoin: bool = switch(False, label="Rejoin", added=True,
+    rejoin: bool = switch(False, varied=(False, True), label="Rejoin", added=True,
         help="A restarted server gets the other server's log and becomes its backup, and clients "
         "never give up. The servers are then called S1 and S2.")  # fmt: skip
 

@@ -181,7 +181,7 @@ class RaftKv(RaftProtocol, parts=(display, situation)):
         2, lo=1, hi=2, label="Clients", help="C1 first contacts S1, and C2 first contacts S2."
     )
     reads: str = choice(
-        "index", "lease", "local", "serializable", label="Reads",
+        "index", "lease", "local", "serializable", varied=("lease",), label="Reads",
         help="With “index”, the leader asks a majority before each read, as etcd does by default; "
         "with “lease”, it relies on its clock; with “local”, it answers without any check. With "
         "“serializable”, any server answers from its own copy.",
@@ -192,15 +192,15 @@ class RaftKv(RaftProtocol, parts=(display, situation)):
         "as soon as the leader alone stores it (w: 1).",
     )  # fmt: skip
     prevote: bool = switch(
-        False, label="PreVote",
+        False, varied=(False, True), label="PreVote",
         help="A server starts a new term only if a majority would vote for it.",
     )  # fmt: skip
     check_quorum: bool = switch(
-        False, label="CheckQuorum",
+        False, varied=(False, True), label="CheckQuorum",
         help="A leader steps down if no majority has answered it within an election timeout.",
     )  # fmt: skip
     sticky: bool = switch(
-        False, label="Sticky leader",
+        False, varied=(True,), label="Sticky leader",
         help="A server ignores vote requests while it hears a leader. Lease reads always use this.",
     )  # fmt: skip
     lease: int = param(

@@ -160,7 +160,7 @@ class RaftMembership(RaftProtocol, parts=(display, situation)):
         help="This many servers, from S1 on, are the voters at the start.", varied=(2, 4),
     )  # fmt: skip
     changes: str = choice(
-        "single", "joint", label="Membership changes",
+        "single", "joint", varied=("joint",), label="Membership changes",
         help="With “single”, a change adds or removes one server in one step. With “joint”, every "
         "change uses joint consensus and may concern several servers.",
     )  # fmt: skip

@@ -90,7 +90,7 @@ class RicartAgrawala(MutualExclusionWithN, parts=(display, situation)):
     compare = ("lamport-mutex", "token-ring")
 
     keep: bool = switch(
-        False, label="Keep permissions",
+        False, varied=(True,), label="Keep permissions",
         help="A permission stays valid until the node that gave it sends a request.",
     )  # fmt: skip
 

@@ -110,7 +110,7 @@ class SignedGenerals(RelayingGenerals, parts=(display, situation)):
         4, lo=3, hi=8, label="Generals", help="The number of generals, including the commander."
     )
     m: int = param(
-        1, lo=0, hi=4, label="Rounds of relaying",
+        1, lo=0, hi=4, varied=(2,), label="Rounds of relaying",
         help="After the commander's order, the lieutenants show new orders to each other for this "
         "many rounds (the m of SM(m)).",
     )  # fmt: skip

@@ -135,7 +135,7 @@ class ThreePhaseCommit(Transactions, parts=(display, situation)):
     compare = ("two-phase-commit",)
 
     confirm: bool = switch(
-        False, label="Confirm the commit",
+        False, varied=(True,), label="Confirm the commit",
         help="Each participant answers DoCommit with one more message, Done.",
     )  # fmt: skip
     keep_asking: bool = switch(

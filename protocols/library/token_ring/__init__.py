@@ -133,7 +133,7 @@ class TokenRing(Protocol, parts=(display, situation)):
              "again at 0: in a ring of 5 nodes, 5 means Node 0.",
     )  # fmt: skip
     ack: bool = switch(
-        False, label="Acknowledge the token",
+        False, varied=(True,), label="Acknowledge the token",
         help="Each node acknowledges the token; a node that stays silent is skipped.",
     )  # fmt: skip
     t_ack: int = param(
@@ -147,7 +147,7 @@ class TokenRing(Protocol, parts=(display, situation)):
         "alive.",
     )  # fmt: skip
     regeneration: bool = switch(
-        False, label="Regenerate the token",
+        False, varied=(True,), label="Regenerate the token",
         help="A node that has not seen the token for longer than a full round creates a new token.",
     )  # fmt: skip
     stagger: int = param(

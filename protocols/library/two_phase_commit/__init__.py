@@ -129,7 +129,7 @@ class TwoPhaseCommit(Transactions, parts=(display, situation)):
         "gives up. With 0, it never gives up.",
     )  # fmt: skip
     presume: bool = switch(
-        False, label="Presumed abort",
+        False, varied=(True,), label="Presumed abort",
         help="The coordinator does not log an abort, and participants do not confirm an abort.",
     )  # fmt: skip
     acks: bool = switch(

@@ -190,7 +190,7 @@ class ViewstampedReplication(Protocol, parts=(display, situation)):
         help="A client without a reply sends its request to all replicas after this many ticks.",
     )  # fmt: skip
     saves_view: bool = switch(
-        True, label="Save the view number to disk",
+        True, varied=(False,), label="Save the view number to disk",
         help="When this is off, as in the paper, a restarted replica may forget that it has joined "
         "a view change.",
     )  # fmt: skip
