@@ -1,6 +1,6 @@
 """Finds a violation by taking turns between the three searches.
 
-Random walks find most violations quickly, the search by macro-steps finds those that need many
+Random walks find most violations quickly, runs without time find those that need many
 messages, and neither proves anything. The exhaustive search finds the violation with the fewest
 faults, or proves that there is none. A small state space is searched exhaustively at once.
 """
@@ -27,12 +27,13 @@ from protocols.search.counterexample.fault_bounds import faults_beside_twins, to
 from protocols.search.counterexample.shrink import Shorten, shrink, shrink_found, violates
 from protocols.search.counterexample.twins import TWIN, Bounds, uses_twins
 from protocols.search.exhaustive.search import STATES_MAX, Exploration, Verdict, exploring
-from protocols.search.macro_steps.to_scenario import search_macro_steps
 from protocols.search.random_walk.walk import WALKS, Wandering, wandering
-from protocols.search.widened import guided_runs
+from protocols.search.untimed.as_given import untimed_runs
+from protocols.search.widened import guided_runs, is_tolerated, needs_tolerated_faults
 from protocols.search.with_twins import TwinSearch, twin_runs
 
 Method = Literal["walks", "macro-steps", "exhaustive"]
+"""“macro-steps” is the public name of the untimed runs"""
 SMALL: Final = 10_000
 """configurations that the exhaustive search visits before the others start"""
 TURNS: Final = 8
@@ -148,7 +149,7 @@ def find(
     )  # fmt: skip
     judges = (one.judge for one in scenario.protocol.properties if one.name in names)
     partial = next((one for one in judges if isinstance(one, PartialJudge)), None)
-    ways = [_walks(query, seed), _macro_steps(query)]
+    ways = [_walks(query, seed), _untimed(query, seed)]
     far, moves = Progress("exhaustive", 0, 0, 0, 0, 0, None), 0
     for came in search:
         far = far._replace(
@@ -181,9 +182,15 @@ def _widened(
     counted: dict[AnyFault, int] = {
         kind: most for kind, most in bounds.items() if kind not in WIDENED_ONLY
     }
+
+    def accepts(found: Found) -> bool:
+        """The exhaustive search also finds runs whose timing the protocol does not tolerate."""
+        is_free = not needs_tolerated_faults(scenario, faults)
+        return wanted.accepts(found) and (is_free or is_tolerated(found.scenario, found.name))
+
     for came in exploring(
         scenario, counted, properties=names, states_max=SMALL,
-        fewer_than=wanted.fewer_than, wanted=wanted.accepts,
+        fewer_than=wanted.fewer_than, wanted=accepts,
     ):  # fmt: skip
         far = Progress("exhaustive", came.unique, came.generated, 0, came.depth, 0, came.found)
         yield far
@@ -285,10 +292,12 @@ def _walks(query: Query, seed: int) -> Iterator[Progress]:
         steps = walk.steps
 
 
-def _macro_steps(query: Query) -> Iterator[Progress]:
-    """The search by macro-steps, some positions in each turn."""
-    known = 0
-    for came in search_macro_steps(query.scenario, query.faults, query.properties, query.shorten):
+def _untimed(query: Query, seed: int) -> Iterator[Progress]:
+    """The untimed runs, some in each turn."""
+    numbers, known = property_numbers(query.scenario, query.properties), 0
+    for came in uncollected(
+        untimed_runs(query.scenario, query.faults, numbers, seed, query.shorten)
+    ):
         best = came.found if came.found and query.wanted.accepts(came.found) else None
-        yield Progress("macro-steps", 0, came.positions - known, 0, came.depth, 0, best)
-        known = came.positions
+        yield Progress("macro-steps", 0, came.steps - known, 0, 0, 0, best)
+        known = came.steps

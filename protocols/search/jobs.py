@@ -90,17 +90,17 @@ class KeepUndecided:
 Job = Measure | Find | Shrink | KeepUndecided
 
 
-def run_job(job: Job, clock: search.Clock) -> Iterator[dict[str, Any]]:
+def run_job(job: Job, clock: search.Clock, attempt: int = 0) -> Iterator[dict[str, Any]]:
     """Yields the job's progress and then its result, as JSON objects. `clock` gives seconds.
 
     The `lines_of` of analysis/search.py and analysis/measurement.py describe the objects. Shrinking
     yields only `{"shrunk": …}`, a measurement without a sweep only `{"measured": …}`, and the
-    adversary only `{"undecided": …}`.
+    adversary only `{"undecided": …}`. Each `attempt` of a search tries other random runs.
     Raises Refused for an impossible job, and ProtocolMistake for a mistake in an author's file.
     """
     match job:
         case Find():
-            yield from search.lines_of(_search(job), clock)
+            yield from search.lines_of(_search(job)._replace(attempt=attempt), clock)
         case Measure():
             scenario = parse(job.scenario).with_ending()
             seeds = measurement.allowed_seeds(job.seeds)

@@ -12,7 +12,7 @@ from protocols.kernel.common.errors import Refused
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.search.counterexample.counterexample import Found, replayed
-from protocols.search.counterexample.shrink import shrink, violates, with_interventions
+from protocols.search.counterexample.shrink import Does, shrink, violates, with_interventions
 from protocols.search.guided.campaign import Suspect
 from protocols.search.guided.variants import changed
 from protocols.search.random_walk.random_stream import RandomStream
@@ -36,11 +36,16 @@ def guided_runs(
     """
     stream = RandomStream(seed, "guided")
     turns = Turns(scenario, faults, wanted)
-    must_be_tolerated = faults is None and scenario.protocol.mutation == NONE
+    must_be_tolerated = needs_tolerated_faults(scenario, faults)
     while True:
         short = next(filter(None, (_shrunk(one, stop) for one in turns.take(stream))), None)
         found = short and _confirmed(*short, scenario, must_be_tolerated=must_be_tolerated)
         yield Wandering(found, turns.runs, turns.events)
+
+
+def needs_tolerated_faults(scenario: Scenario, faults: Mapping[AnyFault, int] | None) -> bool:
+    """Whether a violation counts only if the protocol tolerates the faults of its run."""
+    return faults is None and scenario.protocol.mutation == NONE
 
 
 def counterexample_of(suspect: Suspect, given: Scenario, stop: Callable[[], bool]) -> Found | None:
@@ -78,8 +83,11 @@ def _shrunk(suspect: Suspect, stop: Callable[[], bool]) -> tuple[Scenario, str] 
 def _confirmed(
     short: Scenario, name: str, given: Scenario, *, must_be_tolerated: bool
 ) -> Found | None:
-    short = _closest_to(given, short, name)
-    return replayed(short, name) if not must_be_tolerated or _is_tolerated(short, name) else None
+    def counts(one: Scenario) -> bool:
+        return _shows(one, name) and (not must_be_tolerated or is_tolerated(one, name))
+
+    short = _closest_to(given, short, counts)
+    return replayed(short, name) if counts(short) else None
 
 
 def _shows(scenario: Scenario, name: str) -> bool:
@@ -88,11 +96,11 @@ def _shows(scenario: Scenario, name: str) -> bool:
     return not (has_bug and violates(scenario.mended(), name)) and violates(scenario, name)
 
 
-def _closest_to(given: Scenario, found: Scenario, name: str) -> Scenario:
+def _closest_to(given: Scenario, found: Scenario, counts: Does) -> Scenario:
     """With the given seed and parameters where the violation allows it, but not with more nodes."""
     for other in ({"seed": given.seed}, {"until": found.protocol.horizon}):
         tried = found._replace(**other)  # type: ignore[arg-type]
-        found = tried if tried != found and _shows(tried, name) else found
+        found = tried if tried != found and counts(tried) else found
     for parameter, value in given.values.items():
         is_other = found.values[parameter] != value
         protocol = changed(found.protocol, {parameter: value}) if is_other else None
@@ -102,11 +110,11 @@ def _closest_to(given: Scenario, found: Scenario, name: str) -> Scenario:
             tried = found._replace(protocol=protocol).doing(found.do)
         except Refused:
             continue
-        found = tried if _shows(tried, name) else found
+        found = tried if counts(tried) else found
     return found
 
 
-def _is_tolerated(scenario: Scenario, name: str) -> bool:
+def is_tolerated(scenario: Scenario, name: str) -> bool:
     """Whether the protocol tolerates the faults until the violation."""
     number = [one.name for one in scenario.protocol.properties].index(name)
     simulation = Simulation(scenario)

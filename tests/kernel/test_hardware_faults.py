@@ -15,8 +15,8 @@ from protocols.pictures.mermaid_diagram import mermaid
 from protocols.pictures.svg_picture import svg
 from protocols.pictures.text_diagram import text
 from protocols.search.counterexample.shrink import shrink_found
-from protocols.search.macro_steps.to_scenario import search_macro_steps
 from protocols.search.random_walk.walk import wander
+from protocols.search.untimed.as_given import untimed_runs
 from tests.support.kernel.disk_toy import Client, Disk
 from tests.support.kernel.toys import parse, run
 from tests.support.random_scenarios import random_scenario
@@ -154,7 +154,7 @@ def test_a_branch_equals_a_fresh_run(kind, monkeypatch):
 )
 def test_each_search_uses_the_faults_of_disks(fsync, allowed, verdict):
     scenario = parse(f"disk-toy/?fsync={fsync}")
-    by_steps = (one.found for one in search_macro_steps(scenario, allowed, None, shrink_found))
+    by_steps = (one.found for one in untimed_runs(scenario, allowed, [0], 1, shrink_found))
     exploration = protocols.explore(scenario, allowed)
     assert exploration.verdict == verdict
     for found in (

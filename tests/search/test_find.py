@@ -5,7 +5,7 @@ import pytest
 from protocols import Fault, Finding, Progress, Run, find, narrate, parse
 from protocols.search import find as module
 from protocols.search.analysis.search import said
-from protocols.search.macro_steps import search as initiatives
+from protocols.search.untimed import as_given
 
 DEEP = (
     "multi-paxos/?mutation=ignores-accepted"
@@ -18,7 +18,7 @@ BROKEN = "two-phase-commit/?n=2&mutation=doubt-aborts"
 @pytest.fixture(autouse=True)
 def quick_ways_soon_at_their_end(monkeypatch):
     monkeypatch.setattr(module, "WALKS", 200)
-    monkeypatch.setattr(initiatives, "POSITIONS_MAX", 2_000)
+    monkeypatch.setattr(as_given, "TURNS_MAX", 2)
 
 
 def last(text, faults=None, **wishes) -> Finding:

@@ -5,10 +5,13 @@ import pytest
 from protocols import Fault, catalogue, describe, parse
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.simulation import Simulation
+from protocols.search.analysis.solve_challenge import asked, shrink_within
+from protocols.search.counterexample.counterexample import property_numbers
 from protocols.search.guided.allowance import Spent, allowance_of
 from protocols.search.guided.novelty import Features
 from protocols.search.guided.requests import declared_requests
 from protocols.search.random_walk.random_stream import RandomStream
+from protocols.search.untimed.as_given import untimed_runs
 from protocols.search.untimed.campaign import can_be_untimed
 from protocols.search.untimed.inputs import Inputs
 from protocols.search.untimed.moves import Moves
@@ -65,6 +68,18 @@ def test_bounds_on_faults_are_kept():
         assert world.states == run.states
         for fault in (Fault.CRASH, Fault.DUPLICATE, Fault.RECOVER, Fault.DROP):
             assert world.used.get(fault, 0) <= most.get(fault, 0)
+
+
+@pytest.mark.parametrize("fifo", [0, 1])
+def test_a_search_as_given_keeps_all_requests_and_drops_nothing(fifo):
+    requests = ("r1:submit:command=a@0", "r2:submit:command=b@0", "r2:submit:command=c@9")
+    query = "".join(f"&do=request:{one}" for one in requests)
+    start = parse(f"multi-paxos/?mutation=ignores-accepted&fifo={fifo}{query}")
+    wanted = property_numbers(start, ("agreement",))
+    turns = untimed_runs(start, {}, wanted, 1, shrink_within(start, {}))
+    found = next(one.found for one in turns if one.found)
+    assert asked(found.scenario) == asked(start)
+    assert (found.scenario.values, found.faults) == (start.values, 0)
 
 
 @pytest.mark.parametrize("slug", ["bully", "three-phase-commit", "byzantine-generals"])

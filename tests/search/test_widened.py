@@ -105,6 +105,11 @@ def test_fewer_nodes_are_not_blamed_for_faults_that_the_scenario_tolerates():
     assert not found_within(parse("byzantine-generals/?n=4&m=1"), {Fault.TRAITOR: 1}, runs=300)
 
 
+def test_nor_are_other_parameters_blamed_for_a_kind_of_fault_that_the_scenario_tolerates():
+    said = [searched("raft-kv/", 1, faults={kind: 1})["said"] for kind in ("drop", "pause")]
+    assert ["lease" in one for one in said] == [True, False]
+
+
 def correct_protocol_is_safe(slug, runs):
     start = parse(free_play(slug))
     safety = tuple(one.name for one in start.protocol.properties if one.nature == "safety")

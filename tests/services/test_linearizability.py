@@ -19,7 +19,9 @@ from protocols.kernel import (
     request,
     upon,
 )
-from protocols.search.macro_steps.search import MacroStepSearch
+from protocols.search.guided.allowance import Allowance
+from protocols.search.random_walk.random_stream import RandomStream
+from protocols.search.untimed.campaign import UntimedCampaign
 from protocols.services import linearizability as service
 from protocols.services.linearizability import (
     Operation,
@@ -328,7 +330,11 @@ def test_searches_know_the_order_of_operations_without_ticks(reads, stale):
     """No message connects the two clients, and the scenario lets both start at tick 0."""
     scenario = run(Copies, WRITE, "request:c2:read@0", query=f"reads={reads}").scenario
     assert protocols.explore(scenario).verdict == ("found" if stale else "none")
-    assert any(one.path for one in MacroStepSearch(scenario, {}, [0]).search()) == stale
+    untimed, stream = (
+        UntimedCampaign(scenario, [0], Allowance({}, None), scenario.do),
+        RandomStream(1),
+    )
+    assert any(untimed.stretch(stream) for _ in range(200)) == stale
 
 
 class StoreClient(RecordingClient):

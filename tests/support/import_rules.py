@@ -20,7 +20,6 @@ SEARCH = (*SIMULATION, "protocols.search.counterexample")
 METHODS = (
     "protocols.search.exhaustive",
     "protocols.search.random_walk",
-    "protocols.search.macro_steps",
     "protocols.search.guided",
     "protocols.search.untimed",
 )
@@ -47,9 +46,8 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.search.counterexample": (*SIMULATION, "protocols.kernel.own_protocols"),
     "protocols.search.exhaustive": SEARCH,
     "protocols.search.random_walk": SEARCH,
-    "protocols.search.macro_steps": SEARCH,
     "protocols.search.guided": (*SEARCH, METHODS[1]),
-    "protocols.search.untimed": (*SEARCH, METHODS[1], METHODS[3]),
+    "protocols.search.untimed": (*SEARCH, METHODS[1], METHODS[2]),
     "protocols.search": (*SEARCH, *METHODS),
     "protocols.kernel.declaration_checks": (*AUTHORING, "protocols.kernel.scenario"),
     "protocols.kernel.own_protocols": (*AUTHORING, "protocols.kernel.declaration_checks"),

@@ -66,6 +66,7 @@ class Search(NamedTuple):
     the first violation. `fair`: search as a challenge must be solved, with all requests of the
     scenario and no faults beyond the bounds. `widen`: the search may change the scenario; unless
     `is_bounded`, it then chooses the faults itself, and `faults` names the tolerated ones.
+    Each `attempt` tries other random runs.
     """
 
     scenario: protocols.Scenario
@@ -78,6 +79,7 @@ class Search(NamedTuple):
     fair: bool = False
     widen: bool = False
     is_bounded: bool = True
+    attempt: int = 0
 
     @property
     def has_twins(self) -> bool:
@@ -136,7 +138,7 @@ def _done(
         fewer_than=search.fewer_than,
         unlike=search.unlike,
         states_max=STATES_MAX,
-        seed=search.scenario.seed,
+        seed=search.scenario.seed + search.attempt,
         prove=not search.first,
         shorten=shrink_within(search.scenario, search.faults) if search.fair else shrink_found,
         stop=stop,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass
 from typing import Final, Generic, TypeVar
 
@@ -16,8 +16,11 @@ SHALLOW_PERCENT: Final = 25
 """of the others, those that start at a short run, as in a breadth-first search: without them,
 the many features of long runs would leave simple violations unfound"""
 SHALLOW_CONTESTANTS: Final = 30
+BY_GROUP_PERCENT: Final = 60
+"""of the rest, those that first draw a group of remarkable features: otherwise a role with many
+fields, such as a proposer, leaves few stretches for one with few, such as an acceptor"""
 REMARKABLE_PERCENT: Final = 75
-"""of the rest, those that start at a remarkable feature"""
+"""of the remaining ones, those that start at a remarkable feature"""
 CONTESTANTS: Final = (2, 6, 20)
 """random features, of which the one with the least effort so far is chosen"""
 STALE_STARTS: Final = 2
@@ -57,6 +60,7 @@ class Archive(Generic[T]):
         self._features = features
         self._entries: dict[int, _Entry[T]] = {}
         self._remarkable: list[_Entry[T]] = []
+        self._groups: dict[Hashable, list[_Entry[T]]] = {}
         self._others: list[_Entry[T]] = []
 
     def __len__(self) -> int:
@@ -75,8 +79,10 @@ class Archive(Generic[T]):
             if entry is None:
                 kept = kept or checkpoint()
                 entry = self._entries[feature] = _Entry(kept, length)
-                is_remarkable = self._features.is_remarkable[feature]
-                (self._remarkable if is_remarkable else self._others).append(entry)
+                group = self._features.groups[feature]
+                (self._remarkable if group else self._others).append(entry)
+                if group:
+                    self._groups.setdefault(group, []).append(entry)
                 continue
             entry.visits += 1
             if entry.is_replaced_by(length):
@@ -92,6 +98,9 @@ class Archive(Generic[T]):
                 self._sample(stream, 100 - REMARKABLE_PERCENT, SHALLOW_CONTESTANTS),
                 key=_Entry.depth,
             )
+        elif self._groups and stream.happens(BY_GROUP_PERCENT):
+            group, size = stream.choice(list(self._groups.values())), stream.choice(CONTESTANTS)
+            chosen = min((stream.choice(group) for _ in range(size)), key=_Entry.effort)
         else:
             size = stream.choice(CONTESTANTS)
             chosen = min(self._sample(stream, REMARKABLE_PERCENT, size), key=_Entry.effort)

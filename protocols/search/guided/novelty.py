@@ -18,8 +18,8 @@ from protocols.kernel.common.twins import second_copy
 from protocols.kernel.common.values import FrozenList
 from protocols.kernel.execution.state_machine import StateMachine, Step
 
-Feature = tuple[Hashable, ...]
-"""what it is about, then its comparisons"""
+Feature = tuple[Any, ...]
+"""what it is about (a tuple that begins with a role), then its comparisons"""
 ORDERED: Final = (int, str, tuple)
 WORDS: Final = (bool, str)
 
@@ -41,8 +41,9 @@ class Features:
         self._parts: dict[Hashable, set[Hashable]] = {}
         self._of_steps: dict[Hashable, int] = {}
         self._of_pairs: dict[Hashable, int] = {}
-        self.is_remarkable: list[bool] = []
-        """for each feature: whether one of its comparisons, or a pair of them, was new"""
+        self.groups: list[tuple[str, bool] | None] = []
+        """for each feature: its role, and whether it compares two nodes. None unless it is
+        remarkable: one of its comparisons, or a pair of them, was new"""
 
     def of_step(self, node: str, state: int, stimulus: Stimulus, step: Step) -> int | None:
         """None for a step that changes nothing, except a restart."""
@@ -73,8 +74,8 @@ class Features:
         """How all nodes differ from each other, whatever their names are. Never remarkable."""
         pairs = sorted(feature for node in states for feature in self.of_node(node, states))
         number = self._numbers.setdefault((None, *pairs), len(self._numbers))
-        if number == len(self.is_remarkable):
-            self.is_remarkable.append(False)
+        if number == len(self.groups):
+            self.groups.append(None)
         return number
 
     def _of_pair(self, subject: Hashable, state: int, other: int) -> int:
@@ -92,14 +93,14 @@ class Features:
 
     def _number(self, feature: Feature) -> int:
         number = self._numbers.setdefault(feature, len(self._numbers))
-        if number == len(self.is_remarkable):
+        if number == len(self.groups):
             subject, *comparisons = feature
             parts = self._parts.setdefault(subject, set())
             known = len(parts)
             differences = [one for one in enumerate(comparisons) if one[1] is not None]
             parts.update([(), *differences])
             parts.update(combinations(differences, 2))
-            self.is_remarkable.append(len(parts) > known)
+            self.groups.append((subject[0], subject[1] == "peer") if len(parts) > known else None)
         return number
 
     def _relation(self, one: Any, two: Any) -> Hashable:
@@ -129,6 +130,8 @@ def _compared(one: Any, two: Any) -> Hashable:
         shared = min(len(one), len(two))
         last = _compared(one[-1], two[-1]) if shared else None
         return one[:shared] == two[:shared], _compared(len(one), len(two)), last
+    if type(one) is tuple and len(one) == len(two) == 2:  # such as a ballot with its value
+        return _compared(one[0], two[0]), one[1] == two[1]
     if type(one) is frozenset:
         return one < two, two < one
     try:

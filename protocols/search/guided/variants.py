@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from protocols.kernel.authoring.fault import AnyFault
+from protocols.kernel.authoring.fault import AnyFault, Fault
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.authoring.parameter import Parameter
 from protocols.kernel.authoring.protocol import Protocol
@@ -36,6 +36,8 @@ class Variants:
         budget = protocol.tolerates()
         asked = sum(most for kind, most in (faults or {}).items() if kind in budget.counting)
         self._tolerated_min = min(budget.nodes, asked)
+        asked_kinds = {kind for kind, most in (faults or {}).items() if most}
+        self._tolerated_kinds = (budget.free | budget.counting) & asked_kinds
         self.options: dict[str, tuple[Any, ...]] = {}
         for one in protocol.parameters:
             value = getattr(protocol, one.name)
@@ -44,7 +46,8 @@ class Variants:
             lowest = one.lo or 0
             below = range(lowest, min(value, lowest + SMALLER_MAX)) if one.type == "int" else ()
             smaller = [n for n in below if self._has_fewer_nodes(one.name, n)]
-            options = tuple(dict.fromkeys((value, *smaller, *one.varied)))
+            varied = [v for v in one.varied if not self._is_weak(changed(protocol, {one.name: v}))]
+            options = tuple(dict.fromkeys((value, *smaller, *varied)))
             if len(options) > 1:
                 self.options[one.name] = options
                 simple = (changed(self.main, {one.name: v}) for v in self._simplest(one, smaller))
@@ -62,6 +65,8 @@ class Variants:
             else:
                 names = [name for name in main if not stream.happens(KEPT_PERCENT)]
             made = self._changed(main | {name: self._other(name, stream) for name in names})
+            if made and is_near and len(made.places) < len(self.main.places):
+                break  # the main variant has its runs too, with a node that does nothing
             if made and (not is_near or self._is_typical(made)):
                 return made
         return self.main
@@ -78,18 +83,31 @@ class Variants:
 
     def _is_typical(self, made: Protocol | None) -> bool:
         """Whether it still tolerates a fault, if the given protocol does."""
-        return made is not None and made.tolerates().nodes >= min(self.given.tolerates().nodes, 1)
+        return made is not None and _tolerates_a_node(made) >= _tolerates_a_node(self.given)
 
     def _other(self, name: str, stream: RandomStream) -> Any:
         return stream.choice([one for one in self.options[name] if one != getattr(self.main, name)])
 
     def _changed(self, values: Mapping[str, Any]) -> Protocol | None:
         made = changed(self.given, values)
-        return made if made and made.tolerates().nodes >= self._tolerated_min else None
+        return None if self._is_weak(made) else made
+
+    def _is_weak(self, made: Protocol | None) -> bool:
+        """Whether it tolerates fewer of the search's faults than the given protocol."""
+        if made is None:
+            return False
+        budget = made.tolerates()
+        lacks_a_kind = not self._tolerated_kinds <= budget.free | budget.counting
+        return lacks_a_kind or budget.nodes < self._tolerated_min
 
     def _has_fewer_nodes(self, name: str, value: int) -> bool:
         made = self._changed({name: value})
         return made is not None and 1 < len(made.places) < len(self.given.places)
+
+
+def _tolerates_a_node(protocol: Protocol) -> bool:
+    budget = protocol.tolerates()
+    return budget.nodes > 0 or Fault.CRASH in budget.free
 
 
 def changed(protocol: Protocol, values: Mapping[str, Any]) -> Protocol | None:

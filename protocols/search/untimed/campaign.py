@@ -6,10 +6,12 @@ from functools import partial
 from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.fault import Fault
+from protocols.kernel.authoring.handler import Requested
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.errors import ProtocolMistake
 from protocols.kernel.execution.property_cache import CachedProperty
 from protocols.kernel.execution.state_machine import GlobalState, StateMachine
+from protocols.kernel.scenario.intervention import Request
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.search.guided.allowance import Allowance, Spent
 from protocols.search.guided.archive import Archive
@@ -59,8 +61,17 @@ def can_be_untimed(scenario: Scenario, wanted: list[int], allowance: Allowance) 
 class UntimedCampaign:
     """`events` counts the steps of all its runs."""
 
-    def __init__(self, scenario: Scenario, wanted: list[int], allowance: Allowance) -> None:
-        """Looks for violations of the properties with these numbers, except liveness."""
+    def __init__(
+        self,
+        scenario: Scenario,
+        wanted: list[int],
+        allowance: Allowance,
+        requests: list[Request] | None = None,
+    ) -> None:
+        """Looks for violations of the properties with these numbers, except liveness.
+
+        With `requests`, the runs have no others.
+        """
         self._scenario, self._allowance = scenario, allowance
         self._machine = machine = StateMachine(scenario.protocol)
         self._features = Features(machine)
@@ -70,7 +81,11 @@ class UntimedCampaign:
             n: CachedProperty(machine, n) for n in wanted if natures[n] is not Nature.LIVENESS
         }
         self._verdicts: dict[GlobalState, int | None] = {}
-        self._requests = declared_requests(scenario.protocol)
+        self._requests = (
+            declared_requests(scenario.protocol)
+            if requests is None
+            else [self._inputs.of(one.node, Requested(one.name, one.args)) for one in requests]
+        )
         self.archive: Archive[Checkpoint] = Archive(self._features)
         self.events = 0
 

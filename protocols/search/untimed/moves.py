@@ -85,11 +85,14 @@ class Moves:
         self,
         run: UntimedRun,
         spent: Spent,
-        requests: Requests,
+        requests: Requests | list[Input],
         visits: Callable[[int], float],
         stream: RandomStream,
     ) -> None:
-        """Chooses the kinds of moves. `visits` tells how well a feature is known."""
+        """Chooses the kinds of moves. `visits` tells how well a feature is known.
+
+        `requests` are those to choose from, or a list of which each is made at most once.
+        """
         self._visits = visits
         self._run, self._requests, self._stream = run, requests, stream
         self.spent, self.network, self.focus = spent, Network(), ""
@@ -200,6 +203,9 @@ class Moves:
     def _request(self) -> Iterator[Input]:
         run = self._run
         for _ in range(self._stream.choice((1, 1, 1, 2))):
+            if isinstance(self._requests, list):
+                yield from self._next_request(self._requests)
+                continue
             if (made := self.spent.requests) >= REQUESTS_MAX:
                 return
             for node, name, args in random_requests(self._requests, made, self._stream):
@@ -208,6 +214,16 @@ class Moves:
                     self.spent = self.spent.with_request()
                     yield one
                     break
+
+    def _next_request(self, given: list[Input]) -> Iterator[Input]:
+        """Each node gets its requests in the given order."""
+        left = [one for one in given if one.node not in self._run.down]
+        for one in self._run.path:
+            if one in left:
+                left.remove(one)
+        if left:
+            node = self._stream.choice(left).node
+            yield next(one for one in left if one.node == node)
 
     def _stop(self) -> Iterator[Input]:
         run, fault = self._run, self._stream.choice(self._stops)

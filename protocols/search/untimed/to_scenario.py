@@ -46,10 +46,10 @@ def to_scenario(scenario: Scenario, run: UntimedRun, *, may_drop: bool) -> Scena
 
     Messages that the run never delivers are dropped, or else arrive after the end.
     """
-    translator = _Translator(scenario, run)
+    translator = _Translator(scenario, run, may_drop=may_drop)
     for one in run.path:
         translator.take(one)
-    translator.finish(may_drop=may_drop)
+    translator.finish()
     made = with_interventions(scenario, translator.interventions)
     return made._replace(live=True, until=translator.now)
 
@@ -57,7 +57,10 @@ def to_scenario(scenario: Scenario, run: UntimedRun, *, may_drop: bool) -> Scena
 class _Translator:
     """Names messages, timers and random choices as the simulation does."""
 
-    def __init__(self, scenario: Scenario, run: UntimedRun) -> None:
+    def __init__(self, scenario: Scenario, run: UntimedRun, *, may_drop: bool) -> None:
+        self._may_drop = may_drop
+        # A partition of `_withheld` must be over before the next timeout or request sends anything.
+        self._gap = 1 + (scenario.network.hi if run.fifo and not may_drop else 0)
         self._inputs, self._network = run.inputs, scenario.network
         self._run = UntimedRun(run.inputs, run.traitors, fifo=run.fifo)
         self._delays = KeyedRandom(scenario.seed, "delay")
@@ -83,7 +86,7 @@ class _Translator:
         if one.sender:
             tick = self._deliver(one, self._last[order] + 1)
         else:
-            tick = 0 if isinstance(one.cause, Started) else self.now + 1
+            tick = 0 if isinstance(one.cause, Started) else self.now + self._gap
             self._cause(one, tick)
         self._last[order], self.now = tick, max(self.now, tick)
         if isinstance(one.cause, Started):  # `_run` has taken these steps itself
@@ -93,7 +96,7 @@ class _Translator:
         else:
             self._perform(one.node, self._run.apply(one), tick)
 
-    def finish(self, *, may_drop: bool) -> None:
+    def finish(self) -> None:
         """Nothing else happens until the last step."""
         self.now = max(self.now, 1)
         for timer in list(self._timers):
@@ -101,12 +104,21 @@ class _Translator:
         after = self.now + 1
         self.interventions += [do.Fire(name, after) for name in self._overdue]
         self.interventions += [do.Copy(name, extra) for name, extra in self._copies.items()]
-        self.interventions += [
-            do.Drop(sent.name) if may_drop else do.Deliver(sent.name, after)
-            for waiting in self._in_transit.values()
-            for sent in waiting
-            if sent.due < after
-        ]
+        for message, waiting in self._in_transit.items():
+            for sent in (one for one in waiting if one.due < after):
+                lost = (
+                    [do.Drop(sent.name)] if self._may_drop else self._withheld(message, sent, after)
+                )
+                self.interventions += lost
+
+    def _withheld(self, message: Input, sent: _Sent, after: int) -> list[Intervention]:
+        """On a FIFO channel a late message would hold up later ones, so a partition drops it.
+
+        That may also hit another message, and the simulation then takes other steps.
+        """
+        if sent.place > self._passed.get(message.channel, -1):
+            return [do.Deliver(sent.name, after)]
+        return [do.Cut(((message.sender,), (message.node,)), True, sent.due), do.Heal(sent.due + 1)]
 
     def _deliver(self, one: Input, earliest: int) -> int:
         if waiting := self._in_transit[one.honest]:
