@@ -252,7 +252,9 @@ def _measure(options: argparse.Namespace, plain: list[str]) -> int:
 
 
 def _find(options: argparse.Namespace, plain: list[str]) -> int:
-    lines = run_job(job_of_options(options, plain), monotonic)
+    from protocols.frontends.cli.all_cores import run_on_all_cores  # noqa: PLC0415 (only for this command)
+
+    lines = run_on_all_cores(job_of_options(options, plain), monotonic)
     asked = next(lines)
     if options.format == "lines":
         _write([Row(search_output.one_line(asked))])

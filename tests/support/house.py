@@ -30,6 +30,8 @@ SYSTEM_IMPORTS = (
     ("protocols/__main__.py", "time"),
     ("protocols/frontends/browser/lab_jobs.py", "time"),
     ("protocols/frontends/browser/exports.py", "time"),
+    ("protocols/frontends/cli/all_cores.py", "multiprocessing"),
+    ("protocols/frontends/cli/all_cores.py", "os"),
     ("protocols/frontends/cli/check_command.py", "pathlib"),
     ("protocols/frontends/cli/output_file.py", "os"),
     ("protocols/frontends/cli/output_file.py", "pathlib"),
