@@ -134,7 +134,7 @@ def test_one_key_flips_between_two_runs(stage: Stage):
     stage.until(lambda: "vs=" in stage.place()[1])  # the address is written a moment later
     page.reload()
     expect(page.locator("#scrubber")).to_have_attribute("max", "36")
-    assert names(page) == ["Original", "drop Order 0→1"]
+    expect(page.locator(".branch .drop-item")).to_have_text(["Original", "drop Order 0→1"])
 
 
 @pytest.mark.parametrize("dress", ["light", *in_soak("dark", "phone")])
