@@ -73,7 +73,10 @@ export function createStage(options = {}) {
   // already, connecting would only compete with the first diagram.
   const waits = Boolean(forerun) && !(idle || options.connect || inRoom.code);
   if (waits) afterFirstFrame(() => socket.retry());
-  const socket = connectSocket({ store, toast, status, connect, idle: idle || waits, onFault: options.onFault }, () => session);
+  const socket = connectSocket(
+    { store, toast, status, connect, idle: idle || waits, onFault: options.onFault },
+    () => session,
+  );
   const { diagram, playback, setSpeed } = connectDiagram(store, () => ({
     session,
     selection,
