@@ -16,7 +16,7 @@ import { createStore } from "../store.js";
 import { fragmentOf } from "../text/link-text.js";
 import { joinUntil } from "../text/live-text.js";
 import { byId, set } from "../ui/dom.js";
-import { afterFirstFrame, beginFirstFrame } from "../player/first-frame.js";
+import { afterFirstFrame, beginFirstFrame, isFirstFrame } from "../player/first-frame.js";
 import { pageHidden } from "../ui/page-visibility.js";
 import { lacks, siteOrigin } from "../ui/site.js";
 import { withToolStyles } from "../ui/style-sheet.js";
@@ -117,7 +117,10 @@ export function createStage(options = {}) {
   );
   const branches = createBranches(
     { store, memory, toast, session, showGhosts: (previousRun) => diagram.update({ previousRun }) },
-    () => connect(""),
+    () => {
+      if (waits && isFirstFrame()) socket.retry(); // the stage's own run comes first
+      return connect("");
+    },
     fragment,
   );
   const shared = followSharedRun(

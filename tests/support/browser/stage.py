@@ -102,12 +102,8 @@ class Stage:
     # --- What was heard and what is seen
 
     def open(self, link: str) -> "Stage":
-        def forget(_: object = None) -> None:
-            self.frames.clear()
-            self.socket = None
-
-        forget()
-        self.page.once("framenavigated", forget)  # the page before may still open a socket
+        self.frames.clear()
+        self.socket = None
         self.page.goto(link)
         self.settle()
         # In a narrow window, a link with faults or notes first shows their list.
