@@ -144,3 +144,11 @@ def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
         f"primary-backup/?rejoin=1&do=request:c1:update:value=a@0&live=1&until=60&{faults}"
     )
     assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected
+
+
+def test_a_backup_that_keeps_receiving_copies_does_not_take_over():
+    """A client that restarts has several updates on their way, so the backup always awaits one."""
+    restarts = "".join(f"&do=crash:{one}&do=recover:{one}" for one in ("p@0", "c1@4", "c1@5"))
+    updates = "".join(f"&do=request:c1:update:value={one}" for one in ("h@2", "b@4", "c@6", "e@9"))
+    run = protocols.Run(parse(f"{SLUG}/?n=1&rejoin=1&seed=959{restarts}{updates}")).finish()
+    assert not red(run)

@@ -174,7 +174,9 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
         if copy.what in self.forwarded:
             self.forwarded.remove(copy.what)
             self.send(client_of(copy.what), Done(copy.what), narration.why_reply_as_backup(self))
-            if not self.forwarded:
+            if self.forwarded:
+                self.set_copy_timer()
+            else:
                 self.cancel_timer("copy", why="the Copy shows that the primary is alive")
 
     @upon(Ack)
@@ -222,9 +224,12 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
         self.because(why)
         self.send(self.peer, Forward(update), why)
         if not self.forwarded:
-            self.set_timer("copy", self.protocol.silence, why=narration.why_set_copy_timer(self))
+            self.set_copy_timer()
         if update not in self.forwarded:
             self.forwarded.append(update)
+
+    def set_copy_timer(self) -> None:
+        self.set_timer("copy", self.protocol.silence, why=narration.why_set_copy_timer(self))
 
     @upon(Forward)
     def on_forward(self, sender: str, forward: Forward) -> None:
