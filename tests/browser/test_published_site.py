@@ -15,6 +15,7 @@ from tests.support.browser.live import pause, reach_tick, tick
 from tests.support.browser.raft_lecture import give_raft_lecture
 from tests.support.browser.share import open_share
 from tests.support.browser.stage import Stage, choose, promised
+from tests.support.library.long_play import free_play
 from tests.support.published import FileServer, Handler
 
 PYTHON = {"timeout": 90_000}
@@ -82,6 +83,18 @@ def test_the_front_page_filters_by_name_and_plays_its_demo_without_python(
     demo.locator("#play").press("End")
     expect(demo.locator(".dg-node").last).to_contain_text("attack")
     assert not asked_for_python(folder)
+
+
+def test_a_long_link_has_its_state_view_far_from_where_it_opened(folder_page: Page):
+    page, text = folder_page, free_play("nakamoto").extended(1_100).text
+    length, view = len(promised(text).events), page.locator("#state-views:not([aria-busy]) svg")
+    page.goto(f"{text}#e={length - 20}")
+    expect(page.locator("#scrubber")).to_have_value(str(length - 20), **PYTHON)
+    at_the_end = view.first.text_content()
+    page.locator("#scrubber").fill(str(length // 2))
+    expect(view.first).not_to_have_text(at_the_end)
+    page.locator("#scrubber").fill(str(length - 20))
+    expect(view.first).to_be_visible()
 
 
 def test_a_click_waits_for_python_and_then_the_raft_lecture_is_given(folder_page: Page):
