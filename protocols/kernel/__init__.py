@@ -3,6 +3,7 @@
 from protocols.kernel.authoring.challenge import Challenge, Level
 from protocols.kernel.authoring.diagram import Phase, Step, message_phase, step_label
 from protocols.kernel.authoring.display import display_of
+from protocols.kernel.authoring.epochs import InEpochs
 from protocols.kernel.authoring.evidence import evidence
 from protocols.kernel.authoring.fault import Budget, Fault, HardwareFault, Timing, faults
 from protocols.kernel.authoring.formula import Formula, formula
@@ -63,6 +64,7 @@ __all__ = [
     "FreePlay",
     "Grid",
     "HardwareFault",
+    "InEpochs",
     "Intervals",
     "Lasting",
     "Ledger",

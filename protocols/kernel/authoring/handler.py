@@ -31,9 +31,14 @@ class Received(NamedTuple):
 
 
 class TimedOut(NamedTuple):
-    """A timer fires."""
+    """A timer fires.
+
+    `clock` is the node's time in ticks, for a timer that was set for a time. It is 0 if a user or a
+    search has chosen the tick, so that the step does not depend on that tick.
+    """
 
     timer: str
+    clock: int = 0
 
 
 class Requested(NamedTuple):

@@ -125,7 +125,8 @@ class Send(NamedTuple):
 class SetTimer(NamedTuple):
     """Effect: set a timer to fire after lo … hi ticks; setting it again replaces it.
 
-    With `odds` it fires at random instead: in each tick with a chance of 1 in `odds`.
+    With `odds` it fires at random instead: in each tick with a chance of 1 in `odds`. With
+    `at` it fires when the node's clock shows that tick; if that is over, a multiple of `lo` later.
     """
 
     name: str
@@ -133,6 +134,7 @@ class SetTimer(NamedTuple):
     hi: int
     why: str
     odds: int = 0
+    at: int | None = None
 
 
 class CancelTimer(NamedTuple):
@@ -148,8 +150,9 @@ Effect = Send | SetTimer | CancelTimer
 class Desk:
     """Collects what a handler requests while it runs: effects, reasons and the narration."""
 
-    def __init__(self, outcomes: tuple[Hashable, ...]) -> None:
-        """`outcomes` are the random choices already made for this step."""
+    def __init__(self, outcomes: tuple[Hashable, ...], clock: int = 0) -> None:
+        """`outcomes` are the random choices already made for this step; `clock` as in TimedOut."""
+        self.clock = clock
         self.effects: list[Effect] = []
         self.outcomes = list(outcomes)
         self.why = ""
@@ -313,7 +316,7 @@ class Node(Generic[P]):
         """Sets the timer to fire after `lo` ticks, or after a random lo … hi."""
         if name not in self.handlers.timers or lo < 1:
             raise ValueError(_no_timer(type(self), name) or f"{lo} ticks are too few for a timer")
-        self._desk().effects.append(new_tuple(SetTimer, (name, lo, max(lo, hi), why, 0)))
+        self._desk().effects.append(new_tuple(SetTimer, (name, lo, max(lo, hi), why, 0, None)))
 
     def set_chance(self, name: str, odds: int, why: str = "") -> None:
         """Sets the timer to fire at random: in each tick from now on with a chance of 1 in `odds`.

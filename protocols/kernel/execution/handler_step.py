@@ -48,7 +48,7 @@ def run_handler(
     method, args = handler_for(place.seat.role.handlers, stimulus)
     if method is None:
         return None
-    desk = Desk(outcomes)
+    desk = Desk(outcomes, stimulus.clock if type(stimulus) is TimedOut else 0)
     node = place.thawed(state, desk)
     method(node, *args)
     after, changed = _refrozen(node, state, method)

@@ -17,7 +17,7 @@ from protocols.kernel.simulation.crash import appeared, crash
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.live_run import ROUND, START, TIMER, LiveRun
 from protocols.kernel.simulation.network import dropped_by, send_message, wait
-from protocols.kernel.simulation.timers import cancel_timer, set_timer, timer_name
+from protocols.kernel.simulation.timers import cancel_timer, set_timer, time_of, timer_name
 from protocols.kernel.simulation.world_state import Flight, Letter
 
 NOTHING: Final = Step(0, (), (), "", "", "")
@@ -107,10 +107,12 @@ def fire(live: LiveRun, node: str, name: str, k: int) -> None:
         heappush(world.heap, (due, TIMER, live.places[node].number, name, k, node))
         return
     del world.timers[node, name]
-    world.moved.pop((node, name), None)
-    step = live.step(node, TimedOut(name))
+    is_moved = world.moved.pop((node, name), None) is not None
+    clock = time_of(world, node) if (node, name) in world.clock_timers and not is_moved else 0
+    step = live.step(node, TimedOut(name, clock))
     timer = timer_name(node, name, k)
-    _act(live, node, "timer-fired", step, f"set {timer}", (("timer", timer),))
+    more = (("timer", timer), ("time", clock)) if clock else (("timer", timer),)
+    _act(live, node, "timer-fired", step, f"set {timer}", more)
 
 
 def begin_round(live: LiveRun, node: str, number: int) -> None:

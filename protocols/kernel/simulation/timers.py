@@ -30,6 +30,10 @@ def set_timer(live: LiveRun, node: str, timer: SetTimer, cause: str) -> None:
         world.chance_timers.discard(key)
     rest, dice = f"{node}\x1f{timer.name}\x1f{k}", live.timeouts
     wait = dice.until(timer.odds, rest) if timer.odds else dice.between(timer.lo, timer.hi, rest)
+    if timer.at is not None:
+        world.clock_timers.add(key)
+        ahead = timer.at - time_of(world, node)
+        wait = ahead if ahead > 0 else ahead % timer.lo
     due, longest = world.now + wait, timer.hi
     if node in world.clocks:
         clock = world.clocks[node]
@@ -67,6 +71,8 @@ def inherit_timers(live: LiveRun, node: str, copy: str) -> None:
         key, name, due = (copy, timer), timer_name(copy, timer, 1), inherited
         if (node, timer) in world.chance_timers:
             world.chance_timers.add(key)
+        if (node, timer) in world.clock_timers:
+            world.clock_timers.add(key)
         setting, deadline = world.deadlines.get((node, timer), (0, 0))
         if setting == k:
             world.deadlines[key] = (1, deadline)
@@ -106,6 +112,11 @@ def run_out(live: LiveRun, wanted: FireRunning) -> None:
 def clock_of(world: World, node: str) -> NodeClock:
     """The node's clock; a crash does not change it."""
     return world.clocks.get(node, NodeClock(REAL_SPEED))
+
+
+def time_of(world: World, node: str) -> int:
+    """What the node's clock shows, in whole ticks."""
+    return clock_of(world, node).at(world.now) // REAL_SPEED
 
 
 def set_clock(live: LiveRun, node: str, speed: int) -> None:

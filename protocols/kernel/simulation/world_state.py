@@ -114,6 +114,7 @@ class World:
     settings: dict[Pair, int] = field(default_factory=dict)
     moved: dict[Pair, int] = field(default_factory=dict)  # when a timer moved by hand was due
     chance_timers: set[Pair] = field(default_factory=set)  # set with `set_chance`
+    clock_timers: set[Pair] = field(default_factory=set)  # set for a time, not for a duration
     clocks: dict[str, NodeClock] = field(default_factory=dict)  # whose speed was ever changed
     # The number of a timer's setting and the reading at which it runs out, where its tick does not
     # tell: under such a clock, and after a pause has postponed it.

@@ -146,7 +146,7 @@ def _stimulus(event: Event) -> Stimulus | None:
         case "message-delivered" if event.sender and event.body is not None:
             return Received(identity(event.sender), event.body)
         case "timer-fired":
-            return TimedOut(name_parts(more["timer"])[1])
+            return TimedOut(name_parts(more["timer"])[1], more.get("time", 0))
         case "request-made":
             return Requested(more["request"], tuple(more["args"].items()))
         case "node-started":

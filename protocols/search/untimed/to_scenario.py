@@ -178,7 +178,8 @@ class _Translator:
             if setting is not None:
                 assert isinstance(timer.cause, TimedOut)
                 name = self._next("timer", node, timer.cause.timer)
-                self._timers[timer] = _Setting(name, tick + (0 if setting.odds else setting.lo))
+                earliest = tick + (0 if setting.odds else setting.lo)
+                self._timers[timer] = _Setting(name, earliest if setting.at is None else setting.at)
 
     def _sent(self, name: str, tick: int) -> _Sent:
         delay = self._delays.between(self._network.lo, self._network.hi, name)
