@@ -1,0 +1,80 @@
+"""Streamlet: how things stand, and the classic faults of free play."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
+
+from .._shared.finality import cut_off, has_stalled, newest_final, nothing_final
+from .display import furthest
+from .rules import GENESIS, Validator, are_consecutive, epoch_of
+
+if TYPE_CHECKING:
+    from . import Streamlet
+
+
+@situation
+def how_things_stand(protocol: Streamlet, view: NetworkView) -> str | Problem:
+    running = view.up(Validator)
+    if running and all(protocol.is_over(one.epoch) for one in running):
+        if view.idle and (missing := nothing_final(view)):
+            go_on = WayOut("Let the epochs go on", parameters="endless=1")
+            return Problem("Stuck", f"Epoch {protocol.epochs} was the last one. {missing}", go_on)
+        return _chain_in_words(view)
+    blocked = view.blocked("no new block gets enough votes", None, view.nodes, protocol.quorum)
+    behind = cut_off(view) if protocol.endless else None
+    return blocked or behind or _stalled(view) or _chain_in_words(view)
+
+
+def _stalled(view: NetworkView) -> Problem | None:
+    if not has_stalled(view):
+        return None
+    said = "No further block becomes final: no three consecutive epochs extend a notarised chain."
+    repair = view.repair(view.nodes, heal=True)
+    return Problem("Waiting" if repair else "Stuck", said, repair, "stalled")
+
+
+def _chain_in_words(view: NetworkView) -> str:
+    ahead = furthest(view)
+    tip, final = ahead.tip, newest_final(view)
+    if tip == GENESIS:
+        return f"No block is notarised. A validator needs {ahead.protocol.quorum} votes for that."
+    rivals = [
+        one for one in ahead.notarised if one != tip and ahead.height(one) == ahead.height(tip)
+    ]
+    if tip in ahead.final:
+        return final
+    if rivals:
+        return f"The conflicting blocks {rivals[0]} and {tip} are both notarised. Neither is final."
+    three = ahead.chain_to(tip)[-3:]
+    if not are_consecutive(three) and three[-2] not in ahead.final:
+        gap = epoch_of(three[-2] if are_consecutive(three[-2:]) else tip) - 1
+        return f"Block {tip} is notarised, but finalises nothing: its chain has no block of epoch {gap}."
+    return f"{final} Block {tip} is notarised, but not final."
+
+
+@try_this(
+    "The next leader crashes", "situation~finalises nothing", "situation=plain", when="now",
+    saved="The crashed leader's epochs have no block. After each gap, three consecutive epochs "
+    "are needed to finalise again.",
+)  # fmt: skip
+def leader_crashes(protocol: Streamlet, view: NetworkView) -> list[str]:
+    return [f"crash:{protocol.leader(max(one.epoch for one in view.each(Validator)) + 1)}"]
+
+
+@try_this(
+    "Late votes fork the chain", "situation~are both notarised", "situation=plain", "v0.final~2a",
+    when="start",
+    saved="The votes for 1a came late, so 2a also extended genesis. Both were notarised, but only "
+    "2a became final.",
+)  # fmt: skip
+def late_votes(protocol: Streamlet, view: NetworkView) -> list[str]:
+    pairs = ((one, to) for one in view.nodes for to in view.nodes if one not in (to, "v0"))
+    return [f"delay:{one}~{to}.Vote:{protocol.epoch_ticks}" for one, to in pairs]
+
+
+@try_this("A partition leaves no quorum", "situation=Waiting", when="now")
+def no_quorum(protocol: Streamlet, view: NetworkView) -> list[str]:
+    ids, half = list(view.nodes), protocol.n // 2
+    return [f"cut:{','.join(ids[:half])}/{','.join(ids[half:])}"]
