@@ -40,7 +40,7 @@ FAILED_BLOCKS = 3  # the newest ones without a quorum, which the tree shows
 
 
 def _colour(block: str) -> str:
-    return "" if block == GENESIS else f"payload {block[-1]}"
+    return "" if block == GENESIS else f"block {block}"
 
 
 @display_of(Propose).drawn_as
@@ -53,7 +53,9 @@ display_of(Vote).drawn_as(proposal_drawn_as)
 
 @message_phase
 def phases(protocol: Streamlet, message: Message, sending: Sending) -> Phase | None:
-    if not isinstance(message, Propose | Vote):
+    if isinstance(message, Vote):
+        return Phase("Votes", f"for epoch {epoch_of(message.block)}", replaces_label=True)
+    if not isinstance(message, Propose):
         return None
     epoch = epoch_of(message.block)
     return Phase(f"Epoch {epoch}", f"{sending.name_of(protocol.leader(epoch))} leads")
@@ -64,8 +66,9 @@ def labels(protocol: Streamlet, step: Step) -> str | Cell | None:
     was, me, message = step.before, step.after, step.message
     if me.final[-1:] != was.final[-1:]:
         block = me.final[-1]
-        verb = "catches up and finalises" if isinstance(message, Chain) else "finalises"
-        return Cell(block, _colour(block), FINAL, f"{verb} {block}")
+        child = me.tip if me.tip not in was.notarised else "a block"
+        first = "catches up" if isinstance(message, Chain) else f"notarises {child}"
+        return Cell(block, _colour(block), FINAL, f"{first} and finalises {block}")
     if new := me.notarised.keys() - was.notarised.keys():
         block = max(sorted(new), key=epoch_of)
         return Cell(block, _colour(block), HELD, f"notarises {block}")

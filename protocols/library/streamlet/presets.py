@@ -8,8 +8,10 @@ LATE_VOTES = "".join(f"&do=delay:v{a}~v{b}.Vote:2" for a, b in permutations(rang
 ALL_VOTES_LATE = "do=lag:v0/v1/v2/v3:3:Vote"
 TWIN = "epochs=2&do=twin:v0:v2/v3@0"
 # Only V1 receives the votes of epoch 2.
-ONLY_V1 = "do=cut:v0/v2/v3@4&do=heal@5"
-V2_BEHIND = f"epochs=5&do=drop:v1~v2.Vote&do=drop:v3~v2.Vote&{ONLY_V1}"
+ONLY_V1 = "&".join(
+    f"do=drop:v{a}~v{b}.Vote{'.2' if a else ''}" for a, b in permutations((0, 2, 3), 2)
+)
+V2_BEHIND = "epochs=5&do=drop:v1~v2.Vote&do=drop:v3~v2.Vote&do=drop:v0~v3.Vote"
 
 PRESETS = (
     Preset("late-votes", "Notarised is not final: late votes fork the chain",
@@ -41,6 +43,13 @@ PRESETS = (
         "V2 finalises block 1a, and V3 finalises block 1b.",
         "Make V1 honest: block 1b then gets only two votes.",
         action=Action("Make V1 honest", TWIN, ("consistency=holds",))),
+    Preset("ignores-gaps", "Without consecutive epochs, two chains become final",
+        f"epochs=4&mutation=ignores-gaps&{ALL_VOTES_LATE}",
+        "Every vote is one epoch late, so two chains grow in turns. Block 3a extends 1a and "
+        "finalises it. Block 4a extends 2a and finalises that conflicting block.",
+        "Fix the bug: neither chain has three consecutive epochs, so no block is final.",
+        action=Action("Fix the bug", f"epochs=4&{ALL_VOTES_LATE}",
+            ("consistency=holds", "v0.final=[]"))),
     Preset("finalises-third", "The third block can still be replaced",
         f"epochs=5&mutation=finalises-third&{ONLY_V1}",
         "Only V1 receives the votes for block 2a, and finalises it. The other validators do not "
@@ -49,8 +58,8 @@ PRESETS = (
         action=Action("Fix the bug", f"epochs=5&{ONLY_V1}", ("consistency=holds", "v1.final~3a"))),
     Preset("any-chain", "Votes for a shorter chain undo a final block",
         f"mutation=any-chain&{V2_BEHIND}",
-        "V1 finalises block 1a. V2 has missed the votes for 1a, so its block 3a extends genesis. "
-        "The validators vote for this shorter chain, and finalise 3a.",
+        "Block 1a is final. V2 has missed its votes, so V2's block 3a extends genesis. V3 has "
+        "missed votes too, and extends 3a. All vote for this chain, and finalise 3a.",
         "Fix the bug: the other validators know a longer chain, and refuse 3a.",
         action=Action("Fix the bug", V2_BEHIND, ("consistency=holds",))),
 )  # fmt: skip
