@@ -147,8 +147,9 @@ def _other(protocol: Protocol, fault: do.Intervention) -> str:
     match fault:
         case do.Cut() | do.Hold():
             return _partition(protocol, fault)
-        case do.Lag(groups, oneway, ticks):
-            return f"messages {_way(protocol, groups, oneway)} take {quantity(ticks, 'tick')}"
+        case do.Lag(groups, oneway, ticks, kind):
+            way = _way(protocol, groups, oneway)
+            return f"{kind} messages {way} take {quantity(ticks, 'tick')}".lstrip()
         case do.Clock(node, speed):
             how = "correctly again" if speed == do.REAL_SPEED else f"at {speed} % speed"
             return f"the clock of {owner(node)} runs {how}"

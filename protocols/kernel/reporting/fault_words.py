@@ -116,10 +116,10 @@ def _other(protocol: Protocol, fault: Incident) -> str:
     match fault.parts[0]:
         case do.Cut() | do.Hold() as partition:
             return _partition(protocol, partition, fault.until is None)
-        case do.Lag(groups, oneway, ticks):
+        case do.Lag(groups, oneway, ticks, kind):
             one, *others = (nodes_named(protocol, group) for group in groups)
             way = f"from {one} to {others[0]}" if oneway else f"between {listed([one, *others])}"
-            return f"messages {way} take {quantity(ticks, 'tick')}"
+            return f"{kind} messages {way} take {quantity(ticks, 'tick')}".lstrip()
         case do.Clock(node):
             speeds = [one.speed for one in fault.parts if isinstance(one, do.Clock)]
             runs, speed = ("runs", speeds[-1]) if fault.until is None else ("ran", speeds[-2])

@@ -213,12 +213,12 @@ def intervention_sentence(one: do.Intervention, protocol: Protocol) -> str:  # n
             return f"{_message_name(name, titles)} takes {ticks} ticks longer"
         case do.Deliver(name, at):
             return f"{_message_name(name, titles)} arrives at tick {at}"
-        case do.Lag(groups, oneway, ticks):
+        case do.Lag(groups, oneway, ticks, kind):
             sides = [listed([titles[node] for node in group]) for group in groups]
-            way = f"from {sides[0]} to {sides[1]}" if oneway else f"between {' and '.join(sides)}"
+            way = f"from {sides[0]} to {sides[1]}" if oneway else f"between {listed(sides)}"
             if not oneway and any(group[1:] for group in groups):
                 way = f"between {_sides(groups, oneway, titles)}"
-            return f"Every message {way} takes {quantity(ticks, 'tick')}"
+            return f"Every {kind or 'message'} {way} takes {quantity(ticks, 'tick')}"
         case do.Copy(name, count):
             extra = "one extra copy" if count == 1 else f"{count} extra copies"
             return f"{_message_name(name, titles)}: {extra}"

@@ -53,15 +53,16 @@ class Deliver(NamedTuple):
 
 class Lag(NamedTuple):
     """Every message between the groups takes `ticks`, in place of the network's delay; `oneway`:
-    only from the first to the second.
+    only from the first to the second. With `kind`, only messages of that kind.
     """
 
     groups: tuple[tuple[str, ...], ...]
     oneway: bool
     ticks: int
+    kind: str = ""
 
     def __str__(self) -> str:
-        return f"lag:{print_groups(self.groups, self.oneway)}:{self.ticks}"
+        return f"lag:{print_groups(self.groups, self.oneway)}:{self.ticks}:{self.kind}".rstrip(":")
 
 
 class Copy(NamedTuple):

@@ -41,9 +41,9 @@ GRAMMAR: Final[dict[str, tuple[str, str, Build]]] = {
         lambda m: do.Deliver(_name(m[1]), _tick(m[2])),
     ),
     "lag": (
-        "lag:A~B:TICKS (one way) or lag:A/B:TICKS (both ways)",
-        rf"lag:({GROUPS}):({INT})",
-        lambda m: do.Lag(_groups(m[1]), "~" in m[1], _lag(m[2])),
+        "lag:A~B:TICKS[:KIND] (one way) or lag:A/B:TICKS[:KIND] (both ways)",
+        rf"lag:({GROUPS}):({INT})(?::({KIND}))?",
+        lambda m: do.Lag(_groups(m[1]), "~" in m[1], _lag(m[2]), m[3] or ""),
     ),
     "copy": (
         "copy:MESSAGE[:COUNT]",

@@ -77,7 +77,11 @@ def legal(protocol: Protocol, wanted: do.Intervention) -> do.Intervention:  # no
         case do.Traitor(node, strategy, _):
             _node(places, node, wanted)
             _known("strategy", strategy, protocol.strategies(), wanted)
-        case do.Cut(groups, oneway) | do.Hold(groups, oneway) | do.Lag(groups, oneway):
+        case do.Cut(groups, oneway) | do.Hold(groups, oneway):
+            return wanted._replace(groups=_groups(places, groups, oneway, wanted))
+        case do.Lag(groups, oneway, _, only):
+            if only:
+                _known("message", only, (one.kind for one in protocol.messages), wanted)
             return wanted._replace(groups=_groups(places, groups, oneway, wanted))
         case do.Fire(timer, _):
             node, name = timer.split(".")[:2]

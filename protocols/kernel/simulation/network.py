@@ -98,7 +98,7 @@ def _fly(
     receiver_number, channel_hash = live.channels[pair]
     key, is_copy = (receiver_number, channel_hash, place, copy_number), copy_number > 1
     due = now + live.delays.between(network.lo, network.hi, name)
-    if schedule.lags and (lag := schedule.lags.get(pair)):
+    if schedule.lags and (lag := schedule.lags.get(pair)) and lag.kind in ("", message.kind):
         due = now + lag.ticks
         live.took_effect(str(lag))
     if name in schedule.delays:

@@ -130,8 +130,9 @@ def _is_of(event: Event, one: Intervention) -> bool:
         case do.FireRunning(node, name, at):
             timer = dict(event.more)["timer"]
             return event.at >= at and timer.split(".")[:2] == [node, name]
-        case do.Lag(groups, oneway):
-            return channel_of(event) in do.channels(groups, oneway)
+        case do.Lag(groups, oneway, _, kind):
+            is_meant = not kind or (event.body is not None and event.body.kind == kind)
+            return is_meant and channel_of(event) in do.channels(groups, oneway)
         case do.Cut() | do.Hold() | do.Heal():
             return event.at == one.at
         case do.Crash(node, _, after) | do.PowerLoss(node, _, after) if after:

@@ -38,7 +38,7 @@ function delay(message, view) {
       { name: "what", label: "Delay", type: "switch", value: choices[0].value, choices },
       { name: "ticks", only: "message", label: "Extra delay in ticks", type: "ticks", value: held[0]?.slice(own.length) ?? "5" },
       { name: "at", only: "message", label: "Or arrives at tick", type: "ticks", value: "", least: message.sentAt + 1, optional: true },
-      { name: "every", only: "link", label: every, type: "ticks", value: lags[0]?.slice(link.length) ?? "3" },
+      { name: "every", only: "link", label: every, type: "ticks", value: lags[0]?.slice(link.length).split(":")[0] ?? "3" },
     ],
     change: (values) => {
       if (values.what === "link") return { add: link + values.every, remove: lags };

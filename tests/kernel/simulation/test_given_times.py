@@ -108,3 +108,14 @@ def test_a_branch_equals_a_new_run(live):
         change = rng.choice([f"lag:{a}~{b}:4", f"fire:{a}.election.running@{rng.randrange(380)}"])
         changed = base.scenario.add(change)
         assert base.branch(changed)[0].finish().digest() == Run(changed).finish().digest()
+
+
+def test_a_lag_for_one_kind_leaves_the_other_messages_alone():
+    scenario = parse("streamlet/?epochs=2&do=lag:v0/v1/v2/v3:3:Vote")
+    events = Run(parse(scenario.text)).finish().events
+    sent = {one.message: one.at for one in events if one.kind == "message-sent"}
+    arrived = [one for one in events if one.kind == "message-delivered"]
+    delays = {(one.body.kind, one.at - sent[one.message]) for one in arrived}
+    assert delays == {("Propose", 1), ("Vote", 3)}
+    with pytest.raises(Refused, match="no message “Votes”"):
+        parse("streamlet/?do=lag:v0/v1:3:Votes")
