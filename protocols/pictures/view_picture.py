@@ -71,7 +71,7 @@ def painted(
             match one:
                 case Line():
                     shapes.append(one._replace(stroke=theme.of(one.stroke)))
-                case Box():
+                case Box() | Symbol():
                     shapes.append(
                         one._replace(fill=theme.of(one.fill), stroke=theme.of(one.stroke))
                     )

@@ -165,6 +165,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @typedef {object} ViewShapes
  * @property {([number, number, number, number, ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", number, number, number, ""|"2 2"|"4 2"])[]} [boxes]
  * @property {([number, number, number, number, ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", number, ""|"2 2"|"4 2"])[]} [lines]
+ * @property {([number, number, string, ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", number, number])[]} [paths]
  * @property {([number, number, string, ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", boolean, "start"|"middle"|"end", number, number])[]} [texts]
  */
 
@@ -175,12 +176,17 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `cell` has a text for comparing runs, and the numbers of the events that wrote the cell and made
  * it final. Cells lie above other groups.
  *
+ * A block of a Dag has `related`: a line of text and the keys of groups, for each set of blocks
+ * that pointing shows. Its edges have `ends`: its own key, then a parent's for each subpath.
+ *
  * @typedef {object} ViewGroup
  * @property {[number, number]} at
  * @property {ViewShapes} [shapes]
  * @property {string} [name]
  * @property {[number, number]} [size]
  * @property {[string, number|null, number|null]} [cell]
+ * @property {[string, string[]][]} [related]
+ * @property {string[]} [ends]
  */
 
 /**

@@ -24,6 +24,7 @@ class ViewShapes(TypedDict):
         list[tuple[float, float, float, float, Token, Token, float, float, float, Dashes]]
     ]
     lines: NotRequired[list[tuple[float, float, float, float, Token, float, Dashes]]]
+    paths: NotRequired[list[tuple[float, float, str, Token, Token, float, float]]]
     texts: NotRequired[list[tuple[float, float, str, Token, bool, Anchor, float, float]]]
 
 
@@ -33,6 +34,9 @@ class ViewGroup(TypedDict):
     A group with a spoken `name` can be selected within its `size`: it is a cell, or else a fold.
     `cell` has a text for comparing runs, and the numbers of the events that wrote the cell and made
     it final. Cells lie above other groups.
+
+    A block of a Dag has `related`: a line of text and the keys of groups, for each set of blocks
+    that pointing shows. Its edges have `ends`: its own key, then a parent's for each subpath.
     """
 
     at: tuple[float, float]
@@ -40,6 +44,8 @@ class ViewGroup(TypedDict):
     name: NotRequired[str]
     size: NotRequired[tuple[float, float]]
     cell: NotRequired[tuple[str, int | None, int | None]]
+    related: NotRequired[list[tuple[str, list[str]]]]
+    ends: NotRequired[list[str]]
 
 
 class ViewStop(TypedDict):

@@ -1,7 +1,7 @@
 """State views: pictures that answer one question about the nodes, such as “What is in each log?”.
 
-A view returns cells under stable keys, as a Grid, Tally, Tree, Intervals or Ledger. A key that is
-the id of a node is shown as its title. Views change no event, and searches never call them.
+A view returns cells under stable keys, as a Grid, Tally, Tree, Dag, Intervals or Ledger. A key that
+is the id of a node is shown as its title. Views change no event, and searches never call them.
 """
 
 from __future__ import annotations
@@ -101,6 +101,18 @@ class Tree(Content):
 
 
 @dataclass(frozen=True)
+class Dag(Content):
+    """Blocks with several parents: `{row: {key: (column, parent_keys, Cell)}}`.
+
+    A key is unique in the view. A column is a whole number, and blocks may share a row and column.
+    Pointing at a block shows its groups in `related`, `{key: {name: keys}}`, or else its parents.
+    """
+
+    rows: Mapping[Any, Mapping[Any, tuple[int, Collection[Hashable], Cell]]]
+    related: Mapping[Any, Mapping[str, Collection[Hashable]]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
 class Intervals(Content):
     """What holds now: `{row: (key, Cell)}`, or None. An interval lasts until its row's key changes.
 
@@ -158,7 +170,7 @@ def state_view(
 ) -> Callable[[ViewMethod], StateView]:
     """Declares a method `(self, view: Scene)` of a protocol as a view. Returning None hides it.
 
-    `columns` is the noun for the columns of a grid, and `colour` a template for the colours of the
+    `columns` is the noun for a Grid's or Dag's columns, `colour` a template for the colours of the
     cells (“term {}”). `held`, `final`, `missing` and `gone` are the legend. `keep=True` retains
     cells that the method no longer returns; `keep=GONE` also strikes them through. With `per`,
     each node of that role has the view: the method also gets the node, `{node}` in the question

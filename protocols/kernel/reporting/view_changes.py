@@ -12,7 +12,7 @@ from typing import Any, Final, Self
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import Interrupted, ProtocolMistake
 from protocols.kernel.common.limits import view_groups_max, view_work_max
-from protocols.kernel.graphics.shapes import Box, Line, Text
+from protocols.kernel.graphics.shapes import Box, Line, Symbol, Text
 from protocols.kernel.reporting.display_mistakes import is_too_early, raised_in, stop_json
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.views.expected_forms import wrong_forms
@@ -25,7 +25,7 @@ from protocols.kernel.views.view_state import ShownCell, ViewState
 Json = dict[str, Any]
 Drawn = ViewLayout | ProtocolMistake
 HIDDEN: Final = ViewLayout({}, 0, 0)
-LISTS: Final = {Box: "boxes", Line: "lines", Text: "texts"}
+LISTS: Final = {Box: "boxes", Line: "lines", Symbol: "paths", Text: "texts"}
 SENDING_COST: Final = 40
 """comparisons of cells that count as much as one group that is sent and kept in memory"""
 
@@ -161,6 +161,10 @@ def _group_json(group: Group) -> Json:
         shown |= {"name": group.name, "size": list(group.size)}
     if cell := group.cell:
         shown["cell"] = [f"{cell.text} {cell.state}", cell.wrote, cell.final]
+    if group.related:
+        shown["related"] = [[words, list(keys)] for words, keys in group.related]
+    if group.ends:
+        shown["ends"] = list(group.ends)
     return shown
 
 

@@ -2,6 +2,7 @@
 
 A view knows one node for each id, so it is called once for each side and needs no code for twins.
 A twin gets two rows or two columns. Any other row is shown twice if it depends on the copy.
+In a Dag, the blocks of both copies share a row.
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ from typing import Any
 from protocols.kernel.authoring.state_view import (
     FINAL,
     Content,
+    Dag,
     Grid,
     Intervals,
     Ledger,
@@ -22,6 +24,7 @@ from protocols.kernel.authoring.state_view import (
 )
 from protocols.kernel.common.twins import PRIME, SUFFIX, is_second_copy, second_copy
 from protocols.kernel.common.values import order, text
+from protocols.kernel.views.dag_blocks import with_blocks_of
 from protocols.kernel.views.rows import Rows
 
 
@@ -49,6 +52,12 @@ class _Join:
 
     def content(self) -> Content:
         first, second = self.first, self.second
+        shared: dict[str, Any] = {
+            "caption": first.caption if first.caption == second.caption else "",
+            "moments": _united(first.moments, second.moments, self._twins),
+        }
+        if isinstance(first, Dag):
+            return replace(with_blocks_of(first, second), **shared)
         titles, notes, rows = dict(first.titles), dict(first.notes), {}
         for key in {**first.rows, **second.rows}:
             for new_key, row in self._rows(key):
@@ -65,8 +74,7 @@ class _Join:
             rows=rows,
             titles=titles,
             notes=notes,
-            caption=first.caption if first.caption == second.caption else "",
-            moments=_united(first.moments, second.moments, self._twins),
+            **shared,
             **self._other_fields(),
         )
         return joined

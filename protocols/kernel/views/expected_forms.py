@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping
 from inspect import signature
 from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.state_view import (
     Cell,
     Content,
+    Dag,
     Grid,
     Intervals,
     Ledger,
@@ -69,6 +70,7 @@ class Form(NamedTuple):
 
 
 VOTES: Final = _dict_of(_tuple_of(_list_of(_anything), _a(int)))
+KEYS: Final = _list_of(_a(Hashable))
 FORMS: Final[dict[type[Content], dict[str, Form]]] = {
     Grid: {
         "rows": Form("{row: {column: Cell(…)}}", _dict_of(_dict_of(CELL))),
@@ -83,6 +85,13 @@ FORMS: Final[dict[type[Content], dict[str, Form]]] = {
     Tree: {
         "rows": Form("{key: (parent or None, Cell(…))}", _dict_of(_is_tree_row)),
         "headings": Form("[text, …]", _list_of(TEXT)),
+    },
+    Dag: {
+        "rows": Form(
+            "{row: {key: (column number, [parent, …], Cell(…))}}",
+            _dict_of(_dict_of(_tuple_of(_a(int), KEYS, CELL))),
+        ),
+        "related": Form("{key: {name: [key, …]}}", _dict_of(_dict_of(KEYS))),
     },
     Intervals: {
         "rows": Form(

@@ -11,6 +11,7 @@ from protocols.kernel.authoring.state_view import (
     Cell,
     CellState,
     Content,
+    Dag,
     Grid,
     Intervals,
     Ledger,
@@ -19,6 +20,7 @@ from protocols.kernel.authoring.state_view import (
 )
 from protocols.kernel.common.values import order
 from protocols.kernel.simulation.event import Event
+from protocols.kernel.views.dag_blocks import read_rows
 from protocols.kernel.views.interval_map import IntervalMap
 from protocols.kernel.views.view_state import MAIN, Instant, short_title
 
@@ -46,6 +48,8 @@ def rows_of(content: Content, before: Rows, event: Event, titles: Mapping[str, s
             return {key: _votes(*row, titles) for key, row in content.rows.items()}
         case Tree():
             return {key: _tree_row(*row) for key, row in content.rows.items()}
+        case Dag():
+            return {key: Row(cells, links) for key, cells, links in read_rows(content)}
         case Ledger():
             totals = {text: (text, cell) for text, cell in content.totals.items()}
             lines = {**content.rows, **totals}.items()
@@ -54,7 +58,7 @@ def rows_of(content: Content, before: Rows, event: Event, titles: Mapping[str, s
             }
         case Intervals():
             return _intervals(content, before, event)
-    kinds = "a Grid, Tally, Tree, Intervals, Ledger or None"
+    kinds = "a Grid, Tally, Tree, Dag, Intervals, Ledger or None"
     raise TypeError(f"a view returns {kinds}, not {type(content).__name__}")
 
 
@@ -76,6 +80,18 @@ def with_retained(rows: Rows, before: Rows, keep: bool | CellState) -> Rows:
         }
         merged[key] = Row({**retained, **new.cells}, new.detail)
     return dict(sorted(merged.items())) if set(map(type, merged)) == {int} else merged
+
+
+def with_retained_blocks(rows: Rows, before: Rows, keep: bool | CellState) -> Rows:
+    """As `with_retained` for a Dag. A block keeps its links, and is only in its latest row."""
+    current = {block for row in rows.values() for block in row.cells}
+    merged = {}
+    for key, row in with_retained(rows, before, keep).items():
+        cells, links = dict(row.cells), before.get(key, NO_ROW).detail | row.detail
+        for moved in (current - rows.get(key, NO_ROW).cells.keys()) & cells.keys():
+            del cells[moved], links[moved]
+        merged[key] = Row(cells, links)
+    return merged
 
 
 def _tree_row(parent: Hashable, cell: Cell, inputs: Sequence[Cell] = ()) -> Row:

@@ -17,6 +17,7 @@ from protocols.kernel.authoring.state_view import (
     Cell,
     CellState,
     Content,
+    Dag,
     Grid,
     Intervals,
     StateView,
@@ -31,7 +32,15 @@ from protocols.kernel.simulation.event import Event, copied_node, sides_of
 from protocols.kernel.views.both_copies import copies_together, with_both_copies
 from protocols.kernel.views.interval_map import IntervalMap
 from protocols.kernel.views.past import Past, concerns_node
-from protocols.kernel.views.rows import NO_ROW, Row, Rows, rows_of, starts_anew, with_retained
+from protocols.kernel.views.rows import (
+    NO_ROW,
+    Row,
+    Rows,
+    rows_of,
+    starts_anew,
+    with_retained,
+    with_retained_blocks,
+)
 from protocols.kernel.views.sorted_sets import thaw_sorted
 from protocols.kernel.views.view_state import MAIN, CellKey, ShownCell, ShownRow, ViewState
 
@@ -182,7 +191,8 @@ class ViewTracker:
             old, self._rows = None, {}
         rows = rows_of(content, self._rows, event, titles)
         if self.declared.keep and not isinstance(content, Intervals):  # they all stay anyway
-            rows = with_retained(rows, self._rows, self.declared.keep)
+            retain = with_retained_blocks if isinstance(content, Dag) else with_retained
+            rows = retain(rows, self._rows, self.declared.keep)
             rows = copies_together(rows) if self.past.twins else rows
         before = old.rows if old else {}
         shown: dict[Any, ShownRow] = {}
@@ -198,6 +208,8 @@ class ViewTracker:
             since = was.since if was else event.at
             shown[key] = ShownRow(key, title, note, cells, row.detail, since)
             written, cost = written or changed, cost + compared
+        if isinstance(content, Dag):  # the blocks of unchanged rows were read too
+            cost = sum(1 + len(row.cells) for row in rows.values())
         marks = {at: words for at, words in old.marks.items() if _broken(shown, at)} if old else {}
         self._rows = rows
         over = old.over if old else frozenset[CellKey]()
@@ -350,6 +362,8 @@ def _lasts(rows: Mapping[Any, ShownRow], at: CellKey) -> bool:
 def _find(state: ViewState, name: Any) -> CellKey | None:
     """The cell that a violation names; see Violation. In a grid it may be an empty place."""
     rows, content = state.rows, state.content
+    if isinstance(content, Dag):
+        return next(((key, name) for key, row in rows.items() if name in row.cells), None)
     if name in rows:
         columns = list(rows[name].cells)
         return (name, MAIN if MAIN in columns else columns[-1]) if columns else None

@@ -1,4 +1,4 @@
-"""A state view after one event. All five kinds have this form: rows of cells with their history."""
+"""A state view after one event. All kinds have this form: rows of cells with their history."""
 
 from __future__ import annotations
 
@@ -39,8 +39,9 @@ class ShownCell(NamedTuple):
 class ShownRow:
     """A row. It stays the same object while it does not change, so its layout can be cached.
 
-    `detail` depends on the kind: a tally's `{phase: needed}`, a tree's parent, a ledger's text, or
-    the intervals' `{column: (start, end or None)}`. `since` is the tick at which the row appeared.
+    `detail` depends on the kind: a tally's `{phase: needed}`, a tree's parent, a ledger's text, the
+    intervals' `{column: (start, end or None)}`, or a Dag's `{key: Links}`, whose cells have the
+    same keys. `since` is the tick at which the row appeared.
     """
 
     key: Hashable

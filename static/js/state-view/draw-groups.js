@@ -76,7 +76,7 @@ const outline = (token, width, dashes) => ({
 });
 
 /** @param {import("../wire.js").ViewShapes} shapes @returns {Generator<Part>} */
-function* shapeParts({ boxes = [], lines = [], texts = [] }) {
+function* shapeParts({ boxes = [], lines = [], paths = [], texts = [] }) {
   for (const [x, y, width, height, fill, stroke, angle, rx, strokeWidth, dashes] of boxes) {
     yield [
       "rect",
@@ -93,6 +93,10 @@ function* shapeParts({ boxes = [], lines = [], texts = [] }) {
     ];
   }
   for (const [x1, y1, x2, y2, ...stroke] of lines) yield ["line", { x1, y1, x2, y2, ...outline(...stroke) }];
+  for (const [x, y, d, stroke, fill, angle, width] of paths) {
+    const transform = `translate(${x} ${y}) rotate(${angle})`;
+    yield ["path", { d, transform, fill: paint(fill), ...outline(stroke, width, "") }];
+  }
   for (const [x, y, text, fill, bold, anchor, size, angle] of texts) {
     yield [
       "text",

@@ -181,7 +181,10 @@ def test_a_protocol_without_a_view_shows_its_fields():
     ("content_at", "words"),
     [
         (lambda t: Grid({"a": {1: Cell(6 // (2 - t))}}), "in the view `time` at tick 2: "),
-        (lambda _: {"a": 1}, "returns a Grid, Tally, Tree, Intervals, Ledger or None, not dict"),
+        (
+            lambda _: {"a": 1},
+            "returns a Grid, Tally, Tree, Dag, Intervals, Ledger or None, not dict",
+        ),
         (lambda _: Grid({"a": {1: "x"}}), "`{row: {column: Cell(…)}}`, not `{'a': {1: 'x'}}`"),
         (lambda _: Grid({"a": {}, "b": [X]}), "not `{'b': [Cell('x')]}`"),
         (lambda _: Grid([[X]]), "`rows` of Grid as `{row: {column"),

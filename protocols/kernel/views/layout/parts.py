@@ -13,7 +13,7 @@ from typing import Any, Final, NamedTuple
 from protocols.kernel.authoring.state_view import FINAL, GONE, MISSING, CellState, StateView
 from protocols.kernel.common.values import text
 from protocols.kernel.graphics import text_width
-from protocols.kernel.graphics.shapes import Box, Line, Text
+from protocols.kernel.graphics.shapes import Box, Line, Symbol, Text
 from protocols.kernel.views.view_state import CellKey, ShownCell, ShownRow, ViewState
 
 WIDTH_PX: Final = 290
@@ -38,13 +38,15 @@ SIGN: Final = re.compile(r"[^\w\s+−-]\d*")
 width_of = lru_cache(4096)(text_width.text_width)
 shorten = lru_cache(1024)(text_width.shorten)
 wrap = lru_cache(1024)(text_width.wrap)
-Shape = Box | Line | Text
+Shape = Box | Line | Symbol | Text
 
 
 class Group(NamedTuple):
     """Shapes with their origin at (x, y). Groups without a cell lie behind the others.
 
     A group with a spoken `name` can be selected within `size`: it is a `cell`, or else a fold.
+    In a Dag, a block has `related`: a line of text and the keys of groups, for each set of blocks
+    that pointing shows. Its edges have `ends`: its own key, then a parent's for each subpath.
     """
 
     x: float
@@ -53,6 +55,8 @@ class Group(NamedTuple):
     name: str = ""
     size: tuple[float, float] = (0, 0)
     cell: ShownCell | None = None
+    related: tuple[tuple[str, tuple[str, ...]], ...] = ()
+    ends: tuple[str, ...] = ()
 
 
 Groups = dict[str, Group]
@@ -271,7 +275,11 @@ def row_pitch(count: int, whole: bool, room: float = 0) -> int:
 
 
 def titles_of(
-    state: ViewState, keys: Iterable[Any], pitch: float, large_within: float = 0
+    state: ViewState,
+    keys: Iterable[Any],
+    pitch: float,
+    large_within: float = 0,
+    notes_min: int = NOTES_MIN_PX,
 ) -> Titles:
     """The column for these rows, with larger type if that fits the width `large_within`."""
     rows = [state.rows[key] for key in keys if key is not FOLD]
@@ -280,7 +288,7 @@ def titles_of(
     if pitch > 2 * LINE_PX and (width := widest(texts, SMALL_PX, bold)):
         size = max(size, int(min(LARGE_PX - 2, pitch / 2.6, size * (large_within - 1) / width)))
     notes = widest([row.note for row in rows], _note_size(size)) if pitch > 2 * LINE_PX else 0
-    least = NOTES_MIN_PX if rows and rows[0].key in state.nodes else 0
+    least = notes_min if rows and rows[0].key in state.nodes else 0
     return Titles(
         round(min(TITLES_MAX_PX, max(widest(texts, size, bold) + size - SMALL_PX, notes, least)))
         + 6,

@@ -10,6 +10,7 @@ from typing import Final, NamedTuple
 from protocols.kernel.authoring.state_view import (
     FINAL,
     HELD,
+    Dag,
     Grid,
     Intervals,
     Ledger,
@@ -18,7 +19,7 @@ from protocols.kernel.authoring.state_view import (
     Tree,
 )
 from protocols.kernel.graphics.shapes import Box, Text
-from protocols.kernel.views.layout import grid, intervals, ledger, parts, tally, tree
+from protocols.kernel.views.layout import dag, grid, intervals, ledger, parts, tally, tree
 from protocols.kernel.views.layout.parts import (
     LINE_PX,
     SMALL_PX,
@@ -76,6 +77,8 @@ def lay_out_body(state: ViewState, *, whole: bool = False, room: int = 0) -> Bod
             return grid.lay_out(state, state.content, whole, room)
         case Tree():
             return tree.lay_out(state, state.content, whole, room)
+        case Dag():
+            return dag.lay_out(state, whole, room)
         case Ledger():
             return ledger.lay_out(state, state.content, whole, room)
         case Intervals():
@@ -143,7 +146,8 @@ def _marks(state: ViewState, body: Body) -> tuple[Groups, float]:
             texts += parts.centred(lines, like._replace(x=body.width + 12, y=free.pop(key)))
             continue
         row = state.rows[key]
-        subject = {Tree: row.cells[column].text, Ledger: row.detail}.get(
+        own = row.cells[column].text
+        subject = {Tree: own, Dag: own or row.title, Ledger: row.detail}.get(
             type(state.content), row.title
         )
         sentence = words if words[0].isupper() else f"{subject}: {words}"
