@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
 from typing import Final, NamedTuple
 
+from protocols.kernel.authoring.epochs import InEpochs
 from protocols.kernel.authoring.fault import AnyFault
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.common.errors import Refused
@@ -31,6 +32,8 @@ TIMED_TURNS: Final = 12
 """turns at the beginning that all use the simulation, whose runs need fewer interventions"""
 UNTIMED_PERCENT: Final = 85
 """of the later turns, those without time, if the protocol allows it"""
+UNTIMED_IN_EPOCHS_PERCENT: Final = 10
+"""the same with epochs: without time, the nodes are rarely in the same one"""
 BEYOND_PERCENT: Final = 15
 UNTIMED_BEYOND_PERCENT: Final = 4
 """with a deliberate bug: turns that also use faults that the protocol does not tolerate"""
@@ -67,6 +70,8 @@ class Turns:
         self.runs = self.events = 0
         main = scenario._replace(protocol=self._variants.main)
         self._may_be_untimed = self._can_be_untimed(main, is_beyond=False)
+        in_epochs = any(issubclass(role, InEpochs) for role in main.protocol.roles)
+        self._untimed_percent = UNTIMED_IN_EPOCHS_PERCENT if in_epochs else UNTIMED_PERCENT
 
     def take(self, stream: RandomStream) -> Iterator[Suspect]:
         """Some stretches of one campaign."""
@@ -90,7 +95,7 @@ class Turns:
 
     def _draw(self, stream: RandomStream) -> Setting:
         is_late = self._turns.total() >= TIMED_TURNS
-        is_untimed = self._may_be_untimed and is_late and stream.happens(UNTIMED_PERCENT)
+        is_untimed = self._may_be_untimed and is_late and stream.happens(self._untimed_percent)
         protocol = self._variants.draw(stream, is_near=is_untimed)
         if self._turns.total() < PLAIN_TURNS:
             protocol = stream.choice((self._variants.given, self._variants.main))
