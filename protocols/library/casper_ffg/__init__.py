@@ -1,0 +1,318 @@
+"""Validators finalise checkpoints by stake, and a conflict proves a third of the stake guilty.
+
+## The idea
+
+Casper FFG is the part of Ethereum's proof of stake that makes blocks final. It creates no blocks
+itself. Each validator has deposited money, its stake, and its signed votes count by that stake.
+While traitors have less than a third of the stake, no two conflicting checkpoints become final,
+however late messages are. More traitors can cause a conflict, but their own votes then prove them
+guilty, and they can be slashed: they lose stake.
+
+## Justified, then finalised
+
+Time is divided into epochs. A chain has one checkpoint for each epoch. Here, g0 is genesis, a3 is
+the block of epoch 3, and b3 is a traitor's second block of that epoch. If a chain has no new block,
+its last block serves again: a3.4 is block a3 as the checkpoint of epoch 4. Two checkpoints conflict
+if no chain has both, as with a4 and a3.4.
+
+- Head: a validator follows the longest chain from its highest justified checkpoint.
+- Vote: once in each epoch, it votes source→target. The source is that justified checkpoint, and
+  the target is its head in this epoch. The source must be an ancestor of the target.
+- Justify: equal votes with at least two thirds of the stake form a link. Genesis is justified, and
+  a link from a justified source justifies its target. Late votes count too.
+- Finalise: if such a link leads to the very next epoch, it finalises its source. The ancestors of
+  the source are then final too.
+
+## The two slashing conditions
+
+- Double vote: two different votes have targets in the same epoch, such as 0→3 and 1→3.
+- Surround vote: one vote begins earlier and ends later than another, such as 0→3 and 1→2.
+
+The votes 0→2 and 1→3 are allowed. An honest validator breaks neither condition, because it votes
+once in each epoch and its source never goes back, unless it loses its disk.
+
+Suppose that the link a1→a2 has finalised a1, and another branch finalises a later checkpoint. The
+links of that branch must get from genesis past epoch 2. One of them ends in epoch 1 or 2, where a1
+and a2 have their links, or it skips both epochs and surrounds a1→a2. Any two links share voters
+with a third of the stake, and these voters have broken a condition. This is accountable safety.
+
+## The inactivity leak
+
+If more than a third of the stake stops voting, nothing becomes final. The leak lowers the absent
+stake until the other validators have two thirds again. But a partition looks just like a crash, so
+both sides may finalise, with nobody guilty. With the leak, neither finality nor accountable safety
+is guaranteed. Honest validators still break no slashing condition.
+
+Here, each validator keeps its own account of the stakes. When an epoch begins, it takes a quarter,
+rounded down, from each validator whose vote of the last epoch has not arrived. It then counts all
+its votes again. A stake of 3 leaks no further, so very small stakes may never reach two thirds.
+
+## What Ethereum adds, and this model leaves out
+
+An epoch of Ethereum has 32 slots, each with at most one block, and committees vote slot by slot.
+Votes and stakes are recorded in the chain. From the justified checkpoint on, the head follows the
+stake of the latest votes (LMD GHOST). A link across two epochs also finalises if the checkpoint in
+between is justified. The leak is far slower, and begins only after four epochs without finality.
+Validators join, leave and earn rewards.
+
+Here, the validators take turns to propose one block per epoch, and vote after a third of the epoch.
+Of equally long chains, they take the newest. They persist all they know. The page names the guilty,
+but their stake still counts. With “Go on and catch up”, a validator asks for what it has missed
+(Fetch). It forgets old votes, so accountable safety is judged only for a recent fork.
+
+## Your own cases
+
+Add these to the link, each after an &. Vote.3 is the third vote to that receiver.
+
+- Other stakes: stakes=64-32-16-16
+- A late block or vote: do=delay:v0~v1.Block:3 or do=delay:v0~v1.Vote.3:3
+- A traitor: do=traitor:v3:person
+- Its vote, up to epoch 10: do=say:v3~v0.Vote.3:source=g0,target=a2.3
+- A traitor that proposes a1 to V2 and b1 to V3: do=twin:v0:v2/v3@0
+
+## What to look for
+
+- Without faults, the votes of each epoch justify its checkpoint and finalise the one before.
+- If every vote is one epoch late, checkpoints are justified, but never finalised.
+- After a conflict, “Who can be slashed?” marks two votes of each guilty validator.
+
+## Sources
+
+- V. Buterin, V. Griffith: Casper the Friendly Finality Gadget. 2017. Sections 2 and 4.2.
+  https://github.com/ethereum/research/tree/master/papers/casper-basics
+- Ethereum consensus specifications: Phase 0, The Beacon Chain and Fork Choice.
+  https://github.com/ethereum/consensus-specs
+"""
+
+from __future__ import annotations
+
+from functools import cached_property
+from itertools import accumulate, combinations
+
+from protocols.kernel import (
+    Budget,
+    Fault,
+    FreePlay,
+    HardwareFault,
+    Lie,
+    Message,
+    Mutation,
+    Protocol,
+    Seat,
+    Timing,
+    View,
+    Violation,
+    evidence,
+    formula,
+    given_state,
+    liveness,
+    param,
+    safety,
+    strategy,
+    switch,
+    witness,
+)
+from protocols.services import quorums
+
+from .._shared.finality import conflict, nothing_final
+from . import display, situation
+from .checkpoints import EPOCHS_MAX, are_conflicting, block_of, checkpoint_of, height
+from .narration import SOURCE, offence, who_can_be_slashed
+from .presets import PRESETS
+from .rules import Block, Chain, Fetch, Validator, Vote
+from .slashing import convicted, proof_from
+
+EQUAL_STAKE_COINS = 32
+STAKE_COINS_MAX = 9999
+
+
+def read_stakes(text: str) -> list[int]:
+    parts = text.split("-")
+    if not all(one.isdecimal() and 1 <= int(one) <= STAKE_COINS_MAX for one in parts):
+        raise ValueError(f"each stake must be a whole number from 1 to {STAKE_COINS_MAX}")
+    return [int(one) for one in parts]
+
+
+@strategy
+def double_vote(lie: Lie) -> Message | None:
+    """Votes for two targets. Every second validator gets a vote that leaves out the new blocks."""
+    vote = lie.message
+    if isinstance(vote, Vote) and lie.receiver_index % 2:
+        return vote.but(target=checkpoint_of(block_of(vote.source), height(vote.target)))
+    return vote
+
+
+def _conflict(view: View) -> Violation | None:
+    """Names two checkpoints that links have finalised, or else where the final chains part."""
+    if not (parting := conflict(view, "checkpoint")):
+        return None
+    finalised = [
+        (checkpoint, one) for one in view.honest(Validator) for checkpoint in one.finalised
+    ]
+    for (a, one), (b, two) in combinations(sorted(finalised, key=lambda pair: height(pair[0])), 2):
+        if are_conflicting(two.parents, a, b):
+            other = "also" if one is two else two.title
+            said = f"{one.title} has finalised {a}, and {other} the conflicting {b}."
+            cells = {a: f"finalised by {one.title}", b: f"finalised by {two.title}"}
+            return Violation(said, f"{one.id}.final", f"{two.id}.final", cells=cells)
+    return parting
+
+
+def _has_all_links_since(view: View, fork: Violation) -> bool:
+    """A run without a last epoch forgets old links, and with them the evidence."""
+    epoch = min(map(height, fork.cells))
+    return all(min(map(height, one.justified)) < epoch for one in view.honest(Validator))
+
+
+class CasperFfg(Protocol, parts=(display, situation)):
+    """Casper FFG with a fixed set of validators, which take turns to propose a block."""
+
+    title = "Casper FFG"
+    family = "Consensus"
+    timing = Timing.PARTIAL_SYNCHRONY
+    links = "the network may lose, delay and duplicate messages; all votes are signed"
+    faults = frozenset((*Fault, HardwareFault.EMPTY_DISK))
+    roles = (Validator,)
+    layout = "clique"
+    messages = (Block, Vote, Fetch, Chain)
+    own_strategies = (double_vote,)
+
+    n: int = param(
+        4, lo=3, hi=10, label="Validators",
+        help="The number of validators. Less than a third of their stake may crash or lie.",
+    )  # fmt: skip
+    stakes: str = given_state(
+        "equal", read=read_stakes, example="64-32-16-16", nodes="n", always_reachable=True,
+        label="Stakes", help=f"One stake per validator; “equal” gives each {EQUAL_STAKE_COINS}.",
+    )  # fmt: skip
+    leak: bool = switch(
+        False, label="Inactivity leak",
+        help="A validator loses a quarter of its stake for each epoch without its vote.",
+    )  # fmt: skip
+    epochs: int = param(
+        6, lo=2, hi=EPOCHS_MAX, label="Epochs",
+        help="Without “Go on and catch up”, the run ends after this many epochs.",
+    )  # fmt: skip
+    epoch_ticks: int = param(
+        3, lo=3, hi=60, label="Ticks per epoch", varied=(3,),
+        help="Validators vote after a third of the epoch, so the block should arrive by then.",
+    )  # fmt: skip
+    first: int = param(
+        0, lo=0, hi=9, label="First proposer",
+        help="The number of the validator that proposes in epoch 1. The others follow in turn.",
+    )  # fmt: skip
+    endless: bool = switch(
+        False, label="Go on and catch up", varied=(False,),
+        help="There is no last epoch, and a validator asks for the blocks that it has missed.",
+    )  # fmt: skip
+
+    def check(self) -> str | None:
+        if self.first >= self.n:
+            return (
+                f"The first proposer is V{self.first}, but the validators are V0 to V{self.n - 1}."
+            )
+        return None
+
+    @property
+    def last_epoch(self) -> int | None:
+        return None if self.endless else self.epochs
+
+    def is_over(self, epoch: int) -> bool:
+        return not self.endless and epoch > self.epochs
+
+    @property
+    def vote_ticks(self) -> int:
+        return self.epoch_ticks // 3
+
+    def proposer(self, epoch: int) -> str:
+        return f"v{(self.first + epoch - 1) % self.n}"
+
+    @cached_property
+    def deposits(self) -> dict[str, int]:
+        """The stakes before any leak."""
+        is_equal = self.stakes == "equal"
+        stakes = [EQUAL_STAKE_COINS] * self.n if is_equal else read_stakes(self.stakes)
+        return {f"v{i}": stake for i, stake in enumerate(stakes)}
+
+    @property
+    def total_deposit(self) -> int:
+        return sum(self.deposits.values())
+
+    def seats(self) -> list[Seat]:
+        return [Seat(f"v{i}", Validator, f"V{i}") for i in range(self.n)]
+
+    def tolerates(self) -> Budget:
+        """Less than a third of the stake."""
+        most = quorums.traitors_tolerated(self.total_deposit)
+        largest = accumulate(sorted(self.deposits.values(), reverse=True))
+        budget = quorums.byzantine_budget(sum(one <= most for one in largest), frozenset(Fault))
+        if self.leak:
+            return budget._replace(nothing="With the inactivity leak, finality is not guaranteed.")
+        return budget
+
+    @formula("messages sent", "n²−1 an epoch", source=SOURCE)
+    def messages_sent(self) -> float | None:
+        """One block and n votes, each to all other validators."""
+        return None if self.endless else (self.n**2 - 1) * self.epochs
+
+    @safety("Honest validators finalise no two conflicting checkpoints")
+    def finality(self, view: View) -> str | None:
+        if not (fork := _conflict(view)):
+            return None
+        guilty = convicted(self, view.honest(Validator))
+        if not (guilty or _has_all_links_since(view, fork)):
+            return fork
+        said = f"{fork} {who_can_be_slashed(self, guilty)}"
+        return Violation(said, *fork.subjects, cells=fork.cells)
+
+    @safety("If conflicting checkpoints are finalised, a third of the stake or more can be slashed")
+    def accountable_safety(self, view: View) -> str | None:
+        if not (fork := _conflict(view)) or not _has_all_links_since(view, fork):
+            return None
+        stake = sum(self.deposits[one] for one in convicted(self, view.honest(Validator)))
+        if 3 * stake >= self.total_deposit:
+            return None
+        who = f"Only a stake of {stake} of {self.total_deposit}" if stake else "Nobody"
+        return Violation(f"{fork} {who} can be slashed.", *fork.subjects, cells=fork.cells)
+
+    @safety("No honest validator breaks a slashing condition", title="No honest slashing")
+    def no_honest_slashed(self, view: View) -> str | None:
+        for voter, proof in convicted(self, view.honest(Validator)).items():
+            if voter not in view.traitors:
+                said = f"{view.nodes[voter].title} is honest, but has signed {offence(proof)}."
+                cells = {(voter, height(target)): "" for _, target in (proof.one, proof.other)}
+                return Violation(said, voter, cells=cells)
+        return None
+
+    @liveness("Every honest validator that does not crash finalises a checkpoint after genesis")
+    def progress(self, view: View) -> str | None:
+        return nothing_final(view, "checkpoint")
+
+    @witness("The votes that honest validators have prove a validator guilty")
+    def slashable(self, view: View) -> str | None:
+        guilty = convicted(self, view.honest(Validator)) if view.faulty else {}
+        return who_can_be_slashed(self, guilty) if guilty else None
+
+    @evidence(Vote)
+    def two_votes(self, who: str, one: Vote, other: Vote) -> str | None:
+        proof = proof_from(self, (one.source, one.target), (other.source, other.target))
+        if proof is None:
+            return None
+        stake = next(self.deposits[seat.id] for seat in self.seats() if seat.title == who)
+        return f"{who} (stake {stake} of {self.total_deposit}) signed {offence(proof)}."
+
+    mutations = {
+        "finalises-across-gap": Mutation("A link that skips epochs also finalises its source",
+            "Another branch can use the skipped epochs, and nobody breaks a slashing condition.",
+            ("finality", "accountable_safety")),
+        "only-double-votes": Mutation("Surround votes are no evidence",
+            "Traitors can finalise one branch after another, and keep their stake.",
+            ("accountable_safety",)),
+        "longest-chain": Mutation("The head ignores justified checkpoints",
+            "If the longest chain lacks the justified checkpoint, no vote for it is valid.",
+            ("progress",)),
+    }  # fmt: skip
+
+    free_play = FreePlay("epoch_ticks=4&endless=1", strategy="double_vote")
+
+    presets = PRESETS

@@ -1,0 +1,94 @@
+"""Casper FFG: its prepared scenarios."""
+
+from protocols.kernel import Action, Preset
+
+LATE_VOTES = "do=lag:v0/v1/v2/v3:4:Vote"
+ONE_TWIN = "epochs=2&do=twin:v0:v2/v3@0&do=cut:v2/v3@0"
+HALVES = "do=cut:v0,v1/v2,v3@0"
+TWO_DOWN = "do=crash:v2@0&do=crash:v3@0"
+TWO_BRANCHES = f"epochs=4&{LATE_VOTES}&do=delay:v0~v1.Block:3"
+LATE_BLOCK = "epochs=4&do=lag:v0~v1,v2,v3:2:Block"
+V2_MISSES_TWO_EPOCHS = "epochs=4&do=cut:v0,v1,v3/v2@0&do=heal@6"
+
+
+def _votes_for_a3(traitor: str) -> str:
+    """All receivers get the same votes, so there is no double vote."""
+    return f"&do=traitor:{traitor}:person" + "".join(
+        f"&do=say:{traitor}~{to}.Vote.{vote}"
+        for vote in ("3:source=g0,target=a3", "4:source=a3,target=a4")
+        for to in ("v0", "v1", "v2", "v3")
+        if to != traitor
+    )
+
+
+ONE_SURROUNDS = V2_MISSES_TWO_EPOCHS + _votes_for_a3("v0")
+TWO_SURROUND = ONE_SURROUNDS + _votes_for_a3("v1")
+
+PRESETS = (
+    Preset("double-votes", "Double votes finalise two branches, and can be slashed",
+        f"{ONE_TWIN}&do=twin:v1:v2/v3@0",
+        "V0 and V1 have half of the stake, and vote on both sides of a partition. V2 finalises "
+        "a1, and V3 finalises b1. The signed votes prove both traitors guilty.",
+        "Make V1 honest: the votes for b1 then have a stake of only 64 of 128.",
+        action=Action("Make V1 honest", ONE_TWIN, ("finality=holds",))),
+    Preset("steady", "Proof of stake: first justified, then finalised", "",
+        "The votes of each epoch justify its checkpoint, and finalise the checkpoint before it. "
+        "After 90 messages, a1 to a5 are final, and a6 is only justified.",
+        "Crash V2: epoch 3 then has no block, so a2 is its checkpoint too, under the name a2.3.",
+        action=Action("Crash V2", "do=crash:v2@0", ("v0.final~a2.3",))),
+    Preset("late-votes", "Late votes justify, but never finalise", f"epochs=4&{LATE_VOTES}",
+        "Every vote arrives one epoch late, so the links are g0→a1, g0→a2, a1→a3 and a2→a4. "
+        "They justify all four checkpoints, but finalise none of them.",
+        "Set “Ticks per epoch” to 6: the votes then arrive before the next votes are due.",
+        action=Action("Make the epochs longer", "&epoch_ticks=6", ("progress=holds",)),
+        group="beyond"),
+    Preset("unequal-stakes", "Stake counts, not the number of validators",
+        f"stakes=64-32-16-16&epochs=3&{TWO_DOWN}",
+        "Half of the validators have crashed. V0 and V1 still have a stake of 96 of 128, so they "
+        "finalise a1 and a2.",
+        "Crash only V0 instead: the three other validators have only half of the stake.",
+        action=Action("Crash only V0", "stakes=64-32-16-16&epochs=3&do=crash:v0@0",
+            ("progress=violated",))),
+    Preset("surround-votes", "Surround votes undo a final checkpoint", TWO_SURROUND,
+        "V0 and V1 help to finalise a1. V2 has missed that, and builds a3 on genesis. Both "
+        "traitors then vote g0→a3, which surrounds their vote a1→a2, and a3 becomes final too.",
+        "Make V1 honest: the votes g0→a3 then justify nothing, and V0 can still be slashed.",
+        action=Action("Make V1 honest", ONE_SURROUNDS, ("finality=holds", "slashable"))),
+    Preset("leak", "The inactivity leak restores finality", f"epochs=5&leak=1&{TWO_DOWN}",
+        "V2 and V3 have crashed. The stake of each falls from 32 to 24, 18 and 14. V0 and V1 "
+        "then have a stake of 64 of 92, which is enough to finalise.",
+        "Turn off “Inactivity leak”: a stake of 64 of 128 justifies nothing.",
+        action=Action("Turn off the leak", f"epochs=5&{TWO_DOWN}", ("progress=violated",))),
+    Preset("leak-partition", "With the leak, both sides of a partition finalise",
+        f"epochs=4&leak=1&{HALVES}",
+        "Each side lowers the stakes of the other side, until it has 64 of 92 itself. The sides "
+        "finalise conflicting checkpoints, and nobody has broken a rule.",
+        "Turn off “Inactivity leak”: neither side then finalises anything.",
+        action=Action("Turn off the leak", f"epochs=4&{HALVES}",
+            ("finality=holds", "progress=violated"))),
+    Preset("empty-disk", "An honest validator loses its disk, and can be slashed",
+        "epochs=4&do=wipe:v3@8",
+        "V3 restarts with an empty disk, and knows only genesis as justified. Its next vote "
+        "surrounds its own earlier votes.",
+        "Let V3 restart with its disk: its source then never goes back.",
+        action=Action("Keep the disk", "epochs=4&do=crash:v3@7&do=recover:v3@8",
+            ("no_honest_slashed=holds",))),
+    Preset("finalises-across-gap", "Links that skip an epoch finalise two branches",
+        f"mutation=finalises-across-gap&{TWO_BRANCHES}",
+        "Blocks a1 and a2 both extend genesis, and all votes are late. The links a1→a3 and a2→a4 "
+        "finalise both blocks. Neither vote surrounds the other, so nobody is guilty.",
+        "Fix the bug: both branches are then justified, and neither is final.",
+        action=Action("Fix the bug", TWO_BRANCHES, ("finality=holds",))),
+    Preset("only-double-votes", "Without the second condition, traitors keep their stake",
+        f"mutation=only-double-votes&{TWO_SURROUND}",
+        "V0 and V1 help to finalise a1, and later the conflicting a3. They vote only once in "
+        "each epoch, so the first slashing condition convicts nobody.",
+        "Fix the bug: the surround votes then convict half of the stake.",
+        action=Action("Fix the bug", TWO_SURROUND, ("accountable_safety=holds",))),
+    Preset("longest-chain", "The longest chain misses the justified checkpoint",
+        f"mutation=longest-chain&{LATE_BLOCK}",
+        "Block a1 is late, so the validators justify g0.1: epoch 1 without a block. They then "
+        "extend the longer chain with a1. No valid vote leads from g0.1 to that chain.",
+        "Fix the bug: block a2 then leaves out a1, and becomes final.",
+        action=Action("Fix the bug", LATE_BLOCK, ("progress=holds", "v0.final~a2"))),
+)  # fmt: skip
