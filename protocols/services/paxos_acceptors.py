@@ -35,6 +35,7 @@ VOTE: Final = f"{PAPER}, §2.2, phase 2b: an acceptor accepts unless it has prom
 CHOSEN: Final = f"{PAPER}, §2.2: a value is chosen when a majority of the acceptors has accepted it"
 ABANDON: Final = f"{PAPER}, §2.2: a proposer should abandon a ballot once a higher one has started"
 REFUSAL: Final = f"{PAPER}, §2.2: an acceptor should tell a proposer that its ballot is ignored"
+_LEARN: Final = f"{PAPER}, §2.2: a value is chosen when enough acceptors have accepted it"
 
 
 class Prepare(
@@ -117,7 +118,7 @@ class AcceptorProtocol(Protocol):
 
     @property
     def quorum(self) -> int:
-        """How many acceptors count as a majority."""
+        """How many votes choose a value; usually a majority of the acceptors."""
         raise NotImplementedError
 
     @property
@@ -192,7 +193,7 @@ class Acceptor(Node[S]):
 
 
 class Learner(Node[S]):
-    """Counts the votes of the acceptors, and learns the value that a majority has accepted."""
+    """Counts the votes of the acceptors, and learns the value that a quorum has accepted."""
 
     heard: dict[Vote, list[str]] = {}
     decision: str | None = None
@@ -205,7 +206,7 @@ class Learner(Node[S]):
         voters = self.heard.setdefault(vote, [])
         if sender not in voters:
             voters.append(sender)
-        self.because(_why_count_vote(self, vote), CHOSEN)
+        self.because(_why_count_vote(self, vote), _LEARN)
         if len(voters) >= self.protocol.quorum and self.decision is None:
             self.decision = accepted.value
             self.learnt.append(accepted.value)
@@ -283,7 +284,7 @@ def why_abandon(acceptor: str, promised: int, proposer: str, ballot: int) -> str
 def count_promises(
     acceptors: Sequence[str], ballot: int, proposer: str, aim: str, quorum: int
 ) -> str:
-    """Who has promised a ballot, and whether that is enough for `aim`, which needs a majority."""
+    """Who has promised a ballot, and whether that is enough for `aim`, which needs a quorum."""
     have, needed = with_verb(acceptors), quantity(quorum, "promise")
     if len(acceptors) < quorum:
         return f"only {have} promised ballot {ballot}, but {aim} needs {needed}"

@@ -23,6 +23,8 @@ each_setting = pytest.mark.parametrize(
     [
         "seed=1",
         "acceptors=2&think=2&wait=6",
+        "acceptors=2&q1=2&q2=1",
+        pytest.param("acceptors=4&q1=2&q2=3", marks=pytest.mark.soak),
         *(pytest.param(one, marks=pytest.mark.soak) for one in VARIANTS),
     ],
 )
@@ -50,8 +52,9 @@ def chosen(run):
     voters = defaultdict(set)
     for one in sends(run, "Accepted"):
         voters[one.body.ballot, one.body.value].add(one.sender)
-    half = run.scenario.values["acceptors"] / 2
-    return {value for (_, value), some in voters.items() if len(some) > half}
+    values = run.scenario.values
+    needed = values["acceptors"] // 2 + 1 if values["q2"] == "majority" else int(values["q2"])
+    return {value for (_, value), some in voters.items() if len(some) >= needed}
 
 
 def waiting(events):
@@ -125,6 +128,7 @@ def test_the_tour_has_the_link_that_the_page_recognises():
     [
         ("raft", "n=3", "not Raft"),
         ("paxos", "proposers=1", "a proposer for each value"),
+        ("paxos", "q1=1", "only one value can be chosen"),
         ("paxos", "learners=1", "With learners"),
         ("paxos", "acceptors=6", "6 acceptors"),
         ("paxos", "accepted=1x-0-0", "without votes"),

@@ -52,6 +52,16 @@ adversary delivers every message, but after each delivery both values can still 
 Paxos tolerates no traitor. Two majorities may have only one acceptor in common, and if this
 acceptor hides its vote, a second value can be chosen.
 
+## Flexible quorums
+
+The two phases need not use majorities. Let a proposer wait for q1 promises, and let q2 votes choose
+a value. The argument above needs only one acceptor that is among both the q2 voters and the q1
+acceptors that promise a higher ballot. With n acceptors, that is certain if q1 + q2 > n. Two
+quorums of the same phase need no acceptor in common. With five acceptors, two votes can thus choose
+a value. But each ballot then needs four promises, so only one acceptor may crash instead of two.
+You can also set sizes with q1 + q2 ≤ n: phase 1 can then miss a chosen value, and a second value
+can be chosen.
+
 ## Starting from given votes
 
 “Accepted at the start” takes the state of an exercise: with 1x-1x-0, A1 and A2 have accepted value
@@ -76,6 +86,8 @@ than the accepted ones. Let a proposer propose another value to see which value 
   https://doi.org/10.1145/279227.279229
 - L. Lamport: Paxos Made Simple. ACM SIGACT News 32(4), 2001.
   https://lamport.azurewebsites.net/pubs/paxos-simple.pdf
+- H. Howard, D. Malkhi, A. Spiegelman: Flexible Paxos: Quorum Intersection Revisited, 2016. The
+  abstract, and the specification in TLA+. https://github.com/fpaxos/fpaxos-tlaplus
 """
 
 from __future__ import annotations
@@ -92,6 +104,7 @@ from protocols.kernel import (
     Timing,
     View,
     Violation,
+    choice,
     faults,
     formula,
     given_state,
@@ -117,9 +130,10 @@ from protocols.services.paxos_ballots import Vote
 from protocols.services.shared_accidents import accidents_of
 from protocols.services.verb_agreement import with_verb
 
-from . import display, initial_votes, situation
+from . import display, initial_votes, narration, situation
 from .initial_votes import NOTHING_ACCEPTED, Disk
 from .presets import PRESETS
+from .quorum_sizes import ACCEPTORS_MAX, CHOICES, QuorumSizes, size_of
 from .rules import Proposer
 
 
@@ -144,7 +158,17 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
         2, lo=1, hi=3, label="Proposers", help="The number of nodes that can propose a value.",
     )  # fmt: skip
     acceptors: int = param(
-        3, lo=1, hi=7, label="Acceptors", help="The number of nodes that vote on values.",
+        3, lo=1, hi=ACCEPTORS_MAX, label="Acceptors",
+        help="The number of nodes that vote on values.",
+    )  # fmt: skip
+    q1: str = choice(
+        *CHOICES, added=True, label="Phase 1 quorum (q1)",
+        help="The number of promises that a proposer needs before it proposes a value.",
+    )  # fmt: skip
+    q2: str = choice(
+        *CHOICES, added=True, label="Phase 2 quorum (q2)",
+        help="The number of votes that choose a value. Paxos is safe only if q1 + q2 is more than "
+        "the number of acceptors.",
     )  # fmt: skip
     accepted: str = given_state(
         NOTHING_ACCEPTED, read=initial_votes.read_disks, example="1x-1x-0", nodes="acceptors",
@@ -160,10 +184,8 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
             " the votes.",
     )  # fmt: skip
     wait: int = param(
-        20, lo=4, hi=90, label="Wait for a majority",
-        help=
-            "A proposer starts a new ballot if no majority of the acceptors answers within this "
-            "many ticks.",
+        20, lo=4, hi=90, label="Wait for a quorum",
+        help="A proposer starts a new ballot if too few acceptors answer within this many ticks.",
     )  # fmt: skip
     backoff: int = param(
         8, lo=1, hi=60, label="Longest wait after a refusal",
@@ -185,6 +207,10 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
         "forgets-promise": paxos_ballots.MISTAKES["forgets-promise"]._replace(
             small="proposers=2&do=request:p1:propose:value=x@0&do=request:p2:propose:value=y@0",
             faults=(Fault.CRASH, Fault.RECOVER) * 3),
+        "adopts-lowest": paxos_ballots.MISTAKES["adopts-lowest"]._replace(
+            needs=lambda paxos: paxos.sizes.promises > 1),
+        "half-is-enough": paxos_ballots.MISTAKES["half-is-enough"]._replace(
+            needs=lambda paxos: paxos.awaited != paxos.sizes),
         "skips-phase-1": Mutation(
             "A proposer skips phase 1",
             "One phase works with one proposer, but a second proposer does not learn of the chosen "
@@ -192,17 +218,43 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
             ("agreement", "chosen_stays")),
     }  # fmt: skip
 
+    def check(self) -> str | None:
+        """No quorum is larger than the number of acceptors."""
+        for name, size in (("q1", self.sizes.promises), ("q2", self.sizes.votes)):
+            if size > self.acceptors:
+                needs = f"{name}={size} needs at least {size} acceptors, not {self.acceptors}"
+                return f"{needs}. Lower {name}, or set it to “majority”."
+        return None
+
     @property
     def majority(self) -> int:
         """More than half of the acceptors."""
         return quorums.majority(self.acceptors)
 
+    @cached_property
+    def sizes(self) -> QuorumSizes:
+        """The quorums that the parameters ask for. The properties judge by these."""
+        return self._sizes_with(self.majority)
+
+    @cached_property
+    def awaited(self) -> QuorumSizes:
+        """The quorums that proposers and learners wait for."""
+        if self.mutated("half-is-enough"):
+            return self._sizes_with(max(1, self.acceptors // 2))
+        return self.sizes
+
+    def _sizes_with(self, majority: int) -> QuorumSizes:
+        return QuorumSizes(size_of(self.q1, majority), size_of(self.q2, majority), self.acceptors)
+
+    @property
+    def uses_majorities(self) -> bool:
+        """Whether both phases do, as in Lamport's papers."""
+        return self.sizes.promises == self.sizes.votes == self.majority
+
     @property
     def quorum(self) -> int:
-        """How many acceptors count as a majority for proposers and learners."""
-        if self.mutated("half-is-enough"):
-            return max(1, self.acceptors // 2)
-        return self.majority
+        """After how many votes a proposer or a learner learns a value."""
+        return self.awaited.votes
 
     @property
     def acceptor_ids(self) -> tuple[str, ...]:
@@ -235,11 +287,12 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
         return [*proposers, *acceptors, *(Seat(n, Learner, n.upper()) for n in self.learner_ids)]
 
     def tolerates(self) -> Budget:
-        """A minority of the acceptors may crash; the network may fail in any way."""
+        """Acceptors may crash as long as both quorums are left; the network may fail in any way."""
         free = self.faults - {Fault.CRASH}
-        crashes = quorums.crashes_tolerated(self.acceptors)
+        crashes = self.acceptors - self.sizes.for_a_ballot
         others = frozenset(seat.id for seat in self.seats() if seat.role is not Acceptor)
-        return Budget(crashes, faults(Fault.CRASH), free, of=self.acceptors, exempt=others)
+        budget = Budget(crashes, faults(Fault.CRASH), free, of=self.acceptors, exempt=others)
+        return budget._replace(nothing=narration.why_unsafe(self.sizes))
 
     @formula(
         "messages sent", "4N, for N acceptors", source=PAPER, over="acceptors",
@@ -261,7 +314,7 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
 
     @safety("At most one value is chosen, and no node learns another value", title="Agreement")
     def agreement(self, view: View) -> str | None:
-        """Chosen means: a majority has accepted the value in one ballot."""
+        """Chosen means: a phase 2 quorum has accepted the value in one ballot."""
         found = {value: f"was chosen in ballot {ballot}" for ballot, value in self.chosen(view)}
         for one in (*view.honest(Proposer), *view.honest(Learner)):
             found.update((v, f"was learned by {one.title}") for v in one.learnt if v not in found)
@@ -269,7 +322,8 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
         if len(found) <= 1:
             return None
         votes = paxos_ballots.chosen_votes(_votes(view), self.quorum)
-        return Violation(f"{said[0].upper()}{said[1:]}.", cells=_cells_of(view, votes))
+        said = narration.with_cause(f"{said[0].upper()}{said[1:]}.", self.sizes)
+        return Violation(said, cells=_cells_of(view, votes))
 
     @safety(
         "If a value is chosen in a ballot, every higher ballot proposes the same value",
@@ -281,6 +335,7 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
             (ballot, value), who, (later, other) = found
             rival = f"{view.nodes[who].title} proposes value {other} in ballot {later}"
             said = f"Value {value} was chosen in ballot {ballot}, but {rival}."
+            said = narration.with_cause(said, self.sizes)
             return Violation(said, f"{who}.value", cells=_cells_of(view, [(ballot, value)]))
         return None
 
@@ -328,8 +383,8 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
         return any(one.wished != self.places[one.id].seat.fields["wished"] for one in proposers)
 
     def chosen(self, view: View) -> list[Vote]:
-        """Every value that a majority has accepted in one ballot, at any time."""
-        return paxos_ballots.chosen_votes(_votes(view), self.majority)
+        """Every value that a phase 2 quorum has accepted in one ballot, at any time."""
+        return paxos_ballots.chosen_votes(_votes(view), self.sizes.votes)
 
     free_play = FreePlay("do=request:p1:propose:value=x@0")
 

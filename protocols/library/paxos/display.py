@@ -22,6 +22,7 @@ from protocols.kernel import (
     Waits,
     display_of,
     message_phase,
+    quantity,
     state_view,
     step_label,
 )
@@ -87,18 +88,27 @@ def proposer_shown_as(me: Proposer) -> Status:
 @display_of(Proposer).waits_for
 def proposer_waits_for(me: Proposer) -> Waits | None:
     """A proposer waits for promises in phase 1, and for votes in phase 2."""
-    counted = {ASKING: (me.promises, "promises"), PROPOSING: (me.accepts, "votes")}
+    counted = {
+        ASKING: (me.promises, me.protocol.awaited.promises, "promise"),
+        PROPOSING: (me.accepts, me.protocol.awaited.votes, "vote"),
+    }
     if me.phase not in counted or (me.phase == PROPOSING and me.protocol.learners):
         return None
-    have, what = counted[me.phase]
+    have, quorum, what = counted[me.phase]
     silent = tuple(one for one in me.protocol.acceptor_ids if one not in have)
-    quorum = me.protocol.quorum
-    return Waits(f"{quorum - len(have)} more of {quorum} required {what}", silent)
+    return Waits(f"{quorum - len(have)} more of {quantity(quorum, f'required {what}')}", silent)
 
 
 def _values_in(ballot: int, votes: list[Vote]) -> str:
     """More than one only if a proposer has reused the ballot."""
     return ", ".join(value for number, value in votes if number == ballot)
+
+
+def _caption(protocol: Paxos) -> str:
+    if protocol.uses_majorities:
+        return "P1 is a proposer, A1 an acceptor."
+    promises, votes, _ = protocol.awaited
+    return f"A ballot needs {quantity(promises, 'promise')}, then {quantity(votes, 'vote')}."
 
 
 def result_of(protocol: Paxos, view: View) -> str:
@@ -134,7 +144,6 @@ def ballots(protocol: Paxos, view: Scene) -> Grid:
         {one.id: one.title for one in view.each(Acceptor)},
         titles={ballot: f"Ballot {ballot}" for ballot in rows},
         notes={ballot: f"{_values_in(ballot, chosen)} chosen" for ballot, _ in chosen},
-        caption="P1 is a proposer, A1 an acceptor."
-        + ("" if protocol.acceptors < 5 else " p: promised."),
+        caption=_caption(protocol) + ("" if protocol.acceptors < 5 else " p: promised."),
         moments={v: Cell(v, _colour(v), FINAL, f"{v} is chosen by {count}") for _, v in chosen},
     )

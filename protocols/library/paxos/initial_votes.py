@@ -65,7 +65,7 @@ def acceptor_fields(disk: Disk) -> dict[str, Any]:
 def proposer_fields(disks: list[Disk], index: int, proposers: int) -> dict[str, Any]:
     """A proposer has used those of the given ballots that belong to it.
 
-    It also knows the highest accepted ballot. The text need not list the majority that has promised
+    It also knows the highest accepted ballot. The text need not list the quorum that has promised
     this ballot, and without these promises a lower ballot could still succeed.
     """
 
@@ -84,9 +84,11 @@ def proposer_fields(disks: list[Disk], index: int, proposers: int) -> dict[str, 
 
 
 def proof_of_unreachability(protocol: Paxos) -> str | None:
-    """Checks only that no higher ballot contradicts a chosen value."""
+    """Checks only that no higher ballot contradicts a chosen value, which unsafe quorums allow."""
+    if not protocol.sizes.intersect:
+        return None
     disks = protocol.initial_disks
-    chosen = paxos_ballots.chosen_votes((_votes([disk]) for disk in disks), protocol.majority)
+    chosen = paxos_ballots.chosen_votes((_votes([disk]) for disk in disks), protocol.sizes.votes)
     found = paxos_ballots.replaced_choice(chosen, (("", vote) for vote in _votes(disks)))
     if not found:
         return None

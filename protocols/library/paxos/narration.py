@@ -20,11 +20,41 @@ from protocols.services.paxos_acceptors import (
 )
 
 if TYPE_CHECKING:
+    from . import Paxos
+    from .quorum_sizes import QuorumSizes
     from .rules import Proposer
 
 PREPARE = f"{PAPER}, §2.2, phase 1a: a proposer starts a ballot with a new ballot number"
 ADOPT = f"{PAPER}, §2.2, phase 2a: a proposer adopts the value accepted in the highest ballot"
 FREE = f"{PAPER}, §2.2, phase 2a: a proposer may propose any value if no promise reports one"
+FLEXIBLE_PAPER = "Howard, Malkhi and Spiegelman 2016"
+PHASE_1_QUORUM = f"{FLEXIBLE_PAPER}: a proposer needs promises from a phase 1 quorum"
+PHASE_2_QUORUM = f"{FLEXIBLE_PAPER}: a value is chosen when a phase 2 quorum has accepted it"
+
+
+def quorum_noun(protocol: Paxos) -> str:
+    return "majority" if protocol.uses_majorities else "quorum"
+
+
+def why_unsafe(sizes: QuorumSizes) -> str:
+    """Empty for safe sizes."""
+    if sizes.intersect:
+        return ""
+    return f"Unsafe quorums: {_too_few(sizes)}, so phase 1 can miss a chosen value."
+
+
+def with_warning(sentence: str, sizes: QuorumSizes) -> str:
+    return f"{sentence} {why_unsafe(sizes)}".rstrip()
+
+
+def with_cause(violation: str, sizes: QuorumSizes) -> str:
+    if sizes.intersect:
+        return violation
+    return f"{violation} Quorums can miss each other: {_too_few(sizes)}."
+
+
+def _too_few(sizes: QuorumSizes) -> str:
+    return f"{sizes.promises} + {sizes.votes} ≤ {sizes.acceptors} acceptors"
 
 
 def why_ignore_second_value(me: Proposer, value: str) -> Explanation:
@@ -40,8 +70,8 @@ def why_prepare(me: Proposer, cause: str) -> Explanation:
     return Explanation(f"{cause}, so {me.title} starts ballot {me.ballot}", PREPARE)
 
 
-def why_wait_for_majority(me: Proposer) -> str:
-    return f"{me.title} starts a new ballot if no majority answers in time"
+def why_wait_for_quorum(me: Proposer) -> str:
+    return f"{me.title} starts a new ballot if no {quorum_noun(me.protocol)} answers in time"
 
 
 def why_ignore_promise(me: Proposer, promise: Promise) -> str:
@@ -50,8 +80,8 @@ def why_ignore_promise(me: Proposer, promise: Promise) -> str:
 
 def why_count_promise(me: Proposer) -> Explanation:
     acceptors = [me.name_of(one) for one in me.promises]
-    why = count_promises(acceptors, me.ballot, me.title, "phase 2", me.protocol.quorum)
-    return Explanation(why, MAJORITY)
+    why = count_promises(acceptors, me.ballot, me.title, "phase 2", me.protocol.awaited.promises)
+    return Explanation(why, MAJORITY if me.protocol.uses_majorities else PHASE_1_QUORUM)
 
 
 def why_pause(me: Proposer) -> str:
@@ -89,7 +119,7 @@ def why_count_vote(me: Proposer, accepted: Accepted) -> Explanation:
     voters = [me.name_of(one) for one in me.accepts]
     vote = vote_in_words((me.ballot, accepted.value))
     why = count_votes(voters, vote, f"value {accepted.value}", me.protocol.quorum)
-    return Explanation(why, CHOSEN)
+    return Explanation(why, CHOSEN if me.protocol.uses_majorities else PHASE_2_QUORUM)
 
 
 def why_learn(me: Proposer, accepted: Accepted) -> Explanation:
@@ -123,7 +153,7 @@ def why_back_off(me: Proposer) -> str:
 def why_retry(me: Proposer, *, was_refused: bool) -> str:
     if was_refused:
         return f"an acceptor refused ballot {me.ballot} of {me.title}"
-    return f"no majority answered {me.title} in ballot {me.ballot}"
+    return f"no {quorum_noun(me.protocol)} answered {me.title} in ballot {me.ballot}"
 
 
 def _learns_of_promise(me: Proposer, acceptor: str, nack: Nack) -> str:

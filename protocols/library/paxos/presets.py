@@ -28,6 +28,10 @@ PROPOSER_RESTARTS = (
     "&do=request:p1:propose:value=y@5&do=copy:a2~p1.Promise:1&do=delay:a2~p1.Promise*2:8"
     "&do=copy:a3~p1.Promise:1&do=delay:a3~p1.Promise*2:8"
 )
+TWO_VOTES = (
+    "do=request:p1:propose:value=x@0&do=drop:p1~a1.Accept&do=drop:p1~a2.Accept"
+    "&do=request:p2:propose:value=y@5&do=delay:a3~p2.Promise:2&do=delay:a4~p2.Promise:3"
+)
 
 PRESETS = (
     Preset(
@@ -115,6 +119,25 @@ PRESETS = (
         "Crash A3 at tick 15: only A1 and A2 then answer, both report value x, and x is "
         "chosen.",
         action=Action("Crash A3", "&do=crash:a3@15", ("p1.decision=x",)),
+    ),
+    Preset(
+        "flexible-quorums", "Flexible quorums: two of four votes suffice",
+        f"acceptors=4&q1=3&q2=2&{TWO_VOTES}",
+        "Here, a ballot needs three promises but only two votes. A3 and A4 choose value x. Any "
+        "three acceptors include one of them, so P2 has to propose x too.",
+        "Set “Phase 1 quorum (q1)” to 2: P2 then waits only for A1 and A2, and gets value y "
+        "chosen too.",
+        action=Action("Wait for only 2 promises", f"acceptors=4&q1=2&q2=2&{TWO_VOTES}",
+            ("agreement=violated", "p2.decision=y")),
+    ),
+    Preset(
+        "unsafe-quorums", "Quorums too small: two values are chosen",
+        f"acceptors=4&q1=2&q2=2&{TWO_VOTES}",
+        "Here, each phase needs only two of four acceptors. A3 and A4 choose value x. The promises "
+        "of A1 and A2 report no value, so P2 gets value y chosen too.",
+        "Set “Phase 1 quorum (q1)” to 3: P2 then also waits for A3, which reports value x.",
+        action=Action("Wait for 3 promises", f"acceptors=4&q1=3&q2=2&{TWO_VOTES}",
+            ("agreement=holds", "p2.decision=x")),
     ),
     Preset(
         "twin-acceptor", "One acceptor lies: two values are chosen",

@@ -18,7 +18,7 @@ from . import narration
 if TYPE_CHECKING:
     from . import Paxos
 
-# A proposer is ASKING in phase 1, has ASKED when a majority has promised, and is then PROPOSING.
+# A proposer is ASKING in phase 1, has ASKED when a quorum has promised, and is then PROPOSING.
 IDLE, ASKING, ASKED, PROPOSING = "idle", "asking", "asked", "proposing"
 REFUSED, DONE = "refused", "done"  # how a ballot ends
 
@@ -59,15 +59,15 @@ class Proposer(Node["Paxos"]):
         self.because(why)
         self.cancel_timer("think", why=f"{self.title} starts a new ballot")
         if self.mutated("skips-phase-1"):
-            self.set_timer("retry", self.protocol.wait, why=narration.why_wait_for_majority(self))
+            self.set_timer("retry", self.protocol.wait, why=narration.why_wait_for_quorum(self))
             self.start_phase_2()
             return
         self.send(
             self.protocol.acceptor_ids, Prepare(self.ballot), narration.why_prepare(self, why)
         )
-        self.set_timer("retry", self.protocol.wait, why=narration.why_wait_for_majority(self))
+        self.set_timer("retry", self.protocol.wait, why=narration.why_wait_for_quorum(self))
 
-    # Phase 2a: with promises from a majority, propose a value
+    # Phase 2a: with promises from a quorum, propose a value
 
     @upon(Promise)
     def on_promise(self, sender: str, promise: Promise) -> None:
@@ -77,7 +77,7 @@ class Proposer(Node["Paxos"]):
             return
         self.promises[sender] = promise.accepted
         self.because(narration.why_count_promise(self))
-        if len(self.promises) >= self.protocol.quorum:
+        if len(self.promises) >= self.protocol.awaited.promises:
             self.phase = ASKED
             if self.protocol.think:
                 self.set_timer("think", self.protocol.think, why=narration.why_pause(self))
@@ -111,7 +111,7 @@ class Proposer(Node["Paxos"]):
             _ballot, value = min(reported)
         return value
 
-    # Learning: a value is chosen when a majority has accepted it in the same ballot
+    # Learning: a value is chosen when a quorum has accepted it in the same ballot
 
     @upon(Accepted)
     def on_accepted(self, sender: str, accepted: Accepted) -> None:
@@ -122,7 +122,7 @@ class Proposer(Node["Paxos"]):
         if sender not in self.accepts:
             self.accepts.append(sender)
         self.because(narration.why_count_vote(self, accepted))
-        if len(self.accepts) >= self.protocol.quorum:
+        if len(self.accepts) >= self.protocol.awaited.votes:
             self.phase, self.decision = DONE, self.value
             self.learnt.append(accepted.value)
             self.because(narration.why_learn(self, accepted))

@@ -1,6 +1,6 @@
 """Finds a continuation of a run of Paxos in which a given value is chosen.
 
-It lets one proposer and a majority of the acceptors work while all other messages wait. A
+It lets one proposer and a quorum of the acceptors work while all other messages wait. A
 continuation proves that the value is still possible. Finding none proves nothing.
 """
 
@@ -18,15 +18,16 @@ STEPS_PER_NODE_MAX: Final = 12
 
 
 def chosen_value(paxos: Paxos, run: OrderedRun) -> str | None:
-    """The value that a majority has accepted in one ballot, if any."""
+    """The value that a quorum has accepted in one ballot, if any."""
     return next((value for _, value in paxos.chosen(run.view())), None)
 
 
 def continuation(paxos: Paxos, run: OrderedRun, value: str) -> OrderedRun | None:
     """A copy of the run that has gone on until the value is chosen."""
     proposers = sorted(PROPOSALS, key=lambda one: PROPOSALS[one] != value)
-    for proposer, majority in product(proposers, combinations(paxos.acceptor_ids, paxos.majority)):
-        ended = _left_alone(paxos, run.copy(), {proposer, *majority})
+    quorums = combinations(paxos.acceptor_ids, paxos.sizes.for_a_ballot)
+    for proposer, quorum in product(proposers, quorums):
+        ended = _left_alone(paxos, run.copy(), {proposer, *quorum})
         if chosen_value(paxos, ended) == value:
             return ended
     return None

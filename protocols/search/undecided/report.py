@@ -22,7 +22,7 @@ from protocols.search.undecided.continuations import PROPOSALS, chosen_value, co
 from protocols.search.undecided.ordered_run import OrderedRun
 
 ACCEPTORS_MAX: Final = 5
-"""with more, there are too many majorities to try"""
+"""with more, there are too many quorums to try"""
 REQUESTS: Final = tuple(
     do.Request(node=node, name="propose", args=(("value", value),), at=0)
     for node, value in PROPOSALS.items()
@@ -68,6 +68,9 @@ def _suitable_paxos(scenario: Scenario) -> Paxos:
         raise NotEnabled(f"The adversary knows only the library's Paxos, not {paxos.title}.")
     if paxos.mutation != NONE:
         raise NotEnabled("The adversary needs Paxos without a deliberate bug.", "Fix the bug.")
+    if not paxos.sizes.intersect:
+        said = "The adversary needs quorums with which only one value can be chosen."
+        raise NotEnabled(said, f"Raise q1 or q2 until their sum is more than {paxos.acceptors}.")
     if paxos.proposers < len(PROPOSALS):
         raise NotEnabled("The adversary needs a proposer for each value.", "Set “Proposers” to 2.")
     if paxos.learners:
