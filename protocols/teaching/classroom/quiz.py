@@ -572,7 +572,7 @@ def _property(ahead: Outlook, one: Property, seq: int | None) -> Draft | None:
         return None
     no = "No" if is_safety or not ahead.limit else f"No, not{ahead.limit}"
     if is_met:
-        because, seq = ("", ahead.end - 1) if seq is None else (ahead.saved, seq)
+        because, seq = ahead.saved, ahead.end - 1 if seq is None else seq
     elif is_safety and seq is not None:
         because = str(dict(ahead.run.events[seq].more)["reason"])
     else:
