@@ -534,6 +534,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string|null} [rule]
  * @property {string} [timer]
  * @property {number} [due]
+ * @property {number} [time]
  * @property {number} [round]
  * @property {string} [request]
  * @property {Record<string, any>} [args]

@@ -74,6 +74,7 @@ WireEvent = TypedDict(
         "rule": NotRequired[str | None],
         "timer": NotRequired[str],
         "due": NotRequired[int],
+        "time": NotRequired[int],
         "round": NotRequired[int],
         "request": NotRequired[str],
         "args": NotRequired[Body],

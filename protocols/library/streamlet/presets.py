@@ -5,7 +5,7 @@ from itertools import permutations
 from protocols.kernel import Action, Preset
 
 LATE_VOTES = "".join(f"&do=delay:v{a}~v{b}.Vote:2" for a, b in permutations(range(4), 2) if a)
-ALL_VOTES_LATE = "do=lag:v0/v1/v2/v3:3:Vote"
+ALL_VOTES_LATE = "until=10&do=lag:v0/v1/v2/v3:3:Vote"
 TWIN = "epochs=2&do=twin:v0:v2/v3@0"
 # Only V1 receives the votes of epoch 2.
 ONLY_V1 = "&".join(
@@ -44,11 +44,11 @@ PRESETS = (
         "Make V1 honest: block 1b then gets only two votes.",
         action=Action("Make V1 honest", TWIN, ("consistency=holds",))),
     Preset("ignores-gaps", "Without consecutive epochs, two chains become final",
-        f"epochs=4&mutation=ignores-gaps&{ALL_VOTES_LATE}",
+        f"mutation=ignores-gaps&{ALL_VOTES_LATE}",
         "Every vote is one epoch late, so two chains grow in turns. Block 3a extends 1a and "
         "finalises it. Block 4a extends 2a and finalises that conflicting block.",
         "Fix the bug: neither chain has three consecutive epochs, so no block is final.",
-        action=Action("Fix the bug", f"epochs=4&{ALL_VOTES_LATE}",
+        action=Action("Fix the bug", ALL_VOTES_LATE,
             ("consistency=holds", "v0.final=[]"))),
     Preset("finalises-third", "The third block can still be replaced",
         f"epochs=5&mutation=finalises-third&{ONLY_V1}",

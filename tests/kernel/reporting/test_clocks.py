@@ -108,6 +108,7 @@ def test_an_event_as_json_holds_what_it_should(slug):
         for event in found.events:
             shown = json.loads(canonical(event))
             keys, more = set(shown), MORE.get(event.kind, set())
+            keys -= {"time"} if event.kind == "timer-fired" else set()  # of an epoch's timer
             assert keys >= ALWAYS and keys <= ALLOWED | more
             assert keys & more == more or event.kind.startswith("property")
             assert (shown["node"] is None) == event.kind.startswith(NODELESS)

@@ -7,6 +7,7 @@ from collections import Counter
 from typing import Any
 
 from protocols import Event, Run
+from protocols.kernel import InEpochs
 from protocols.kernel.authoring.message import instance_of
 from protocols.kernel.common.twins import identity
 from protocols.kernel.common.values import order, plain
@@ -210,7 +211,9 @@ class Books:
         assert base.partition(".")[0] == event.node
         if event.kind == "timer-set":
             due = dict(event.more)["due"]
-            assert due > event.at or self.copying
+            # A node that restarts just as an epoch begins takes part in it.
+            role = self.scenario.protocol.places[identity(event.node)].seat.role
+            assert due > event.at - issubclass(role, InEpochs) or self.copying
             self.timers[base] = (name, due)
             return
         held, due = self.timers.pop(base)
