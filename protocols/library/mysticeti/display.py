@@ -1,0 +1,197 @@
+"""Mysticeti: what the page shows of messages and nodes, and of a whole run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING
+
+from protocols.kernel import (
+    FINAL,
+    GONE,
+    HELD,
+    Arrow,
+    Cell,
+    Dag,
+    Grid,
+    Message,
+    Phase,
+    Scene,
+    Sending,
+    Status,
+    Step,
+    View,
+    display_of,
+    message_phase,
+    state_view,
+    step_label,
+)
+
+from .blocks import Decision, Rounds, author_of, round_of, shown
+from .messages import Ancestors, Block, Fetch, Snapshot
+from .narration import deciding, named
+from .rules import Validator
+
+if TYPE_CHECKING:
+    from . import Mysticeti
+
+SHOWN_ROUNDS = 7  # of a run without a last round
+SHOWN_BLOCKS = 18  # of the order, in a sentence
+NAMED_BLOCKS = 2  # on an arrow
+COMMITTED, SKIPPED, UNDECIDED = "committed leader", "skipped leader", "undecided leader"
+
+
+def _named_or_counted(blocks: Sequence[str]) -> str:
+    return named(blocks) if len(blocks) <= NAMED_BLOCKS else f"{len(blocks)} blocks"
+
+
+@display_of(Block).drawn_as
+def block_drawn_as(message: Block, sending: Sending) -> Arrow:
+    return Arrow(shown(message.content()[0]))
+
+
+@display_of(Block).in_words
+def block_in_words(message: Block, name_of: Callable[[str], str]) -> str:
+    block, parents = message.content()
+    said = f"Here is my block {shown(block)}"
+    return f"{said}, which refers to {named(parents)}" if parents else said
+
+
+@display_of(Fetch).drawn_as
+def fetch_drawn_as(message: Fetch, sending: Sending) -> Arrow:
+    return Arrow(f"Fetch {_named_or_counted(message.wanted)}", reply=True)
+
+
+@display_of(Fetch).in_words
+def fetch_in_words(message: Fetch, name_of: Callable[[str], str]) -> str:
+    return f"Please send me {named(message.wanted)}, and the ancestors that I lack"
+
+
+@display_of(Ancestors).drawn_as
+def ancestors_drawn_as(message: Ancestors, sending: Sending) -> Arrow:
+    return Arrow(_named_or_counted([block for block, _ in message.blocks]), reply=True)
+
+
+@display_of(Ancestors).in_words
+def ancestors_in_words(message: Ancestors, name_of: Callable[[str], str]) -> str:
+    return f"I forward {_named_or_counted([block for block, _ in message.blocks])}"
+
+
+@message_phase
+def phases(protocol: Mysticeti, message: Message, sending: Sending) -> Phase | None:
+    if not isinstance(message, Block):
+        return None
+    number = round_of(message.name)
+    return Phase(f"Round {number}", f"{sending.name_of(protocol.leader(number))} leads")
+
+
+@step_label
+def labels(protocol: Mysticeti, step: Step) -> str | Cell | None:
+    was, me = step.before, step.after
+    new = {slot: Decision(*one) for slot, one in me.decided.items() if slot not in was.decided}
+    if new and (isinstance(step.message, Snapshot) or len(new) > NAMED_BLOCKS):
+        return Cell("", COMMITTED, FINAL, f"decides up to {protocol.slot_name(max(new))}")
+    if new:
+        slot, decision = min(new.items())
+        said = deciding(me, slot, decision)
+        return Cell("", COMMITTED if decision.block else SKIPPED, FINAL, said)
+    if step.timer == "leader":
+        return f"stops waiting for {protocol.slot_name(was.round)}"
+    if step.timer and me.awaits == "quorum" != was.awaits:
+        return "waits for a quorum"
+    return "" if step.timer else None
+
+
+@display_of(Validator).shown_as
+def validator_shown_as(me: Validator) -> Status:
+    leads = me.round > 0 and me.protocol.leader(me.round) == me.id and not me.has_finished
+    return Status("leader" if leads else "validator", f"round {me.round}", filled=leads)
+
+
+def furthest(view: View) -> Validator:
+    """The honest validator that has decided most."""
+    validators = view.honest(Validator) or view.each(Validator)
+    return max(validators, key=lambda one: (one.next_slot, len(one.decided)))
+
+
+def _order(me: Validator) -> str:
+    newest = me.output[-SHOWN_BLOCKS:]
+    is_cut = me.output_start > 1 or newest != me.output
+    return " ".join(["…"] * is_cut + [shown(one) for one in newest])
+
+
+def result_of(protocol: Mysticeti, view: View) -> str:
+    ahead = furthest(view)
+    return f"The order is {_order(ahead)}." if ahead.final else "No block has been ordered."
+
+
+def _shown_rounds(protocol: Mysticeti, view: View) -> range:
+    if not protocol.endless:
+        return range(1, protocol.last_round + 1)
+    last = max(SHOWN_ROUNDS, *(one.round for one in view.each(Validator)))
+    return range(last - SHOWN_ROUNDS + 1, last + 1)
+
+
+@state_view(
+    "Which blocks are ordered?",
+    columns="round",
+    final="ordered",
+    held="not ordered",
+    gone="no block",
+)
+def ordered_blocks(protocol: Mysticeti, view: Scene) -> Dag:
+    """The blocks of all honest validators, with the decisions of the one that is furthest."""
+    ahead, numbers = furthest(view), _shown_rounds(protocol, view)
+    blocks = dict(ahead.dag)
+    for one in view.honest(Validator):
+        blocks.update(one.dag)
+    dag = Rounds(blocks, protocol.quorum)
+    positions = {block: str(at) for at, block in enumerate(ahead.output, ahead.output_start)}
+    rows: dict[str, dict[str, tuple[int, Sequence[str], Cell]]] = {node: {} for node in view.nodes}
+    related = {}
+    for number in numbers:
+        leader, decision = protocol.leader(number), ahead.decided.get(number)
+        for block in dag.blocks(number):
+            colour = ""
+            if author_of(block) == leader:
+                colour = (
+                    UNDECIDED if not decision else COMMITTED if decision[0] == block else SKIPPED
+                )
+                related[block] = {
+                    "votes": dag.votes(block),
+                    "certificates": dag.certificates(block),
+                }
+            state = FINAL if block in positions else HELD
+            cell = Cell(shown(block), colour, state, positions.get(block, ""), True)
+            rows[author_of(block)][block] = (number, blocks[block], cell)
+        if decision and not dag.blocks_by(leader, number):
+            name = protocol.slot_name(number)
+            rows[leader][name] = (number, (), Cell(name, SKIPPED, GONE, derived=True))
+    caption = (
+        "Small numbers give the order. Point at a leader block for its votes and certificates."
+    )
+    return Dag(rows, related=related, caption=caption)
+
+
+def _decisions(me: Validator) -> dict[int, Cell]:
+    cells = {}
+    for slot, (block, _) in me.decided.items():
+        state = FINAL if slot < me.next_slot else HELD
+        cells[slot] = (
+            Cell(shown(block), COMMITTED, state, derived=True)
+            if block
+            else Cell(me.protocol.slot_name(slot), SKIPPED, GONE, derived=True)
+        )
+    return cells
+
+
+@state_view(
+    "What has each validator decided?", columns="slot", final="committed and ordered",
+    held="committed", gone="skipped",
+)  # fmt: skip
+def decisions(protocol: Mysticeti, view: Scene) -> Grid:
+    slots = _shown_rounds(protocol, view)
+    rows = {
+        node: {slot: cells[slot] for slot in slots if slot in cells}
+        for node, cells in view.by_node(Validator, _decisions).items()
+    }
+    return Grid(rows, {slot: str(slot) for slot in slots})

@@ -1,0 +1,84 @@
+"""Mysticeti: how things stand, and the classic faults of free play."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
+
+from .._shared.finality import cut_off, has_stalled, nothing_final
+from .blocks import Decision, shown
+from .display import furthest
+from .narration import grounds
+from .rules import Validator
+
+if TYPE_CHECKING:
+    from . import Mysticeti
+
+
+@situation
+def how_things_stand(protocol: Mysticeti, view: NetworkView) -> str | Problem:
+    blocked = view.blocked("no new round can be completed", None, view.nodes, protocol.quorum)
+    if protocol.endless:
+        return blocked or cut_off(view) or _stalled(view) or _order_in_words(protocol, view)
+    if view.idle and (missing := nothing_final(view, verb="ordered")):
+        go_on = WayOut("Go on and catch up", parameters="endless=1")
+        return Problem("Stuck", f"No more blocks are sent. {missing}", go_on)
+    return _order_in_words(protocol, view)
+
+
+def _stalled(view: NetworkView) -> Problem | None:
+    if not has_stalled(view):
+        return None
+    said = "The order does not grow, because too few leader blocks get enough certificates."
+    repair = view.repair(view.nodes, heal=True)
+    return Problem("Waiting" if repair else "Stuck", said, repair, "stalled")
+
+
+def _order_in_words(protocol: Mysticeti, view: NetworkView) -> str:
+    ahead = furthest(view)
+    first = protocol.slot_name(ahead.next_slot)
+    if not ahead.decided:
+        return f"No block is ordered yet. The leader block {first} needs {protocol.quorum} certificates in round 3."
+    newest = max(ahead.decided)
+    if newest > ahead.next_slot:
+        anchor = protocol.slot_name(ahead.anchor_slot(ahead.next_slot))
+        return f"{first} is undecided, so later leader blocks cannot be ordered. {first} waits for its anchor {anchor}."
+    # An anchor decides an older slot at the same moment, which is the greater news.
+    anchored = (
+        one for one, (_, by) in ahead.decided.items() if by and by == ahead.decided[newest][0]
+    )
+    slot = min(anchored, default=newest)
+    decision = Decision(*ahead.decided[slot])
+    verdict = (
+        f"{shown(decision.block)} is committed"
+        if decision.block
+        else f"{protocol.slot_name(slot)} is skipped"
+    )
+    count = quantity(ahead.output_start - 1 + len(ahead.output), "block")
+    return f"{verdict}: {grounds(ahead, ahead.by_round(), slot, decision)}. The order has {count}."
+
+
+@try_this(
+    "The next leader crashes", "situation~is skipped", "situation=plain", when="now",
+    saved="No block votes for a crashed leader, so its slots are skipped. The other leaders' "
+    "blocks extend the order.",
+)  # fmt: skip
+def leader_crashes(protocol: Mysticeti, view: NetworkView) -> list[str]:
+    return [f"crash:{protocol.leader(max(one.round for one in view.each(Validator)) + 1)}"]
+
+
+@try_this(
+    "A leader gets too few votes", "situation~A1 is skipped: the history", "situation=plain",
+    when="start",
+    saved="A1 had too few votes for a commit, and too many for a direct skip. The order waited "
+    "until its anchor was committed.",
+)  # fmt: skip
+def too_few_votes(protocol: Mysticeti, view: NetworkView) -> list[str]:
+    return [f"drop:a~{one}.Block" for one in list(view.nodes)[protocol.quorum - 1 :]]
+
+
+@try_this("A partition leaves no quorum", "situation=Waiting", when="now")
+def no_quorum(protocol: Mysticeti, view: NetworkView) -> list[str]:
+    ids, half = list(view.nodes), protocol.n // 2
+    return [f"cut:{','.join(ids[:half])}/{','.join(ids[half:])}"]
