@@ -1,4 +1,4 @@
-"""The files of protocols/ for Python in the browser, with their bytecode, as one file."""
+"""The files of protocols/ for Python in the browser, with their bytecode."""
 
 from __future__ import annotations
 
@@ -13,7 +13,13 @@ from playground.features.sandbox.packed import Packed, packed
 
 PACKAGE: Final = Path(protocols.__file__).parent
 SUFFIXES: Final = (".py", ".json")
-LEFT_OUT: Final = ("comparison/", "frontends/cli/", "teaching/homework/", "teaching/lessons/")
+LEFT_OUT: Final = (
+    "__main__.py",
+    "comparison/",
+    "frontends/cli/",
+    "teaching/homework/",
+    "teaching/lessons/",
+)
 """Only the server and the command line import these, and every saved page would carry them."""
 CACHE_TAG: Final = "cpython-314"
 """`sys.implementation.cache_tag` in Pyodide"""
@@ -21,16 +27,30 @@ CACHE_TAG: Final = "cpython-314"
 
 @cache
 def archive() -> Packed:
-    """A line of JSON that lists each file as `[path, size in bytes]`, then all their bytes.
+    """All that is needed to run. Built once: the package does not change while the process runs.
 
-    Built once: the package does not change while the process runs.
+    The source of a compiled module is empty: an import looks for that file, but does not read it.
     """
+    files = package_sources()
+    for path, code in _compiled(files).items():
+        files |= {path: b"", _cache_path(PurePosixPath(path)): code}
+    return _as_one_file(files)
+
+
+@cache
+def compiled_sources() -> Packed:
+    """The sources that are empty in `archive`. A person's own code and its tracebacks read them."""
     sources = package_sources()
-    files = sources | {
-        _cache_path(PurePosixPath(path)): code
-        for path, source in sources.items()
-        if (code := bytecode(f"protocols/{path}", source))
-    }
+    return _as_one_file({path: sources[path] for path in _compiled(sources)})
+
+
+def _compiled(sources: dict[str, bytes]) -> dict[str, bytes]:
+    found = {path: bytecode(f"protocols/{path}", source) for path, source in sources.items()}
+    return {path: code for path, code in found.items() if code}
+
+
+def _as_one_file(files: dict[str, bytes]) -> Packed:
+    """A line of JSON that lists each file as `[path, size in bytes]`, then all their bytes."""
     listing = json.dumps([(path, len(content)) for path, content in files.items()])
     return packed(b"".join((listing.encode(), b"\n", *files.values())))
 

@@ -15,10 +15,16 @@ from playground.features.sandbox.packed import Packed, packed
 UNUSED: Final = re.compile(
     r"""
     ( asyncio | email | ftplib | http | imaplib | mailbox | poplib | smtplib | socketserver
-    | urllib/request | wsgiref | xmlrpc  # the network
-    | _pyrepl | multiprocessing | optparse  # terminals and processes
-    | bdb | doctest | pdb | pickletools | profile | pstats | pydoc | trace | unittest  # tools
-    | configparser | importlib/metadata | logging | plistlib | tarfile | xml/(dom|sax)  # files
+    | mimetypes | urllib/request | uuid | wsgiref | xmlrpc  # the network
+    | _pyrepl | argparse | cmd | concurrent | multiprocessing | optparse  # terminals and processes
+    | bdb | compileall | doctest | modulefinder | pdb | pickletools | profile | pstats | pyclbr
+    | pydoc | symtable | tabnanny | timeit | trace | unittest | zipapp  # tools
+    | configparser | csv | filecmp | fileinput | gettext | html/parser | importlib/metadata
+    | logging | pickle | plistlib | sqlite3 | tarfile | tomllib | wave | xml/(dom|sax)  # files
+    | ctypes/(_aix|macholib|util|wintypes)  # other operating systems
+    | statistics | zoneinfo
+    | _collections_abc | codecs | importlib/_bootstrap(_external)? | ntpath | os | posixpath
+    | runpy | site | zipimport  # frozen: the interpreter contains their bytecode
     | _pydatetime | _pyio  # Python uses their versions in C
     | encodings/(cp(?!437)|iso|koi|mac)\w+  # zip files use cp437
     )[./]""",

@@ -13,7 +13,7 @@ from django.templatetags.static import static
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
-from playground.features.sandbox.archive import archive
+from playground.features.sandbox.archive import archive, compiled_sources
 from playground.features.sandbox.frame_page import (
     PYODIDE,
     digest_of,
@@ -65,7 +65,11 @@ def modules(request: HttpRequest, key: str, digest: str) -> HttpResponse:
 
 
 def _modules() -> dict[str, Packed]:
-    return {"library": standard_library(own_code=True), "archive": archive()}
+    return {
+        "library": standard_library(own_code=True),
+        "archive": archive(),
+        "sources": compiled_sources(),
+    }
 
 
 @cache

@@ -14,7 +14,7 @@ from functools import cache
 from html import escape
 from typing import Final, Literal, NamedTuple
 
-from playground.features.sandbox.archive import PACKAGE, archive
+from playground.features.sandbox.archive import PACKAGE, archive, compiled_sources
 from playground.features.sandbox.frame_page import (
     PYODIDE,
     digest_of,
@@ -52,7 +52,7 @@ class _Part(NamedTuple):
 def inline_python(*, own_code: bool) -> str:
     """HTML for the end of a file: the licences, the frame's template and Python, about 10 MB.
 
-    For a page with a person's `own_code` it is 12 MB; see `standard_library`.
+    For a page with a person's `own_code` it is 12 MB; see `standard_library` and `compiled_sources`.
     """
     return _end_of_file(
         _parts(own_code=own_code), lambda part: b64encode(part.file.gzipped).decode()
@@ -104,6 +104,8 @@ def _template(packed_in: Literal["page", "folder"], parts: list[_Part]) -> str:
 
 def _parts(*, own_code: bool) -> list[_Part]:
     files = _runtime() | {"library": standard_library(own_code=own_code), "archive": archive()}
+    if own_code:
+        files["sources"] = compiled_sources()
     return [_Part(key, file) for key, file in files.items()]
 
 

@@ -19,13 +19,19 @@ def add_stages(site: Site) -> None:
     for slug in dict.fromkeys((*own_slugs(), *slugs_with_runs())):  # a mistake shows at once
         about, runs = description(slug), offered_runs(slug) + table_runs(slug)
         data = {"trackingKey": link_text.TRACKING_KEY.pattern}
-        embed = _FIRST_FRAME.sub("", served(f"/embed/{slug}/").decode())  # most show another run
+        embed = _without_first_frame(f"/embed/{slug}/")
         entry = "js/pages/published-embed.js"
         site.add_page(f"/embed/{slug}/", embed, runs=runs, entry=entry, data=data)
-        # The page has its first run's first frame already. The catalogue links to this run.
+        # The catalogue links to this run, and its recording is too long to wait for.
         free_play = {"freePlay": first_frame(about["free_play"])}
         entry = "js/pages/published-stage.js"
-        site.add_page(f"/{slug}/", runs=runs, entry=entry, data=data | free_play)
+        stage = _without_first_frame(f"/{slug}/")
+        site.add_page(f"/{slug}/", stage, runs=runs, entry=entry, data=data | free_play)
+
+
+def _without_first_frame(path: str) -> str:
+    """Most links show another run than the page's first, which has a recording anyway."""
+    return _FIRST_FRAME.sub("", served(path).decode())
 
 
 def offered_runs(slug: str) -> list[str]:

@@ -17,6 +17,7 @@ import { connectShareButton } from "../share/share-button.js";
 import { rerun } from "../stage/rerun.js";
 import { joinUntil } from "../text/live-text.js";
 import { byId, el, inputById, set, setText, show } from "../ui/dom.js";
+import { fromBase64, gunzipped } from "../ui/packing.js";
 import { saveAs } from "../ui/save-file.js";
 import { lacks, siteOrigin } from "../ui/site.js";
 
@@ -30,11 +31,17 @@ const RUN_DELAY_MS = 500;
 const original = JSON.parse(byId("description").textContent ?? "");
 /** The library's protocol with its shared files and the services that have its handlers, or the template.
  * @type {Source & {rule_services: string[]}} */
-const firstSource = JSON.parse(byId("first-source").textContent ?? "");
+const firstSource = await jsonIn(byId("first-source"));
 const inLibrary = original.slug !== "";
 const saved = createSavedSource();
 
 void openedSource().then(startEditor);
+
+/** A published folder has it packed. @param {HTMLElement} script */
+function jsonIn(script) {
+  const text = script.textContent ?? "";
+  return script.getAttribute("type") === "application/json" ? JSON.parse(text) : gunzipped(fromBase64(text)).json();
+}
 
 /** The link's source, or else the page's own, with the library's version of each file. */
 async function openedSource() {

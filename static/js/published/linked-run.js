@@ -51,10 +51,8 @@ function repairing(python, link, onProblems) {
   return { ...python, connectStage };
 }
 
-/** The page came with the first frame of its first run. @param {HTMLElement} main @param {unknown} frame */
-function replaceFirstFrame(main, frame) {
-  document.getElementById("forerun")?.remove();
-  if (!frame) return;
+/** The stage draws it without waiting for a recording. @param {HTMLElement} main @param {unknown} frame */
+function addFirstFrame(main, frame) {
   const data = { id: "forerun", type: "application/json", textContent: JSON.stringify(frame) };
   main.before(Object.assign(document.createElement("script"), data));
 }
@@ -70,7 +68,7 @@ export function useLinkedRun(main, onProblems) {
   const recorded = [typed, decoded(typed)].find((text) => Object.hasOwn(recordings, recordingKey(text)));
   const link = recorded ?? typed;
   main.dataset.scenario = link;
-  if (link !== first) replaceFirstFrame(main, link === freePlay?.header.text ? freePlay : null);
-  if (recorded && !document.getElementById("forerun")) requestEarly(recordings[recordingKey(recorded)]);
+  if (link === freePlay?.header.text) addFirstFrame(main, freePlay);
+  else if (recorded) requestEarly(recordings[recordingKey(recorded)]);
   return useRecordingsAndPython(published, (python) => repairing(python, link, onProblems));
 }

@@ -43,14 +43,18 @@ export async function startPython({ files, module, snapshot }, adapt) {
     adapt(imports);
     return { module, instance: await WebAssembly.instantiate(module, imports) };
   };
-  const [loader, runtime, archive, memory] = await Promise.all([
-    importFile(files.loader), importFile(files.runtime), files.archive.arrayBuffer(), snapshot?.arrayBuffer(),
+  const [loader, runtime, archive, sources, memory] = await Promise.all([
+    importFile(files.loader), importFile(files.runtime),
+    files.archive.arrayBuffer(), files.sources?.arrayBuffer(), snapshot?.arrayBuffer(),
   ]);
   const pyodide = await loader.loadPyodide({
     ...PYODIDE_OPTIONS,
     indexURL: "https://sandbox.invalid/",
     createPyodideModule: runtime.default,
-    fsInit: (/** @type {any} */ disk) => unpack(new Uint8Array(archive), disk),
+    fsInit(/** @type {any} */ disk) {
+      unpack(new Uint8Array(archive), disk);
+      if (sources) unpack(new Uint8Array(sources), disk); // a saved page has them only for own code
+    },
     _loadSnapshot: memory,
     _makeSnapshot: !memory,
   });
