@@ -10,9 +10,9 @@ from collections.abc import Iterable, Iterator
 from math import hypot
 from typing import Any, Final
 
-from protocols.kernel.authoring.state_view import Ledger, Tree
+from protocols.kernel.authoring.state_view import Dag, Ledger, Tree
 from protocols.kernel.common.twins import second_copy
-from protocols.kernel.graphics.shapes import Box, Line, Shape, Text, element
+from protocols.kernel.graphics.shapes import Box, Line, Shape, Symbol, Text, element
 from protocols.kernel.run import Run
 from protocols.kernel.views.layout.parts import Look, cell_shapes, centred, wrap
 from protocols.kernel.views.palette import Palette
@@ -38,6 +38,7 @@ LEDGER_CELL_PX: Final = 84
 TYPE_PX: Final = 12
 ROWS_MAX: Final = 5
 COLUMNS_MAX: Final = 6
+DAG_COLUMNS_MAX: Final = 4
 
 
 def arrows_thumbnail(run: Run, first_tick: int, count: int, *, tall: bool = False) -> str:
@@ -124,6 +125,8 @@ def view_thumbnail(run: Run, count: int) -> str:
     match state.content:
         case Tree():
             shapes = _tree(state)
+        case Dag():
+            shapes = _dag(state)
         case Ledger():
             shapes = _ledger(state, state.content)
         case _:
@@ -172,6 +175,32 @@ def _tree(state: ViewState) -> Iterator[Shape]:
             yield Line(parent[0], y, x, y, "edge")
     for key, (x, y) in centres.items():
         yield from _cell(state.rows[key].cells[MAIN], x - side / 2, y - side / 2, side, side)
+
+
+def _dag(state: ViewState) -> Iterator[Shape]:
+    """Of the blocks that share a row and a column, only the last."""
+    rows = list(state.rows.values())[:ROWS_MAX]
+    columns = sorted({one.column for row in rows for one in row.detail.values()})[:DAG_COLUMNS_MAX]
+    across, down = WIDTH_PX // max(1, len(columns)), (HEIGHT_PX - MARGIN_PX) // max(1, len(rows))
+    width, height = min(CELL_MAX_PX, across * 0.56), min(CELL_MAX_PX, down - MARGIN_PX)
+    blocks = {
+        (across * (columns.index(links.column) + 0.5), MARGIN_PX / 2 + down * (line + 0.5)): (
+            row,
+            key,
+        )
+        for line, row in enumerate(rows)
+        for key, links in row.detail.items()
+        if links.column in columns
+    }
+    centres = {key: centre for centre, (_, key) in blocks.items()}
+    path = "".join(
+        f"M{x - width / 2:.0f} {y:.0f} {parent[0] + width / 2:.0f} {parent[1]:.0f}"
+        for (x, y), (row, key) in blocks.items()
+        for parent in filter(None, map(centres.get, row.detail[key].parents))
+    )
+    yield Symbol(0, 0, path, "edge", width=0.8)
+    for (x, y), (row, key) in blocks.items():
+        yield from _cell(row.cells[key], x - width / 2, y - height / 2, width, height)
 
 
 def _ledger(state: ViewState, ledger: Ledger) -> Iterator[Shape]:

@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 import protocols
 from tests.browser.test_editor_page import TEMPLATE, opened, write
+from tests.own_file.test_dag_view import COMMIT_GRAPH
 from tests.support.browser.lesson import begin
 from tests.support.browser.stage import Stage, choose
 from tests.support.library.player import Player
@@ -127,3 +128,31 @@ def test_a_second_view_is_behind_a_switch_unless_both_fit(person):
     page.set_viewport_size({"width": 1366, "height": 1200})
     expect(questions).to_have_text([first, second])
     expect(switch).to_have_count(0)
+
+
+def test_pointing_at_a_block_of_a_visitors_dag_shows_its_related_blocks(python_page, accessible):
+    page = opened(python_page, "/new/")
+    write(page, COMMIT_GRAPH)
+    view = page.locator('[data-view="graph"]')
+    expect(view).to_contain_text("Point at a block.")
+    page.locator("#scrubber").press("End")
+    names = view.locator('[data-group="related names"] text')
+    lit = view.locator('[data-group^="cell"]:not([opacity]) > text:first-of-type')
+    merge = view.locator('[data-group="cell a/a3"]')
+    merge.hover()
+    expect(names).to_have_text(["merges (2): a2, b1", re.compile("children")])
+    named = re.findall(r"[abc]\d", " ".join(names.all_text_contents()))
+    assert sorted(lit.all_text_contents()) == sorted(["a3", *named])
+    expect(view.locator('[data-group="related blocks"] rect')).to_have_count(len(named))
+    accessible(page, "#state-views")
+    page.mouse.move(0, 0)
+    expect(view.locator("[opacity]")).to_have_count(0)
+
+    merge.press("ArrowLeft")
+    expect(names).to_have_text(["parents (1): a1"])
+    merge.click()
+    page.mouse.move(0, 0)
+    page.locator("#scrubber").fill("35")
+    expect(names).to_have_text(["merges (2): a2, b1", "children: none"])
+    view.get_by_role("heading").click()
+    expect(names).to_have_count(0)

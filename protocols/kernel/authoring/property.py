@@ -52,7 +52,7 @@ class Violation(str):
     titles the sentence contains. `cells` marks cells of the state views, each with a few words or
     with "". A cell is named `(row, column)`, in Intervals `(row, key)` and a Tally's subject
     `(row, phase)`; a row alone names its own cell, or else its last one. Words that begin with a
-    small letter are shown after the title of the row.
+    small letter are shown after the title of the row. A block of a Dag is named by its key alone.
     """
 
     __slots__ = ("cells", "subjects")

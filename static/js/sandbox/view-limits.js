@@ -4,6 +4,8 @@ import { MARKS_MAX, SHAPES_AT_ONCE_MAX, SHAPES_PER_FRAME_MAX, SHAPES_PER_RUN_MAX
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 /** @typedef {{read: number, total: number, atOnce: number, marks: number, sizes: Map<string, number>}} Counts */
 
+const PATH_CHARS_PER_SHAPE = 64;
+
 /** @type {WeakMap<WireEvent[], Counts>} */
 const counted = new WeakMap();
 
@@ -41,9 +43,13 @@ const changesOf = ({ views = {} }) =>
     ...Object.entries(groups).map(([key, group]) => ({
       key: JSON.stringify([id, key]),
       moved: group !== null && !group.shapes,
-      size: group ? 1 + Object.values(group.shapes ?? {}).flat().length : 0,
+      size: group ? 1 + Object.values(group.shapes ?? {}).flat().length + furtherShapes(group) : 0,
     })),
   ]);
+
+/** A path may be of any length. @param {import("../wire.js").ViewGroup} group */
+const furtherShapes = ({ shapes }) =>
+  (shapes?.paths ?? []).reduce((sum, [, , path]) => sum + Math.floor(path.length / PATH_CHARS_PER_SHAPE), 0);
 
 /** @param {number} count @param {number} max @param {string} what */
 function limit(count, max, what) {

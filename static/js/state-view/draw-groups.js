@@ -12,11 +12,12 @@ import { reconcile, setAttributes, svg, write } from "../ui/svg.js";
  * @property {boolean} differs from the other run
  * @property {boolean} linked its event is selected, or its arrow is under the pointer
  * @property {boolean} tabStop
+ * @property {number} [opacity]
  * @property {boolean} [inert] a click on it does nothing
  */
 
 const BASELINE_EM = 0.35;
-/** @type {WeakMap<Element, {at: ViewGroup["at"], shapes: ViewGroup["shapes"], rest: string}>} */
+/** @type {WeakMap<Element, {at: ViewGroup["at"], shapes: ViewGroup["shapes"], opacity?: number, rest: string}>} */
 const lastDrawn = new WeakMap();
 
 /** @param {Element} picture @param {Drawn[]} items */
@@ -40,12 +41,14 @@ function update(element, item) {
     differs,
     linked,
     tabStop,
+    opacity,
   } = item;
   const rest = `${label} ${recent} ${differs} ${linked} ${tabStop}`;
   const last = lastDrawn.get(element);
-  lastDrawn.set(element, { at, shapes, rest });
+  lastDrawn.set(element, { at, shapes, opacity, rest });
   // When a long log grows, all its cells move and nothing else of them changes.
   if (last?.at !== at) setAttributes(element, { transform: `translate(${at})` });
+  if (last?.opacity !== opacity) setAttributes(element, { opacity });
   if (last?.rest === rest && last.shapes === shapes) return;
   setAttributes(element, {
     role: name && (item.inert ? "img" : "button"),

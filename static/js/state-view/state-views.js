@@ -3,6 +3,7 @@ import { DIRECTIONS, neighbour } from "./arrow-keys.js";
 import { chooseViews, nameOf } from "./choose-views.js";
 import { differingCells, emptyPlaces, viewsAtSameTick } from "./differences.js";
 import { drawGroups } from "./draw-groups.js";
+import { relatedBlocks } from "./related-blocks.js";
 import { isOutdated, viewsAt } from "./views-at.js";
 import { fetchView } from "../connection/view-file.js";
 import { plural } from "../text/format.js";
@@ -37,6 +38,8 @@ export function createStateViews(container, store, options = {}) {
   let wanted;
   /** The cell that led to the selection. @type {{id: string, key: string, selection: Selection} | null} */
   let picked = null;
+  /** The block of a Dag that is under the pointer or has the focus. @type {{id: string, key: string} | null} */
+  let pointed = null;
   /** @type {string | null} */
   let hoveredMessage = null;
   /** The cell that last had the focus, by view. @type {Map<string, string>} */
@@ -79,9 +82,13 @@ export function createStateViews(container, store, options = {}) {
     const places = versions[0] ? emptyPlaces(view, versions[0], absent) : [];
     const stop = [tabStops.get(view.id) ?? "", ...view.groups.keys()].find((key) => view.groups.get(key)?.name);
     const message = hoveredMessage ?? (selection?.type === "message" ? selection.name : null);
+    const isLinked = (/** @type {number} */ seq) =>
+      message ? events[seq].message === message : selection?.type === "event" && selection.seq === seq;
     const tick = events[count - 1]?.at;
     const ended = (events[count] ?? events.at(-1))?.kind === "run-ended";
-    const items = [...view.groups, ...places].map(([key, group]) => {
+    const block = [pointed, picked].find((one) => one?.id === view.id && view.groups.get(one.key)?.related)?.key;
+    const { added, opacities } = relatedBlocks(view.groups, block);
+    const items = [...view.groups, ...places, ...added].map(([key, group]) => {
       const seqs = eventsOf(group).filter((seq) => seq !== null);
       const differs = differing.has(key);
       const there = differs ? `. In ${other?.name}: ${versions[0]?.groups.get(key)?.name ?? "nothing"}` : "";
@@ -92,11 +99,10 @@ export function createStateViews(container, store, options = {}) {
         differs,
         inert,
         label: inert ? "More than fits here" : `${group.name ?? "Nothing"}${there}`,
+        opacity: opacities.get(key),
         tabStop: key === stop,
         recent: tick > 0 && !ended && seqs.some((seq) => events[seq].at === tick),
-        linked: seqs.some((seq) =>
-          message ? events[seq].message === message : selection?.type === "event" && selection.seq === seq,
-        ),
+        linked: block ? key === block : seqs.some(isLinked),
       };
     });
     write(heading, view.question);
@@ -109,6 +115,7 @@ export function createStateViews(container, store, options = {}) {
       absent.length > places.length ? `, which has ${plural(absent.length, "other cell", "other cells")}` : "";
     write(legend.children[0], items.some(({ recent }) => recent) ? "just changed" : "");
     write(legend.children[1], differing.size > 0 ? `differs from ${other?.name}${more}` : "");
+    write(legend.children[2], items.some(({ group }) => group.related) ? "Point at a block." : "");
     const [wrote, final] = eventsOf(picked?.id === view.id ? view.groups.get(picked.key) : undefined);
     const offered = wrote !== null && final !== null && wrote !== final ? [wrote, final] : [];
     reconcile(
@@ -143,10 +150,17 @@ export function createStateViews(container, store, options = {}) {
     const link = /** @type {Element} */ (target).getAttribute("data-seq");
     if (picked && link !== null) return select(picked.id, picked.key, Number(link));
     const cell = cellAt(target);
-    if (!cell) return;
+    if (!cell) return releaseBlock();
     if (!cell.group.cell) return lacks("python") || openWhole(cell.view);
     const [wrote] = eventsOf(cell.group);
     if (wrote !== null) select(cell.view.id, cell.key, wrote);
+  }
+
+  /** A click or tap on a block keeps its related blocks in sight, until one beside the blocks. */
+  function releaseBlock() {
+    if (!shown.some(({ id, groups }) => id === picked?.id && groups.has("related"))) return;
+    picked = null;
+    draw();
   }
 
   /** @param {StateView} view */
@@ -173,9 +187,13 @@ export function createStateViews(container, store, options = {}) {
     );
   }
 
-  /** @param {Event} event */
-  function hover({ target }) {
-    const [wrote] = eventsOf(cellAt(target)?.group);
+  /** @param {ReturnType<typeof cellAt>} cell */
+  function hover(cell) {
+    const before = pointed;
+    pointed = cell?.group.related ? { id: cell.view.id, key: cell.key } : null;
+    // Not at once: `draw` itself moves the focus when it removes a block.
+    if (before?.key !== pointed?.key || before?.id !== pointed?.id) queueMicrotask(draw);
+    const [wrote] = eventsOf(cell?.group);
     options.onHover?.(store.get().trace.events[wrote ?? -1]?.message ?? null);
   }
 
@@ -197,8 +215,9 @@ export function createStateViews(container, store, options = {}) {
   container.addEventListener("keydown", onKey);
   // After a click on a cell, Space and the arrow keys still move the playhead.
   container.addEventListener("mousedown", (event) => cellAt(event.target) && event.preventDefault());
-  for (const type of ["pointerover", "focusin"]) container.addEventListener(type, hover);
-  for (const type of ["pointerleave", "focusout"]) container.addEventListener(type, () => options.onHover?.(null));
+  for (const type of ["pointerover", "focusin"])
+    container.addEventListener(type, ({ target }) => hover(cellAt(target)));
+  for (const type of ["pointerleave", "focusout"]) container.addEventListener(type, () => hover(null));
   store.watch(["description", "trace", "count", "selection", "whatif", "spoilers", "stepView"], draw);
   return {
     draw,
@@ -238,7 +257,7 @@ const createSection = ({ id }) =>
     el(
       "div",
       { class: "sv-foot" },
-      el("p", { class: "sv-legend" }, el("span"), el("span")),
+      el("p", { class: "sv-legend" }, el("span"), el("span"), el("span", { class: "sv-hint" })),
       el("button", { type: "button", class: "sv-switch" }, "Other table"),
     ),
     el("p", { class: "sv-links" }),

@@ -1,4 +1,4 @@
-"""The five kinds of view, their folding and marks, and the mistakes of their authors."""
+"""The kinds of view, their folding and marks, and the mistakes of their authors."""
 
 import pytest
 
@@ -9,6 +9,7 @@ from protocols.kernel import (
     GONE,
     Budget,
     Cell,
+    Dag,
     Grid,
     Intervals,
     Ledger,
@@ -85,6 +86,7 @@ def found(run, key):
         (lambda t: Grid({t: {"a": Cell(f"v{t}.")}}), (2, "a")),
         (lambda t: Tally({t: (Cell(f"v{t}."), {"Votes": ([], 2)})}), 2),
         (lambda t: Tree({t: (t - 1, Cell(f"v{t}."), ())}), 2),
+        (lambda t: Dag({"a": {t: (t, [t - 1], Cell(f"v{t}."))}}), 2),
         (lambda t: Ledger({t: ("line", Cell(f"v{t}."))}), 2),
         (lambda t: Intervals({"a": (t, Cell(f"v{t}."))}), ("a", 2)),
     ],
@@ -211,6 +213,14 @@ def test_a_protocol_without_a_view_shows_its_fields():
         (lambda _: Grid({Clock(): {1: X}}), "write `node.id`"),
         (lambda _: Grid({"a": {Clock(): X}}), "write `node.id`"),
         (lambda _: Tree({1: (1, Cell("x"), ())}), "its own ancestor"),
+        (lambda _: Dag({1: (1, [], X)}), "`{row: {key: (column number, [parent, …], Cell(…))}}`"),
+        (lambda _: Dag({"a": {1: ("one", [], X)}}), "(column number, "),
+        (lambda _: Dag({"a": {1: (1, "a1", X)}}), "[parent, …]"),
+        (lambda _: Dag({"a": {1: (1, None, X)}}), "[parent, …]"),
+        (lambda _: Dag({"a": {1: (1, [[0]], X)}}), "[parent, …]"),
+        (lambda _: Dag({"a": {1: (1, [], X)}, "b": {1: (1, [], X)}}), "two rows have `1`"),
+        (lambda _: Dag({"a": {1: (1, [], X)}}, {1: [2]}), "`{key: {name: [key, …]}}`"),
+        (lambda _: Dag({"a": {1: (1, [], X)}}, {1: dict.fromkeys("abcd", ())}), "at most 3 groups"),
     ],
 )
 def test_a_mistake_in_a_view_names_its_line_and_the_run_goes_on(content_at, words):

@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from functools import lru_cache
 from itertools import accumulate
 from math import ceil
-from typing import Any, Final, NamedTuple
+from typing import Any, Final, NamedTuple, TypeVar
 
 from protocols.kernel.authoring.state_view import StateView
 from protocols.kernel.common.values import text
 from protocols.kernel.graphics.shapes import Symbol, Text
-from protocols.kernel.views.dag_blocks import Links
+from protocols.kernel.views.dag_blocks import Keys, Links
 from protocols.kernel.views.layout import parts
-from protocols.kernel.views.layout.dag_edges import STUB, Point, Spacing, edge_path
+from protocols.kernel.views.layout.dag_edges import Point, Spacing, edges
 from protocols.kernel.views.layout.parts import (
     FOLD,
     FOLD_PX,
@@ -41,7 +41,10 @@ NOTE_PX: Final = 10
 RELATED_LINE_PX: Final = parts.WIDTH_PX - 24  # the page puts a sample before it
 COLUMNS_MIN: Final = 5  # empty slots fill up to so many columns
 COLUMNS_MAX: Final = 7
-FEW_PARENTS: Final = 4  # more edges of one block are thinner
+NAMED_BLOCKS_MAX: Final = 16  # of one related group
+V = TypeVar("V")
+
+_block_id = lru_cache(1024)(parts.cell_id)
 
 
 class Columns(NamedTuple):
@@ -52,13 +55,6 @@ class Columns(NamedTuple):
     width: int
     gap: int
     text_size: int
-
-
-class Known(NamedTuple):
-    """How others refer to a block: by the key of its group, and in words."""
-
-    id: str
-    name: str
 
 
 def lay_out(state: ViewState, whole: bool, room: int) -> Body:
@@ -74,7 +70,7 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
     lines = lines or [1] * parts.EMPTY_ROWS * bool(room)
     pitch = parts.row_pitch(sum(lines), whole, room - HEADINGS_PX)
     has_notes = pitch > 2 * LINE_PX
-    height = min(BLOCK_PX - 2, pitch - LINE_PX - 1 if has_notes else pitch * 2 // 3)
+    height = min(BLOCK_PX - 2, pitch * 5 // 9 if has_notes else pitch * 2 // 3)
     *tops, bottom = accumulate((count * pitch for count in lines), initial=HEADINGS_PX)
     right = max(columns.xs.values(), default=left) + columns.width
     groups, places = _headings(state.declared.columns, columns, left), {}
@@ -165,35 +161,37 @@ def _blocks(
     has_notes: bool,
 ) -> Groups:
     """The visible blocks, each with the edges to its parents."""
-    known: dict[Any, Known] = {}
+    names: dict[Any, str] = {}
     for row in state.rows.values():
-        known |= _known(row)
+        names |= _names(row)
     points = {key: point for key, (_, point) in places.items()}
-    taken, groups = tuple(points.values()), {}
-    for key, (row, (x, y)) in places.items():
+    ids = {key: _block_id((row.key, key)) for key, (row, _) in places.items()}
+    taken, look, groups = frozenset(points.values()), (spacing, text_size, has_notes), {}
+    for key, (row, at) in places.items():
         links: Links = row.detail[key]
-        related = tuple(
-            (name, tuple(map(known.get, keys)))
+        related = tuple([
+            (_related_words(name, tuple(map(names.get, keys))), _found(ids, keys))
             for name, keys in links.related or (("parents", links.parents),)
-        )
-        where, look = (row.title, links.column), (spacing, text_size, has_notes)
-        groups[known[key].id] = _block(state.declared, row.cells[key], where, related, (x, y), look)
-        parents = [one for one in links.parents if one in points]
-        path = "".join(edge_path((x, y), points[one], taken, spacing) for one in parents)
-        if path := path + STUB * any(one in known and one not in points for one in links.parents):
-            line = Symbol(0, 0, path, "edge", width=0.8 if len(parents) <= FEW_PARENTS else 0.4)
-            ends = tuple(known[one].id for one in (key, *parents))
-            groups[f"edges {ends[0]}"] = Group(x, y + spacing.height // 2, (line,), ends=ends)
+        ])  # fmt: skip
+        where = (row.title, links.column)
+        groups[ids[key]] = _block(state.declared, row.cells[key], where, related, at, look)
+        parents = _found(points, links.parents)
+        has_folded = len(_found(names, links.parents)) > len(parents)
+        if parents or has_folded:
+            shapes = (edges(at, parents, taken, spacing, has_folded),)
+            ends = (ids[key], *_found(ids, links.parents))
+            groups[f"edges {ids[key]}"] = Group(*at, shapes, ends=ends)
     return groups
 
 
+def _found(values: Mapping[Any, V], keys: Keys) -> tuple[V, ...]:
+    return tuple(filter(None, map(values.get, keys)))
+
+
 @lru_cache(256)
-def _known(row: ShownRow) -> dict[Any, Known]:
+def _names(row: ShownRow) -> dict[Any, str]:
     return {
-        key: Known(
-            parts.cell_id((row.key, key)), cell.text or f"{row.title} {row.detail[key].column}"
-        )
-        for key, cell in row.cells.items()
+        key: cell.text or f"{row.title} {row.detail[key].column}" for key, cell in row.cells.items()
     }
 
 
@@ -202,30 +200,31 @@ def _block(
     declared: StateView,
     cell: ShownCell,
     where: tuple[str, int],
-    related: tuple[tuple[str, tuple[Known | None, ...]], ...],
+    related: tuple[tuple[str, tuple[str, ...]], ...],
     at: Point,
     look: tuple[Spacing, int, bool],
 ) -> Group:
     (title, column), ((width, height, gap), size, has_notes) = where, look
-    lines = [(_related_words(name, blocks), blocks) for name, blocks in related]
     name = parts.spoken(declared, cell, title, f"{declared.columns or 'column'} {column}")
-    name = "; ".join([name, *(words for words, _ in lines)])
-    group = parts.cell_group(cell, name, (*at, width, height), min(size, height - 3))
-    size = NOTE_PX if widest([cell.note], NOTE_PX) <= width else SMALLEST_PX
-    words = parts.cut(cell.note, width + min(gap, GAP_MIN_PX) - 2, size) if has_notes else ""
-    note = parts.stacked([words], Text(width / 2, height + 7, "", "text", size=size))
-    return group._replace(
-        shapes=(*group.shapes, *note),
-        related=tuple(
-            (parts.shorten(line, RELATED_LINE_PX, SMALL_PX), tuple(b.id for b in blocks if b))
-            for line, blocks in lines
-        ),
+    name = "; ".join([name, *(line for line, _ in related)])
+    group = parts.cell_group(
+        cell, name, (*at, width, height), min(size, max(SMALLEST_PX, height - 5))
     )
+    is_roomy = height >= BLOCK_MIN_PX and widest([cell.note], NOTE_PX) <= width
+    size = NOTE_PX if is_roomy else SMALLEST_PX
+    words = parts.cut(cell.note, width + min(gap, GAP_MIN_PX) - 2, size) if has_notes else ""
+    note = parts.stacked(
+        [words], Text(width / 2, height + (8 if is_roomy else 6), "", "muted", size=size)
+    )
+    lines = tuple((parts.shorten(line, RELATED_LINE_PX, SMALL_PX), ids) for line, ids in related)
+    return group._replace(shapes=(*group.shapes, *note), related=lines)
 
 
-def _related_words(name: str, blocks: Sequence[Known | None]) -> str:
+@lru_cache(1024)
+def _related_words(name: str, blocks: tuple[str | None, ...]) -> str:
     """“votes (3): A2, B2, C2”. None stands for a key that the view lacks."""
-    names = [one.name for one in blocks if one]
-    if unknown := len(blocks) - len(names):
-        names.append(f"{unknown} not shown" if names else "not shown")
-    return f"{name} ({len(blocks)}): {', '.join(names)}" if blocks else f"{name}: none"
+    names = [one for one in blocks if one][:NAMED_BLOCKS_MAX]
+    if not names:
+        return f"{name} ({len(blocks)}): not shown" if blocks else f"{name}: none"
+    more = f" and {len(blocks) - len(names)} more" if len(names) < len(blocks) else ""
+    return f"{name} ({len(blocks)}): {', '.join(names)}{more}"
