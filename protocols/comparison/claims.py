@@ -27,7 +27,11 @@ def claim(slug: str, f: int, column: str) -> Claim:
         return own(f)
     command = measure(slug, f, "command")
     assert command is not None
-    return COLUMNS[column](row, f, command)
+    usual = COLUMNS[column](row, f, command)
+    if caveat := row.caveats.get(column):
+        text = f"{usual.text} {caveat.sentence}"
+        return usual._replace(text=text, remark=caveat.remark, stressed="remark")
+    return usual
 
 
 def last_commit(slug: str, f: int, column: str) -> tuple[int, int] | None:
@@ -59,7 +63,7 @@ def _faults(row: Row, f: int, command: Cost) -> Claim:
         f"This run has {quantity(f, 'traitor')} among {len(command.nodes)} {row.node}s, and the "
         f"leader proposes different values to different {row.node}s. The honest {row.node}s never "
         "disagree.",
-        _with(row, f, (f"traitor:{one}:split" for one in traitors)),
+        _with(row, f, (f"traitor:{one}:{row.strategy}" for one in traitors)),
     )
 
 
@@ -80,11 +84,12 @@ def _nodes(row: Row, f: int, command: Cost) -> Claim:
 
 
 def _safety(row: Row, f: int, command: Cost) -> Claim:
+    react = "go on without them" if row.missed_turn else "time out"
     return Claim(
         "No assumption",
         f"{row.title} is safe however late messages are.",
         f"In this run the leader's messages are {LATE_TICKS} ticks late, and the other "
-        f"{row.node}s time out. No two {row.node}s commit different commands.",
+        f"{row.node}s {react}. No two {row.node}s commit different commands.",
         _late(row, f, command, [f"{_leader(command)}/{','.join(_followers(command))}"]),
     )
 
@@ -117,7 +122,8 @@ def _late(row: Row, f: int, command: Cost, links: list[str]) -> str:
 
 
 def _with(row: Row, f: int, interventions: Iterable[str]) -> str:
-    kept = (one for one in row.command.query(f).split("&") if not one.startswith("until="))
+    query = (row.with_faults or row.command.query)(f)
+    kept = (one for one in query.split("&") if not one.startswith("until="))
     return "&".join([*kept, f"until={RUN_TICKS}", *(f"do={one}" for one in interventions)])
 
 

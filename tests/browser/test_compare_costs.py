@@ -39,6 +39,15 @@ def test_both_runs_follow_the_switches_the_slider_and_the_menu(
     expect(page).to_have_url(re.compile(r"/pbft/\?f=2.*crash"))
 
 
+def test_two_protocols_without_a_view_change_have_nothing_to_replay(page: Page):
+    page.goto("/compare/streamlet/mysticeti/?workload=leader&f=1")
+    expect(page.locator("h1")).to_have_text("Neither Streamlet nor Mysticeti has a view change")
+    expect(page.get_by_role("slider")).to_be_hidden()
+    page.get_by_role("radio", name="One command").check()
+    expect_arrows(page, 24, 36)
+    expect(page.get_by_role("slider")).to_be_visible()
+
+
 def test_a_published_pair_names_a_bad_value_and_fits_a_phone(folder_page: Page):
     page = folder_page
     page.set_viewport_size({"width": 390, "height": 844})

@@ -22,7 +22,7 @@ def test_pointing_explains_and_two_rows_open_side_by_side(
     page.get_by_role("radio", name="2").check()
     expect(headline).to_have_text("HotStuff sends 36 messages for one command.")
     cell(page, "hotstuff", "messages").press("ArrowUp")
-    expect(headline).to_contain_text("Tendermint sends 90")
+    expect(headline).to_contain_text("Casper FFG sends 96")
     page.get_by_role("checkbox", name="HotStuff").check()
     accessible(page)
     page.get_by_role("button", name="Open side by side").click()

@@ -48,7 +48,11 @@ def test_f_faulty_nodes_do_no_harm(name, f):
     if cell.value == "Traitors":
         sent = [one for one in run.events if one.kind == "message-sent"]
         proposals = [one for one in sent if one.body.kind == rows()[name].command.proposal]
-        first = [one for one in proposals if one.at == proposals[0].at]
+        first = [
+            one
+            for one in proposals
+            if (one.at, one.sender) == (proposals[0].at, proposals[0].sender)
+        ]
         assert len({one.body for one in first}) > 1
 
 
@@ -111,6 +115,29 @@ def test_nakamoto_needs_an_honest_majority_and_short_delays():
     assert discarded(run("progress")) > 3 * discarded(run("progress", "net=90&"))
 
 
+@pytest.mark.parametrize("f", FAULT_COUNTS)
+@pytest.mark.parametrize("name", [name for name, row in rows().items() if row.missed_turn])
+def test_a_missed_turn_needs_no_other_kind_of_message(name, f):
+    run = seen(name, rows()[name].missed_turn(f))
+    assert len(run.faulty()) == 1 and run.commits and measure(name, f, "leader") is None
+    assert set(run.report["counts"]["by_kind"]) == set(measure(name, f, "command").kinds)
+
+
+@pytest.mark.parametrize("f", FAULT_COUNTS)
+def test_casper_convicts_traitors_and_counts_stake(f):
+    run = seen("casper-ffg", claim("casper-ffg", f, "faults").query)
+    assert len(run.faulty()) == f and run.commits and not run.violated()
+    assert run.report["budget"]["inside"] and _status(run, "slashable") == "witnessed"
+    run = seen("casper-ffg", claim("casper-ffg", f, "nodes").query)
+    assert (len(run.report["nodes"]), len(run.faulty())) == (3 * f + 1, 1) and not run.commits
+
+
+def test_each_further_round_of_mysticeti_orders_n_blocks():
+    run = seen("mysticeti", "n=4&last_round=5&round_ticks=1")
+    ordered = {one.at: len(dict(one.state)["output"]) for one in run.commits}
+    assert ordered == {3: 1, 4: 5, 5: 9}
+
+
 def _status(run, name):
     return next(one["status"] for one in run.report["properties"] if one["name"] == name)
 
@@ -128,6 +155,9 @@ CATCHES = {
     "tendermint": lambda run: _sent(run, "Proposal")[0].cause.startswith("fired"),
     "hotstuff": lambda run: len(run.faulty()) == 1 and not run.commits,
     "nakamoto": lambda run: run.violated() == ["paid"],
+    "streamlet": lambda run: run.commits[0].at > _sent(run, "Propose")[2 * 3].at,
+    "casper-ffg": lambda run: "accountable_safety" in run.violated() and not run.faulty(),
+    "mysticeti": lambda run: len(dict(run.commits[0].state)["final"]) > 1,
 }
 
 

@@ -19,6 +19,12 @@ COMMAND = {  # message delays, and messages for n nodes
     # Three views must be certified. Each has n − 1 Proposals and n − 1 Votes, because the next
     # leader does not send its own vote, and takes a round trip.
     "hotstuff": (6, lambda n: 3 * 2 * (n - 1)),
+    # In each of two epochs, the leader's proposal and n − 1 Votes go to n − 1 others.
+    "streamlet": (4, lambda n: 2 * n * (n - 1)),
+    # In each of two epochs, a Block and n Votes go to n − 1 others. The second begins at tick 3.
+    "casper-ffg": (5, lambda n: 2 * (n + 1) * (n - 1)),
+    # In each of three rounds, n Blocks go to n − 1 others.
+    "mysticeti": (3, lambda n: 3 * n * (n - 1)),
 }
 LEADER = {  # messages for n nodes, of which n − 1 work
     # The candidate asks n − 1 others, and n − 2 answer. Its announcement is a heartbeat.
@@ -41,7 +47,8 @@ def nodes_needed(name, f):
 
 
 def test_every_row_but_nakamoto_has_its_formulas():
-    assert set(COMMAND) == {*LEADER, "zab"} == set(rows()) - {"nakamoto"}
+    assert set(COMMAND) == set(rows()) - {"nakamoto"}
+    assert {*LEADER, "zab"} == {name for name, row in rows().items() if row.leader}
 
 
 @pytest.mark.parametrize("f", FAULT_COUNTS)

@@ -101,4 +101,5 @@ def _measured(slug: str) -> dict[str, Any]:
             "note": words.note if words else "",
             "runs": {f: drawing(slug, f, name) for f in FAULT_COUNTS},
         }
-    return {"title": row.title, "node": row.node, "workloads": workloads}
+    lacks = "" if row.leader else "view change" if row.missed_turn else "leader"
+    return {"title": row.title, "node": row.node, "lacks": lacks, "workloads": workloads}

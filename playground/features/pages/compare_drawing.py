@@ -27,7 +27,7 @@ class Arrow(NamedTuple):
 
 @cache
 def drawing(slug: str, f: int, workload: str) -> dict[str, Any] | None:
-    """None if the protocol has no such run, because it has no leader."""
+    """None if the protocol has no such run, because it replaces no leader."""
     cost = measure(slug, f, workload)
     if cost is None:
         return None

@@ -70,18 +70,22 @@ def row_cells(slug: str, f: int) -> Mapping[str, Cell]:
     return {column: _claimed(slug, f, column) for column in CLAIM_COLUMNS} | {
         "delays": _delays(row, command),
         "messages": _messages(row, command),
-        "leader": _leader(row, measure(slug, f, "leader"), command),
+        "leader": _leader(slug, f, command),
     }
 
 
 def _claimed(slug: str, f: int, column: str) -> Cell:
     one = claim(slug, f, column)
-    link = f"/{parse(f'{slug}/?{one.query}').text}"
+    link = _link(slug, one.query)
     cell = Cell(one.value, one.headline, one.text, link, remark=one.remark, stressed=one.stressed)
     if commit := last_commit(slug, f, column):
         number, tick = commit
         return cell._replace(link=f"{link}#e={number + 1}", ticks=(0, tick))
     return cell
+
+
+def _link(slug: str, query: str) -> str:
+    return f"/{parse(f'{slug}/?{query}').text}"
 
 
 def _delays(row: Row, cost: Cost) -> Cell:
@@ -97,7 +101,12 @@ def _messages(row: Row, cost: Cost) -> Cell:
     return _measured(cost, cost.messages, headline, text)
 
 
-def _leader(row: Row, cost: Cost | None, command: Cost) -> Cell:
+def _leader(slug: str, f: int, command: Cost) -> Cell:
+    row, cost = rows()[slug], measure(slug, f, "leader")
+    if row.missed_turn:
+        headline = f"{row.title} has no view change, so there is nothing to count."
+        text = f"The {row.node}s take turns. {row.without_leader} No extra message is sent."
+        return Cell("—", headline, text, _link(slug, row.missed_turn(f)), remark="no view change")
     if cost is None or row.leader is None:
         ticks = command.first_tick, command.last_tick
         headline = f"{row.title} has no leader."

@@ -57,6 +57,13 @@ class Claim(NamedTuple):
     """the part in which the protocol asks for more than the others do"""
 
 
+class Caveat(NamedTuple):
+    """A further condition of a usual claim: a few words below its value, and one sentence."""
+
+    remark: str
+    sentence: str
+
+
 class Catch(NamedTuple):
     """What the numbers do not tell, with the run that shows it."""
 
@@ -81,3 +88,11 @@ class Row(NamedTuple):
     """kinds of messages that never count"""
     claims: Mapping[str, Callable[[int], Claim]] = {}
     """by column and for f, where the usual claim of protocols/comparison/claims.py does not fit"""
+    caveats: Mapping[str, Caveat] = {}
+    """by column"""
+    missed_turn: Callable[[int], str] | None = None
+    """if `leader` is None because leaders take turns without any message: a run with one crashed"""
+    with_faults: Callable[[int], str] | None = None
+    """the run to which the usual claims add their faults, if that of `command` is too short"""
+    strategy: str = "split"
+    """with which a traitor proposes different values"""

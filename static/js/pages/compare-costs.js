@@ -17,7 +17,6 @@ const WAIT_NOTE = "A zigzag shortens a wait in which neither run has a counted m
 
 /** @type {import("../compare/costs/measured.js").Row[]} */
 const rows = JSON.parse(byId("measured").textContent ?? "[]");
-const titles = rows.map(({ title }) => title);
 const form = /** @type {HTMLFormElement} */ (byId("choices"));
 const opening = readChoice(location.search, rows[0]);
 let { choice } = opening;
@@ -37,7 +36,7 @@ function showChoice() {
   setText(byId("headline"), headline(rows, choice));
   SIDES.forEach(showHead);
   /** @type {HTMLAnchorElement} */ (byId("to-table")).search = `f=${choice.f}`;
-  fill(byId("costs"), ...costSections(costsOf(rows, choice.f), titles));
+  fill(byId("costs"), ...costSections(costsOf(rows, choice.f), rows));
   const notes = rows.map(({ title, workloads }) => {
     const { note } = workloads[choice.workload];
     return note && el("p", {}, el("b", {}, `${title}: `), note);
@@ -63,7 +62,9 @@ function drawRuns() {
     const box = byId(`${SIDES[index]}-drawing`);
     const other = rows[1 - index];
     const [run, otherRun] = [runOf(row, choice), runOf(other, choice)];
-    const words = run ? diagramInWords(row, run, workload) : `${row.title} has no leader to replace.`;
+    const words = run
+      ? diagramInWords(row, run, workload)
+      : `${row.title} has no ${row.lacks}, so there is nothing to count.`;
     set(box, { "aria-label": words, "data-empty": !run });
     if (!run) {
       fill(box, words);

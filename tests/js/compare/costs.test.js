@@ -9,9 +9,21 @@ import { rowAt, sharedStops } from "../../../static/js/compare/costs/time-scale.
 function row(title, delays, messages, leader) {
   const change = leader ? { delays: 1, messages: leader } : null;
   const runs = { 1: { size: 3, delays, messages }, 2: { size: 5, delays, messages: 2 * messages } };
-  return { title, workloads: { command: { runs }, leader: { runs: { 1: change, 2: change } } } };
+  return {
+    title,
+    lacks: leader ? "" : "leader",
+    workloads: { command: { runs }, leader: { runs: { 1: change, 2: change } } },
+  };
 }
 const A = row("A", 3, 24, 12);
+
+test("the headline says why a protocol replaces no leader, also if neither does", () => {
+  const inTurns = (title) => ({ ...row(title, 4, 24), lacks: "view change" });
+  const beside = (other) => headline([inTurns("B"), other], { workload: "leader", f: "1" });
+  assert.equal(beside(A), "B has no view change, A replaces a leader with 12 messages");
+  assert.equal(beside(inTurns("C")), "Neither B nor C has a view change");
+  assert.equal(beside(row("C", 180, 14)), "B has no view change, C no leader");
+});
 
 test("the headline follows from the numbers, whichever side a protocol is on", () => {
   for (const [workload, other, expected] of [

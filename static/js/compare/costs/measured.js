@@ -16,12 +16,13 @@
  * @property {Phase[]} phases
  */
 /** @typedef {{pattern: string, note: string, runs: Record<string, Run | null>}} Workload `runs`: by f */
-/** @typedef {{title: string, node: string, workloads: Record<string, Workload>}} Row */
+/** @typedef {{title: string, node: string, lacks: string, workloads: Record<string, Workload>}} Row
+ *   `lacks`: what a protocol that replaces no leader does not have, such as "view change" */
 /** @typedef {{workload: string, f: string}} Choice */
 
 const SHOWN_VALUE_CHARS = 60;
 
-/** Null if the protocol has no leader to replace. @param {Row} row @param {Choice} choice */
+/** Null if the protocol replaces no leader. @param {Row} row @param {Choice} choice */
 export const runOf = (row, { workload, f }) => row.workloads[workload].runs[f];
 
 /** @param {Row} row @returns {Record<keyof Choice, string[]>} */

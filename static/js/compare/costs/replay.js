@@ -1,5 +1,5 @@
 // “Replay both” and its slider.
-import { byId, inputById, set, setText } from "../../ui/dom.js";
+import { byId, inputById, set, setText, show } from "../../ui/dom.js";
 import { prefersLessMotion } from "../../ui/reduced-motion.js";
 import { rowAt } from "./time-scale.js";
 
@@ -54,6 +54,7 @@ export function createReplay(reveal) {
     /** Other runs are shown from their end. @param {Stop[]} next */
     open(next) {
       stops = next;
+      show(byId("replay-controls"), stops.length > 1); // both sides can be empty
       pauseAt(stops.length - 1);
     },
     row: () => rowAt(stops, position),

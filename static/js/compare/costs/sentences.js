@@ -11,10 +11,7 @@ import { runOf, valuesOf } from "./measured.js";
 export function headline(rows, choice) {
   const [left, right] = rows.map(({ title }) => title);
   const [one, two] = rows.map((row) => runOf(row, choice));
-  if (!one || !two) {
-    const [without, other] = one ? [right, left] : [left, right];
-    return `${without} has no leader, ${other} replaces one with ${plural((one ?? two)?.messages ?? 0, "message")}`;
-  }
+  if (!one || !two) return withoutLeaderChange(one ? [rows[1], rows[0]] : rows, one ?? two);
   /** The winner and the loser, unless they are equal. @param {"delays" | "messages"} unit */
   const ranked = (unit) => (one[unit] === two[unit] ? null : one[unit] < two[unit] ? [left, right] : [right, left]);
   const [faster, cheaper] = [ranked("delays"), ranked("messages")];
@@ -24,6 +21,18 @@ export function headline(rows, choice) {
       : `${left} and ${right} both replace a leader with ${plural(one.messages, "message")}`;
   }
   return commandHeadline(faster, cheaper) ?? `${left} and ${right} cost the same for one command`;
+}
+
+/** @param {Row[]} rows the first replaces no leader @param {Run | null} run of the second */
+function withoutLeaderChange([without, other], run) {
+  const first = `${without.title} has no ${without.lacks}`;
+  if (run) {
+    const what = without.lacks === "leader" ? "one" : "a leader";
+    return `${first}, ${other.title} replaces ${what} with ${plural(run.messages, "message")}`;
+  }
+  return without.lacks === other.lacks
+    ? `Neither ${without.title} nor ${other.title} has a ${other.lacks}`
+    : `${first}, ${other.title} no ${other.lacks}`;
 }
 
 /** @param {string[] | null} faster @param {string[] | null} cheaper */

@@ -1,0 +1,39 @@
+"""The row of Streamlet in “Which protocol?”."""
+
+from protocols.kernel import Fault
+
+from .._shared.table_rows import Catch, Caveat, Command, Row
+
+ROW = Row(
+    title="Streamlet",
+    node="validator",
+    fault=Fault.TRAITOR,
+    command=Command(
+        query=lambda f: f"n={3 * f + 1}&epochs=2&epoch_ticks=2",
+        proposal="Propose",
+        commits=lambda changed: changed.get("final"),
+        pattern="Each validator sends its votes to all other validators.",
+        note="These are two epochs. In a steady stream, each block costs half of these messages. "
+        "Parley's validators do not forward the votes of others.",
+        delays_note="A block is final once the block of the next epoch is notarised too. An epoch "
+        "lasts two delays here; a faster network does not shorten it.",
+        delays_remark="two epochs",
+    ),
+    leader=None,
+    without_leader="A crashed leader's epoch stays empty, and the clock starts the next one.",
+    missed_turn=lambda f: f"n={3 * f + 1}&epochs=4&do=crash:v0@0",
+    catch=Catch(
+        "After an epoch without a block, nothing new is final until three leaders in a row have "
+        "had their blocks notarised.",
+        "epochs=4&do=crash:v0@0",
+    ),
+    with_faults=lambda f: f"n={3 * f + 1}&epochs=6&epoch_ticks=12",
+    strategy="equivocate",
+    caveats={
+        "progress": Caveat(
+            "and honest leaders in a row",
+            "Against traitors, the proof also needs five honest leaders in a row, which Parley's "
+            "fixed turns do not guarantee.",
+        )
+    },
+)
