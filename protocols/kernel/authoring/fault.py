@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable
+from collections.abc import Collection, Container, Iterable
 from enum import StrEnum
+from itertools import accumulate
 from typing import Final, NamedTuple
 
 
@@ -118,6 +119,8 @@ class Budget(NamedTuple):
     among, where some nodes (such as clients) do not count; 0: all nodes. `exempt`: the ids of
     nodes that may have the faults in `counting` without being counted. `tight`: the timeouts are
     just long enough for `nodes` crashes, so a search without time proves nothing about more.
+    `stakes`: each node's id and stake, where nodes count unequally. The faulty nodes may then have
+    `faulty_stake` together, and `nodes` says how many of the largest stay within that.
     """
 
     nodes: int = 0
@@ -128,6 +131,8 @@ class Budget(NamedTuple):
     of: int = 0
     exempt: frozenset[str] = frozenset()
     tight: bool = False
+    stakes: tuple[tuple[str, int], ...] = ()
+    faulty_stake: int = 0
 
     @property
     def patient(self) -> bool:
@@ -136,14 +141,18 @@ class Budget(NamedTuple):
         """
         return self.delay is not None and Fault.TIMER not in self.free
 
-    def broken(self, used: dict[AnyFault, int], faulty: list[str]) -> list[str]:
+    def broken(
+        self, used: dict[AnyFault, int], faulty: list[str], ids: Collection[str] = ()
+    ) -> list[str]:
         """One sentence for each condition of the guarantees that the run broke.
 
         The fault model may allow these faults: the properties are guaranteed only without them.
+        `faulty` has the titles of the nodes with these `ids`, or else the ids themselves.
         """
         counted = any(used.get(kind) for kind in self.counting)
         sentences = [self.nothing] if self.nothing else []
-        sentences += [self._too_many(faulty)] if counted and len(faulty) > self.nodes else []
+        if counted and len(faulty) > for_faulty(self, ids or faulty).nodes:
+            sentences.append(self._too_many(faulty, ids or faulty))
         for kind in ALL_FAULTS.values():
             if used.get(kind) and kind not in self.free and kind not in self.counting:
                 once, often, condition = WORDS[kind]
@@ -152,12 +161,14 @@ class Budget(NamedTuple):
                 sentences.append(f"{said}. The guarantees hold only if {condition}.")
         return sentences
 
-    def _too_many(self, faulty: list[str]) -> str:
+    def _too_many(self, faulty: list[str], ids: Collection[str]) -> str:
         are = "node is" if len(faulty) == 1 else "nodes are"
         said = f"{len(faulty)} {are} faulty ({', '.join(faulty)})"
         if self.nothing and Fault.TRAITOR in self.counting:
             # `nodes` is then only what the quorums are meant for: fewer traitors may do harm.
             return f"{said}."
+        if self.stakes:
+            return f"{said}, with {excess_stake(self, ids)}."
         return f"{said}; the protocol tolerates {self.nodes}."
 
     def tolerated(self, menu: frozenset[AnyFault]) -> dict[str, int | str]:
@@ -170,6 +181,22 @@ class Budget(NamedTuple):
 def counted_nodes(budget: Budget, hits: Iterable[tuple[str, AnyFault]]) -> set[str]:
     """The ids of the nodes that the budget counts as faulty, from pairs of a node and its fault."""
     return {node for node, fault in hits if fault in budget.counting}.difference(budget.exempt)
+
+
+def for_faulty(budget: Budget, ids: Container[str]) -> Budget:
+    """With stakes, `nodes` becomes how many may be faulty if these nodes are the first ones."""
+    if not budget.stakes:
+        return budget
+    worst = sorted(budget.stakes, key=lambda one: (one[0] not in ids, -one[1]))
+    sums = accumulate(stake for _, stake in worst)
+    return budget._replace(nodes=sum(one <= budget.faulty_stake for one in sums))
+
+
+def excess_stake(budget: Budget, ids: Iterable[str]) -> str:
+    """“a stake of 64 of 128; the protocol tolerates 42”"""
+    stakes = dict(budget.stakes)
+    share = f"{sum(stakes.get(one, 0) for one in ids)} of {sum(stakes.values())}"
+    return f"a stake of {share}; the protocol tolerates {budget.faulty_stake}"
 
 
 def in_order(kinds: Container[AnyFault]) -> list[AnyFault]:

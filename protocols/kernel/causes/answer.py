@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any, Final, Literal, NamedTuple
 
-from protocols.kernel.authoring.fault import Fault
+from protocols.kernel.authoring.fault import Fault, excess_stake, for_faulty
 from protocols.kernel.authoring.network_view import repair_of
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.situation import WayOut
@@ -116,12 +116,14 @@ def _too_many(protocol: Protocol, causes: Sequence[Incident]) -> str:
         return f" {traitor_warning(protocol, twins, twins)}".rstrip()
     kinds = ((one.parts[0], MENU.get(do.kind_of(one.parts[0]))) for one in causes)
     counted = [one for one, kind in kinds if kind in budget.counting and hasattr(one, "node")]
-    faulty = {one[0] for one in counted} - budget.exempt
+    faulty = {str(one[0]) for one in counted} - budget.exempt
     traitors = {one.node for one in counted if isinstance(one, do.Traitor | do.Twin)}
     if traitors and (nothing := protocol.tolerates().nothing):
         return f" {nothing}"
-    if not traitors or len(faulty) <= budget.nodes:
+    if not traitors or len(faulty) <= for_faulty(budget, faulty).nodes:
         return ""
+    if budget.stakes:
+        return f" Faulty nodes have {excess_stake(budget, faulty)}."
     noun = "traitor" if traitors >= faulty else "faulty node"
     most = f"only {budget.nodes} {noun}{'s' * (budget.nodes > 1)}" if budget.nodes else f"no {noun}"
     limit = protocol._limit_of_budget() or f"{budget.of or len(protocol.places)} nodes"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import Final
 
-from protocols.kernel.authoring.fault import AnyFault, Fault, counted_nodes
+from protocols.kernel.authoring.fault import AnyFault, Fault, counted_nodes, for_faulty
 from protocols.kernel.authoring.property import Nature, Roles
 from protocols.kernel.authoring.seat import with_second_copies
 from protocols.kernel.authoring.state_warning import state_warning
@@ -199,12 +199,14 @@ def budget(live: LiveRun) -> Budget:
     protocol, world = live.scenario.protocol, live.world
     counted = counted_nodes(live.budget, world.hits)
     faulty = [node for node in live.places if node in counted]
-    broken = live.budget.broken(world.used, [live.places[node].seat.title for node in faulty])
+    broken = live.budget.broken(
+        world.used, [live.places[node].seat.title for node in faulty], faulty
+    )
     used = {str(kind): count for kind, count in sorted(world.used.items()) if count}
     return {
         "used": {"nodes": len(faulty), **used},
         "at_will": [str(kind) for kind in Fault if kind in at_will(live.scenario)],
-        "tolerated": live.budget.tolerated(protocol.faults),
+        "tolerated": for_faulty(live.budget, faulty).tolerated(protocol.faults),
         "inside": not broken,
         "broken": broken,
     }

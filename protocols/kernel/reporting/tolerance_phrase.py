@@ -5,7 +5,15 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Final
 
-from protocols.kernel.authoring.fault import AnyFault, Budget, Fault, HardwareFault, Timing
+from protocols.kernel.authoring.fault import (
+    AnyFault,
+    Budget,
+    Fault,
+    HardwareFault,
+    Timing,
+    excess_stake,
+    for_faulty,
+)
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.wording import listed, quantity
 
@@ -55,6 +63,8 @@ def tolerance(protocol: Protocol) -> str:
 def _nodes(budget: Budget, menu: frozenset[AnyFault], n: int) -> list[str]:
     """How many nodes may be faulty, named by the worst kind of fault."""
     counting = budget.counting & menu
+    if counting and budget.stakes:
+        return [f"a faulty stake of {budget.faulty_stake} of {sum(dict(budget.stakes).values())}"]
     if not counting or not budget.nodes:
         return []
     if Fault.TRAITOR in counting:
@@ -75,7 +85,7 @@ def _messages(free: frozenset[AnyFault]) -> str:
 
 def traitor_warning(protocol: Protocol, traitors: Collection[str], twins: Collection[str]) -> str:
     """A sentence if the guarantees do not cover these traitors, of which some are `twins`."""
-    budget = protocol.budget()
+    budget = for_faulty(protocol.budget(), traitors)
     tolerated = budget.counting | budget.free
     if twins and Fault.TRAITOR not in tolerated:
         has_crashes = Fault.CRASH in (tolerated if budget.nodes else budget.free)
@@ -85,5 +95,7 @@ def traitor_warning(protocol: Protocol, traitors: Collection[str], twins: Collec
         return ""
     if nothing := protocol.tolerates().nothing:
         return nothing
+    if budget.stakes:
+        return f"Traitors have {excess_stake(budget, traitors)}."
     count = quantity(len(traitors), "traitor")
     return f"With {count}, nothing is guaranteed: the protocol tolerates {budget.nodes}."
