@@ -246,6 +246,8 @@ class CasperFfg(Protocol, parts=(display, situation)):
         most = quorums.traitors_tolerated(self.total_deposit)
         largest = accumulate(sorted(self.deposits.values(), reverse=True))
         budget = quorums.byzantine_budget(sum(one <= most for one in largest), frozenset(Fault))
+        if len(set(self.deposits.values())) > 1:
+            budget = budget._replace(stakes=tuple(self.deposits.items()), faulty_stake=most)
         if self.leak:
             return budget._replace(nothing="With the inactivity leak, finality is not guaranteed.")
         return budget
