@@ -55,7 +55,7 @@ TRACKS: Final = (
         "traitors",
         "Surviving traitors",
         "Honest nodes agree while other nodes lie.",
-        ("byzantine-generals", "raft-traitor", "pbft", "hotstuff", "nakamoto"),
+        ("byzantine-generals", "raft-traitor", "pbft", "hotstuff", "nakamoto", "finality"),
     ),
     Track(
         "impossible",

@@ -478,7 +478,22 @@ def receivers_of_a_vote(_step, run):
     return "All other replicas"
 
 
+def block_after_a_gap(step, run):
+    assert "5a" in state(run, "v0")["notarised"]
+    assert state(run, "v0")["final"] == ["1a"]
+    assert state(detours(step)[0], "v0")["final"] == ["1a", "2a", "4a", "5a"]
+    return "No: it needs block 6a"
+
+
+def final_end_of_a_link(_step, run):
+    assert state(run, "v0")["justified"]["a2"][0] == "a1"
+    [final] = state(run, "v0")["final"]
+    return f"The source, {final}"
+
+
 MARKED = {
+    ("finality", "Three epochs in a row"): block_after_a_gap,
+    ("finality", "A vote names two checkpoints"): final_end_of_a_link,
     ("raft-traitor", "Every server counts the votes"): receivers_of_a_vote,
     ("flp", "Crashed or slow?"): waiting_for_a_rival,
     ("flp", "One vote is missing"): values_after_one_vote,
