@@ -152,7 +152,18 @@ def test_pointing_at_a_block_of_a_visitors_dag_shows_its_related_blocks(python_p
     expect(names).to_have_text(["parents (1): a1"])
     merge.click()
     page.mouse.move(0, 0)
-    page.locator("#scrubber").fill("35")
+    page.locator("#scrubber").fill("28")
     expect(names).to_have_text(["merges (2): a2, b1", "children: none"])
     view.get_by_role("heading").click()
     expect(names).to_have_count(0)
+
+
+def test_the_first_tap_on_a_block_shows_its_votes_and_the_second_selects(person):
+    page = person(viewport={"width": 390, "height": 844}, has_touch=True)
+    Stage(page).open("/mysticeti/?n=4")
+    leader = cell(page, r"; votes \(4\)").first
+    leader.tap()
+    expect(page.locator('[data-group="related names"]')).to_contain_text("certificates (4)")
+    expect(page.locator("#sheet-close")).to_be_hidden()
+    leader.tap()
+    expect(page.locator("#sheet-close")).to_be_visible()

@@ -94,6 +94,12 @@ def test_a_kept_block_has_its_parents_and_is_only_in_its_latest_row():
     assert "A, column 2, 2, gone; parents (1): 1" in names(run)
 
 
+def test_a_block_that_changes_its_colour_still_leads_to_the_event_that_added_it():
+    run = run_with(lambda t: Dag({"a": {"x": (1, [], Cell("x", f"tick {t}"))}}))
+    cell = run.views_at(-1)["time"].rows["a"].cells["x"]
+    assert (cell.colour, cell.wrote) == ("tick 3", 0)
+
+
 def test_the_different_blocks_of_a_twin_share_its_row():
     run = run_of(
         COMMIT_GRAPH.replace("for one in everyone for", "for one in everyone[:1] for"),

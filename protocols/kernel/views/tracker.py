@@ -240,6 +240,9 @@ class ViewTracker:
         for column, cell in changed:
             _check_key(column)
             old, new = cells.get(column), self._shown(cell, number)
+            if old and isinstance(content, Dag) and old.colour != new.colour:
+                # It is still the same block, so it leads to the event that has added it.
+                old, written = old._replace(colour=new.colour, hue=new.hue), True
             if old and old[:2] == new[:2] and (old.state == MISSING) == (new.state == MISSING):
                 same = old.state == new.state
                 final = old.final if same else new.final

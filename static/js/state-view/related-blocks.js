@@ -13,6 +13,7 @@ const STYLES = [
 ];
 const DIMMED_BLOCK = 0.3;
 const DIMMED_EDGES = 0.15;
+const LIT_EDGE_FACTOR = 1.4;
 const RING_GAP_PX = 2.5;
 const LINE_PX = 13;
 
@@ -48,27 +49,27 @@ export function relatedBlocks(groups, pointed = "") {
  * @returns {Shapes["paths"]} */
 function litEdges({ at, shapes, ends: [child, ...parents] = [] }, isLit, stylesOf) {
   if (!isLit(child)) return [];
-  const [x = 0, y = 0, all = ""] = shapes?.paths?.[0] ?? [];
+  const [x = 0, y = 0, all = "", , , , width = 0] = shapes?.paths?.[0] ?? [];
   const edges = all.split(/(?=M)/);
   const styles = parents.map((parent) => isLit(parent) && (stylesOf(child)[0] ?? stylesOf(parent)[0]));
   return STYLES.filter((style) => styles.includes(style)).map((style) => {
     const path = edges.filter((_, index) => styles[index] === style).join("");
-    return [at[0] + x, at[1] + y, path, style[0], "none", 0, 1.2];
+    return [at[0] + x, at[1] + y, path, style[0], "none", 0, LIT_EDGE_FACTOR * width];
   });
 }
 
 /** A block in several sets has a ring for each. @param {ViewGroup} group @param {Style[]} styles @returns {Box[]} */
 const rings = ({ at: [x, y], size: [width, height] = [0, 0] }, styles) =>
   styles.map(([colour, dashes], index) => {
-    const gap = RING_GAP_PX * (index + 1) - 1;
-    return [x + width / 2, y + height / 2, width + 2 * gap, height + 2 * gap, "none", colour, 0, 4 + gap, 2, dashes];
+    const gap = RING_GAP_PX * (index + 1);
+    return [x + width / 2, y + height / 2, width + 2 * gap, height + 2 * gap, "none", colour, 0, 4 + gap, 1.6, dashes];
   });
 
 /** @param {string[]} lines @returns {Pick<Shapes, "boxes" | "texts">} */
 function names(lines) {
   const middle = (/** @type {number} */ at) => (lines.length < STYLES.length ? LINE_PX + 4 : LINE_PX) * (at + 0.5);
   return {
-    boxes: lines.map((_, at) => [11, middle(at), 15, 9, "none", STYLES[at][0], 0, 3, 2, STYLES[at][1]]),
+    boxes: lines.map((_, at) => [11, middle(at), 15, 9, "none", STYLES[at][0], 0, 3, 1.6, STYLES[at][1]]),
     texts: lines.map((words, at) => [24, middle(at), words, "text", false, "start", 11, 0]),
   };
 }

@@ -36,10 +36,12 @@ export function createStateViews(container, store, options = {}) {
   let next;
   /** The name of the view that the user has switched to. @type {string | undefined} */
   let wanted;
-  /** The cell that led to the selection. @type {{id: string, key: string, selection: Selection} | null} */
+  /** The cell that led to the selection, or the block that was tapped during it.
+   * @type {{id: string, key: string, selection: Selection | null} | null} */
   let picked = null;
   /** The block of a Dag that is under the pointer or has the focus. @type {{id: string, key: string} | null} */
   let pointed = null;
+  let isTouch = false;
   /** @type {string | null} */
   let hoveredMessage = null;
   /** The cell that last had the focus, by view. @type {Map<string, string>} */
@@ -152,8 +154,16 @@ export function createStateViews(container, store, options = {}) {
     const cell = cellAt(target);
     if (!cell) return releaseBlock();
     if (!cell.group.cell) return lacks("python") || openWhole(cell.view);
+    if (isTouch && cell.group.related && picked?.key !== cell.key) return holdBlock(cell.view.id, cell.key);
     const [wrote] = eventsOf(cell.group);
     if (wrote !== null) select(cell.view.id, cell.key, wrote);
+  }
+
+  /** The first tap selects nothing, because a phone's sheet would cover the names of the related blocks.
+   * @param {string} id @param {string} key */
+  function holdBlock(id, key) {
+    picked = { id, key, selection: store.get().selection };
+    draw();
   }
 
   /** A click or tap on a block keeps its related blocks in sight, until one beside the blocks. */
@@ -173,8 +183,10 @@ export function createStateViews(container, store, options = {}) {
   /** @param {string} id @param {string} key @param {number} seq */
   function select(id, key, seq) {
     const { message } = store.get().trace.events[seq];
-    picked = { id, key, selection: message ? { type: "message", name: message } : { type: "event", seq } };
-    options.onSelect?.(picked.selection, seq);
+    /** @type {Selection} */
+    const selection = message ? { type: "message", name: message } : { type: "event", seq };
+    picked = { id, key, selection };
+    options.onSelect?.(selection, seq);
   }
 
   /** @param {StateView} view */
@@ -211,6 +223,9 @@ export function createStateViews(container, store, options = {}) {
     draw();
   }
 
+  container.addEventListener("pointerdown", ({ pointerType }) => {
+    isTouch = pointerType === "touch";
+  });
   container.addEventListener("click", activate);
   container.addEventListener("keydown", onKey);
   // After a click on a cell, Space and the arrow keys still move the playhead.

@@ -18,7 +18,7 @@ from protocols.kernel import (
     upon,
 )
 
-TICKS_BETWEEN_COMMITS = {"a": 3, "b": 5, "c": 8}
+TICKS_BETWEEN_COMMITS = {"a": 3, "b": 6, "c": 9}
 DEPTHS_KEPT = 12
 COMMITS_MAX = 3
 

@@ -31,6 +31,7 @@ from protocols.kernel.views.view_state import ShownCell, ShownRow, ViewState
 
 HEADINGS_PX: Final = 22
 ROW_NOTES_PX: Final = 36  # so that blocks do not move when a node becomes a “traitor”
+PITCH_MAX_PX: Final = 45  # more would make the edges too steep to follow
 BLOCK_MIN_PX: Final = 24
 BLOCK_PX: Final = 30
 BLOCK_MAX_PX: Final = 70
@@ -68,9 +69,10 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
     columns = _columns(state, rows, used, left, whole, bool(room))
     lines = [1 if key is FOLD else _lines(state.rows[key], columns) for key in keys]
     lines = lines or [1] * parts.EMPTY_ROWS * bool(room)
-    pitch = parts.row_pitch(sum(lines), whole, room - HEADINGS_PX)
+    pitch = PITCH_MAX_PX if whole else parts.row_pitch(sum(lines), whole, room - HEADINGS_PX)
+    pitch = min(pitch, PITCH_MAX_PX)
     has_notes = pitch > 2 * LINE_PX
-    height = min(BLOCK_PX - 2, pitch * 5 // 9 if has_notes else pitch * 2 // 3)
+    height = pitch * 5 // 9 if has_notes else pitch * 2 // 3
     *tops, bottom = accumulate((count * pitch for count in lines), initial=HEADINGS_PX)
     right = max(columns.xs.values(), default=left) + columns.width
     groups, places = _headings(state.declared.columns, columns, left), {}
@@ -214,7 +216,7 @@ def _block(
     size = NOTE_PX if is_roomy else SMALLEST_PX
     words = parts.cut(cell.note, width + min(gap, GAP_MIN_PX) - 2, size) if has_notes else ""
     note = parts.stacked(
-        [words], Text(width / 2, height + (8 if is_roomy else 6), "", "muted", size=size)
+        [words], Text(width / 2, height + (9 if is_roomy else 7), "", "muted", size=size)
     )
     lines = tuple((parts.shorten(line, RELATED_LINE_PX, SMALL_PX), ids) for line, ids in related)
     return group._replace(shapes=(*group.shapes, *note), related=lines)
