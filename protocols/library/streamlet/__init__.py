@@ -87,7 +87,7 @@ from .._shared import finality
 from . import display, situation
 from .narration import SOURCE
 from .presets import PRESETS
-from .rules import EPOCHS_MAX, Chain, Fetch, Propose, Validator, Vote, epoch_of
+from .rules import EPOCH_MAX_TICKS, EPOCHS_MAX, Chain, Fetch, Propose, Validator, Vote, epoch_of
 
 
 @strategy
@@ -121,7 +121,7 @@ class Streamlet(Protocol, parts=(display, situation)):
         help="Without “Go on and catch up”, the run ends after this many epochs.",
     )  # fmt: skip
     epoch_ticks: int = param(
-        2, lo=2, hi=40, label="Ticks per epoch",
+        2, lo=2, hi=EPOCH_MAX_TICKS, label="Ticks per epoch",
         help="For progress, an epoch must last at least two message delays.", varied=(2,),
     )  # fmt: skip
     endless: bool = switch(

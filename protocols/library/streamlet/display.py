@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -30,7 +29,7 @@ from protocols.kernel import (
 )
 
 from .._shared.finality import newest_final
-from .rules import GENESIS, KEPT_EPOCHS, Chain, Propose, Validator, Vote, are_consecutive, epoch_of
+from .rules import GENESIS, Chain, Propose, Validator, Vote, are_consecutive, epoch_of
 
 if TYPE_CHECKING:
     from . import Streamlet
@@ -44,11 +43,9 @@ def _colour(block: str) -> str:
 
 
 @display_of(Propose).drawn_as
-def proposal_drawn_as(message: Propose | Vote, sending: Sending) -> Arrow:
+@display_of(Vote).drawn_as
+def arrow_of(message: Propose | Vote, sending: Sending) -> Arrow:
     return Message.drawn_as(message, sending)._replace(colour=_colour(message.block))
-
-
-display_of(Vote).drawn_as(proposal_drawn_as)
 
 
 @message_phase
@@ -58,7 +55,7 @@ def phases(protocol: Streamlet, message: Message, sending: Sending) -> Phase | N
     if not isinstance(message, Propose):
         return None
     epoch = epoch_of(message.block)
-    return Phase(f"Epoch {epoch}", f"{sending.name_of(protocol.leader(epoch))} leads")
+    return Phase(f"Epoch {epoch}", f"{sending.name_of(protocol.leader(epoch))} proposes and votes")
 
 
 @step_label
@@ -77,7 +74,13 @@ def labels(protocol: Streamlet, step: Step) -> str | Cell | None:
     if me.answered > was.answered and isinstance(message, Propose):
         lacks = f"lacks votes for {message.parent}" if was.has_missed(message.parent) else ""
         return None if was.ends_longest_chain(message.parent) else lacks or "knows a longer chain"
+    if step.timer and _had_no_proposal(was) and me.epoch == was.epoch + 1:
+        return Cell(note=f"gets no proposal in epoch {was.epoch}")
     return "" if step.timer else None
+
+
+def _had_no_proposal(me: Validator) -> bool:
+    return me.answered < me.epoch and me.protocol.leader(me.epoch) != me.id
 
 
 @display_of(Validator).shown_as
@@ -99,14 +102,15 @@ def furthest(view: View) -> Validator:
     return max(validators, key=lambda one: (one.final_count, one.height(one.tip), one.epoch))
 
 
-def _voters(protocol: Streamlet, view: Scene) -> dict[tuple[str, str], set[str]]:
-    """Who has signed which block with which parent, also if the vote has not arrived."""
-    voters = defaultdict(set)
-    for node in view.nodes:
-        for kind in (Propose, Vote):
-            for sent in view.sent(node, kind)[-(KEPT_EPOCHS + 3) * (protocol.n - 1) :]:
-                voters[sent.message[1:]].add(node)
-    return voters
+def _most_votes(validators: list[Validator]) -> dict[tuple[str, str], int]:
+    """That one validator has, by block and parent, for proposed blocks outside its chains."""
+    counts = sorted(
+        (epoch_of(block), len(voters), (block, parent))
+        for one in validators
+        for (block, parent), voters in one.votes.items()
+        if one.protocol.leader(epoch_of(block)) in voters
+    )
+    return {key: count for _, count, key in counts}
 
 
 @state_view(
@@ -114,43 +118,37 @@ def _voters(protocol: Streamlet, view: Scene) -> dict[tuple[str, str], set[str]]
 )
 def block_tree(protocol: Streamlet, view: Scene) -> Tree:
     """A block is notarised or final here once an honest validator knows that."""
-    ahead, validators = furthest(view), view.honest(Validator)
+    ahead = furthest(view)
+    validators = [*view.honest(Validator), ahead]
     oldest = epoch_of(ahead.chain_to(ahead.tip)[0])
-    parents = {
+    notarised = {
         block: parent
-        for one in (*validators, ahead)
+        for one in validators
         for block, (parent, _) in one.notarised.items()
-        if epoch_of(block) >= oldest or block in one.reverted
+        if epoch_of(block) >= oldest
     }
-    final = {GENESIS}.union(*((*one.final, *one.reverted) for one in (*validators, ahead)))
-    voters = _voters(protocol, view)
-    proposed = [
-        (block, parent)
-        for block, parent in sorted(voters, key=lambda key: (epoch_of(key[0]), key))
-        if block not in parents
-        and parent in parents
-        and epoch_of(parent) < epoch_of(block)
-        and protocol.leader(epoch_of(block)) in voters[block, parent]
-    ]
-    rows: dict[str, tuple[str | None, Cell]] = {}
-    three, possible = _last_three(ahead), {ahead.final[-1] if ahead.final else GENESIS}
-    shown = parents | dict(proposed[-FAILED_BLOCKS:])
-    for block in sorted(shown, key=lambda one: (epoch_of(one), one)):
-        parent = shown[block]
-        if parent in possible:
-            possible.add(block)
-        state = (HELD if block in parents else MISSING) if block in possible else GONE
-        votes = len(voters.get((block, parent), ()))
-        notes = [quantity(votes, "vote")] * bool(votes)
-        notes += [f"{('1st', '2nd', '3rd')[three.index(block)]} of 3"] if block in three else []
-        cell = Cell(
-            block, _colour(block), FINAL if block in final else state, "; ".join(notes), True
-        )
-        rows[block] = (parent if parent in shown else None, cell)
+    final = {GENESIS}.union(*((*one.final, *one.reverted) for one in validators))
+    votes = _most_votes(validators)
+    proposed = [key for key in votes if key[0] not in notarised and key[1] in notarised]
+    parents = notarised | dict(proposed[-FAILED_BLOCKS:])
+    extensible = final - {parents.get(block) for block in final}
+    three, rows = _last_three(ahead), {}
+    for block in sorted(parents, key=lambda one: (epoch_of(one), one)):
+        parent = parents[block]
+        if parent in extensible:
+            extensible.add(block)
+        if block in notarised:
+            state, notes = HELD, [] if block == GENESIS else [f"{protocol.quorum}+ votes"]
+        else:
+            state, notes = MISSING, [quantity(votes[block, parent], "vote")]
+        state = FINAL if block in final else state if block in extensible else GONE
+        notes += [("first", "second", "third")[three.index(block)]] if block in three else []
+        cell = Cell(block, _colour(block), state, "; ".join(notes), derived=True)
+        rows[block] = (parent if parent in parents else None, cell)
     caption = f"1a means epoch 1, payload a. {protocol.quorum} received votes notarise a block."
     if three:
         epochs = listed([str(epoch_of(one)) for one in three])
-        caption = f"Epochs {epochs} are consecutive, so {three[1]} and its ancestors are final."
+        caption = f"Epochs {epochs} are consecutive, so the second block, {three[1]}, is final."
     return Tree(rows, caption=caption)
 
 

@@ -11,7 +11,7 @@ TWIN = "epochs=2&do=twin:v0:v2/v3@0"
 ONLY_V1 = "&".join(
     f"do=drop:v{a}~v{b}.Vote{'.2' if a else ''}" for a, b in permutations((0, 2, 3), 2)
 )
-V2_BEHIND = "epochs=5&do=drop:v1~v2.Vote&do=drop:v3~v2.Vote&do=drop:v0~v3.Vote"
+V2_BEHIND = "epochs=5&do=delay:v1~v2.Vote:4&do=delay:v3~v2.Vote:4&do=delay:v0~v3.Vote:4"
 
 PRESETS = (
     Preset("late-votes", "Notarised is not final: late votes fork the chain",
@@ -58,8 +58,8 @@ PRESETS = (
         action=Action("Fix the bug", f"epochs=5&{ONLY_V1}", ("consistency=holds", "v1.final~3a"))),
     Preset("any-chain", "Votes for a shorter chain undo a final block",
         f"mutation=any-chain&{V2_BEHIND}",
-        "Block 1a is final. V2 has missed its votes, so V2's block 3a extends genesis. V3 has "
-        "missed votes too, and extends 3a. All vote for this chain, and finalise 3a.",
+        "Block 1a is final. V2 gets its votes late, so V2's block 3a extends genesis. V3 also "
+        "lacks a vote, and extends 3a. All vote for this chain, and finalise 3a.",
         "Fix the bug: the other validators know a longer chain, and refuse 3a.",
         action=Action("Fix the bug", V2_BEHIND, ("consistency=holds",))),
 )  # fmt: skip

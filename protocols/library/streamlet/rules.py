@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 GENESIS = "genesis"
 EPOCHS_MAX = 14
+EPOCH_MAX_TICKS = 40
 KEPT_EPOCHS = EPOCHS_MAX + 1  # so only a run without a last epoch forgets blocks and votes
 BLOCKS = tuple(f"{epoch}{payload}" for epoch in range(1, EPOCHS_MAX + 1) for payload in "ab")
 
@@ -68,9 +69,7 @@ class Validator(InEpochs["Streamlet"], Finaliser["Streamlet"]):
     chips: ClassVar[tuple[str, ...]] = ("final",)
     display: ClassVar[dict[str, str]] = {"final": "list", "votes": "senders"}
     answered: int = durable(0)  # the last epoch whose proposal it has accepted or refused
-    votes: dict[
-        tuple[str, str], list[str]
-    ] = {}  # by block and parent, until the block is in a chain
+    votes: dict[tuple[str, str], list[str]] = {}  # by block and parent, until it is in a chain
     # The parent and the height of each block in a notarised chain. A validator that forgot them
     # in a crash would vote for a shorter chain.
     notarised: dict[str, tuple[str, int]] = durable({GENESIS: ("", 0)})

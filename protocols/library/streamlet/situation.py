@@ -8,7 +8,7 @@ from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 
 from .._shared.finality import cut_off, has_stalled, newest_final, nothing_final
 from .display import furthest
-from .rules import GENESIS, Validator, are_consecutive, epoch_of
+from .rules import EPOCH_MAX_TICKS, GENESIS, Validator, Vote, are_consecutive, epoch_of
 
 if TYPE_CHECKING:
     from . import Streamlet
@@ -24,15 +24,19 @@ def how_things_stand(protocol: Streamlet, view: NetworkView) -> str | Problem:
         return _chain_in_words(view)
     blocked = view.blocked("no new block gets enough votes", None, view.nodes, protocol.quorum)
     behind = cut_off(view) if protocol.endless else None
-    return blocked or behind or _stalled(view) or _chain_in_words(view)
+    return blocked or behind or _stalled(protocol, view) or _chain_in_words(view)
 
 
-def _stalled(view: NetworkView) -> Problem | None:
+def _stalled(protocol: Streamlet, view: NetworkView) -> Problem | None:
     if not has_stalled(view):
         return None
     said = "No further block becomes final: no three consecutive epochs extend a notarised chain."
-    repair = view.repair(view.nodes, heal=True)
-    return Problem("Waiting" if repair else "Stuck", said, repair, "stalled")
+    if repair := view.repair(view.nodes, heal=True):
+        return Problem("Waiting", said, repair, "stalled")
+    ticks = min(3 * protocol.epoch_ticks, EPOCH_MAX_TICKS)
+    longer = WayOut("Make the epochs longer", parameters=f"epoch_ticks={ticks}")
+    may_help = not (view.traitors or view.lost(Vote)) and ticks > protocol.epoch_ticks
+    return Problem("Stuck", said, longer if may_help else None, "stalled")
 
 
 def _chain_in_words(view: NetworkView) -> str:
@@ -50,7 +54,7 @@ def _chain_in_words(view: NetworkView) -> str:
     three = ahead.chain_to(tip)[-3:]
     if not are_consecutive(three) and three[-2] not in ahead.final:
         gap = epoch_of(three[-2] if are_consecutive(three[-2:]) else tip) - 1
-        return f"Block {tip} is notarised, but finalises nothing: its chain has no block of epoch {gap}."
+        return f"Block {tip} is notarised, but finalises nothing: its chain skips epoch {gap}."
     return f"{final} Block {tip} is notarised, but not final."
 
 
