@@ -255,7 +255,11 @@ def test_a_mutation_says_what_it_does_and_a_preset_shows_it(slug):
         shows = [scenario for scenario in found if scenario.protocol.mutation == name]
         assert shows, f"no preset shows {name}"
         assert any(red(scenario) & set(one.breaks) for scenario in shows), name
-        assert not any(red(scenario.mended()) for scenario in shows), f"{name}: is it the mutation?"
+        for mended in (scenario.mended() for scenario in shows):
+            # A property such as accountable safety is about runs with too many traitors.
+            traitors = Run(mended).finish().world.traitors
+            promised = one.breaks if len(traitors) > mended.protocol.tolerates().nodes else names
+            assert red(mended).isdisjoint(promised), f"{name}: is it the mutation?"
 
 
 def red(scenario):
