@@ -44,6 +44,7 @@ class Term(NamedTuple):
         return re.sub(r"[^a-z0-9]+", "-", words).strip("-")
 
 
+FINALITY: Final = ("streamlet", "casper-ffg", "mysticeti")
 PAXOS: Final = ("paxos", "multi-paxos")
 COMMITS: Final = ("two-phase-commit", "three-phase-commit")
 GENERALS: Final = ("byzantine-generals", "signed-generals")
@@ -153,7 +154,7 @@ TERMS: Final = (
         "signature",
         "Data attached to a message that only its author can make and that everyone can check.",
         ("signatures", "signed"),
-        ("signed-generals", "pbft", "hotstuff", "tendermint", "nakamoto"),
+        ("signed-generals", "pbft", "hotstuff", "tendermint", "nakamoto", *FINALITY),
     ),
     # What is promised
     Term(
@@ -208,6 +209,13 @@ TERMS: Final = (
         ("quorums",),
         ("quorum-store", "dynamo"),
         "quorum store",
+    ),
+    Term(
+        "quorum",
+        "Enough acceptors to finish a phase: a majority, unless other sizes are set.",
+        ("quorums",),
+        ("paxos",),
+        "Paxos",
     ),
     Term(
         "preference list",
@@ -357,7 +365,7 @@ TERMS: Final = (
     ),
     Term(
         "chosen",
-        "Accepted by a majority of acceptors in the same ballot, and therefore final.",
+        "Accepted in one ballot by a quorum of acceptors, usually a majority, and therefore final.",
         (),
         PAXOS,
     ),
@@ -439,7 +447,89 @@ TERMS: Final = (
         "validator",
         "A node that proposes values and votes on them.",
         ("validators",),
-        ("tendermint",),
+        ("tendermint", *FINALITY),
+    ),
+    Term(
+        "epoch",
+        "A fixed period of time with one proposer, which all validators enter together.",
+        ("epochs",),
+        ("streamlet", "casper-ffg"),
+        "Streamlet and Casper FFG",
+    ),
+    Term(
+        "notarised",
+        "Supported by the votes of two thirds of the validators, but not necessarily final.",
+        ("notarise", "notarises"),
+        ("streamlet",),
+    ),
+    Term(
+        "finalised",
+        "Part of the chain for ever, as long as the assumptions of the protocol hold.",
+        ("finalise", "finalises"),
+        ("streamlet", "casper-ffg"),
+    ),
+    Term(
+        "checkpoint",
+        "A block together with an epoch; each vote leads from one such pair to a later one.",
+        ("checkpoints",),
+        ("casper-ffg",),
+        "Casper FFG",
+    ),
+    Term(
+        "stake",
+        "The money that a validator has deposited, which is the weight of its votes.",
+        ("stakes",),
+        ("casper-ffg",),
+    ),
+    Term(
+        "justified",
+        "Genesis, or a checkpoint that two thirds of the stake have linked to such a checkpoint.",
+        ("justifies", "justify"),
+        ("casper-ffg",),
+    ),
+    Term(
+        "slashed",
+        "Punished with a loss of stake for two votes that no honest validator signs together.",
+        ("slashing",),
+        ("casper-ffg",),
+    ),
+    Term(
+        "surround vote",
+        "A vote with an earlier source and a later target than another vote of the same validator.",
+        ("surround votes",),
+        ("casper-ffg",),
+    ),
+    Term(
+        "inactivity leak",
+        "A rule that lowers the stake of silent validators, until the others have two thirds.",
+        (),
+        ("casper-ffg",),
+    ),
+    Term(
+        "DAG",
+        "A directed acyclic graph; here, blocks that each refer to several older blocks.",
+        (),
+        ("mysticeti",),
+    ),
+    Term(
+        "slot",
+        "The place of one round's leader block, which is committed, skipped or still undecided.",
+        ("slots",),
+        ("mysticeti",),
+        "Mysticeti",
+    ),
+    Term(
+        "certificate",
+        "A block whose parents include votes for a leader block from a quorum.",
+        ("certificates",),
+        ("mysticeti",),
+        "Mysticeti",
+    ),
+    Term(
+        "anchor",
+        "The first leader block that is at least three rounds later and is not skipped.",
+        ("anchors",),
+        ("mysticeti",),
     ),
     Term(
         "round",
