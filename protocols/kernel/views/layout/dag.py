@@ -216,7 +216,7 @@ def _block(
     size = NOTE_PX if is_roomy else SMALLEST_PX
     words = parts.cut(cell.note, width + min(gap, GAP_MIN_PX) - 2, size) if has_notes else ""
     note = parts.stacked(
-        [words], Text(width / 2, height + (9 if is_roomy else 7), "", "muted", size=size)
+        [words], Text(width / 2, height + (8 if is_roomy else 6), "", "muted", size=size)
     )
     lines = tuple((parts.shorten(line, RELATED_LINE_PX, SMALL_PX), ids) for line, ids in related)
     return group._replace(shapes=(*group.shapes, *note), related=lines)

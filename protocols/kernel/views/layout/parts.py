@@ -114,7 +114,7 @@ class Look(NamedTuple):
 @lru_cache(2048)
 def cell_shapes(
     look: Look, width: float, height: float, size: float = 12, radius: float = 4
-) -> tuple[Shape, ...]:
+) -> tuple[Box | Line | Text, ...]:
     """The shapes of a cell with its top left corner at the origin."""
     x, y, grey = width / 2, height / 2, look.hue is None
     stroke, fill = ("muted", "raised") if grey else (f"hue-{look.hue}", f"wash-{look.hue}")
