@@ -136,6 +136,7 @@ PRESETS = (
         "Here, each phase needs only two of four acceptors. A3 and A4 choose value x. The promises "
         "of A1 and A2 report no value, so P2 gets value y chosen too.",
         "Set “Phase 1 quorum (q1)” to 3: P2 then also waits for A3, which reports value x.",
+        at=8,
         action=Action("Wait for 3 promises", f"acceptors=4&q1=3&q2=2&{TWO_VOTES}",
             ("agreement=holds", "p2.decision=x")),
     ),
