@@ -154,7 +154,11 @@ def _conflict(view: View) -> Violation | None:
             other = "also" if one is two else two.title
             said = f"{one.title} has finalised {a}, and {other} the conflicting {b}."
             cells = {a: f"finalised by {one.title}", b: f"finalised by {two.title}"}
-            return Violation(said, f"{one.id}.final", f"{two.id}.final", cells=cells)
+            # The page marks the last change of a field, which may be about a later checkpoint.
+            fields = [
+                f"{me.id}.final" for me, its in ((one, a), (two, b)) if me.final[-1:] == [its]
+            ]
+            return Violation(said, *fields, cells=cells)
     return parting
 
 
@@ -264,7 +268,9 @@ class CasperFfg(Protocol, parts=(display, situation)):
         guilty = convicted(self, view.honest(Validator))
         if not (guilty or _has_all_links_since(view, fork)):
             return fork
-        said = f"{fork} {who_can_be_slashed(self, guilty)}"
+        has_leaked = not guilty and any(one.leaked for one in view.honest(Validator))
+        leak = " The leak has lowered their quorums." if has_leaked else ""
+        said = f"{fork}{leak} {who_can_be_slashed(self, guilty)}"
         return Violation(said, *fork.subjects, cells=fork.cells)
 
     @safety("If conflicting checkpoints are finalised, a third of the stake or more can be slashed")
@@ -306,10 +312,11 @@ class CasperFfg(Protocol, parts=(display, situation)):
     mutations = {
         "finalises-across-gap": Mutation("A link that skips epochs also finalises its source",
             "Another branch can use the skipped epochs, and nobody breaks a slashing condition.",
-            ("finality", "accountable_safety")),
+            ("finality", "accountable_safety"), small="n=3&epochs=6"),
         "only-double-votes": Mutation("Surround votes are no evidence",
             "Traitors can finalise one branch after another, and keep their stake.",
-            ("accountable_safety",)),
+            ("accountable_safety",),
+            small="stakes=96-16-16&epochs=5", faults=(HardwareFault.EMPTY_DISK,)),
         "longest-chain": Mutation("The head ignores justified checkpoints",
             "If the longest chain lacks the justified checkpoint, no vote for it is valid.",
             ("progress",)),

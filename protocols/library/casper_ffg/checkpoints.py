@@ -7,6 +7,7 @@ an epoch, its height: a3 in the block's own epoch, and a3.5 if a3 is still the h
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import lru_cache
 
 Parents = Mapping[str, str]
 """the parent of each known block"""
@@ -17,6 +18,7 @@ GENESIS = "g0"
 EPOCHS_MAX = 10
 
 
+@lru_cache
 def height(checkpoint: str) -> int:
     return int(checkpoint[1:].rpartition(".")[2])
 

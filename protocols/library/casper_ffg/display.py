@@ -27,7 +27,16 @@ from protocols.kernel import (
 )
 
 from .._shared.finality import newest_final
-from .checkpoints import GENESIS, Pair, are_conflicting, block_of, by_height, height, leads_to
+from .checkpoints import (
+    GENESIS,
+    Pair,
+    Parents,
+    are_conflicting,
+    block_of,
+    by_height,
+    height,
+    leads_to,
+)
 from .narration import who_can_be_slashed
 from .rules import Block, Chain, Validator, Vote
 from .slashing import Proof, convicted, votes_known_to
@@ -36,13 +45,12 @@ if TYPE_CHECKING:
     from . import CasperFfg
 
 TREE_EPOCHS = 6
-GRID_EPOCHS = 6
+UNJUSTIFIED_EPOCHS = 2  # more would push the last final checkpoint out of the tree
+GRID_EPOCHS = 4
 
 
 def _colour(checkpoint: str) -> str:
-    if checkpoint != block_of(checkpoint):
-        return "no new block"
-    return "second block" if checkpoint.startswith("b") else "new block"
+    return f"block {block_of(checkpoint)}"
 
 
 @display_of(Block).drawn_as
@@ -66,13 +74,13 @@ def phases(protocol: CasperFfg, message: Message, sending: Sending) -> Phase | N
 @step_label
 def labels(protocol: CasperFfg, step: Step) -> str | Cell | None:
     was, me = step.before, step.after
-    if me.final and me.final[-1:] != was.final[-1:]:
-        final = me.final[-1]
-        verb = "catches up to" if isinstance(step.message, Chain) else "finalises"
-        return Cell(final, _colour(final), FINAL, f"{verb} {final}")
-    if new := me.justified.keys() - was.justified.keys():
-        highest = max(new, key=by_height)
-        return Cell(highest, _colour(highest), HELD, f"justifies {highest}")
+    new = max(me.justified.keys() - was.justified.keys(), key=by_height, default="")
+    if me.final and (final := me.final[-1]) != last_final(was):
+        said = f"justifies {new} and finalises {final}" if new else f"finalises {final}"
+        said = f"catches up to {final}" if isinstance(step.message, Chain) else said
+        return Cell(final, _colour(final), FINAL, said)
+    if new:
+        return Cell(new, _colour(new), HELD, f"justifies {new}")
     if me.total_stake < was.total_stake:
         return Cell(note=f"lowers the total stake to {me.total_stake}")
     return "" if step.timer else None
@@ -86,7 +94,9 @@ def validator_shown_as(me: Validator) -> Status:
 
 
 def result_of(protocol: CasperFfg, view: View) -> str:
-    return newest_final(view, "checkpoint")
+    if any(one.final for one in view.honest(Validator)):
+        return newest_final(view, "checkpoint")
+    return "Only genesis is final."
 
 
 def last_final(me: Validator) -> str:
@@ -105,19 +115,39 @@ def witnesses(view: View) -> list[Validator]:
     )
 
 
-def _support(validators: list[Validator], parents: dict[str, str], oldest: int) -> dict[str, str]:
-    """For each target: its link, or else the valid votes with most stake that a validator has."""
-    best: dict[str, tuple[bool, float, str]] = {}
+def _support(validators: list[Validator], parents: Parents, target: str) -> str:
+    """The link to the target, or else the valid votes with most stake that a validator has."""
+    found = []
     for me in validators:
-        total = me.total_stake
-        for (source, target), voters in me.votes.items():
-            is_justified = target in me.justified
-            if is_justified or (height(target) >= oldest and leads_to(parents, source, target)):
-                start, stake, of = me.justified.get(target) or (source, me.stake_of(voters), total)
-                if start:
-                    found = (is_justified, stake / of, f"from {start}: {stake} of {of}")
-                    best[target] = max(found, best.get(target, found))
-    return {target: said for target, (_, _, said) in best.items()}
+        link = me.justified.get(target)
+        counts = [
+            (source, me.stake_of(voters), me.total_stake)
+            for (source, to), voters in me.votes.items()
+            if to == target and (source == link[0] if link else leads_to(parents, source, to))
+        ]
+        # The leak has changed the stakes since the link was made.
+        for source, stake, total in [link] if link and me.leaked else counts:
+            found.append((bool(link), stake / total, f"from {source}: {stake} of {total}"))
+    return max(found)[2] if found else ""
+
+
+def _recent_checkpoints(
+    protocol: CasperFfg, validators: list[Validator], parents: Parents
+) -> set[str]:
+    epoch, ahead = max(one.epoch for one in validators), validators[0]
+    justified = {checkpoint for one in validators for checkpoint in one.justified}
+    voted = {
+        target
+        for one in validators
+        for source, target in one.votes
+        if height(target) > epoch - UNJUSTIFIED_EPOCHS and leads_to(parents, source, target)
+    }
+    if not protocol.endless:
+        return {*justified, *parents, *voted}
+    top = height(highest_justified(ahead))
+    older = {one for one in (*justified, *parents) if top - TREE_EPOCHS < height(one) <= top}
+    newest = {one for one in parents if height(one) > epoch - UNJUSTIFIED_EPOCHS}
+    return {last_final(ahead), *older, *newest, *voted}
 
 
 @state_view(
@@ -131,15 +161,13 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
     justified = {checkpoint for one in validators for checkpoint in one.justified}
     finalised = {checkpoint for one in validators for checkpoint in one.finalised}
     tips = {last_final(one) for one in validators}
-    oldest = max(one.epoch for one in validators) - TREE_EPOCHS if protocol.endless else 0
-    notes = _support(validators, parents, oldest) | {GENESIS: "genesis"}
-    shown = {one for one in (*parents, *notes) if height(one) >= oldest}
     newest = last_final(validators[0])
-    shown |= {newest, highest_justified(validators[0])}
     ends = {newest} | {one for one in tips | finalised if are_conflicting(parents, one, newest)}
     rows: dict[str, tuple[str | None, Cell]] = {}
+    shown = _recent_checkpoints(protocol, validators, parents) | (ends & tips)
     for one in sorted(shown, key=by_height):
-        state, note = HELD if one in justified else MISSING, notes.get(one, "")
+        state = HELD if one in justified else MISSING
+        note = "genesis" if one == GENESIS else _support(validators, parents, one)
         if one in finalised or one in tips:
             state = FINAL
         elif any(leads_to(parents, one, end) for end in ends):
@@ -148,16 +176,17 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
             state = GONE
         parent = next((lower for lower in reversed(rows) if leads_to(parents, lower, one)), None)
         rows[one] = (parent, Cell(one, _colour(one), state, note, derived=True))
-    return Tree(rows, caption=_tree_caption(validators[0], list(rows)))
+    # After a conflict, the panel needs the room for the guilty validators.
+    return Tree(rows, caption="" if len(ends) > 1 else _tree_caption(validators[0], list(rows)))
 
 
 def _tree_caption(me: Validator, shown: list[str]) -> str:
     total = me.total_stake
-    needed = f"A link needs votes with a stake of {total - total // 3} of {total}."
+    needed = f"Justifying needs a stake of {total - total // 3} of {total}."
     if reused := [one for one in shown if one != block_of(one)]:
         last = reused[-1]
         return f"{needed} {last} means: still block {block_of(last)} in epoch {height(last)}."
-    return f"{needed} The number of a checkpoint is its epoch."
+    return f"{needed} {shown[-1]} is the checkpoint of epoch {height(shown[-1])}."
 
 
 def _vote_cell(votes: list[Pair], proof: Proof | None) -> Cell:

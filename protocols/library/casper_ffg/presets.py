@@ -1,16 +1,16 @@
 """Casper FFG: its prepared scenarios."""
 
-from itertools import permutations
-
 from protocols.kernel import Action, Preset
 
 LATE_VOTES = "do=lag:v0/v1/v2/v3:4:Vote"
 ONE_TWIN = "epochs=2&do=twin:v0:v2/v3@0&do=cut:v2/v3@0"
 HALVES = "do=cut:v0,v1/v2,v3@0"
 TWO_DOWN = "do=crash:v2@0&do=crash:v3@0"
-# The votes of the first two epochs are late; V1 gets block a1 after it has proposed a2.
-TWO_BRANCHES = "epochs=5&do=delay:v0~v1.Block:3" + "".join(
-    f"&do=delay:v{a}~v{b}.Vote{nth}:3" for a, b in permutations(range(4), 2) for nth in ("", ".2")
+# Without V1, one late vote to each validator holds back the link of an epoch.
+TWO_BRANCHES = "epochs=5&do=drop:v0~v1.Block&do=crash:v1@4" + "".join(
+    f"&do=delay:{channel}.Vote{nth}:3"
+    for nth in ("", ".2", ".3")
+    for channel in ("v0~v2", "v2~v3", "v3~v0")
 )
 LATE_BLOCK = "epochs=4&do=lag:v0~v1,v2,v3:2:Block"
 V2_MISSES_TWO_EPOCHS = "epochs=4&do=cut:v0,v1,v3/v2@0&do=heal@6"
@@ -80,7 +80,7 @@ PRESETS = (
             ("no_honest_slashed=holds",))),
     Preset("finalises-across-gap", "Links that skip an epoch finalise two branches",
         f"mutation=finalises-across-gap&{TWO_BRANCHES}",
-        "Blocks a1 and a2 both extend genesis, and their votes are late. The links a1→a3 and a2→a4 "
+        "Blocks a1 and a2 both extend genesis, and votes are late. The links a1→a3 and a2→a4 "
         "finalise both blocks. Neither vote surrounds the other, so nobody is guilty.",
         "Fix the bug: both links then only justify, and a1 never becomes final.",
         action=Action("Fix the bug", TWO_BRANCHES, ("finality=holds",))),

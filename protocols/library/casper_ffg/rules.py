@@ -71,10 +71,10 @@ class Fetch(Message, says="I have missed blocks or votes; please send me your ch
 class Chain(Message, says="Here are my blocks and checkpoints, with the votes as proof"):
     """A validator answers with its blocks and checkpoints, and with signed votes as proof."""
 
-    final: tuple[str, ...] = signed()
-    parents: tuple[tuple[str, str], ...] = signed()
-    justified: tuple[tuple[str, Link], ...] = signed()
-    votes: tuple[tuple[Pair, list[str]], ...] = signed()
+    final: list[str] = signed()
+    parents: dict[str, str] = signed()
+    justified: dict[str, Link] = signed()
+    votes: dict[Pair, list[str]] = signed()
 
 
 class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
@@ -162,10 +162,12 @@ class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
 
     def follow_links(self) -> None:
         """Votes may have waited for a block, or for their source to be justified."""
-        done = {
-            pair for pair in self.votes if pair[0] in self.finalised and pair[1] in self.justified
-        }
-        for source, target in sorted(self.votes.keys() - done, key=lambda p: (height(p[1]), p)):
+        unused = [
+            (height(target), source, target)
+            for source, target in self.votes
+            if source not in self.finalised or target not in self.justified
+        ]
+        for _, source, target in sorted(unused):
             if source in self.justified and self.is_link(source, target):
                 self.follow_link(source, target)
 
@@ -235,9 +237,8 @@ class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
     @upon(Fetch)
     def on_fetch(self, sender: str, fetch: Fetch) -> None:
         """{self} sends its chain to {sender}."""
-        final = tuple(self.final_from(max(fetch.since, 1)))
-        parents, justified = tuple(self.parents.items()), tuple(self.justified.items())
-        chain = Chain(final, parents, justified, tuple(self.votes.items()))
+        final = self.final_from(max(fetch.since, 1))
+        chain = Chain(final, self.parents, self.justified, self.votes)
         self.send(sender, chain, f"{self.name_of(sender)} has asked for what it has missed")
 
     @upon(Chain)
@@ -245,7 +246,7 @@ class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
         """{self} adds the blocks, votes and checkpoints from {sender} that it lacks."""
         self.parents.update(chain.parents)
         self.justified = dict(chain.justified) | self.justified
-        for pair, voters in chain.votes:
+        for pair, voters in dict(chain.votes).items():
             self.store(pair, voters)
         self.extend_final(chain.final)
         self.follow_links()

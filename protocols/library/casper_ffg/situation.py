@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 from protocols.services.shortened_lists import named_or_counted
 
-from .._shared.finality import cut_off, has_stalled, newest_final, nothing_final
+from .._shared.finality import cut_off, has_stalled, nothing_final
 from .checkpoints import GENESIS, height
-from .display import highest_justified, last_final, witnesses
+from .display import highest_justified, last_final, result_of, witnesses
 from .rules import LEAK_DIVISOR, Validator, is_supermajority
 from .slashing import convicted
 
@@ -44,20 +44,20 @@ def _too_little_stake(protocol: CasperFfg, view: NetworkView) -> str | Problem |
     absent = [me.stake_of([one]) for one in view.nodes if one not in near[me.id]]
     if protocol.leak and stake and max(absent) >= LEAK_DIVISOR:
         return f"The {share}. In each epoch, the leak takes a quarter of the absent stake."
-    said = f"Finality stops: {share}, and a link needs {total - total // 3}."
+    said = f"The {share}. Finalising needs two thirds: {total - total // 3}."
     return Problem("Waiting", said, view.repair(view.nodes, heal=True))
 
 
 def _stalled(view: NetworkView) -> Problem | None:
     if not has_stalled(view):
         return None
-    said = "No further checkpoint becomes final: no link leads from one epoch to the next."
+    said = "No further checkpoint becomes final: too few validators cast the same valid vote from one epoch to the next."
     repair = view.repair(view.nodes, heal=True)
     return Problem("Waiting" if repair else "Stuck", said, repair, "stalled")
 
 
 def _progress(protocol: CasperFfg, view: NetworkView) -> str:
-    validators, final = witnesses(view), newest_final(view, "checkpoint")
+    validators, final = witnesses(view), result_of(protocol, view)
     if view.traitors and (guilty := convicted(protocol, validators)):
         who = named_or_counted([view.nodes[one] for one in guilty], "validators")
         return f"{final} {who} can be slashed for contradicting votes."
