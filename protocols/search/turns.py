@@ -1,4 +1,4 @@
-"""Divides the work of a widened search among a scenario's variants and both kinds of runs."""
+"""Divides the work of a widened search among a scenario's variants and kinds of runs."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
 from typing import Final, NamedTuple
 
-from protocols.kernel.authoring.epochs import InEpochs
 from protocols.kernel.authoring.fault import AnyFault
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.common.errors import Refused
@@ -15,6 +14,7 @@ from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import legal
 from protocols.search.guided.allowance import allowance_of
 from protocols.search.guided.campaign import Campaign, Suspect
+from protocols.search.guided.paced import PacedCampaign, is_paced
 from protocols.search.guided.requests import REQUESTS_MAX
 from protocols.search.guided.variants import Variants
 from protocols.search.random_walk.random_stream import RandomStream
@@ -32,13 +32,17 @@ TIMED_TURNS: Final = 12
 """turns at the beginning that all use the simulation, whose runs need fewer interventions"""
 UNTIMED_PERCENT: Final = 85
 """of the later turns, those without time, if the protocol allows it"""
-UNTIMED_IN_EPOCHS_PERCENT: Final = 10
-"""the same with epochs: without time, the nodes are rarely in the same one"""
+PACED_PERCENT: Final = 70
+"""turns with the runs of paced.py, if they suit the protocol"""
+PACED_UNTIMED_PERCENT: Final = 30
+"""in place of UNTIMED_PERCENT there: without time, the nodes are rarely in the same round"""
 BEYOND_PERCENT: Final = 15
 UNTIMED_BEYOND_PERCENT: Final = 4
 """with a deliberate bug: turns that also use faults that the protocol does not tolerate"""
 DRAWS: Final = 4
 """random settings in each turn, whose counts are the shares of the turns"""
+
+AnyCampaign = Campaign | UntimedCampaign | PacedCampaign
 
 
 class Setting(NamedTuple):
@@ -47,6 +51,7 @@ class Setting(NamedTuple):
     values: tuple[Hashable, ...]
     is_beyond: bool
     is_untimed: bool
+    is_paced: bool = False
 
 
 class Turns:
@@ -63,15 +68,15 @@ class Turns:
         self._scenario, self._variants = scenario, Variants(scenario.protocol, faults)
         self._faults, self._wanted = faults, wanted
         self._scenarios: dict[Setting, Scenario] = {}
-        self._campaigns: dict[Setting, Campaign | UntimedCampaign] = {}
+        self._campaigns: dict[Setting, AnyCampaign] = {}
         self._shares: Counter[Setting] = Counter()
         self._turns: Counter[Setting] = Counter()
         self._exhausted: set[Setting] = set()
         self.runs = self.events = 0
         main = scenario._replace(protocol=self._variants.main)
         self._may_be_untimed = self._can_be_untimed(main, is_beyond=False)
-        in_epochs = any(issubclass(role, InEpochs) for role in main.protocol.roles)
-        self._untimed_percent = UNTIMED_IN_EPOCHS_PERCENT if in_epochs else UNTIMED_PERCENT
+        self._is_paced = faults is None and is_paced(main.protocol)
+        self._untimed_percent = PACED_UNTIMED_PERCENT if self._is_paced else UNTIMED_PERCENT
 
     def take(self, stream: RandomStream) -> Iterator[Suspect]:
         """Some stretches of one campaign."""
@@ -80,7 +85,9 @@ class Turns:
         self._shares.update(self._draw(stream) for _ in range(DRAWS))
         setting = max(self._shares, key=lambda one: self._shares[one] - DRAWS * self._turns[one])
         self._turns[setting] += 1
-        campaign = self._campaign(setting)
+        if setting not in self._campaigns:
+            self._campaigns[setting] = self._new_campaign(setting)
+        campaign = self._campaigns[setting]
         features = len(campaign.archive)
         end = self.events + (EXHAUSTED_EVENTS if setting in self._exhausted else TURN_EVENTS)
         while self.events < end:
@@ -94,6 +101,8 @@ class Turns:
         (self._exhausted.add if is_exhausted else self._exhausted.discard)(setting)
 
     def _draw(self, stream: RandomStream) -> Setting:
+        if self._is_paced and stream.happens(PACED_PERCENT):
+            return self._draw_paced(stream)
         is_late = self._turns.total() >= TIMED_TURNS
         is_untimed = self._may_be_untimed and is_late and stream.happens(self._untimed_percent)
         protocol = self._variants.draw(stream, is_near=is_untimed)
@@ -110,18 +119,24 @@ class Turns:
         self._scenarios.setdefault(setting, variant)
         return setting
 
+    def _draw_paced(self, stream: RandomStream) -> Setting:
+        variant = self._scenario._replace(protocol=self._variants.draw(stream, is_near=True))
+        is_beyond = variant.protocol.mutation != NONE and stream.happens(BEYOND_PERCENT)
+        setting = Setting(tuple(variant.values.values()), is_beyond, False, is_paced=True)
+        self._scenarios.setdefault(setting, variant)
+        return setting
+
     def _can_be_untimed(self, variant: Scenario, *, is_beyond: bool) -> bool:
         allowance = allowance_of(variant.protocol, self._faults, is_beyond=is_beyond)
         return can_be_untimed(variant, self._wanted, allowance)
 
-    def _campaign(self, setting: Setting) -> Campaign | UntimedCampaign:
-        if setting not in self._campaigns:
-            variant = self._scenarios[setting]
-            start = variant._replace(do=tuple(first_requests(variant)))
-            allowance = allowance_of(variant.protocol, self._faults, is_beyond=setting.is_beyond)
-            kind = UntimedCampaign if setting.is_untimed else Campaign
-            self._campaigns[setting] = kind(start, self._wanted, allowance)
-        return self._campaigns[setting]
+    def _new_campaign(self, setting: Setting) -> AnyCampaign:
+        variant = self._scenarios[setting]
+        if setting.is_paced:
+            return PacedCampaign(variant, self._wanted, is_beyond=setting.is_beyond)
+        start = variant._replace(do=tuple(first_requests(variant)))
+        allowance = allowance_of(variant.protocol, self._faults, is_beyond=setting.is_beyond)
+        return (UntimedCampaign if setting.is_untimed else Campaign)(start, self._wanted, allowance)
 
 
 def first_requests(scenario: Scenario) -> Iterator[Intervention]:

@@ -6,7 +6,7 @@ most runs give each side half of each role, and cut the sides off from each othe
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator
+from collections.abc import Container, Iterator
 from functools import cached_property
 from itertools import chain
 from typing import Final, Literal, NamedTuple
@@ -93,7 +93,7 @@ class TwinCampaign(Campaign):
         most = self._rules.most
         count = most if stream.happens(USUAL_PERCENT) else stream.below(most + 1)
         others = (node for node in self._machine.places if node not in self._given)
-        return [*self._given, *_shuffled(others, stream)][: max(count, len(self._given))]
+        return [*self._given, *stream.shuffled(others)][: max(count, len(self._given))]
 
     def _other_interventions(self, stream: RandomStream) -> Iterator[Intervention]:
         """The scenario's own. Requests may move, and make room for new ones."""
@@ -177,14 +177,9 @@ def _sides(honest: list[str], second: Container[str]) -> Sides:
 
 def _random_sides(protocol: Protocol, twins: list[str], stream: RandomStream) -> Sides:
     roles: dict[type, list[str]] = {}
-    for node in _shuffled((one for one in protocol.places if one not in twins), stream):
+    for node in stream.shuffled(one for one in protocol.places if one not in twins):
         roles.setdefault(protocol.places[node].seat.role, []).append(node)
     honest = list(chain.from_iterable(roles.values()))
     if stream.happens(USUAL_PERCENT):
         return _sides(honest, honest[stream.below(2) :: 2])
     return _sides(honest, [node for node in honest if stream.happens(50)])
-
-
-def _shuffled(nodes: Iterable[str], stream: RandomStream) -> list[str]:
-    left = list(nodes)
-    return [left.pop(stream.below(count)) for count in range(len(left), 0, -1)]

@@ -5,7 +5,7 @@ Only the choice of runs uses it. Within a run, `common/randomness.py` computes e
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Final, TypeVar
 
 from protocols.kernel.common.randomness import WORD, keyed
@@ -31,6 +31,11 @@ class RandomStream:
     def choice(self, options: Sequence[T]) -> T:
         """One of the options."""
         return options[self.below(len(options))]
+
+    def shuffled(self, items: Iterable[T]) -> list[T]:
+        """The items in a random order."""
+        left = list(items)
+        return [left.pop(self.below(count)) for count in range(len(left), 0, -1)]
 
     def happens(self, percent: int) -> bool:
         """True with a chance of `percent` in 100."""
