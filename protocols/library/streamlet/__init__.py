@@ -108,6 +108,7 @@ class Streamlet(Protocol, parts=(display, situation)):
     links = "the network may lose, delay and duplicate messages; all votes are signed"
     faults = frozenset(Fault)
     roles = (Validator,)
+    horizon = 150
     layout = "clique"
     messages = (Propose, Vote, Fetch, Chain)
     own_strategies = (equivocate,)

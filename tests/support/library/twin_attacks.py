@@ -20,17 +20,20 @@ PHASE_TICKS = (1, 2, 3, 5, 8, 13, 21)
 
 
 def attack(slug: str, seed: int, query: str = "", twins: int = 1) -> str:
-    """From a random tick on, each phase has new sides, and most have a new partition."""
     random = Random(seed)
     network = f"seed={seed}&net={random.choice(('1', '1', '1-3'))}&until={TICKS}"
     link = f"{slug}?{random.choice(VARIANTS[slug])}&{network}&{query}".rstrip("&")
     nodes = list(protocols.parse(link).protocol.places)
     traitors = random.sample([one for one in nodes if one != "client"], twins)
+    return "&do=".join((link, *phases(random, nodes, traitors)))
+
+
+def phases(random: Random, nodes: list[str], traitors: list[str]) -> Iterator[str]:
+    """From a random tick on, each phase has new sides, and most have a new partition."""
     tick = random.choice((0, random.randrange(12)))
     for _ in range(random.randint(1, PHASES_MAX)):
-        link += "".join(f"&do={one}@{tick}" for one in _phase(random, nodes, traitors))
+        yield from (f"{one}@{tick}" for one in _phase(random, nodes, traitors))
         tick += random.choice(PHASE_TICKS)
-    return link
 
 
 def _phase(random: Random, nodes: list[str], traitors: list[str]) -> Iterator[str]:
