@@ -56,6 +56,13 @@ def found_within(scenario, faults=None, runs=2_000, **options):
         ("reliable-broadcast", "no-amplification"),  # a traitor's single lies
         ("swim", "no-suspicion"),  # a fault that the protocol does not tolerate
         ("primary-backup", "answers-first"),  # a crash between two sends
+        ("streamlet", "ignores-gaps"),  # all votes are late
+        *(
+            pytest.param(slug, bug, marks=pytest.mark.soak)
+            for slug in ("streamlet", "casper-ffg", "mysticeti")
+            for bug in parse(f"{slug}/").protocol.mutations
+            if bug != "ignores-gaps"
+        ),
     ],
 )
 def test_a_bug_is_found_from_free_play_and_its_link_shows_it(slug, bug):

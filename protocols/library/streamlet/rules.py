@@ -5,6 +5,7 @@ A block is named after its epoch and its payload, such as 3a. The name stands fo
 
 from __future__ import annotations
 
+from functools import lru_cache
 from itertools import pairwise
 from typing import TYPE_CHECKING, ClassVar
 
@@ -23,6 +24,7 @@ KEPT_EPOCHS = EPOCHS_MAX + 1  # so only a run without a last epoch forgets block
 BLOCKS = tuple(f"{epoch}{payload}" for epoch in range(1, EPOCHS_MAX + 1) for payload in "ab")
 
 
+@lru_cache
 def epoch_of(block: str) -> int:
     return 0 if block == GENESIS else int(block[:-1])
 
@@ -80,7 +82,8 @@ class Validator(InEpochs["Streamlet"], Finaliser["Streamlet"]):
     @property
     def tip(self) -> str:
         """Of a longest notarised chain; of several, the newest."""
-        return max(self.notarised, key=lambda block: (self.height(block), epoch_of(block)))
+        ranked = [(height, epoch_of(block), block) for block, (_, height) in self.notarised.items()]
+        return max(ranked)[-1]
 
     def chain_to(self, block: str) -> list[str]:
         """The oldest block first."""
