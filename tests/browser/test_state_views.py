@@ -163,7 +163,10 @@ def test_the_first_tap_on_a_block_shows_its_votes_and_the_second_selects(person)
     Stage(page).open("/mysticeti/?n=4")
     leader = cell(page, r"; votes \(4\)").first
     leader.tap()
-    expect(page.locator('[data-group="related names"]')).to_contain_text("certificates (4)")
+    names = page.locator('[data-group="related names"] text')
+    for part in (leader, names.filter(has_text="certificates (4)")):
+        expect(part).to_be_in_viewport(ratio=0.9)
+    expect(cell(page, "Final at tick")).to_have_count(0)
     expect(page.locator("#sheet-close")).to_be_hidden()
     leader.tap()
     expect(page.locator("#sheet-close")).to_be_visible()

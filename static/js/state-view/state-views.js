@@ -37,7 +37,7 @@ export function createStateViews(container, store, options = {}) {
   /** The name of the view that the user has switched to. @type {string | undefined} */
   let wanted;
   /** The cell that led to the selection, or the block that was tapped during it.
-   * @type {{id: string, key: string, selection: Selection | null} | null} */
+   * @type {{id: string, key: string, selection: Selection | null, onlyHeld?: boolean} | null} */
   let picked = null;
   /** The block of a Dag that is under the pointer or has the focus. @type {{id: string, key: string} | null} */
   let pointed = null;
@@ -119,7 +119,7 @@ export function createStateViews(container, store, options = {}) {
     write(legend.children[1], differing.size > 0 ? `differs from ${other?.name}${more}` : "");
     write(legend.children[2], items.some(({ group }) => group.related) ? "Point at a block." : "");
     const [wrote, final] = eventsOf(picked?.id === view.id ? view.groups.get(picked.key) : undefined);
-    const offered = wrote !== null && final !== null && wrote !== final ? [wrote, final] : [];
+    const offered = wrote !== null && final !== null && wrote !== final && !picked?.onlyHeld ? [wrote, final] : [];
     reconcile(
       links,
       offered,
@@ -162,8 +162,9 @@ export function createStateViews(container, store, options = {}) {
   /** The first tap selects nothing, because a phone's sheet would cover the names of the related blocks.
    * @param {string} id @param {string} key */
   function holdBlock(id, key) {
-    picked = { id, key, selection: store.get().selection };
+    picked = { id, key, selection: store.get().selection, onlyHeld: true };
     draw();
+    container.querySelector("[data-group='related names']")?.scrollIntoView({ block: "nearest" });
   }
 
   /** A click or tap on a block keeps its related blocks in sight, until one beside the blocks. */
