@@ -114,7 +114,7 @@ from .rules import Validator
 def equivocate(lie: Lie) -> Message | None:
     """Sends two different leader blocks. The last of the other validators gets the second one."""
     message, me = lie.message, lie.node
-    leads = isinstance(message, Block) and me.protocol.leader(round_of(message.name)) == me.id
+    leads = isinstance(message, Block) and message.leads
     return message.but(payload="b") if leads and lie.to == me.others[-1] else message
 
 
@@ -162,7 +162,7 @@ class Mysticeti(Protocol, parts=(display, situation)):
         help="The number of validators. Fewer than a third of them may crash or lie.",
     )  # fmt: skip
     last_round: int = param(
-        6, lo=3, hi=16, label="Rounds", varied=(8,),
+        6, lo=3, hi=16, label="Rounds", varied=(10,),
         help="Without “Go on and catch up”, the run ends after this many rounds.",
     )  # fmt: skip
     round_ticks: int = param(
@@ -209,7 +209,7 @@ class Mysticeti(Protocol, parts=(display, situation)):
         return next(_disagreements(view, with_skip=False), None)
 
     @safety(
-        "Of two honest validators' orders, one is a prefix of the other, with the same leader blocks",
+        "Honest validators order the same blocks, and the same leader blocks, in the same sequence",
         title="Total order",
     )
     def total_order(self, view: View) -> str | None:

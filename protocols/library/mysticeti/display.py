@@ -34,10 +34,10 @@ from .rules import Validator
 if TYPE_CHECKING:
     from . import Mysticeti
 
-SHOWN_ROUNDS = 7  # of a run without a last round
+SHOWN_ROUNDS = 8  # of a run without a last round
 SHOWN_BLOCKS = 18  # of the order, in a sentence
 NAMED_BLOCKS = 2  # on an arrow
-COMMITTED, SKIPPED, UNDECIDED = "committed leader", "skipped leader", "undecided leader"
+LEADER, COMMITTED, SKIPPED = "leader block", "committed", "skipped"
 
 
 def _named_or_counted(blocks: Sequence[str]) -> str:
@@ -46,7 +46,7 @@ def _named_or_counted(blocks: Sequence[str]) -> str:
 
 @display_of(Block).drawn_as
 def block_drawn_as(message: Block, sending: Sending) -> Arrow:
-    return Arrow(shown(message.content()[0]))
+    return Arrow(shown(message.content()[0]), LEADER if message.leads else "")
 
 
 @display_of(Block).in_words
@@ -91,14 +91,26 @@ def labels(protocol: Mysticeti, step: Step) -> str | Cell | None:
     if new and (isinstance(step.message, Snapshot) or len(new) > NAMED_BLOCKS):
         return Cell("", COMMITTED, FINAL, f"decides up to {protocol.slot_name(max(new))}")
     if new:
-        slot, decision = min(new.items())
-        said = deciding(me, slot, decision)
-        return Cell("", COMMITTED if decision.block else SKIPPED, FINAL, said)
+        return _decision_label(me, new)
     if step.timer == "leader":
         return f"stops waiting for {protocol.slot_name(was.round)}"
     if step.timer and me.awaits == "quorum" != was.awaits:
         return "waits for a quorum"
     return "" if step.timer else None
+
+
+def _decision_label(me: Validator, new: dict[int, Decision]) -> Cell:
+    """Of one or two slots. It begins with the less usual decision."""
+    slot, *others = sorted(new, key=lambda one: (not new[one].anchor, bool(new[one].block), one))
+    decision = new[slot]
+    said = deciding(me, slot, decision)
+    if others and not decision.anchor:
+        other = shown(new[others[0]].block)
+        if other and not decision.block:
+            said += f" while committing {other}"
+        else:
+            said += f" and {other or me.protocol.slot_name(others[0])}"
+    return Cell("", COMMITTED if decision.block else SKIPPED, FINAL, said)
 
 
 @display_of(Validator).shown_as
@@ -153,23 +165,24 @@ def ordered_blocks(protocol: Mysticeti, view: Scene) -> Dag:
         for block in dag.blocks(number):
             colour = ""
             if author_of(block) == leader:
-                colour = (
-                    UNDECIDED if not decision else COMMITTED if decision[0] == block else SKIPPED
-                )
+                colour = _leader_colour(block, decision)
                 related[block] = {
                     "votes": dag.votes(block),
                     "certificates": dag.certificates(block),
                 }
             state = FINAL if block in positions else HELD
-            cell = Cell(shown(block), colour, state, positions.get(block, ""), True)
+            note = positions.get(block, "?" if colour == LEADER else "")
+            cell = Cell(shown(block), colour, state, note, derived=True)
             rows[author_of(block)][block] = (number, blocks[block], cell)
         if decision and not dag.blocks_by(leader, number):
             name = protocol.slot_name(number)
             rows[leader][name] = (number, (), Cell(name, SKIPPED, GONE, derived=True))
-    caption = (
-        "Small numbers give the order. Point at a leader block for its votes and certificates."
-    )
-    return Dag(rows, related=related, caption=caption)
+    return Dag(rows, related=related, caption="Numbers give the order; ? means undecided.")
+
+
+def _leader_colour(block: str, decision: tuple[str, str] | None) -> str:
+    """If another block of the slot is committed, this is an ordinary block."""
+    return {block: COMMITTED, "": SKIPPED}.get(decision[0], "") if decision else LEADER
 
 
 def _decisions(me: Validator) -> dict[int, Cell]:

@@ -15,6 +15,7 @@ class Block(Message, label="{name}"):
 
     name: str
     parents: tuple[str, ...]
+    leads: bool  # for the colour of the arrow; a receiver knows the leaders
     # What a traitor can change: the payload, the authors whose blocks it leaves out, and which of
     # its own blocks it refers to, by the payload of that block.
     payload: str = among(*PAYLOAD_MARKS)
@@ -22,8 +23,8 @@ class Block(Message, label="{name}"):
     extends: str = among("original", *PAYLOAD_MARKS)
 
     @classmethod
-    def honest(cls, name: str, parents: Parents) -> Block:
-        return cls(name, parents, "a", "none", "original")
+    def honest(cls, name: str, parents: Parents, *, leads: bool) -> Block:
+        return cls(name, parents, leads, "a", "none", "original")
 
     def content(self, known: Iterable[str] = ()) -> tuple[str, Parents]:
         """The name and the parents after a traitor's changes.

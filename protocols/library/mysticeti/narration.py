@@ -24,6 +24,7 @@ PACE = "the blocks of the other validators need time to arrive"
 LISTEN = "the other validators may be several rounds ahead"
 SAME_TICK = "a quorum of blocks has arrived, and more may arrive in this tick"
 MADE = "the block is made"
+LAST = "this round is the last one"
 REPEAT = "the round has no quorum yet, so the block may have been lost"
 
 

@@ -7,12 +7,12 @@ ONE_CERTIFICATE = THREE_VOTES + "".join(
     f"&do=delay:{link}.Block.2:4" for link in ("d~a", "a~b", "a~c", "a~d")
 )
 ONLY_A_KNOWS = f"{THREE_VOTES}&do=hold:a~b,c,d@5"
-ONLY_A_COMMITS = f"{THREE_VOTES}&do=delay:a~d.Block.2:4&do=drop:a~b.Block.3&do=drop:a~c.Block.3&do=drop:a~d.Block.3&do=crash:a@10"
+ONLY_A_COMMITS = f"{THREE_VOTES}&do=delay:a~d.Block.2:4&do=hold:a~b,c,d@9"
 EQUIVOCATION = "last_round=3&do=traitor:a:equivocate"
 TWIN = "last_round=3&do=twin:a:c/d@0"
 
 PRESETS = (
-    Preset("steady", "Blocks are votes: a DAG orders itself", "last_round=4",
+    Preset("steady", "Blocks are votes: no other message is needed", "last_round=4",
         "The blocks of round 2 vote for the leader block A1, and those of round 3 are its "
         "certificates. After 48 messages, A1 and B2 are committed, and five blocks are ordered.",
         "Crash A at the start: its slot is skipped, and B2 orders the first blocks.",
@@ -41,11 +41,11 @@ PRESETS = (
         action=Action("Send A1′ to C too", "do=traitor:a:equivocate&do=say:a~c.Block:payload=b",
             ("indirect", 'b.final=["B2", "C3", "D4"]'))),
     Preset("two-traitors", "Two traitors among four commit two blocks of one slot",
-        f"{TWIN}&do=twin:b:c/d@0&do=cut:c/d@0",
-        "A and B each run as two copies, and a partition separates C from D. Each side has a "
-        "quorum. C commits A1, and D commits A′1, the block of A's second copy.",
+        f"{TWIN}&do=twin:b:c/d@0",
+        "A and B each run as two copies. One pair talks to C, and the other to D, so each side "
+        "has a quorum. C commits A1, and D commits A′1, the block of A's second copy.",
         "Make B honest: only A1 then gets three votes.",
-        action=Action("Make B honest", f"{TWIN}&do=cut:c/d@0", ("one_per_slot=holds",))),
+        action=Action("Make B honest", TWIN, ("one_per_slot=holds",))),
     Preset("one-certificate", "The anchor can miss a single certificate",
         f"mutation=one-certificate&{ONLY_A_KNOWS}",
         "A commits A1 because its own block A3 is a certificate. A3 reaches no other validator, so "
@@ -60,7 +60,7 @@ PRESETS = (
         action=Action("Fix the bug", ONLY_A_KNOWS, ("agreement=holds",))),
     Preset("passes-undecided", "An undecided slot may be committed elsewhere",
         f"mutation=passes-undecided&{ONLY_A_COMMITS}",
-        "Only A sees three certificates for A1. It commits A1, and crashes. The others pass the "
+        "Only A sees three certificates for A1, and commits it. The other validators pass the "
         "undecided slot, so their sequence of leader blocks begins with B2.",
         "Fix the bug: the others then wait until the anchor D4 commits A1.",
         action=Action("Fix the bug", ONLY_A_COMMITS, ("total_order=holds", "b.final~A1"))),

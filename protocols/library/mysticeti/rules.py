@@ -7,14 +7,25 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from protocols.kernel import durable, recovered, started, timeout, upon
+from protocols.kernel import Explanation, durable, ghost, recovered, started, timeout, upon
 
 from . import narration
-from .blocks import Decision, Rounds, author_of, count_authors, history, in_order, round_of, shown
+from .blocks import (
+    Decision,
+    Parents,
+    Rounds,
+    author_of,
+    count_authors,
+    history,
+    in_order,
+    round_of,
+    shown,
+)
 from .messages import Block
 from .store import BlockStore
 
 ROUNDS_TO_ANCHOR = 3  # the first round after the certificates
+STALLED_REPEATS = 3  # of one block, after which the situation expects no quorum
 
 
 class Validator(BlockStore):
@@ -25,6 +36,7 @@ class Validator(BlockStore):
     round: int = durable(0)  # of its newest block
     newest: str = durable("")  # that block
     awaits: str = "timer"  # before its next block; or "quorum", or "leader"
+    repeats: int = ghost(0)  # of its newest block
 
     # Building the DAG
 
@@ -79,7 +91,8 @@ class Validator(BlockStore):
         self.awaits = "quorum"
         self.because(narration.why_wait_for_quorum(self))
         if self.protocol.endless and self.newest in self.dag:
-            self.broadcast(Block.honest(self.newest, self.dag[self.newest]), narration.REPEAT)
+            self.repeats = min(self.repeats + 1, STALLED_REPEATS)
+            self.send_block(self.dag[self.newest], narration.REPEAT)
 
     def catch_up(self) -> None:
         """Makes at once its blocks of the rounds that a quorum has already reached."""
@@ -94,16 +107,25 @@ class Validator(BlockStore):
 
     def make_block(self) -> None:
         """It refers to one block of each author, so it votes for at most one block of a slot."""
-        known = sorted(self.by_round().blocks(self.round), key=lambda one: one != self.newest)
-        parents = tuple(sorted({author_of(one): one for one in reversed(known)}.values()))
+        known = self.by_round().blocks(self.round)
+        by_author = {author_of(one): one for one in reversed(known)}
+        if self.newest in known:
+            by_author[self.id] = self.newest
+        parents = tuple(sorted(by_author.values()))
         self.round += 1
         self.newest = f"{self.id.upper()}{'′' if self.is_second_copy else ''}{self.round}"
-        self.awaits = "timer"
-        self.cancel_timer("leader", *["round"] * self.has_finished, why=narration.MADE)
+        self.awaits, self.repeats = "timer", 0
+        self.cancel_timer("leader", why=narration.MADE)
+        if self.has_finished:
+            self.cancel_timer("round", why=narration.LAST)
         self.note_round(self.id)
         self.because(why := narration.why_make(self, parents))
-        self.broadcast(Block.honest(self.newest, parents), why)
+        self.send_block(parents, why)
         self.add_blocks([(self.newest, parents)])
+
+    def send_block(self, parents: Parents, why: str | Explanation) -> None:
+        leads = self.protocol.leader(round_of(self.newest)) == self.id
+        self.broadcast(Block.honest(self.newest, parents, leads=leads), why)
 
     @upon(Block)
     def on_block(self, sender: str, message: Block) -> None:
@@ -120,8 +142,9 @@ class Validator(BlockStore):
         self.add_blocks([(block, parents)])
 
     def note_round(self, author: str) -> None:
-        """Each validator has one turn as the leader in n rounds."""
-        self.note_turn(author, self.round // self.protocol.n)
+        """For the situation. Each validator has one turn as the leader in n rounds."""
+        if self.protocol.endless:
+            self.note_turn(author, self.round // self.protocol.n)
 
     def on_dag_grown(self) -> None:
         self.decide_slots()

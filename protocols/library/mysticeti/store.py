@@ -1,4 +1,4 @@
-"""Mysticeti: what a validator stores, how it fetches missing blocks, and when it deletes old ones."""
+"""Mysticeti: how a validator stores blocks, fetches missing ones and deletes old ones."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from protocols.kernel import durable, upon
 
 from .._shared.finality import Finaliser
 from . import narration
-from .blocks import Parents, Rounds, history, in_order, round_of
+from .blocks import Parents, Rounds, author_of, history, in_order, round_of
 from .messages import Ancestors, Fetch, Snapshot
 
 if TYPE_CHECKING:
@@ -59,6 +59,9 @@ class BlockStore(Finaliser["Mysticeti"]):
 
     def fetch(self, sender: str, block: str, wanted: tuple[str, ...]) -> None:
         self.because(why := narration.why_fetch(self, block, wanted))
+        newer = (one for one in self.waiting if round_of(one) > round_of(block))
+        if sender in map(author_of, newer):
+            return  # it has asked this sender for the ancestors of a newer block
         oldest = self.oldest_round(self.next_slot)
         self.send(sender, Fetch(wanted, tuple(self.dag), oldest, self.final_count), why)
 
