@@ -55,7 +55,15 @@ TRACKS: Final = (
         "traitors",
         "Surviving traitors",
         "Honest nodes agree while other nodes lie.",
-        ("byzantine-generals", "raft-traitor", "pbft", "hotstuff", "nakamoto", "finality"),
+        (
+            "byzantine-generals",
+            "raft-traitor",
+            "pbft",
+            "hotstuff",
+            "nakamoto",
+            "finality",
+            "mysticeti",
+        ),
     ),
     Track(
         "impossible",

@@ -178,6 +178,7 @@ class CasperFfg(Protocol, parts=(display, situation)):
     faults = frozenset((*Fault, HardwareFault.EMPTY_DISK))
     roles = (Validator,)
     layout = "clique"
+    horizon = 150
     messages = (Block, Vote, Fetch, Chain)
     own_strategies = (double_vote,)
 
@@ -198,7 +199,7 @@ class CasperFfg(Protocol, parts=(display, situation)):
         help="Without “Go on and catch up”, the run ends after this many epochs.",
     )  # fmt: skip
     epoch_ticks: int = param(
-        3, lo=3, hi=60, label="Ticks per epoch", varied=(3,),
+        3, lo=3, hi=horizon // EPOCHS_MAX, label="Ticks per epoch", varied=(3,),
         help="Validators vote after a third of the epoch, so the block should arrive by then.",
     )  # fmt: skip
     first: int = param(
@@ -287,8 +288,9 @@ class CasperFfg(Protocol, parts=(display, situation)):
     def no_honest_slashed(self, view: View) -> str | None:
         for voter, proof in convicted(self, view.honest(Validator)).items():
             if voter not in view.traitors:
-                said = f"{view.nodes[voter].title} is honest, but has signed {offence(proof)}."
-                cells = {(voter, height(target)): "" for _, target in (proof.one, proof.other)}
+                who = view.nodes[voter].title
+                said = f"{who} is honest, but has signed {offence(proof)}."
+                cells = {(who, height(target)): "" for _, target in (proof.one, proof.other)}
                 return Violation(said, voter, cells=cells)
         return None
 

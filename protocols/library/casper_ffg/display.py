@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import groupby
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -38,13 +39,13 @@ from .checkpoints import (
     leads_to,
 )
 from .narration import who_can_be_slashed
-from .rules import Block, Chain, Validator, Vote
+from .rules import Block, Chain, Validator, Vote, two_thirds_of
 from .slashing import Proof, convicted, votes_known_to
 
 if TYPE_CHECKING:
     from . import CasperFfg
 
-TREE_EPOCHS = 6
+TREE_EPOCHS = 4
 UNJUSTIFIED_EPOCHS = 2  # more would push the last final checkpoint out of the tree
 GRID_EPOCHS = 4
 
@@ -117,37 +118,38 @@ def witnesses(view: View) -> list[Validator]:
 
 def _support(validators: list[Validator], parents: Parents, target: str) -> str:
     """The link to the target, or else the valid votes with most stake that a validator has."""
-    found = []
-    for me in validators:
-        link = me.justified.get(target)
-        counts = [
-            (source, me.stake_of(voters), me.total_stake)
-            for (source, to), voters in me.votes.items()
-            if to == target and (source == link[0] if link else leads_to(parents, source, to))
-        ]
-        # The leak has changed the stakes since the link was made.
-        for source, stake, total in [link] if link and me.leaked else counts:
-            found.append((bool(link), stake / total, f"from {source}: {stake} of {total}"))
-    return max(found)[2] if found else ""
+    if me := next((one for one in validators if target in one.justified), None):
+        source, stake, total = me.justified[target]
+        if not me.leaked:  # so later votes can be added to those that made the link
+            stake = max(stake, me.stake_of(me.votes.get((source, target), ())))
+        return f"from {source}: {stake}/{total}"
+    counts = [
+        (source, one.stake_of(voters), one.total_stake)
+        for one in validators
+        for (source, to), voters in one.votes.items()
+        if to == target and leads_to(parents, source, target)
+    ]
+    if not counts:
+        return ""
+    source, stake, total = max(counts, key=lambda count: count[1] / count[2])
+    return f"from {source}: {stake}/{total}"
 
 
 def _recent_checkpoints(
     protocol: CasperFfg, validators: list[Validator], parents: Parents
 ) -> set[str]:
-    epoch, ahead = max(one.epoch for one in validators), validators[0]
     justified = {checkpoint for one in validators for checkpoint in one.justified}
+    top = max(map(height, justified))
+    settled = max(top, max(one.epoch for one in validators) - UNJUSTIFIED_EPOCHS)
     voted = {
         target
-        for one in validators
-        for source, target in one.votes
-        if height(target) > epoch - UNJUSTIFIED_EPOCHS and leads_to(parents, source, target)
+        for source, target in {pair for one in validators for pair in one.votes}
+        if height(target) > settled and leads_to(parents, source, target)
     }
+    known = {*justified, *parents, *voted}
     if not protocol.endless:
-        return {*justified, *parents, *voted}
-    top = height(highest_justified(ahead))
-    older = {one for one in (*justified, *parents) if top - TREE_EPOCHS < height(one) <= top}
-    newest = {one for one in parents if height(one) > epoch - UNJUSTIFIED_EPOCHS}
-    return {last_final(ahead), *older, *newest, *voted}
+        return known
+    return {one for one in known if top - TREE_EPOCHS < height(one) <= top or height(one) > settled}
 
 
 @state_view(
@@ -177,26 +179,28 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
         parent = next((lower for lower in reversed(rows) if leads_to(parents, lower, one)), None)
         rows[one] = (parent, Cell(one, _colour(one), state, note, derived=True))
     # After a conflict, the panel needs the room for the guilty validators.
-    return Tree(rows, caption="" if len(ends) > 1 else _tree_caption(validators[0], list(rows)))
+    return Tree(rows, caption="" if len(ends) > 1 else _tree_caption(validators[0], rows))
 
 
-def _tree_caption(me: Validator, shown: list[str]) -> str:
-    total = me.total_stake
-    needed = f"Justifying needs a stake of {total - total // 3} of {total}."
-    if reused := [one for one in shown if one != block_of(one)]:
-        last = reused[-1]
-        return f"{needed} {last} means: still block {block_of(last)} in epoch {height(last)}."
-    return f"{needed} {shown[-1]} is the checkpoint of epoch {height(shown[-1])}."
+def _tree_caption(me: Validator, rows: dict[str, tuple[str | None, Cell]]) -> str:
+    said = f"Justifying needs a stake of {two_thirds_of(me.total_stake)} of {me.total_stake}."
+    if reused := [one for one in rows if one != block_of(one)]:
+        said += (
+            f" {reused[-1]} is block {block_of(reused[-1])} again, in epoch {height(reused[-1])}."
+        )
+    if any(parent and height(one) > height(parent) + 1 for one, (parent, _) in rows.items()):
+        said += " Some epochs are not shown."
+    return said
 
 
 def _vote_cell(votes: list[Pair], proof: Proof | None) -> Cell:
     """A validator's votes for one epoch."""
     if proof and (guilty := [one for one in votes if one in (proof.one, proof.other)]):
-        text = " ".join("→".join(one) for one in guilty)
-        return Cell(text, "attacker", FINAL, derived=True)
+        text = ", ".join("→".join(one) for one in guilty)
+        return Cell(text, state=FINAL, derived=True)
     source, target = votes[0]
     text = f"{height(source)}→{height(target)}" if len(votes) == 1 else f"{len(votes)} votes"
-    return Cell(text, _colour(target) if len(votes) == 1 else "attacker", derived=True)
+    return Cell(text, derived=True)
 
 
 @state_view("Who can be slashed?", columns="epoch", held="vote: source→target", final="evidence")
@@ -208,16 +212,17 @@ def votes_by_epoch(protocol: CasperFfg, view: Scene) -> Grid:
     if protocol.endless:
         proving = {height(pair[1]) for one in proofs.values() for pair in (one.one, one.other)}
         epochs = proving.union(sorted(epochs)[-GRID_EPOCHS:])
-    rows = {
-        voter: {
-            epoch: _vote_cell(some, proofs.get(voter))
-            for epoch in sorted(epochs)
-            if (some := [one for one in votes[voter] if height(one[1]) == epoch])
+    # Under its id, a twin would get two equal rows.
+    titles = {voter: place.seat.title for voter, place in protocol.places.items()}
+    rows = {}
+    for voter, title in titles.items():
+        by_epoch = groupby(votes[voter], key=lambda pair: height(pair[1]))
+        rows[title] = {
+            epoch: _vote_cell(list(some), proofs.get(voter))
+            for epoch, some in by_epoch
+            if epoch in epochs
         }
-        for voter in view.nodes
-    }
-    notes = {voter: proof.offence for voter, proof in proofs.items()}
+    notes = {titles[voter]: proof.offence for voter, proof in proofs.items()}
     caption = who_can_be_slashed(protocol, proofs) if proofs else "These votes convict nobody."
-    return Grid(
-        rows, {one: str(one) for one in sorted(epochs)} or None, notes=notes, caption=caption
-    )
+    columns = {one: str(one) for one in sorted(epochs)}
+    return Grid(rows, columns or None, notes=notes, caption=caption)

@@ -37,8 +37,9 @@ Link = tuple[str, int, int]
 """what justified a checkpoint: the source, the stake of the voters, and all stake at that time"""
 
 
-def is_supermajority(stake: int, total: int) -> bool:
-    return 3 * stake >= 2 * total
+def two_thirds_of(stake: int) -> int:
+    """Rounded up."""
+    return stake - stake // 3
 
 
 class Block(
@@ -88,7 +89,7 @@ class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
     justified: dict[str, Link] = durable({GENESIS: ("", 0, 0)})
     finalised: list[str] = durable([GENESIS])  # by a link; `final` also has their ancestors
     leaked: dict[str, int] = durable({})  # the stake that each validator has lost
-    fetched: int = 0  # the last epoch in which it sent a Fetch
+    asked: dict[str, int] = {}  # who got a Fetch in which of the last n epochs
 
     def stake_of(self, validators: Iterable[str]) -> int:
         deposits = self.protocol.deposits
@@ -156,6 +157,8 @@ class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
         self.follow_links()
         if self.protocol.endless:
             self.fetch_if_behind(sender, vote)
+            if sender == self.protocol.proposer(height(vote.target)):
+                self.note_turn(sender, self.epoch)
 
     def store(self, pair: Pair, voters: Iterable[str]) -> None:
         self.votes[pair] = sorted({*self.votes.get(pair, ()), *voters})
@@ -173,7 +176,7 @@ class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
 
     def is_link(self, source: str, target: str) -> bool:
         stake = self.stake_of(self.votes[source, target])
-        return is_supermajority(stake, self.total_stake) and leads_to(self.parents, source, target)
+        return stake >= two_thirds_of(self.total_stake) and leads_to(self.parents, source, target)
 
     def follow_link(self, source: str, target: str) -> None:
         if target not in self.justified:
@@ -219,13 +222,10 @@ class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
     # With “Go on and catch up”
 
     def fetch_if_behind(self, sender: str, vote: Vote) -> None:
-        """It asks each epoch's proposer in turn, because a traitor may not answer."""
-        epoch, proposer = height(vote.target), self.protocol.proposer
-        if sender == proposer(epoch):
-            self.note_turn(sender, self.epoch)
-        in_turn = proposer(epoch + 1 if proposer(epoch) == self.id else epoch)
-        if sender == in_turn and self.fetched < self.epoch and self.is_behind(vote):
-            self.fetched = self.epoch
+        """Once in an epoch, and not always the same validator: a traitor may not answer."""
+        may_ask = sender not in self.asked and self.epoch not in self.asked.values()
+        if may_ask and self.is_behind(vote):
+            self.asked[sender] = self.epoch
             self.send(sender, Fetch(self.final_count), narration.why_fetch(self, vote))
 
     def is_behind(self, vote: Vote) -> bool:
@@ -259,6 +259,9 @@ class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
         return self.final_from(epoch)[0] if epoch > 0 else GENESIS
 
     def forget_old_epochs(self) -> None:
+        self.asked = {
+            one: at for one, at in self.asked.items() if at > self.epoch - self.protocol.n
+        }
         oldest = height(self.oldest_kept)
         self.parents = {one: parent for one, parent in self.parents.items() if height(one) > oldest}
         for one in sorted(self.justified, key=by_height)[:-KEPT_EPOCHS]:

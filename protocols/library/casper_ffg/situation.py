@@ -10,7 +10,7 @@ from protocols.services.shortened_lists import named_or_counted
 from .._shared.finality import cut_off, has_stalled, nothing_final
 from .checkpoints import GENESIS, height
 from .display import highest_justified, last_final, result_of, witnesses
-from .rules import LEAK_DIVISOR, Validator, is_supermajority
+from .rules import LEAK_DIVISOR, Validator, two_thirds_of
 from .slashing import convicted
 
 if TYPE_CHECKING:
@@ -38,20 +38,20 @@ def _too_little_stake(protocol: CasperFfg, view: NetworkView) -> str | Problem |
     near = {me: [one for one in view.nodes if view.connected(me, one)] for me in view.nodes}
     me = max(view.each(Validator), key=lambda one: one.stake_of(near[one.id]) / one.total_stake)
     stake, total = me.stake_of(near[me.id]), me.total_stake
-    if is_supermajority(stake, total):
+    if stake >= two_thirds_of(total):
         return None
     share = f"connected validators have a stake of only {stake} of {total}"
     absent = [me.stake_of([one]) for one in view.nodes if one not in near[me.id]]
     if protocol.leak and stake and max(absent) >= LEAK_DIVISOR:
         return f"The {share}. In each epoch, the leak takes a quarter of the absent stake."
-    said = f"The {share}. Finalising needs two thirds: {total - total // 3}."
+    said = f"The {share}. Finalising needs two thirds: {two_thirds_of(total)}."
     return Problem("Waiting", said, view.repair(view.nodes, heal=True))
 
 
 def _stalled(view: NetworkView) -> Problem | None:
     if not has_stalled(view):
         return None
-    said = "No further checkpoint becomes final: too few validators cast the same valid vote from one epoch to the next."
+    said = "Nothing more becomes final: too few equal, valid votes lead from one epoch to the next."
     repair = view.repair(view.nodes, heal=True)
     return Problem("Waiting" if repair else "Stuck", said, repair, "stalled")
 
@@ -99,7 +99,7 @@ def two_branches(protocol: CasperFfg, view: NetworkView) -> list[str] | str:
     order = sorted(deposits, key=lambda one: -deposits[one])
     for count in range(1, protocol.n - 1):
         traitors, left, right = order[:count], order[count::2], order[count + 1 :: 2]
-        if is_supermajority(sum(deposits[one] for one in traitors + right), protocol.total_deposit):
+        if sum(deposits[one] for one in traitors + right) >= two_thirds_of(protocol.total_deposit):
             sides = f"{','.join(left)}/{','.join(right)}"
             return [*(f"twin:{one}:{sides}@0" for one in traitors), f"cut:{sides}@0"]
     return "With these stakes, no two honest validators can both get a link."
