@@ -168,6 +168,12 @@ def test_free_play_stays_small_in_a_long_outage_and_catches_up(fault):
     assert "violated" not in status(player.run).values()
 
 
+def test_a_fold_does_not_call_new_blocks_retries():
+    assert (
+        Player("casper-ffg").do("crash:v0", "crash:v1").wait(30).latest("quiet") == "similar epochs"
+    )
+
+
 def outcome_of_attack(seed):
     run, stakes, traitors = attack(seed)
     judge, link = Judge(run, stakes, traitors), run.scenario.text

@@ -16,6 +16,7 @@ from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.diagram import DeclaredLabels
+from protocols.kernel.authoring.epochs import InEpochs
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.twins import identity
 from protocols.kernel.execution.state_machine import StateMachine
@@ -34,6 +35,8 @@ COUNTED_ROUNDS_MAX: Final = 12
 """in a protocol with no more synchronous rounds, each round is a part of the algorithm"""
 SEEN_MAX: Final = 4_096
 NAMED_KINDS_MAX: Final = 2
+EPOCH_WORDS: Final = "similar epochs"
+"""for a quiet stretch with epochs, whose messages are new ones and no retries"""
 NUMBERED: Final = re.compile(r"(?:\w*\d\w*\*?(?:, )?)+")
 SENDS: Final = frozenset({"message-sent", "message-withheld"})
 ARRIVALS: Final = frozenset({"message-delivered", "message-dropped"})
@@ -88,6 +91,7 @@ class QuietTicks:
         self._delay_max = delay_max
         self._counts_rounds = protocol.rounds() <= COUNTED_ROUNDS_MAX
         self._has_labels = declared_in(type(protocol), DeclaredLabels) is not None
+        self._has_epochs = any(issubclass(role, InEpochs) for role in protocol.roles)
         self._pending = frozenset(
             one.name for one in protocol.properties if one.nature is Nature.LIVENESS
         )
@@ -128,9 +132,12 @@ class QuietTicks:
         if kind in SENDS:
             summary = _with_send(summary, event, news["arrow"])
         self._summary = summary
-        if summary is before or summary.words == self._words:
+        if summary is before:
             return None
-        self._words = summary.words
+        words = EPOCH_WORDS if self._has_epochs else summary.words
+        if words == self._words:
+            return None
+        self._words = words
         return {"quiet": self._words}
 
     def _end_stretch(self, now: int) -> Shown | None:
