@@ -135,10 +135,11 @@ def read_stakes(text: str) -> list[int]:
 
 @strategy
 def double_vote(lie: Lie) -> Message | None:
-    """Votes for two targets. Every second validator gets a vote that leaves out the new blocks."""
+    """Votes for two targets. Every second validator gets a vote without the new blocks, or none."""
     vote = lie.message
     if isinstance(vote, Vote) and lie.receiver_index % 2:
-        return vote.but(target=checkpoint_of(block_of(vote.source), height(vote.target)))
+        other = checkpoint_of(block_of(vote.source), height(vote.target))
+        return None if other == vote.target else vote.but(target=other)
     return vote
 
 
